@@ -6,6 +6,10 @@ export interface NodeAddress {
   readonly port: number;
 }
 
+export type ServerKind = 'sentinel' | 'node';
+
+export const defaultPorts: Readonly<Record<ServerKind, number>> = { sentinel: 26379, node: 6379 };
+
 export function isPort(port: number): boolean {
   return Number.isInteger(port) && port >= 1 && port <= 65_535;
 }

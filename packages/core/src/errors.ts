@@ -90,14 +90,14 @@ export function isLasting(error: Error | undefined): boolean {
 }
 
 /** Errors of servers that are there and give no answer yet. */
-const passing = new WeakSet<Error>();
+const passingErrors = new WeakSet<Error>();
 
 /** Marks the error of a server that may answer soon, because it is silent or loads its data. */
 export function asPassing(error: SwitchmasterError): SwitchmasterError {
-  passing.add(error);
+  passingErrors.add(error);
   return error;
 }
 
 export function isPassing(error: SwitchmasterError): boolean {
-  return error.code === 'TIMED_OUT' || passing.has(error);
+  return error.code === 'TIMED_OUT' || passingErrors.has(error);
 }

@@ -1,4 +1,11 @@
-export { addressKey, formatAddress, parseAddress, sameAddress, type NodeAddress } from './address.ts';
+export {
+  addressKey,
+  formatAddress,
+  parseAddress,
+  sameAddress,
+  type NodeAddress,
+  type ServerKind,
+} from './address.ts';
 export { createClientFactory } from './clients/client-factory.ts';
 export type {
   CallTrouble,
@@ -42,23 +49,36 @@ export {
   type ServerEnvironment,
   settingsFromEnv,
   variablesFor,
-} from './resolver/environment.ts';
-export { checkDurable, type Durability, type DurableOptions } from './clients/durable-options.ts';
+} from './options/environment.ts';
+export {
+  checkDurable,
+  checkReads,
+  connectRole,
+  type Durability,
+  type DurableOptions,
+  type ReadsOptions,
+} from './options/client.ts';
 export { type DurableClient, DurableWrites, type WritingTurn } from './clients/durable-writes.ts';
 export { isRead, isWrite } from './clients/effects.ts';
-export { checkReads, type ReadsOptions } from './clients/read-options.ts';
 export { OwnWrites, ReadRoute } from './clients/read-route.ts';
 export { Outlet } from './clients/outlet.ts';
+export { waitsByIntent } from './clients/waits.ts';
 export { stillWaiting } from './clients/blocking.ts';
 export { cursorPosition, ScanCursors } from './clients/scan-cursors.ts';
 export { PacedWrites } from './clients/paced-writes.ts';
-export type { Deployment, Elsewhere, ResolverOptions, Whereabouts } from './resolver/options.ts';
-export type { ConnectionTimings, SentinelAddress, SentinelSetOptions } from './sentinels/options.ts';
+export type {
+  Deployment,
+  Elsewhere,
+  ResolverOptions,
+  Whereabouts,
+  ConnectionTimings,
+  SentinelAddress,
+  SentinelSetOptions,
+} from './options/contract.ts';
 export type { FailoverMessage } from './resolver/failover-trace.ts';
-export { holdWhatIsDue } from './resolver/planned-holds.ts';
-export { connectRole } from './resolver/role.ts';
+export { holdWhatIsDue } from './resolver/due-holds.ts';
 export { joinLateWriters, type LateWriter } from './resolver/turns.ts';
-export type { NodeAccess, ServerOptions } from './wire/server-options.ts';
+export type { NodeAccess, ServerOptions } from './options/server.ts';
 export {
   createResolver,
   isResolver,
@@ -66,13 +86,17 @@ export {
   type MasterOptions,
   type Resolver,
 } from './resolver/resolver.ts';
+export { deliver } from './wire/read-buffer.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { ReplyError, type Reply } from './wire/resp/reply.ts';
-export { createSentinelSet, isSentinelSet, type SentinelSet } from './sentinels/sentinel-set.ts';
-export { createServers, type ServerConnection, type ServerKind, type Servers } from './clients/servers.ts';
+export { createSentinelSet } from './resolver/authority.ts';
+export { isSentinelSet, type SentinelSet } from './sentinels/contract.ts';
+export { createServers, type ServerConnection, type Servers } from './clients/servers.ts';
 export type { Replica } from './judgement/sentinel-messages.ts';
 export type { FailoverPhases } from './judgement/topology.ts';
 export type { Phase, SentinelStatus, TopologySnapshot } from './judgement/snapshot.ts';
 export { addressOf } from './wire/socket-address.ts';
 /** How all packages check their options and word their refusals. No password gets into one. */
 export * as check from './invalid.ts';
+/** Readers of settings that come as texts: from variables, flags or a config file. Their errors begin with `name`. */
+export * as setting from './options/settings.ts';

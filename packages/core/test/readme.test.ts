@@ -3,7 +3,7 @@ import { eventually, startCluster, whileAwake, Writer, type Cluster } from '@swi
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { examplesOf, runExample, typeErrors, type Example } from '../../../test/readme.ts';
 import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '../src/index.ts';
-import { checkResolverOptions } from '../src/resolver/options.ts';
+import { checkResolverOptions } from '../src/options/deployment.ts';
 import { leaveNothingBehind, Recorder } from './support.ts';
 
 leaveNothingBehind();

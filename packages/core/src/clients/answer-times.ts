@@ -2,9 +2,9 @@
 const rememberedMs = 10_000;
 
 /** A command that takes longer is not slow: it waits, as `BLPOP` does. */
-const longestMs = 1000;
+const longestCountedMs = 1000;
 
-interface Answer {
+interface AnswerTime {
   readonly tookMs: number;
   readonly at: number;
 }
@@ -12,7 +12,7 @@ interface Answer {
 /** How long a server takes to answer, from the first command after its last answer on. */
 export class AnswerTimes {
   #askedAt: number | undefined;
-  #slowest: Answer | undefined;
+  #slowest: AnswerTime | undefined;
 
   /** The longest recent time; 0 if there is none. */
   slowestMs(at: number): number {
@@ -37,6 +37,6 @@ export class AnswerTimes {
     const slowestMs = this.slowestMs(at);
     if (untilReadMs < slowestMs) return;
     const tookMs = untilReadMs - unreadMs();
-    if (tookMs <= longestMs && tookMs >= slowestMs) this.#slowest = { tookMs, at };
+    if (tookMs <= longestCountedMs && tookMs >= slowestMs) this.#slowest = { tookMs, at };
   }
 }

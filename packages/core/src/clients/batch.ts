@@ -26,7 +26,7 @@ export class Batch {
     this.#isOpen = true;
     this.#length = length;
     // By then, whoever got an answer in this turn has given the next command.
-    process.nextTick(end, this);
+    process.nextTick(endBatch, this);
   }
 
   /** To be called when replies have come. */
@@ -49,6 +49,6 @@ export class Batch {
   }
 }
 
-function end(batch: Batch): void {
+function endBatch(batch: Batch): void {
   batch.end();
 }

@@ -27,7 +27,7 @@ const timeouts: ReadonlyMap<string, Timeout> = new Map([
 export function stillWaiting(command: readonly Argument[], elapsedMs: number): Argument[] | undefined {
   const timeout = timeoutOf(command);
   const index = timeout && (timeout.index + command.length) % command.length;
-  const value = index === undefined ? NaN : Number(textOf(command[index]));
+  const value = index === undefined ? NaN : Number(argumentText(command[index]));
   if (timeout === undefined || index === undefined || !(value >= 0)) return undefined;
   if (value === 0) return [...command];
   const leftMs = Math.max(1, Math.round(value * timeout.unitMs - elapsedMs));
@@ -35,15 +35,15 @@ export function stillWaiting(command: readonly Argument[], elapsedMs: number): A
 }
 
 function timeoutOf(command: readonly Argument[]): Timeout | undefined {
-  const name = textOf(command[0]).toUpperCase();
+  const name = argumentText(command[0]).toUpperCase();
   if (name !== 'XREAD' && name !== 'XREADGROUP') return timeouts.get(name);
-  const words = command.slice(0, 10).map((word) => textOf(word).toUpperCase());
+  const words = command.slice(0, 10).map((word) => argumentText(word).toUpperCase());
   // A group and a consumer may have any name.
   const block = words.indexOf('BLOCK', name === 'XREADGROUP' ? 4 : 1);
   const isOption = block > 0 && !words.slice(0, block).includes('STREAMS');
   return isOption ? { index: block + 1, unitMs: 1 } : undefined;
 }
 
-function textOf(argument: Argument | undefined): string {
+function argumentText(argument: Argument | undefined): string {
   return argument instanceof Uint8Array ? Buffer.from(argument).toString() : `${argument}`;
 }

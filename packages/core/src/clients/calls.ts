@@ -7,13 +7,13 @@ import type { MadeClient } from './made-client.ts';
 interface Call<Client> {
   readonly run: (client: Client) => Promise<unknown>;
   readonly options: RunOptions;
-  /** Until then it waits for a client. */
+  /** The end of the call's wait for a client. */
   readonly until: number;
-  /** How often it was given already. */
+  /** How often the call was repeated. */
   readonly repeats: number;
 }
 
-interface Waiting<Client> extends Call<Client> {
+interface QueuedCall<Client> extends Call<Client> {
   readonly resolve: (answer: Promise<unknown>) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -23,12 +23,12 @@ const defaultPatienceMs = 10_000;
 /** How long a refused call waits before it is given again: the resolver asks the master meanwhile. */
 const refusedMs = 100;
 
-/** A server that is broken by a call is not given it for ever. */
+/** A call that crashes its server must not be repeated for ever. */
 const mostRepeats = 16;
 
 /**
- * Gives calls to the client of the current master, in their order. They wait while there is none, while traffic is held,
- * and while the client has as many as it takes.
+ * Gives calls in order to the client of the current master. Calls wait while there is no client, while traffic is held,
+ * and while the client has too many unanswered calls.
  */
 export class Calls<Client> {
   readonly #resolver: Resolver;
@@ -36,7 +36,7 @@ export class Calls<Client> {
   readonly #get: ClientFactory<Client>['get'];
   readonly #diagnose: NonNullable<ClientFactoryOptions<Client>['diagnose']>;
   readonly #patienceMs: number;
-  readonly #waiting = new Set<Waiting<Client>>();
+  readonly #waiting = new Set<QueuedCall<Client>>();
   readonly #closed = new AbortController();
   #isGiving = false;
 
@@ -102,7 +102,7 @@ export class Calls<Client> {
     }
   }
 
-  /** Rejects the calls whose time was over at this moment, or all. */
+  /** Rejects the calls whose wait has ended by `at`; by default, all calls. */
   #reject(error: unknown, at: number = Infinity): void {
     for (const call of this.#waiting) {
       if (call.until > at) return;

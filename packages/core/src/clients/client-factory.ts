@@ -23,7 +23,7 @@ export function createClientFactory<Client>(
   const clients = new Clients(resolver, options);
   let closed = false;
   const unfollow = resolver.follow({
-    prepare: (spareMs) => clients.current?.prepare(spareMs),
+    prepare: (finishWithinMs) => clients.current?.prepare(finishWithinMs),
     hold() {},
     release() {},
     move: (to) => clients.move(to),

@@ -1,11 +1,11 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { accessBrand } from '../brand.ts';
 import { after, stayAwake } from '../clock.ts';
-import { holdWhatIsDue } from '../resolver/planned-holds.ts';
+import { holdWhatIsDue } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { TopologySnapshot } from '../judgement/snapshot.ts';
 import type { ClientFactoryOptions } from './factory-contract.ts';
-import type { NodeAccess } from '../wire/server-options.ts';
+import type { NodeAccess } from '../options/server.ts';
 import { MadeClient } from './made-client.ts';
 
 /** A client that can be had without waiting. */
@@ -41,7 +41,7 @@ export class Clients<Client> {
     return current as ReadyClient<Client>;
   }
 
-  /** The client of this master. Those of another one are closed. */
+  /** The client of this master. Clients of other masters are closed. */
   for(address: NodeAddress): MadeClient<Client> {
     if (this.#current && !sameAddress(this.#current.address, address)) void this.retire();
     return (this.#current ??= this.#make(address));
@@ -102,7 +102,7 @@ export class Clients<Client> {
     return made;
   }
 
-  /** Whoever has subscribed asks for nothing, and wants a client all the same. */
+  /** A subscriber makes no calls, and needs a client all the same. */
   #makeAgain(address: NodeAddress): void {
     this.#cancelRetry?.();
     const letSleep = stayAwake();
@@ -125,7 +125,7 @@ async function accessOf(
   return (await resolver[accessBrand]?.()) ?? {};
 }
 
-/** Whether that is the master, and traffic flows. */
+/** Whether the address is the master's, and traffic flows. */
 function isOpen({ phase, master, verified }: TopologySnapshot, address: NodeAddress): boolean {
   const flows = verified && (phase === 'following' || phase === 'provisional');
   return flows && master !== undefined && sameAddress(master, address);

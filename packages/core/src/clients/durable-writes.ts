@@ -1,12 +1,12 @@
 import { SwitchmasterError } from '../errors.ts';
-import type { Durability } from './durable-options.ts';
+import type { Durability } from '../options/client.ts';
 import { isWrite } from './effects.ts';
 
-/** What is used of a client. */
+/** The members of a client that this file uses. */
 export interface DurableClient {
-  /** Something else for each connection. */
+  /** A different value for each connection. */
   readonly connection: unknown;
-  /** Sends `WAIT` behind all that was given. */
+  /** Sends `WAIT` behind all given commands. */
   wait(replicas: number, timeoutMs: number): Promise<unknown>;
 }
 
@@ -41,8 +41,8 @@ export class DurableWrites {
   }
 
   /**
-   * To be called with the name of each command, in small letters and in the order in which they are given. Returns who has to
-   * hear of the reply to a write, and nothing for other commands, nor for a write that belongs to a turn already: `isRepeated`.
+   * To be called with the name of each command, in small letters and in the order in which they are given. For a
+   * write it returns the turn, which must be told of the reply. A write that `isRepeated` has its turn already.
    */
   given(name: string, isRepeated: boolean = false): WritingTurn | undefined {
     if (name === 'multi') this.#isQueueing = true;
@@ -63,7 +63,7 @@ export class DurableWrites {
   }
 }
 
-/** A write that the master has run, and whoever is to hear of it. */
+/** A write that the master has run, and the callbacks of its caller. */
 interface Answered {
   readonly connection: unknown;
   readonly name: string;
@@ -77,7 +77,7 @@ export class WritingTurn {
   readonly #client: DurableClient;
   readonly #durability: Durability;
   readonly #answered: Answered[] = [];
-  /** There once `WAIT` is answered. */
+  /** Set when `WAIT` is answered. */
   #settle: ((write: Answered) => void) | undefined;
 
   constructor(client: DurableClient, durability: Durability) {

@@ -1,6 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import type { MasterOptions } from '../resolver/contract.ts';
-import type { NodeAccess } from '../wire/server-options.ts';
+import type { NodeAccess } from '../options/server.ts';
 
 /** How to make and end a client of a kind that cannot be moved. */
 export interface ClientFactoryOptions<Client> {

@@ -102,7 +102,7 @@ export class FollowingConnection {
   }
 
   /**
-   * A socket to a node of the right role, which is so when the caller reads it.
+   * A socket to a node that has the right role at the moment when the caller gets it.
    *
    * @throws SwitchmasterError as {@link Resolver.connect}; after `timeoutMs` with the code that says why there is none.
    */
@@ -192,7 +192,7 @@ export class FollowingConnection {
   }
 
   #isMaster(address: NodeAddress | undefined): boolean {
-    return isSame(address, this.#resolver.topology.master);
+    return isSameNode(address, this.#resolver.topology.master);
   }
 
   #follow(): () => void {
@@ -212,18 +212,18 @@ export class FollowingConnection {
     };
   }
 
-  /** Leaves a node only for another one that has just answered: an unfit one for any, a fit one for a preferred newcomer. */
+  /** Moves only to a node that has just answered. A node that is still fit is left only for a preferred newcomer. */
   async #lookForBetter(): Promise<void> {
     const { address } = this;
-    const isUnfit = this.#resolver.topology.unfit?.some((one) => isSame(one, address)) === true;
+    const isUnfit = this.#resolver.topology.unfit?.some((one) => isSameNode(one, address)) === true;
     const { newcomers } = this.#choice;
     if ((!isUnfit && newcomers.length === 0) || this.#cancel || this.isHeld) return;
     const found = await this.#connect().catch(() => undefined);
     this.#cancel = undefined;
     found?.destroy();
     const better = found && addressOf(found);
-    if (!better || isSame(better, address) || this.#closed) return;
-    if (isUnfit || newcomers.some((one) => isSame(one, better))) this.#traffic.leaveInPeace(better);
+    if (!better || isSameNode(better, address) || this.#closed) return;
+    if (isUnfit || newcomers.some((one) => isSameNode(one, better))) this.#traffic.leaveInPeace(better);
   }
 }
 
@@ -246,9 +246,9 @@ class Traffic implements Follower {
     return this.#owner.waiting;
   }
 
-  prepare(spareMs: number): void {
+  prepare(finishWithinMs: number): void {
     const { slowestMs = 0 } = this.#owner;
-    if (slowestMs <= spareMs || !this.socket || this.socket.destroyed) return;
+    if (slowestMs <= finishWithinMs || !this.socket || this.socket.destroyed) return;
     this.hold();
     this.#cancelEarlyHold = after(promotedMs, () => this.release());
   }
@@ -267,7 +267,7 @@ class Traffic implements Follower {
     this.#owner.release?.();
   }
 
-  /** The node answers still: what it was asked is not lost. */
+  /** The node still answers, so the commands under way are not lost. */
   leaveInPeace(to: NodeAddress): void {
     const { slowestMs = 0 } = this.#owner;
     this.hold();
@@ -276,7 +276,7 @@ class Traffic implements Follower {
 
   move(to: NodeAddress): void {
     // The connection was dialled so late that it leads to the new master already.
-    if (isSame(this.address, to)) return this.release();
+    if (isSameNode(this.address, to)) return this.release();
     this.close();
     this.held = false;
     this.leave(to);
@@ -292,6 +292,6 @@ class Traffic implements Follower {
   }
 }
 
-function isSame(a: NodeAddress | undefined, b: NodeAddress | undefined): boolean {
+function isSameNode(a: NodeAddress | undefined, b: NodeAddress | undefined): boolean {
   return a !== undefined && b !== undefined && sameAddress(a, b);
 }

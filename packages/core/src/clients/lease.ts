@@ -1,7 +1,8 @@
 import { after } from '../clock.ts';
-import { checkResolverOptions, type CheckedResolverOptions, type Deployment } from '../resolver/options.ts';
+import { checkResolverOptions, type CheckedResolverOptions } from '../options/deployment.ts';
+import type { Deployment } from '../options/contract.ts';
 import { isResolver, resolverWith, type Resolver } from '../resolver/resolver.ts';
-import type { ServerOptions } from '../wire/server-options.ts';
+import type { ServerOptions } from '../options/server.ts';
 
 export interface LeaseOptions {
   /**
@@ -87,6 +88,6 @@ export class ResolverLease {
 
 function withNode(deployment: Deployment, node: ServerOptions | undefined): Deployment {
   if (typeof deployment === 'string') return { url: deployment, node };
-  // What is no object is refused by createResolver(), in its words.
+  // `createResolver()` refuses a value that is no object.
   return (deployment as Deployment | null) && node && !deployment.node ? { ...deployment, node } : deployment;
 }

@@ -66,8 +66,8 @@ export class MadeClient<Client> {
   }
 
   /** See `Follower.prepare`. */
-  prepare(spareMs: number): void {
-    if (this.#times.slowestMs(now()) <= spareMs) return;
+  prepare(finishWithinMs: number): void {
+    if (this.#times.slowestMs(now()) <= finishWithinMs) return;
     this.#cancelHold?.();
     this.#cancelHold = after(promotedMs, () => {
       this.#cancelHold = undefined;

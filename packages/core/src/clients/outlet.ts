@@ -1,4 +1,4 @@
-import { after, now } from '../clock.ts';
+import { deadline, now } from '../clock.ts';
 import { isBehind, unreadMs } from '../resolver/turns.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { AnswerTimes } from './answer-times.ts';
@@ -11,7 +11,7 @@ const silenceMs = 100;
 
 /**
  * Says how much may leave on one connection: never more than the master answers before a replica can be promoted, and
- * nothing while the process may have news of that to read. The client keeps the rest, and the connection is as busy as
+ * nothing while the process may have unread news of a failover. The client keeps the rest, and the connection is as busy as
  * ever.
  *
  * @example
@@ -86,7 +86,7 @@ export class Outlet {
     this.sent(1, waitsByIntent(text));
   }
 
-  /** To be called before the client reads it, so that the master has work meanwhile. */
+  /** To be called before the client reads the chunk, so that the master has work meanwhile. */
   received(chunk: Uint8Array): void {
     this.#replies.read(chunk);
     const at = now();
@@ -102,7 +102,7 @@ export class Outlet {
 
   #doubtSoon(): void {
     const { total } = this.#replies;
-    this.#cancelDoubt = after(silenceMs, () => {
+    this.#cancelDoubt = deadline(silenceMs, () => {
       if (this.#replies.total !== total) return this.#doubtSoon();
       this.#window.doubt();
       this.#goOn();

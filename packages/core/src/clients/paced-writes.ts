@@ -1,16 +1,17 @@
 import { Socket } from 'node:net';
 import type { Waiting } from '../judgement/follower.ts';
-import { holdWhatIsDue } from '../resolver/planned-holds.ts';
+import { holdWhatIsDue } from '../resolver/due-holds.ts';
+import { afterNews } from '../resolver/turns.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { Batch } from './batch.ts';
 import { Outlet } from './outlet.ts';
 import { endsInWait, waitsByIntent } from './waits.ts';
 
-/** What a client writes at a time: a command, or a pipeline of them. */
+/** One write of a client: a command or a pipeline. */
 type Chunk = string | Uint8Array;
 
 /**
- * Keeps what a client writes to a socket until it may leave: while there is no room (see {@link Outlet}), and while traffic
+ * Keeps the commands that a client writes to a socket while there is no room (see {@link Outlet}), and while traffic
  * is held.
  *
  * @example
@@ -27,7 +28,7 @@ export class PacedWrites {
   #isHeld = false;
   #isListening = false;
 
-  /** What paces a socket, if anything does. */
+  /** The `PacedWrites` of a socket, if it has one. */
   static of(socket: object): PacedWrites | undefined {
     return (socket as Partial<PacedSocket>)[writesOf];
   }
@@ -39,7 +40,7 @@ export class PacedWrites {
     this.socket = Object.assign(socket, { [writesOf]: this, write, end });
   }
 
-  /** The last commands, which were not sent, and neither was the beginning of their pipeline. */
+  /** The commands that were not sent. The rest of a pipeline whose beginning was sent does not count. */
   get waiting(): Waiting {
     const kept = this.#kept.slice(this.#isBegun ? 1 : 0);
     return {
@@ -63,13 +64,13 @@ export class PacedWrites {
     return this.#isHeld;
   }
 
-  /** Whether traffic is held, and nothing waits for that to end, nor for an answer. */
+  /** Whether traffic is held, no command is kept, and all commands are answered. */
   get isHeldIdle(): boolean {
     return this.#isHeld && this.#kept.length === 0 && this.#outlet.isIdle;
   }
 
   /**
-   * Sends nothing more, except the rest of a pipeline whose beginning was sent. Where the hold may come too late for that,
+   * Sends nothing more, except the rest of a pipeline whose beginning was sent. If the promotion may be too near,
    * the rest is kept, and the client reports it as failed.
    */
   hold(): void {
@@ -88,9 +89,18 @@ export class PacedWrites {
     this.#batch.add(chunk.length);
   }
 
-  /** Sends everything, whatever room there is: the client writes nothing after this. */
+  /** Sends all commands that are not held, even without room: the client writes nothing after this, and may exit. */
   sendAll(): void {
+    holdWhatIsDue();
+    if (!this.#mayLeave) return;
+    if (!this.#outlet.isInTime) this.#readNewsFirst();
     this.#send(Infinity);
+  }
+
+  /** The master may have been replaced during a long turn. Its replies would then acknowledge writes that are lost. */
+  #readNewsFirst(): void {
+    this.socket.pause();
+    afterNews(() => void (this.#isHeld ? this.socket.destroy() : this.socket.resume()));
   }
 
   /**
@@ -113,8 +123,17 @@ export class PacedWrites {
       const { room } = this.#outlet;
       // The outlet calls this again when there is room.
       if (room === 0) return;
+      const only = this.#kept.length === 1 ? this.#kept[0] : undefined;
+      if (only !== undefined && isCommand(only)) return this.#sendOnly(only);
       this.#send(room);
     }
+  }
+
+  /** The usual case, which needs no list. */
+  #sendOnly(command: string): void {
+    this.#kept.pop();
+    this.#outlet.sentCommand(command);
+    pass(this.socket, command);
   }
 
   get #mayLeave(): boolean {

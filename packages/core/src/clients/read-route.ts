@@ -4,7 +4,7 @@ import { isRead } from './effects.ts';
 const begins: ReadonlySet<string> = new Set(['watch', 'multi']);
 const ends: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard']);
 
-/** What a client has written, or the clients of a pool: for a while, a replica may lack it. */
+/** The writes of a client or a pool. For a while, a replica may lack them. */
 export class OwnWrites {
   readonly #afterWriteMs: number;
   readonly #now: () => number;
@@ -23,11 +23,12 @@ export class OwnWrites {
   /** A write was given. The returned function is to be called when it has its answer. */
   write(): () => void {
     this.#writing++;
-    return () => {
-      this.#writing--;
-      this.#wroteAt = this.#now();
-    };
+    return this.#answered;
   }
+
+  readonly #answered = (): void => {
+    if (--this.#writing === 0) this.#wroteAt = this.#now();
+  };
 }
 
 /** Decides whether the master or a replica gets a command, so that a client reads what it has written. */

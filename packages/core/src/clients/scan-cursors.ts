@@ -16,9 +16,9 @@ export function cursorPosition(command: string): number | undefined {
 /** A cursor is the number of a bucket, so it is far below this. */
 const endOfCursor = 2 ** 32;
 const mostRestarts = 7;
-/** The restarts are above the server's cursor, and the server's mark is above the restarts. */
+/** From its lowest bits up, a marked cursor has the server's cursor, the number of restarts and the server's mark. */
 const endOfRestarts = endOfCursor * (mostRestarts + 1);
-/** What a cursor and its marks come to is exact as a number of JavaScript. */
+/** A marked cursor must be a safe integer. */
 const endOfMark = 2 ** 53 / endOfRestarts;
 
 interface Marked {
@@ -46,7 +46,7 @@ export class ScanCursors {
   }
 
   /**
-   * The cursor to send for the one that a program gives.
+   * Turns a program's cursor into the cursor for this server.
    *
    * @throws SwitchmasterError `SCAN_INTERRUPTED` where the scan has begun again too often: it would never end.
    */
@@ -59,7 +59,7 @@ export class ScanCursors {
     throw new SwitchmasterError('SCAN_INTERRUPTED', message);
   }
 
-  /** The cursor to give to the program for the one that the server has answered; `given` is the program's last one. */
+  /** Marks the server's cursor for the program. `given` is the program's previous cursor. */
   toReturn(answered: string, given: string): string {
     if (!isCursor(answered)) return answered;
     const cursor = Number(answered);
@@ -71,7 +71,7 @@ export class ScanCursors {
   }
 }
 
-/** `0` is the end of a scan, and its begin. */
+/** `0` begins and ends a scan, so it is never marked. */
 function isCursor(text: string): boolean {
   return /^[1-9]\d*$/.test(text);
 }
@@ -83,7 +83,7 @@ function marksOf(given: string): Marked | undefined {
   return { mark: Math.floor(value / endOfRestarts), restarts };
 }
 
-/** The same for the same server in every process; never 0. */
+/** A server has the same mark in every process. A mark is never 0. */
 function markOf(server: string): number {
   let hash = 0x811c9dc5;
   for (const letter of server) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193) >>> 0;

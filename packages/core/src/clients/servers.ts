@@ -1,15 +1,14 @@
 import type { PeerCertificate } from 'node:tls';
-import type { NodeAddress } from '../address.ts';
+import type { NodeAddress, ServerKind } from '../address.ts';
 import { stayAwake } from '../clock.ts';
 import { invalid } from '../invalid.ts';
 import { openNode } from '../nodes/node.ts';
-import { checkResolverOptions, type Deployment } from '../resolver/options.ts';
-import { isSentinelSet } from '../sentinels/sentinel-set.ts';
+import { checkResolverOptions } from '../options/deployment.ts';
+import type { Deployment } from '../options/contract.ts';
+import { isSentinelSet } from '../sentinels/contract.ts';
 import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
-
-export type ServerKind = 'sentinel' | 'node';
 
 /** An authenticated connection to one server, on RESP2, for questions of your own. It does not dial again. */
 export interface ServerConnection extends Disposable {

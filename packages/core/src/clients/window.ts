@@ -1,10 +1,10 @@
-/** How long the master may take for what is unanswered when a hold begins. */
+/** How long the master may take for the commands that are unanswered when a hold begins. */
 const drainMs = 5;
-/** As many commands of a healthy master take a millisecond. The pace is not known at first, nor is it ever taken for higher. */
+/** Commands per millisecond of a healthy master: the first guess of the pace, and its upper limit. */
 const usualPace = 200;
 /**
  * So many commands may take longer: a client whose answers take more than 10 ms is held 52 ms before the promotion at the
- * latest (see `spareMs()`).
+ * latest (see `finishWithinMs()`).
  */
 const few = { commands: 100, drainMs: 40 } as const;
 /** One command that the master runs, and one that is there when it has finished. */
@@ -14,7 +14,7 @@ const shortestMs = 0.01;
 /** A long way, or a busy machine, delays some answers. Where the master is slow, all answers of a second are. */
 const slowForMs = 1000;
 
-/** What is answered from the moment at which a command is sent until its answer comes. It tells the pace. */
+/** The time from the sending of one command to its answer. The number of answers in that time tells the pace. */
 interface Round {
   readonly until: number;
   readonly since: number;
@@ -25,8 +25,8 @@ interface Round {
 
 /**
  * How many commands may be unanswered on one connection. A command that is on the wire when a replica is promoted is
- * still run by the old master, and lost; so there are never more than the master answers before that. As many keep it
- * busy, and nothing is slower.
+ * still run by the old master, and lost; so there are never more than the master answers before that. That number
+ * still keeps the master busy.
  */
 export class Window {
   #sent = 0;

@@ -1,6 +1,6 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { leave, wait, type Decision } from './decision.ts';
-import { isFresh } from './evidence.ts';
+import { isFresh } from './proof.ts';
 import type { Outage } from './outage.ts';
 import { pauseIn } from './pause.ts';
 
@@ -11,7 +11,7 @@ import { pauseIn } from './pause.ts';
  */
 export const leastDownAfterMs = 1000;
 
-/** How long to wait for the sentinels to be set to that, for the time being: see `Patience`. */
+/** How long to wait for `Patience` to raise a shorter `down-after-milliseconds`. */
 const patienceMs = 500;
 
 /** Why a failover that the guard orders would do harm here, whatever has become of the master. */

@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import type { Sentinels } from '../judgement/consensus.ts';
+import type { SentinelViews } from '../judgement/consensus.ts';
 import type { GuardEvent } from '../judgement/guard-event.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import type { Command } from '../wire/refusal.ts';
@@ -11,7 +11,7 @@ export interface GuardContext {
   readonly name: string;
   readonly settings: GuardSettings;
   /** The sentinels as they are known now. */
-  sentinels(): Sentinels;
+  sentinels(): SentinelViews;
   /** Sends commands to a sentinel that is connected. */
   request(sentinel: string, commands: readonly Command[]): Promise<Reply[]>;
   endpoint(address: NodeAddress): Endpoint;

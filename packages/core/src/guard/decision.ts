@@ -4,11 +4,11 @@ import type { GuardReason } from '../judgement/guard-event.ts';
 export type Decision =
   /** Decide again at a known time. */
   | { readonly do: 'wait'; readonly why: GuardReason; readonly until: number }
-  /** Ask all sentinels to vote for this one. */
+  /** Ask all sentinels to vote for `sentinel`. */
   | { readonly do: 'elect'; readonly sentinel: string; readonly id: string; readonly epoch: number }
-  /** It was elected: tell it to fail over. */
+  /** Tell the elected sentinel to fail over. */
   | { readonly do: 'order'; readonly sentinel: string }
-  /** Leave it to the sentinels, as long as this reason stands. */
+  /** Leave the failover to the sentinels while the reason lasts. */
   | { readonly do: 'leave'; readonly why: GuardReason };
 
 export const wait = (why: GuardReason, until: number): Decision => ({ do: 'wait', why, until });

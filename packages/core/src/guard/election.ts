@@ -8,9 +8,9 @@ const voteMs = 300;
 const nextVoteMs = 2000;
 
 /**
- * `SENTINEL FAILOVER` begins a failover without a vote. So the guard has the sentinels vote first, with the command
- * that they use among themselves. Each has one vote in an epoch, and begins no failover of its own for some time after
- * it.
+ * `SENTINEL FAILOVER` begins a failover without a vote. So the guard first holds an election, with the command that
+ * sentinels use among themselves. A sentinel has one vote in an epoch, and begins no failover for some time after
+ * voting.
  */
 export function election(outage: Outage, { key, id }: Nominee, needed: number, now: number): Decision {
   const { ballot } = outage;
@@ -22,8 +22,8 @@ export function election(outage: Outage, { key, id }: Nominee, needed: number, n
   const isOpen = now <= ballot.at + voteMs;
   if (won >= needed && isOpen) return { do: 'order', sentinel: key };
   if (isOpen && won + ballot.asked - votes.length >= needed) return wait('election', ballot.at + voteMs);
-  // A sentinel does not vote in an epoch that is over, and does not tell the current one, which all masters share. So
-  // each step is twice as long as the one before.
+  // A sentinel does not vote in a past epoch, and does not tell its current epoch, which all masters share. So the
+  // guard searches upwards in doubling steps.
   if (votes.some((vote) => (vote?.epoch ?? 0) < ballot.epoch))
     return elect(ballot.epoch + 2 * (ballot.epoch - ballot.before));
   return now < ballot.at + nextVoteMs

@@ -2,13 +2,13 @@ import { sameAddress } from '../address.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import type { Observation, Topology } from '../judgement/topology.ts';
 import type { GuardContext } from './context.ts';
-import { harmlessOrders } from './answers.ts';
+import { harmlessOrders } from './inquiry.ts';
 import { Patience } from './patience.ts';
 import { Vigil } from './vigil.ts';
 
 /**
- * Has the sentinels replace a master that is gone before they would by themselves. It does nothing until the resolver,
- * which is connected to the master, reports that it is lost.
+ * Has the sentinels replace a dead master sooner than they would by themselves. The guard is idle until the resolver
+ * loses its connection to the master.
  */
 export class Guard {
   readonly #context: GuardContext;

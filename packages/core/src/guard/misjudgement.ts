@@ -1,8 +1,8 @@
 import { addressKey } from '../address.ts';
 import { leave, wait, type Decision } from './decision.ts';
-import { isFresh, witnesses } from './evidence.ts';
+import { isFresh, testimonies } from './proof.ts';
 import type { Outage } from './outage.ts';
-import type { ListedReplica, ReplicaAnswer, SentinelAnswer } from './answers.ts';
+import type { ListedReplica, ReplicaAnswer, SentinelAnswer } from './inquiry.ts';
 
 /** What `sentinelSelectSlave()` sorts by: the first is promoted. */
 interface Rank {
@@ -13,9 +13,9 @@ interface Rank {
 
 interface Candidate {
   readonly truth: Rank;
-  /** What the sentinel may know of it when it chooses. */
+  /** The ranks that the sentinel may have for this replica when it chooses. */
   readonly seen: readonly Rank[];
-  /** Whether the sentinel may leave it out: once the master counts as down, `INFO` may be no older than 5 s. */
+  /** Whether the sentinel may skip this replica: once the master is down, `INFO` must be at most 5 s old. */
   readonly mayBeOld: boolean;
 }
 
@@ -57,7 +57,7 @@ function isFit({ isUp, priority, infoAgeMs, linkDownMs }: ListedReplica, answer:
 
 /** Whether only the sentinel reaches a replica that may have the most data. */
 function isAnyUnheard(outage: Outage, heard: ReadonlyMap<string, ReplicaAnswer>, now: number): boolean {
-  const listed = witnesses(outage, now).flatMap(([, { answer }]) => answer.replicas);
+  const listed = testimonies(outage, now).flatMap(([, { answer }]) => answer.replicas);
   return listed.some((one) => one.isUp && one.priority !== 0 && !heard.has(keyOf(one)));
 }
 

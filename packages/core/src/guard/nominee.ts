@@ -1,8 +1,8 @@
 import { addressKey } from '../address.ts';
 import { longestMs } from '../clock.ts';
-import type { SentinelView, Sentinels } from '../judgement/consensus.ts';
+import type { SentinelView, SentinelViews } from '../judgement/consensus.ts';
 import { leave, wait, type Decision } from './decision.ts';
-import { isFresh } from './evidence.ts';
+import { isFresh } from './proof.ts';
 import type { Outage } from './outage.ts';
 import { isRefused } from './refused.ts';
 
@@ -13,25 +13,27 @@ export interface Nominee {
 
 /** How long to wait for a sentinel that does not answer this guard: another guard may reach it. */
 const turnMs = 2000;
+/** How long a dead leader's `SLAVEOF NO ONE` may take to arrive, and to show in the answers of the replica. */
+const lastOrderMs = 2000;
 
 /**
- * The sentinel that is to fail over. Every guard uses the same order: by id, and those on the master's host last, since
- * they may be lost with it. The next one has its turn when the time of the one before is over.
+ * The sentinel that is to fail over. All guards give sentinels their turns in the same order: by id, but sentinels on
+ * the master's host last, since they may be lost with the master.
  */
-export function nominee(outage: Outage, sentinels: Sentinels, now: number): Nominee | Decision {
-  const before = unfinished(outage, sentinels, now);
+export function nominee(outage: Outage, sentinels: SentinelViews, now: number): Nominee | Decision {
+  const before = unfinished(outage, sentinels, now) ?? justDied(outage, sentinels, now);
   if (before) return before;
   let turnEnds = outage.since + turnMs;
   for (const [key, view] of inTurn(outage, sentinels)) {
     const answer = outage.sentinels.get(key)?.answer;
     if (outage.orders.has(key)) {
-      // Had it begun a failover, it would say so in every answer after that one.
+      // Only an answer from after the order shows that the sentinel has begun no failover.
       const obeyedAt = outage.orders.get(key) ?? Infinity;
       const until = outage.since + 2 * (answer?.failoverTimeoutMs ?? longestMs);
-      if (!isGone(view) && !(answer && answer.askedAt > obeyedAt) && now < until) return wait('turn', until);
+      if (!isDead(view) && !(answer && answer.askedAt > obeyedAt) && now < until) return wait('turn', until);
     } else if (answer && isFresh(answer, now)) {
       if (!answer.isTilted && view.id !== undefined) return { key, id: view.id };
-    } else if (!isGone(view)) {
+    } else if (!isDead(view)) {
       if (now < turnEnds) return wait('turn', turnEnds);
       turnEnds += turnMs;
     }
@@ -39,7 +41,7 @@ export function nominee(outage: Outage, sentinels: Sentinels, now: number): Nomi
   return leave('no-sentinel');
 }
 
-function inTurn({ master }: Outage, sentinels: Sentinels): (readonly [string, SentinelView])[] {
+function inTurn({ master }: Outage, sentinels: SentinelViews): (readonly [string, SentinelView])[] {
   const rank = ({ address, id = '~' }: SentinelView): string =>
     `${address.host === master.host ? 1 : 0} ${id}`;
   return [...sentinels].sort(([, a], [, b]) => (rank(a) < rank(b) ? -1 : 1));
@@ -49,20 +51,33 @@ function inTurn({ master }: Outage, sentinels: Sentinels): (readonly [string, Se
  * An elected sentinel that cannot be reached may have promoted a replica that cannot be reached either. The other
  * sentinels wait for twice the `failover-timeout` then, and so does the guard.
  */
-function unfinished(outage: Outage, sentinels: Sentinels, now: number): Decision | undefined {
+function unfinished(outage: Outage, sentinels: SentinelViews, now: number): Decision | undefined {
   const { ballot, orders } = outage;
   for (const { answer, votedBefore } of outage.sentinels.values()) {
     const { vote, failoverTimeoutMs } = answer;
-    const isOurs = vote?.id === ballot?.id && orders.size === 0;
-    if (vote === undefined || vote.epoch <= votedBefore || isOurs) continue;
+    if (vote === undefined || vote.epoch <= votedBefore) continue;
     const [key = '', view] = [...sentinels].find(([, { id }]) => id === vote.id) ?? [];
     const heard = outage.sentinels.get(key)?.answer;
-    const isKnown = (heard && isFresh(heard, now)) || (view && isGone(view));
+    const answers = heard !== undefined && isFresh(heard, now);
+    // This guard's own election. A nominee that does not answer may have got the order from another guard.
+    if (answers && vote.id === ballot?.id && orders.size === 0) continue;
+    const isKnown = answers || (view && isDead(view));
     if (isKnown && areAllHeard(outage, now)) continue;
     const until = outage.since + 2 * failoverTimeoutMs;
     if (now < until) return wait('turn', until);
   }
   return undefined;
+}
+
+/** An elected sentinel that has just died may have promoted a replica that does not say so yet. */
+function justDied(outage: Outage, sentinels: SentinelViews, now: number): Decision | undefined {
+  const elected = [...outage.sentinels.values()].flatMap(({ answer: { vote, configEpoch } }) =>
+    vote && vote.epoch > configEpoch ? [vote.id] : [],
+  );
+  if (outage.ballot) elected.push(outage.ballot.id);
+  const dead = [...sentinels.values()].filter((view) => isDead(view) && elected.some((id) => id === view.id));
+  const until = Math.max(...dead.map(({ lastSeenAt }) => lastSeenAt + lastOrderMs));
+  return now < until ? wait('turn', until) : undefined;
 }
 
 function areAllHeard({ sentinels, replicas }: Outage, now: number): boolean {
@@ -73,7 +88,7 @@ function areAllHeard({ sentinels, replicas }: Outage, now: number): boolean {
   });
 }
 
-/** Its host refuses connections, so its process is gone and leads no failover. */
-function isGone({ state, error }: SentinelView): boolean {
+/** The sentinel's host refuses connections, so its process is gone. */
+function isDead({ state, error }: SentinelView): boolean {
   return state === 'lost' && isRefused(error);
 }

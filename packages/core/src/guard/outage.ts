@@ -1,17 +1,17 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import type { ReplicaAnswer, SentinelAnswer, Sign, Vote } from './answers.ts';
+import type { ReplicaAnswer, SentinelAnswer, Sign, Vote } from './inquiry.ts';
 
-/** The time during which all looks showed the same. */
+/** A time during which the answers did not change. */
 export interface Span {
   readonly since: number;
   readonly until: number;
 }
 
-export interface Witness {
+export interface Testimony {
   readonly answer: SentinelAnswer;
   /** The time without a link to the master. */
   readonly cut: Span | undefined;
-  /** The epoch of the vote that it had cast when it was first asked. */
+  /** The epoch of the sentinel's last vote when the guard first asked. */
   readonly votedBefore: number;
 }
 
@@ -22,7 +22,7 @@ export interface Ballot {
   /** The epoch of the ballot before. */
   readonly before: number;
   readonly at: number;
-  /** How many were asked. */
+  /** How many sentinels were asked. */
   readonly asked: number;
   readonly votes: ReadonlyMap<string, Vote | undefined>;
 }
@@ -31,14 +31,14 @@ export interface Ballot {
 export interface Outage {
   readonly master: NodeAddress;
   readonly since: number;
-  /** Whether it has been probed since. */
+  /** Whether a probe of the master has ended. */
   readonly isProbed: boolean;
-  /** Whether it answered after all. */
+  /** Whether the master has answered again. */
   readonly isOver: boolean;
-  /** The time during which it refused connections: its host is up, and its process is not. */
+  /** The time during which the master refused connections: its host is up, and its process is not. */
   readonly refused: Span | undefined;
-  /** By the keys of their addresses, as in the maps below. */
-  readonly sentinels: ReadonlyMap<string, Witness>;
+  /** All maps here are keyed by `addressKey()`. */
+  readonly sentinels: ReadonlyMap<string, Testimony>;
   readonly replicas: ReadonlyMap<string, ReplicaAnswer>;
   readonly ballot: Ballot | undefined;
   /** The sentinels that were told to fail over, and when each has answered. */
@@ -72,8 +72,7 @@ export function startOutage(master: NodeAddress, now: number): Outage {
   };
 }
 
-/** Adds what was seen to what is known. */
-export function record(outage: Outage, seen: Sight, now: number): Outage {
+export function withSight(outage: Outage, seen: Sight, now: number): Outage {
   switch (seen.type) {
     case 'tick':
       return outage;
@@ -83,8 +82,8 @@ export function record(outage: Outage, seen: Sight, now: number): Outage {
       return { ...outage, isProbed: true, refused, isOver: seen.answer === 'answers' };
     }
     case 'sentinel': {
-      const witness = hear(outage.sentinels.get(seen.sentinel), seen.answer);
-      return { ...outage, sentinels: new Map(outage.sentinels).set(seen.sentinel, witness) };
+      const testimony = hear(outage.sentinels.get(seen.sentinel), seen.answer);
+      return { ...outage, sentinels: new Map(outage.sentinels).set(seen.sentinel, testimony) };
     }
     case 'replica':
       return { ...outage, replicas: new Map(outage.replicas).set(addressKey(seen.address), seen.answer) };
@@ -110,7 +109,7 @@ export function record(outage: Outage, seen: Sight, now: number): Outage {
  * A sentinel dials a lost master each second, and takes itself for connected until that fails. So it counts as cut off
  * until the master has answered it again.
  */
-function hear(before: Witness | undefined, answer: SentinelAnswer): Witness {
+function hear(before: Testimony | undefined, answer: SentinelAnswer): Testimony {
   const since = before?.cut?.since;
   const isCut = !answer.hasLink || (since !== undefined && answer.silentMs >= answer.at - since);
   return {

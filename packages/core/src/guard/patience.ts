@@ -5,36 +5,35 @@ import { asMap, ReplyError } from '../wire/resp/reply.ts';
 import { leastDownAfterMs } from './abstention.ts';
 import type { GuardContext } from './context.ts';
 
-/** Longer than it takes to dial a new master, on a busy machine as well. */
+/** Longer than a sentinel needs to dial a new master, even on a busy machine. */
 const patientMs = 2000;
-/** The old value is kept to 10 ms. */
-const unitMs = 10;
+const roundToMs = 10;
 /** How often to look whether a sentinel has heard the new master. */
 const lookMs = 200;
-/** Then the longer time stays until the next guard comes. It does no harm. */
+/** When to stop trying to restore. The raised value does no harm, and the next guard restores it. */
 const latestMs = 30_000;
 
 /**
- * The `down-after-milliseconds` of a failover. It tells by itself what was there before, since the guard that sets it may not be
- * there to set it back: 2601 stands for 600. Nobody else would choose such a number.
+ * The raised `down-after-milliseconds`. The number encodes the old value, since the guard may die before it restores
+ * that value: 2601 stands for 600. Nobody else would choose such a number.
  */
 export function withPatience(downAfterMs: number): number {
-  return patientMs + Math.ceil(downAfterMs / unitMs) * unitMs + 1;
+  return patientMs + Math.ceil(downAfterMs / roundToMs) * roundToMs + 1;
 }
 
-/** What was there before; `undefined` if no guard has raised it. */
+/** The old `down-after-milliseconds`; `undefined` if no guard has raised it. */
 export function patienceIn(downAfterMs: number): number | undefined {
   const before = downAfterMs - patientMs - 1;
-  return before > 0 && before <= leastDownAfterMs && before % unitMs === 0 ? before : undefined;
+  return before > 0 && before <= leastDownAfterMs && before % roundToMs === 0 ? before : undefined;
 }
 
 /**
- * Has sentinels wait longer during a failover that would take the new master for dead before they have dialled it. Where the
- * guard may not set that, it stays out.
+ * Raises a short `down-after-milliseconds` during a failover. Otherwise the sentinels would take the new master for
+ * dead before they dial it. A guard without the right to raise the value orders no failover.
  */
 export class Patience {
   readonly #context: GuardContext;
-  /** Sentinels that let us set nothing. */
+  /** Sentinels that refuse `SENTINEL SET`. */
   readonly #strict = new Set<string>();
   /** Sentinels that may have to be set back, and until when to try. */
   readonly #open = new Map<string, number>();
@@ -44,13 +43,13 @@ export class Patience {
     this.#context = context;
   }
 
-  /** Called with what a sentinel is set to, as long as the master is lost. */
+  /** Called with each sentinel's `down-after-milliseconds` while the master is lost. */
   ask(sentinel: string, downAfterMs: number): void {
     if (downAfterMs >= leastDownAfterMs || downAfterMs <= 0 || this.#strict.has(sentinel)) return;
     this.#set(sentinel, withPatience(downAfterMs)).catch(() => {});
   }
 
-  /** Sets back what a guard has raised, be it this one or one that is gone, as soon as the master answers the sentinel. */
+  /** Restores the value that any guard has raised, as soon as the master answers the sentinel. */
   restore(sentinels: Iterable<string>): void {
     for (const sentinel of sentinels) this.#open.set(sentinel, now() + latestMs);
     this.#look();

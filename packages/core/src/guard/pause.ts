@@ -13,9 +13,9 @@ const units = 10_000;
 const leastMinutes = 10;
 
 /**
- * The value to set for a pause of whole minutes, from ten on. It tells by itself what was there before, since the process
- * that sets it may not be there to set it back: 1,800,500 is a pause of 30 minutes, and 5000 before it. Nobody else would
- * choose such a number. `undefined` where the old value does not fit.
+ * The `down-after-milliseconds` for a pause of ten or more whole minutes. The number encodes the old value, since the
+ * process may die before it restores that value: 1,800,500 stands for a pause of 30 minutes and an old value of 5000.
+ * Nobody else would choose such a number. `undefined` if the old value does not fit.
  */
 export function withPause(downAfterMs: number, minutes: number): number | undefined {
   const code = downAfterMs / unitMs;

@@ -2,10 +2,10 @@ import { isSwitchmasterError } from '../errors.ts';
 import { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
-import type { Sign } from './answers.ts';
+import type { Sign } from './inquiry.ts';
 import { isRefused } from './refused.ts';
 
-/** Tries a fresh connection without credentials: even a refusal shows that the master is alive. */
+/** Tries a fresh connection without credentials: even `NOAUTH` shows that the master is alive. */
 export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<Sign> {
   let connection: Connection | undefined;
   try {

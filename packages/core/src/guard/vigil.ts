@@ -5,25 +5,25 @@ import type { GuardEvent } from '../judgement/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
 import { isRefusal, refused } from '../wire/refusal.ts';
-import { decide } from './decide.ts';
+import { nextAction } from './next-action.ts';
 import type { Decision } from './decision.ts';
 import type { GuardContext } from './context.ts';
-import { record, startOutage, type Outage, type Sight } from './outage.ts';
-import { nextLook } from './pace.ts';
+import { withSight, startOutage, type Outage, type Sight } from './outage.ts';
+import { nextLook } from './next-look.ts';
 import type { Patience } from './patience.ts';
 import { probe } from './probe.ts';
 import { isRefused } from './refused.ts';
 import {
   emptinessQuestions,
-  isEmpty,
+  hasNoData,
   readReplica,
   readSentinel,
   readVote,
   replicaQuestions,
   sentinelQuestions,
-} from './answers.ts';
+} from './inquiry.ts';
 
-/** One outage of a master: asks everybody again and again, and does what `decide` says, until it is over. */
+/** Polls all servers during one outage of a master, and carries out the decisions of `nextAction`. */
 export class Vigil {
   readonly master: NodeAddress;
   readonly #context: GuardContext;
@@ -45,7 +45,7 @@ export class Vigil {
     const begun = startOutage(master, at);
     // With any other error the master may be there, and loading its data.
     this.#outage = isRefused(cause)
-      ? record(begun, { type: 'master', answer: 'refused', askedAt: at }, at)
+      ? withSight(begun, { type: 'master', answer: 'refused', askedAt: at }, at)
       : begun;
     this.#look();
   }
@@ -61,7 +61,7 @@ export class Vigil {
     if (this.#told) this.#tell({ action: 'end', reason });
   }
 
-  /** The master answers again, and its replicas are about to copy what it has. */
+  /** The master answers again. If it came back empty, its replicas are about to delete their data. */
   async #end(): Promise<void> {
     this.#cancel();
     const isFeared = [...this.#outage.replicas.values()].some(({ hasKeys }) => hasKeys);
@@ -72,7 +72,7 @@ export class Vigil {
   async #isMasterEmpty(): Promise<boolean> {
     const connection = await openNode(this.#context.endpoint(this.master), this.#closing.signal);
     try {
-      return isEmpty(await connection.requestAll(emptinessQuestions));
+      return hasNoData(await connection.requestAll(emptinessQuestions));
     } finally {
       connection.destroy();
     }
@@ -128,10 +128,10 @@ export class Vigil {
   #see(seen: Sight): void {
     if (this.isOver || this.#outage.isOver) return;
     const at = now();
-    this.#outage = record(this.#outage, seen, at);
+    this.#outage = withSight(this.#outage, seen, at);
     if (this.#outage.isOver) return void this.#end();
     if (!this.#outage.isProbed) return this.#lookAt(nextLook(this.#outage, undefined, at));
-    const decision = decide(this.#outage, this.#context.sentinels(), this.#context.settings, at);
+    const decision = nextAction(this.#outage, this.#context.sentinels(), this.#context.settings, at);
     this.#announce(decision);
     if (decision.do === 'elect') return this.#elect(decision);
     if (decision.do === 'order') return this.#order(decision.sentinel);

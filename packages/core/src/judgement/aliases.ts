@@ -2,9 +2,9 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Report } from './sentinel-messages.ts';
 import type { Topology } from './topology.ts';
 
-/*
- * Some sentinels may name a node by its host name, and others by its IP address. Where connections to both addresses have
- * led to the same place, the node is one, and its second address stands for the first.
+/**
+ * Sentinels may name one node by its host name and by its IP address. If connections to both addresses lead to the same
+ * place, the second address becomes an alias of the first.
  */
 
 /** Learns from the answer that a node has just given at this address. */

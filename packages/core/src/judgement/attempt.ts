@@ -6,17 +6,17 @@ import { announced } from './evidence.ts';
 import type { Topology } from './topology.ts';
 
 /**
- * The node that a client without us would dial now: the one that the sentinels name, whether it answers or not, or else
- * the last one that they have named. `undefined` while there is none, and while traffic is held.
+ * The node that a plain client would dial now: the master that the sentinels name or last named, even if it does not
+ * answer. `undefined` before any master is named, and while traffic is held.
  */
 export function nodeToTry(t: Topology, now: number): NodeAddress | undefined {
   if (t.hold) return undefined;
-  // Sentinels that were not asked since may still name the old one.
+  // Sentinels that were not asked since the move may still name the old master.
   if (t.verified && t.master) return t.master;
   return announced(t, now)?.address ?? t.master ?? nodeAlone(t);
 }
 
-/** Without Sentinel, the option `nodes` names it. */
+/** Without Sentinel, the option `nodes` names the node. */
 function nodeAlone({ settings, sentinels }: Topology): NodeAddress | undefined {
   const [view] = sentinels.values();
   return settings.withoutSentinel && view?.error ? view.address : undefined;

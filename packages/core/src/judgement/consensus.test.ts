@@ -7,7 +7,7 @@ import {
   nominations,
   voters,
   witnesses,
-  type Sentinels,
+  type SentinelViews,
   type SentinelView,
 } from './consensus.ts';
 
@@ -57,7 +57,7 @@ const refuses = (name: string): SentinelView => view(name, 'connected', undefine
 const says = (name: string, master: NodeAddress | null, said: Omit<Said, 'master'> = {}): SentinelView =>
   view(name, 'connected', { master, ...said });
 
-const sentinels = (...views: readonly SentinelView[]): Sentinels =>
+const sentinels = (...views: readonly SentinelView[]): SentinelViews =>
   new Map(views.map((one) => [addressKey(one.address), one]));
 const names = (views: readonly SentinelView[]): string => views.map(({ address }) => address.host).join(' ');
 

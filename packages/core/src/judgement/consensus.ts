@@ -4,13 +4,13 @@ import type { Report } from './sentinel-messages.ts';
 /** One sentinel, as the topology sees it. */
 export interface SentinelView {
   readonly address: NodeAddress;
-  /** Its own 40-character id, once it has told it. */
+  /** The sentinel's 40-character id, once it is known. */
   readonly id: string | undefined;
   readonly configured: boolean;
   readonly state: 'connecting' | 'connected' | 'lost';
-  /** When the last byte came from it; the start of the resolver if none has. */
+  /** When the sentinel's last byte came. Before the first byte: when the resolver started. */
   readonly lastSeenAt: number;
-  /** What it last said, as long as it is connected. */
+  /** The last report, while the sentinel is connected. */
   readonly report:
     | (Report & {
         readonly askedAt: number;
@@ -22,9 +22,9 @@ export interface SentinelView {
   readonly error: Error | undefined;
 }
 
-export type Sentinels = ReadonlyMap<string, SentinelView>;
+export type SentinelViews = ReadonlyMap<string, SentinelView>;
 
-/** An address that sentinels name, with the highest config epoch under which they do, and who they are. */
+/** A named master, the sentinels that name it, and their highest config epoch. */
 export interface Nomination {
   readonly address: NodeAddress;
   readonly configEpoch: number;
@@ -35,9 +35,9 @@ export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** Computes a result once for each map of sentinels, which never changes and is asked about often. */
-function once<T>(work: (sentinels: Sentinels) => T): (sentinels: Sentinels) => T {
-  let last: { readonly sentinels: Sentinels; readonly result: T } | undefined;
+/** Keeps the result for the last map of sentinels. A map never changes, and many rules read it. */
+function once<T>(work: (sentinels: SentinelViews) => T): (sentinels: SentinelViews) => T {
+  let last: { readonly sentinels: SentinelViews; readonly result: T } | undefined;
   return (sentinels) => {
     if (last?.sentinels !== sentinels) last = { sentinels, result: work(sentinels) };
     return last.result;
@@ -45,11 +45,11 @@ function once<T>(work: (sentinels: Sentinels) => T): (sentinels: Sentinels) => T
 }
 
 /**
- * The sentinels that count for a majority: those that are connected, and those that a connected one names. A configured
- * one that nobody names was replaced: it is dialled again, and does not count. While no sentinel names any other, as
- * after `SENTINEL RESET`, all configured ones count.
+ * The sentinels that count for a majority: connected sentinels and the peers that they name. A configured sentinel that
+ * nobody names was replaced: it is still dialled, but does not count. If no sentinel names a peer, as after `SENTINEL
+ * RESET`, all configured sentinels count.
  */
-export const voters: (sentinels: Sentinels) => readonly SentinelView[] = once((sentinels) => {
+export const voters: (sentinels: SentinelViews) => readonly SentinelView[] = once((sentinels) => {
   const views = [...sentinels.values()];
   const peers = views.flatMap((view) => (view.state === 'connected' && view.report ? view.report.peers : []));
   const named = new Set(peers.flatMap((peer) => [peer.id, addressKey(peer.address)]));
@@ -65,7 +65,7 @@ export const voters: (sentinels: Sentinels) => readonly SentinelView[] = once((s
 type Witness = readonly [key: string, report: Report & { readonly askedAt: number }];
 
 /** The sentinels that are connected and have said which address the master has. */
-export const witnesses: (sentinels: Sentinels) => readonly Witness[] = once((sentinels) =>
+export const witnesses: (sentinels: SentinelViews) => readonly Witness[] = once((sentinels) =>
   [...sentinels].flatMap(([key, view]): Witness[] =>
     view.state === 'connected' && view.report?.master ? [[key, view.report]] : [],
   ),
@@ -75,7 +75,7 @@ export const witnesses: (sentinels: Sentinels) => readonly Witness[] = once((sen
  * Every address that is named, the best first: the highest config epoch wins, and among equals (possible
  * after `SENTINEL RESET`) the one that more sentinels name.
  */
-export const nominations: (sentinels: Sentinels) => readonly Nomination[] = once((sentinels) => {
+export const nominations: (sentinels: SentinelViews) => readonly Nomination[] = once((sentinels) => {
   const byAddress = new Map<string, { address: NodeAddress; configEpoch: number; supporters: string[] }>();
   for (const [key, report] of witnesses(sentinels)) {
     if (report.master === undefined) continue;
@@ -91,13 +91,13 @@ export const nominations: (sentinels: Sentinels) => readonly Nomination[] = once
 });
 
 /** Whether a first decision may be taken: a majority has answered, or nobody is left to wait for. */
-export function mayDecide(sentinels: Sentinels): boolean {
+export function mayDecide(sentinels: SentinelViews): boolean {
   const answered = witnesses(sentinels).length;
   if (answered === 0) return false;
   return answered >= majorityOf(voters(sentinels).length) || ![...sentinels.values()].some(isPending);
 }
 
-/** Still to answer for the first time, or to fail. */
+/** The sentinel has neither answered nor failed yet. */
 export function isPending(view: SentinelView): boolean {
   if (view.state === 'connected') return view.report === undefined && view.error === undefined;
   return view.state === 'connecting' && view.error === undefined;

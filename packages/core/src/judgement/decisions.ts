@@ -28,13 +28,13 @@ type Emit = (change: Change) => void;
 type Rule = (topology: Topology, now: number, emit: Emit) => Topology;
 
 /**
- * How long after a promotion the sentinels may take to agree to it before its leader, if it is lost, counts
- * as having told nobody. A leader asks the promoted replica for `INFO` each second and announces what it
- * hears at once, so a promotion that is announced at all is announced within 1.1 s.
+ * If the leader is lost and the sentinels have not agreed this long after a promotion, the leader has told nobody. A
+ * leader asks the promoted replica for `INFO` each second and announces the new role at once, so an announcement comes
+ * within 1.1 s or never.
  */
 const announcementTimeoutMs = 1500;
 
-/** Applies every rule once. The first ones settle earlier decisions, and the others take new ones. */
+/** Applies every rule once: first the rules that settle earlier decisions, then the rules that take new ones. */
 export function decide(topology: Topology, now: number, emit: Emit): Topology {
   return rules.reduce((current, rule) => rule(current, now, emit), topology);
 }
@@ -50,7 +50,7 @@ const agree: Rule = (t) => {
   return { ...t, configEpoch, provisional: agreed ? undefined : t.provisional };
 };
 
-/** A promotion whose leader gave it up, or is lost without having told anybody, is undone by the majority's word. */
+/** Moves back to the majority's master if the leader gave a promotion up, or was lost before it told anybody. */
 const undo: Rule = (t, now, emit) => {
   const rival = rivalOfProvisional(t);
   if (rival === undefined || t.provisional === undefined) return t;
@@ -62,8 +62,8 @@ const undo: Rule = (t, now, emit) => {
 };
 
 /**
- * The candidate is the master as soon as it says so itself, a second before anybody announces it. Where a sentinel may
- * turn it back, it is the master when it is announced.
+ * Moves as soon as the candidate says `master`, a second before the announcement. If a sentinel may demote the
+ * candidate again, the move waits for the announcement.
  */
 const promote: Rule = (t, now, emit) => {
   const failover = failoverAtHand(t);
@@ -89,7 +89,7 @@ const announce: Rule = (t, now, emit) => {
   return move({ ...t, configEpoch: best.configEpoch }, best.address, reason, provisional, now, emit);
 };
 
-/** Somebody may demote a master without the sentinels. It says itself whose replica it is now. */
+/** Somebody may demote a master without the sentinels. The demoted node then names its new master. */
 const followDemotion: Rule = (t, now, emit) => {
   const successor = successorOf(t);
   return successor && saysMaster(t, successor, now)
@@ -120,7 +120,7 @@ const countReplicas: Rule = (t, now) => {
   return lacksReplicas === t.lacksReplicas ? t : { ...t, lacksReplicas };
 };
 
-/** Both histories are known once the old master was asked again: then it can be said whether anything was lost. */
+/** Reports a loss once the replication histories of the old and the new master are known. */
 const countLoss: Rule = (t, _, emit) => {
   const { succession, master } = t;
   if (succession === undefined || master === undefined || succession.loss?.isFinal) return t;

@@ -8,7 +8,7 @@ export function diagnose(name: string, t: Topology): SwitchmasterError {
   const views = [...t.sentinels.values()];
   if (t.settings.withoutSentinel) return withoutSentinel(name, t);
   const answering = views.filter((view) => view.state === 'connected' && view.report);
-  if (answering.length === 0) return unreachable(name, t);
+  if (answering.length === 0) return noSentinelAnswers(name, t);
   const [best] = nominations(t.sentinels);
   const named = best?.address ?? t.master;
   if (named === undefined) {
@@ -48,8 +48,8 @@ const telling: ReadonlySet<SwitchmasterErrorCode> = new Set([
   'ROLE_MISMATCH',
 ]);
 
-/** An error that somebody has to mend goes before one that may pass. */
-function unreachable(name: string, t: Topology): SwitchmasterError {
+/** A lasting error is reported rather than a passing one. */
+function noSentinelAnswers(name: string, t: Topology): SwitchmasterError {
   const errors = [...t.sentinels.values()].flatMap(({ error }) =>
     error ? [asSwitchmasterError(error, 'SENTINELS_UNREACHABLE')] : [],
   );
@@ -66,7 +66,7 @@ export function explain(name: string, t: Topology, address: NodeAddress, error: 
   if (t.settings.withoutSentinel) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const cause = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   if (telling.has(cause.code)) return cause;
-  // The address of a master that was reached before is right.
+  // If the master was reached before, its address is not the problem.
   const cure =
     t.master && sameAddress(t.master, address)
       ? ''

@@ -34,8 +34,8 @@ export interface ReleaseEvent {
 }
 
 /**
- * What waited in the clients of this resolver when a hold ended, as far as they can say: those of ioredis and node-redis can
- * while they are connected.
+ * The commands that waited in this resolver's clients when a hold ended. Only connected ioredis and node-redis clients
+ * report them.
  */
 export interface ResumeEvent extends Waiting {
   readonly name: string;
@@ -54,12 +54,12 @@ export interface StaleMasterEvent {
   /** The old master, which still says `master`: what clients write there will be lost. */
   readonly address: NodeAddress;
   readonly master: NodeAddress;
-  /** How long it has gone on as a master since followers left it, in milliseconds. */
+  /** How long the old master has said `master` since followers left it, in milliseconds. */
   readonly forMs: number;
   readonly at: number;
 }
 
-/** What a change of the master has cost, whoever wrote it. */
+/** The writes of all clients that were lost in a change of master. */
 export interface LossEvent {
   readonly name: string;
   /** The old master. */
@@ -67,7 +67,7 @@ export interface LossEvent {
   readonly to: NodeAddress;
   /** How many bytes of writes only the old master has: 0 if nothing was lost, `undefined` if nobody can say. */
   readonly bytes: number | undefined;
-  /** The old master is a replica now, or has been gone for a minute: there will be no other word. */
+  /** No further `loss` follows: the old master is a replica now, or has been gone for a minute. */
   readonly final: boolean;
   readonly at: number;
 }
@@ -81,7 +81,7 @@ export interface MinorityEvent {
   readonly at: number;
 }
 
-/** A server refuses to tell something. Clients work, and with fewer guarantees. Told once for each command. */
+/** A server refuses a command. Clients work, but with fewer guarantees. Emitted once for each command. */
 export interface RestrictedEvent extends Restriction {
   readonly name: string;
   readonly at: number;
@@ -126,14 +126,14 @@ type ChangeEvent = {
 /** The changes that have an event. */
 type ToldChange = Exclude<Change, { type: 'ask' | 'fault' }>;
 
-/** What listeners are told of a change; frozen, since all of them get the same object. */
+/** The event is frozen, since all listeners get the same object. */
 export function toEvent(change: ToldChange, name: string, configEpoch: number, at: number): ChangeEvent {
-  const told = describe(change, name, configEpoch, at);
+  const told = eventOf(change, name, configEpoch, at);
   Object.freeze(told.event);
   return told;
 }
 
-function describe(change: ToldChange, name: string, configEpoch: number, at: number): ChangeEvent {
+function eventOf(change: ToldChange, name: string, configEpoch: number, at: number): ChangeEvent {
   switch (change.type) {
     case 'hold': {
       const { reason, master, candidate } = change;

@@ -38,8 +38,8 @@ export function isOrdered({ stage }: Failover): boolean {
 const leastTickMs = 52;
 
 /**
- * From when on the candidate may be promoted. Its leader chooses it at one tick and promotes it at the next one, and it
- * says when that is.
+ * The earliest moment of the promotion. The leader chooses the candidate at one tick and promotes it at the next. The
+ * leader's report gives the time between ticks.
  */
 export function promotionDueAt(t: Topology, failover: Failover): number {
   const { leader, leaderLost, since, chosenAt } = failover;
@@ -65,15 +65,15 @@ export function mayBeTurnedBack(t: Topology, { leader, candidate }: Failover): b
 }
 
 /**
- * Since when the sentinels have had time to agree to a provisional master. Where all servers were gone, the time begins anew when
- * it is back: its leader may return after the sentinels that have not heard of it.
+ * When the sentinels' time to agree to a provisional master began. After an outage of all servers the time begins again
+ * with the master's return, since the leader may come back later than the other sentinels.
  */
 export function provisionalSince(t: Topology, { since }: Provisional): number {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'master' ? Math.max(since, role.since) : since;
 }
 
-/** The master that replaces a provisional one, once the failover's leader has dropped that. */
+/** The master to go back to after the leader has dropped the provisional master. */
 export function rivalOfProvisional(t: Topology): Nomination | undefined {
   const provisional = t.provisional;
   if (provisional === undefined) return undefined;
@@ -104,7 +104,7 @@ export function announced(t: Topology, now: number): Nomination | undefined {
   return isMajority || isSetUpAnew(t, best, now) ? best : undefined;
 }
 
-/** Whether as many sentinels name the master that followers are on, under the same config epoch: then it stays. */
+/** The current master stays if as many sentinels name it as name its rival, under the same config epoch. */
 function isMatched(t: Topology, { configEpoch, supporters }: Nomination): boolean {
   const ours = nominations(t.sentinels).find(({ address }) => isMaster(t, address));
   return ours?.configEpoch === configEpoch && ours.supporters.length >= supporters.length;
@@ -126,12 +126,12 @@ function isSetUpAnew(t: Topology, { supporters }: Nomination, now: number): bool
   );
 }
 
-/** How long the other sentinels may take once one has named a master: a share of the time until then, and a minimum. */
+/** Once a sentinel has named a master, the others get a share of that sentinel's time on top, but at least a minimum. */
 const patience = { share: 0.5, leastMs: 10 } as const;
 
 /**
- * Until when the first decision waits for a majority. Once the named master has confirmed its role, it does not wait
- * for sentinels that are far slower than the first one. They are heard later, and the highest epoch wins.
+ * Until when the first decision waits for a majority. Once the named master has confirmed its role, the decision does
+ * not wait for far slower sentinels. Their reports count later, and the highest epoch wins.
  */
 export function discoveryDueAt(t: Topology, now: number): number {
   const { startedAt, firstNamedAt, settings } = t;
@@ -145,11 +145,11 @@ export function discoveryDueAt(t: Topology, now: number): number {
 }
 
 /**
- * The master with the highest config epoch. If that node has denied it since then, and most sentinels name another one,
- * theirs counts: a single wrong sentinel must not hide the master.
+ * The master with the highest config epoch. If that node denies being a master and most sentinels name another node,
+ * the other node counts: a single wrong sentinel must not hide the master.
  */
 function preferred(t: Topology): Nomination | undefined {
-  const named = nominations(settled(t));
+  const named = nominations(settledViews(t));
   const denied = deniedNomination(t);
   const majority = majorityOf(voters(t.sentinels).length);
   return (denied && named.find(({ supporters }) => supporters.length >= majority)) ?? named[0];
@@ -157,7 +157,7 @@ function preferred(t: Topology): Nomination | undefined {
 
 /** The node that the highest config epoch names, if it says itself that it is no master. */
 export function deniedNomination(t: Topology): NodeAddress | undefined {
-  const best = nominations(settled(t))[0];
+  const best = nominations(settledViews(t))[0];
   const role = best && t.roles.get(addressKey(best.address));
   if (role === undefined || role.kind === 'master') return undefined;
   // A node that cannot be reached for a moment may still be the next master.
@@ -166,8 +166,8 @@ export function deniedNomination(t: Topology): NodeAddress | undefined {
   return role.at > Math.max(...asked) ? best?.address : undefined;
 }
 
-/** With `switchOn: 'announcement'` a sentinel that leads a failover counts only after its end. */
-export function settled(t: Topology): Topology['sentinels'] {
+/** With `switchOn: 'announcement'`, a leader's report counts only after its failover has ended. */
+export function settledViews(t: Topology): Topology['sentinels'] {
   if (t.settings.switchOn === 'promotion') return t.sentinels;
   const done = [...t.sentinels].filter(([, view]) => !view.report?.leading);
   return done.length === t.sentinels.size ? t.sentinels : new Map(done);
@@ -185,7 +185,7 @@ export function saysMaster(t: Topology, address: NodeAddress, now: number): bool
   return role.told !== 'nothing' || namedByMajority(t, address);
 }
 
-/** The master that a demoted one follows. Without Sentinel, all nodes are asked instead. */
+/** The node that a demoted master replicates. Without Sentinel, all nodes are asked instead. */
 export function successorOf(t: Topology): NodeAddress | undefined {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'replica' && !t.settings.withoutSentinel ? role.of : undefined;
@@ -196,12 +196,12 @@ export function isDemoted(t: Topology): boolean {
   return role?.kind === 'replica' && (role.of !== undefined || t.settings.withoutSentinel === true);
 }
 
-/** Whether the sentinels say what they know only when they are asked. */
+/** Whether the sentinels send no events and have to be polled. */
 export function tellNoEvents({ restrictions }: Topology): boolean {
   return restrictions.some(({ command }) => command === eventsCommand);
 }
 
-/** Connected, and it has said what it knows: after a partition that may be another master. */
+/** A connection is not enough: after a partition, the sentinel's report may name another master. */
 export function isInSight(view: SentinelView): boolean {
   return view.state === 'connected' && view.report !== undefined;
 }
@@ -214,7 +214,7 @@ export function minoritySince(t: Topology): number {
   return decisive === undefined ? Infinity : decisive + t.settings.minorityAfterMs;
 }
 
-/** The phases of the fault at hand; those of one that ended in a move are history. */
+/** The phases of the current fault. Phases that ended in a move belong to an earlier fault. */
 export function phasesAtHand(t: Topology): FailoverPhases {
   return t.phases.movedAt === undefined ? t.phases : {};
 }

@@ -2,12 +2,12 @@ import { addressKey } from '../address.ts';
 import { placesToRead } from './replicas.ts';
 import type { Topology } from './topology.ts';
 
-/** How long a new master may lack replicas. If its only one is the old master, that is demoted after ten seconds. */
+/** How long a new master may lack replicas. It may need the old master, which is demoted after ten seconds. */
 export const fewReplicasMs = 15_000;
 
 /**
- * Whether a new master refuses writes because it has too few replicas, while another one is about to connect. `INFO`
- * tells whether it needs any; where that is not allowed, a refused write does.
+ * Whether a new master refuses writes for lack of replicas while a replica is about to connect. `INFO` tells whether
+ * the master needs replicas. If `INFO` is not allowed, a refused write tells.
  */
 export function refusesWrites(t: Topology, now: number): boolean {
   const { succession } = t;

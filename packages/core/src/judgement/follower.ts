@@ -32,10 +32,10 @@ export type MoveReason = 'promotion' | 'announcement' | 'undone' | 'demotion';
  */
 export type ReleaseReason = 'aborted' | 'confirmed' | 'deadline' | 'majority';
 
-/** What a client keeps until traffic goes on. */
+/** The commands that a client keeps during a hold. */
 export interface Waiting {
   readonly commands: number;
-  /** As many as they take on the wire. */
+  /** The size of the commands on the wire. */
   readonly bytes: number;
 }
 
@@ -49,10 +49,10 @@ export interface Follower {
   /** Read just before a hold ends. `undefined` if the client cannot say. */
   readonly waiting?: Waiting | undefined;
   /**
-   * A replica will be promoted within half a second. A command that is under way then is lost or has failed, so a client
-   * whose commands take longer than `spareMs` had better give no more from now on. Core holds traffic later, if at all.
+   * A replica will be promoted within half a second, and commands that are under way then are lost or fail. If your
+   * commands take longer than `finishWithinMs`, stop sending now. A hold may follow.
    */
-  prepare?(spareMs: number): void;
+  prepare?(finishWithinMs: number): void;
   /** Keep accepting commands, put no new ones on the wire, let replies in flight arrive. */
   hold(reason: HoldReason): void;
   /** Leave the current connection now (destroy, no FIN wait), reconnect to `to`, then send what was held. */
@@ -61,7 +61,7 @@ export interface Follower {
   release(reason: ReleaseReason): void;
 }
 
-/** One of the three. */
+/** A call of `hold`, `move` or `release`. */
 export type FollowerCall =
   | { readonly type: 'hold'; readonly reason: HoldReason }
   | { readonly type: 'move'; readonly to: NodeAddress; readonly reason: MoveReason }

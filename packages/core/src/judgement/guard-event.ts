@@ -1,20 +1,20 @@
 import type { NodeAddress } from '../address.ts';
 
-/** Why the guard does nothing, or not yet. Most of it passes by itself. */
+/** Why the guard does not act. Most reasons pass by themselves. */
 export type GuardReason =
-  /** The master's process is gone, and whoever looks after it may start it again. */
+  /** The master's process is gone, and its supervisor may restart it. */
   | 'grace'
-  /** It answers nobody, and nothing is refused: it is busy, or hangs, or its host is gone. */
+  /** The master neither answers nor refuses connections: it is busy or hangs, or its host is gone. */
   | 'silent'
-  /** Fewer sentinels have lost it than an election takes. */
+  /** Fewer sentinels have lost the master than an election needs. */
   | 'few-sentinels'
-  /** A replica still hears from it. */
+  /** A replica still hears from the master. */
   | 'replica-linked'
   /** A sentinel reports a failover. */
   | 'failover'
   /** A replica says that it is a master, or a sentinel names another one. */
   | 'promoted'
-  /** A sentinel that is out of sight has its turn. */
+  /** Another sentinel has its turn, or may have begun a failover. */
   | 'turn'
   /** The sentinels are voting. */
   | 'election'
@@ -54,9 +54,9 @@ export interface GuardEvent {
    * - `end`: the master answers again, or there is another one.
    */
   readonly action: 'wait' | 'leave' | 'elect' | 'order' | 'end';
-  /** Of `wait` and `leave`; `empty` is one of `end`. */
+  /** Set for `wait` and `leave`. For `end`, it may be `empty`. */
   readonly reason: GuardReason | undefined;
-  /** Of `elect` and `order`. */
+  /** Set for `elect` and `order`. */
   readonly sentinel: NodeAddress | undefined;
   /** How long ago the master was lost, in milliseconds. */
   readonly lostForMs: number;

@@ -59,7 +59,7 @@ function mayComeBack(t: Topology, reason: HoldReason): boolean {
   return reason === 'announced' || reason === 'few-replicas' || (reason === 'demoted' && !t.verified);
 }
 
-/** The most serious first, each with the moment from which on it has stood. */
+/** The causes for a hold, the most serious first, each with the moment when it began. */
 function holdCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] {
   const { provisional, settings } = t;
   const failover = failoverAtHand(t);
@@ -73,7 +73,7 @@ function holdCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] 
   const { holdTimeoutMs } = settings;
   if (holdTimeoutMs === undefined) return causes;
   if (provisional?.leaderLost) {
-    // Without any sentinel nobody can settle it, and the new master may be the right one: then the hold has a limit.
+    // With no sentinel in reach, nobody can confirm or undo the move. So the hold gets a limit.
     const isSettled = [...t.sentinels.values()].some(isInSight);
     const occasion = `${addressKey(master)} ${provisionalSince(t, provisional)}`;
     add('leader-lost', occasion, isSettled ? Infinity : holdTimeoutMs);
@@ -84,7 +84,7 @@ function holdCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] 
     add('announced', `${addressKey(news.address)} ${news.configEpoch}`, holdTimeoutMs);
   }
   if (isDemoted(t)) add('demoted', addressKey(master), holdTimeoutMs);
-  // A write that is sent sooner is refused, so this does not end at `hold.timeoutMs`.
+  // This hold outlasts `hold.timeoutMs`, since the master would refuse the writes.
   if (t.lacksReplicas) add('few-replicas', addressKey(master), fewReplicasMs, t.succession?.since);
   return causes;
 }
@@ -94,9 +94,9 @@ function occasionOf({ candidate, since }: Failover): string {
 }
 
 /**
- * From when on traffic is held for a failover. A master that is well goes on until shortly before the promotion: its
- * last writes have as long to reach the candidate as that took to be in step after the choice, and `hold.leadMs` more.
- * While it is not in step, half of the time that is left.
+ * When the hold for a failover begins. With a healthy master, the hold begins before the promotion by the time that the
+ * candidate needed to catch up, plus `hold.leadMs`. If the candidate has not caught up, the hold begins halfway to the
+ * promotion.
  */
 function holdDueAt(t: Topology, failover: Failover): number {
   const { since, inStepAt } = failover;
@@ -110,7 +110,7 @@ function wasHeldFor(t: Topology, failover: Failover): boolean {
   return t.occasions.some(({ id }) => id === `failover ${occasionOf(failover)}`);
 }
 
-/** When traffic is to be held for the failover at hand; `Infinity` where it is, was, or will not be. */
+/** When the hold for the current failover is due; `Infinity` if no hold is still to begin. */
 export function nextHoldAt(t: Topology): number {
   const failover = failoverAtHand(t);
   if (failover === undefined || t.master === undefined || t.settings.holdTimeoutMs === undefined)

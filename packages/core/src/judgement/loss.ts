@@ -2,7 +2,7 @@ import { addressKey, sameAddress } from '../address.ts';
 import type { Replication } from './replication.ts';
 import type { Loss, Said, Succession, Topology } from './topology.ts';
 
-/** What the last change of the master has cost; `undefined` until the old master was asked since then. */
+/** The loss at the last change of master; `undefined` until the old master has been asked again. */
 export function lossOf(t: Topology, { from, since, replication, loss }: Succession): Loss | undefined {
   const role = t.roles.get(addressKey(from));
   const isFinal = !t.retired.some(({ address }) => sameAddress(address, from));
@@ -12,7 +12,7 @@ export function lossOf(t: Topology, { from, since, replication, loss }: Successi
   return { bytes: bytes ?? loss?.bytes, isFinal };
 }
 
-/** How much there is from the point where the two histories part to the last change in the old one. */
+/** The bytes between the fork of the two histories and the old master's last write. */
 function bytesOnlyIn(old: Said & Replication, fresh: Replication): number | undefined {
   const { history, changedTo } = old;
   if (history === undefined || changedTo === undefined) return undefined;

@@ -3,12 +3,12 @@ import { parseInfo, toAddress, toNumber } from '../wire/resp/fields.ts';
 import { asArray, asMap, type Reply } from '../wire/resp/reply.ts';
 import type { Replication } from './replication.ts';
 
-/** What a node says of itself. `offset` is how much it has of what was ever written: a replica that has all has as much. */
+/** A node's own report of its role. A replica that is up to date has the master's `offset`. */
 export type NodeRole =
   | ({
       readonly kind: 'master';
       readonly offset: number;
-      /** How many replicas are in step with it. */
+      /** How many replicas are in step with this master. */
       readonly replicas?: number;
       readonly told?: Told;
     } & Replication)
@@ -21,7 +21,7 @@ export type NodeRole =
     };
 
 /**
- * How much a node lets us know of it, if that is less than what `ROLE` tells.
+ * How much a node reveals if it refuses `ROLE`.
  *
  * - `role`: only that it is a master, or a replica.
  * - `nothing`: it counts as a master if the sentinels name it, or if there are none.

@@ -9,7 +9,7 @@ import type { Change, Failover, Observation, Said, Topology, Unreachable } from 
 
 type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: number | undefined };
 
-/** Adds what was seen to what is known. */
+/** Adds an observation to the topology. */
 export function record(
   t: Topology,
   seen: Observation,
@@ -29,7 +29,7 @@ export function record(
         now,
       );
     case 'notice':
-      // The next report of the leader has news only after it has chosen, and after the promotion.
+      // The leader's report changes only at the choice and at the promotion.
       if (seen.notice.kind !== 'begun' && !isStage(seen.notice, 'promoting', 'waiting'))
         emit({ type: 'ask', sentinel: seen.sentinel });
       return recordNotice(t, seen.sentinel, seen.notice, now, seen.lateMs);
@@ -103,10 +103,7 @@ function stoodBy(t: Topology, key: string, { master }: Report): Topology['provis
   return { ...provisional, leaderLost: false };
 }
 
-/**
- * A leader that is slow to end its failover names the candidate on, also when a newer failover has replaced
- * it, or when the candidate was turned back into a replica by then.
- */
+/** A slow leader keeps naming its candidate, even after a newer failover or the candidate's demotion. */
 function isOver(t: Topology, key: string, { failover, configEpoch, askedAt }: TimedReport): boolean {
   if (failover === undefined) return true;
   // Events and answers may come over two connections, and overtake each other.
@@ -165,7 +162,7 @@ function recordFailover(
   return { ...t, failover, phases, abandoned };
 }
 
-/** How long news of a sentinel take to arrive: half of its shortest time for an answer. */
+/** A sentinel's messages take half of its shortest round trip to arrive. */
 function distanceMs(t: Topology, sentinel: string): number {
   return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
 }
@@ -225,14 +222,14 @@ function inStep(
   if (failover === undefined || !sameAddress(failover.candidate, address)) return failover;
   const master = t.master && t.roles.get(addressKey(t.master));
   if (role.kind !== 'replica' || master?.kind !== 'master' || master.at < failover.since) return failover;
-  // Where the offsets are not told, nobody knows.
+  // Without offsets, nobody knows whether the candidate has caught up.
   if (role.told || master.told) return failover;
   return role.offset < master.offset || failover.inStepAt !== undefined
     ? failover
     : { ...failover, inStepAt: now };
 }
 
-/** How long a master that was left and cannot be reached is asked whether it came back. */
+/** How long an unreachable old master is still watched. */
 const forgetRetiredAfterMs = 60_000;
 
 function recordRetired(

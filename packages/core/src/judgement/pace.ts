@@ -7,7 +7,7 @@ export type Pace = 'urgent' | 'brisk' | 'steady';
 /** How a node was asked so far. */
 export interface Asked {
   readonly pace: Pace;
-  /** How often at this pace. */
+  /** How many questions were asked at this pace. */
   readonly times: number;
   /** How many of the last questions in a row were not answered. */
   readonly failures: number;
@@ -19,10 +19,10 @@ const urgentMs = 3;
 const briskMs = 50;
 /** After so many urgent questions, a few milliseconds make no difference any more. */
 const urgentTimes = 500;
-/** After so many brisk ones, which take about 5 s, tenths of a second make none either. */
+/** After so many brisk questions (about 5 s), tenths of a second make no difference. */
 const briskTimes = 100;
 
-/** How long to wait before a node is asked again. `random` is from 0 to 1, and makes a fifth more or less. */
+/** The pause before a node is asked again. `random`, from 0 to 1, varies the pause by up to a fifth. */
 export function pauseBeforeNext({ pace, times, failures, steadyMs }: Asked, random: number): number {
   if (pace === 'urgent' && times < urgentTimes) return urgentMs;
   const jitter = 0.8 + random * 0.4;

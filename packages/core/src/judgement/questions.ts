@@ -1,16 +1,16 @@
 import type { Question } from '../wire/access.ts';
 
-/** What is asked of a sentinel about one master. The answers make up a `Report`. */
+/** The questions to a sentinel about one master. The answers make up a `Report`. */
 export function questionsAbout(name: string): readonly Question[] {
   return [
-    // All that a client without us asks.
+    // A plain client asks only this question.
     { wordings: [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]] },
     {
       wordings: [['SENTINEL', 'MASTER', name]],
       without: 'a new master counts only once most of the sentinels name it',
     },
     {
-      // The second one is for servers before Redis 5.
+      // Servers before Redis 5 know only `SLAVES`.
       wordings: [
         ['SENTINEL', 'REPLICAS', name],
         ['SENTINEL', 'SLAVES', name],
@@ -58,7 +58,7 @@ export const nodeIsReady: Question = {
   without: 'a restarted master is used while it still loads its data',
 };
 
-/** How much was written to it, and whether it needs replicas. */
+/** Asks how much was written to a master, and whether the master needs replicas. */
 export const nodeHistory: readonly Question[] = ['replication', 'persistence'].map((section) => ({
   wordings: [['INFO', section]],
   without:

@@ -5,11 +5,11 @@ import { maxRows, type Replica, type SeenReplica } from './sentinel-messages.ts'
 import type { Topology } from './topology.ts';
 
 /**
- * The replicas, each as most of the sentinels that name it see it. What a replica has said itself goes before that.
- * While there is no master, a replica without a link to it counts as healthy.
+ * Each replica as most of the sentinels that list it see it. A replica's own answer overrides the sentinels. While
+ * there is no master, a replica without a link counts as healthy.
  */
 export function replicasOf(t: Topology): Replica[] {
-  // A wrong sentinel may name many. Those that several sentinels name come first.
+  // A faulty sentinel may list many replicas. So replicas that several sentinels list come first.
   const known = [...viewsOf(t).values()].toSorted((a, b) => b.length - a.length);
   return known.slice(0, maxRows).map((views) => {
     const freshest = views.reduce((a, b) => (b.askedAt > a.askedAt ? b : a));
@@ -21,7 +21,7 @@ export function replicasOf(t: Topology): Replica[] {
 /** Where a reader may find a replica. */
 export interface PlacesToRead {
   readonly healthy: readonly NodeAddress[];
-  /** The others that may still answer. */
+  /** Other replicas that may still answer. */
   readonly others: readonly NodeAddress[];
 }
 
@@ -40,13 +40,12 @@ export function placesToRead(t: Topology): PlacesToRead {
   };
 }
 
-/** For how long a replica may be without a master that is well before its readers look for a better one. */
+/** How long a replica may be cut off from a healthy master before its readers look for another replica. */
 const adriftMs = 5000;
 
 /**
- * The nodes that readers should leave if there is a better one: those that are gone or are no replicas any more, and
- * the master once a replica is healthy. What a node says itself counts, since it is asked as long as somebody reads
- * from it.
+ * The nodes that readers should leave for a better node: lost nodes, former replicas, and the master once a replica is
+ * healthy. A node with readers is always watched, so its own answer counts.
  */
 export function unfitToRead(t: Topology, now: number): NodeAddress[] {
   return t.readers.filter((address) => {
@@ -57,7 +56,7 @@ export function unfitToRead(t: Topology, now: number): NodeAddress[] {
   });
 }
 
-/** Since when the master has been one by its own word; `Infinity` while it is not. */
+/** Since when the master has said `master`; `Infinity` while it does not. */
 function wellSince(t: Topology): number {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'master' && t.verified ? role.since : Infinity;
@@ -75,7 +74,7 @@ function isMost<T>(views: readonly T[], test: (view: T) => boolean): boolean {
 
 type View = SeenReplica & { readonly askedAt: number };
 
-/** What is said of each replica by the sentinels that agree with us on the master, if any does. */
+/** The sentinels' views of each replica. If any sentinels name our master, only their views count. */
 function viewsOf(t: Topology): Map<string, [View, ...View[]]> {
   const reports = witnesses(t.sentinels).map(([, report]) => report);
   const ours = reports.filter((report) => t.master && report.master && sameAddress(report.master, t.master));

@@ -6,15 +6,15 @@ export interface History {
   readonly offset: number;
 }
 
-/** What `INFO` says of a master. All of it is missing where the user may not run that. */
+/** The fields of a master's `INFO`. All are missing if the user may not run `INFO`. */
 export interface Replication {
   readonly history?: History;
   /**
-   * How often its data was changed since it was last saved. The history does not tell: pings and the messages of
-   * sentinels are part of it.
+   * The number of changes since the last save. The offset cannot show writes, since pings and the messages of sentinels
+   * raise it too.
    */
   readonly changes?: number;
-  /** What it had of its former master's history when it was promoted. */
+  /** The former master's history, as far as this node had it at its promotion. */
   readonly before?: History;
   /** Whether it refuses writes without replicas (`min-replicas-to-write`). */
   readonly wantsReplicas?: boolean;
@@ -25,7 +25,7 @@ export function parseReplication(info: string): Replication {
   const historyOf = (id: string, offset: number): History | undefined =>
     offset >= 0 ? { id: fields.get(id) ?? '', offset } : undefined;
   const history = historyOf('master_replid', Number(fields.get('master_repl_offset') ?? NaN));
-  // `second_repl_offset` is that of the first byte which is its own.
+  // `second_repl_offset` is the offset of the first byte after the promotion.
   const before = historyOf('master_replid2', Number(fields.get('second_repl_offset') ?? NaN) - 1);
   const changes = Number(fields.get('rdb_changes_since_last_save') ?? NaN);
   return {

@@ -14,7 +14,7 @@ export type FailoverStage = 'selected' | 'promoting' | 'waiting' | 'promoted';
 
 /** What an event of a sentinel says about one master name. Everything else is a reason to ask. */
 export type Notice =
-  /** It begins a failover, and has yet to choose a replica. */
+  /** The sentinel begins a failover, and has yet to choose a replica. */
   | { readonly kind: 'begun' }
   | { readonly kind: 'failover'; readonly stage: FailoverStage; readonly candidate: NodeAddress }
   | { readonly kind: 'aborted' }
@@ -24,7 +24,7 @@ export type Notice =
 
 /** A replica as most of the sentinels see it. */
 export interface Replica extends NodeAddress {
-  /** Up, and so is its link to the master as long as there is one: safe to read from. */
+  /** Safe to read from: the replica is up, and linked to the master if there is a master. */
   readonly healthy: boolean;
   /** Milliseconds for which its link to the master has been down; 0 while it is up. */
   readonly masterLinkDownMs: number;
@@ -42,7 +42,7 @@ export interface SeenReplica extends Replica {
   readonly isDown?: boolean;
 }
 
-/** Another sentinel, as one names it. */
+/** A sentinel in another sentinel's report. */
 export interface Peer {
   readonly id: string;
   readonly address: NodeAddress;
@@ -52,19 +52,19 @@ export interface Peer {
 export interface Report {
   /** `undefined` where this sentinel does not know the name. */
   readonly master: NodeAddress | undefined;
-  /** 0 where it does not tell. */
+  /** 0 if the sentinel does not tell. */
   readonly configEpoch: number;
   /** Whether this sentinel leads a failover that it has not ended. */
   readonly leading: boolean;
   /** How far that failover has come, once a candidate is being promoted. */
   readonly failover: { readonly stage: FailoverStage; readonly candidate: NodeAddress } | undefined;
   readonly replicas: readonly SeenReplica[];
-  /** Replicas that this sentinel takes for masters which have yet to be demoted, and is about to ask again. */
+  /** Replicas that this sentinel takes for old masters. It is about to ask for their roles, and may demote them. */
   readonly undemoted: readonly NodeAddress[];
   readonly peers: readonly Peer[];
   /** How long it is from this sentinel's last tick to its next one, if it says so. */
   readonly tickMs: number | undefined;
-  /** It answers as Redis Sentinel does. A service that answers only some of its questions publishes no events. */
+  /** The server answers as Redis Sentinel does. An imitation that answers only some questions publishes no events. */
   readonly isWhole?: boolean;
 }
 
@@ -86,7 +86,7 @@ const abortChannels = [
   '-failover-abort-not-elected',
   '-failover-abort-no-good-slave',
   '-failover-abort-slave-timeout',
-  // Valkey 9, of a coordinated failover.
+  // Valkey 9 publishes this in a coordinated failover.
   '-failover-abort-master-timeout',
 ];
 const changeChannels = [
@@ -117,7 +117,7 @@ export const CHANNELS: readonly string[] = [
   ...changeChannels,
 ];
 
-/** Reads an event into the master name that it is about and what it says; `undefined` if it says nothing. */
+/** Parses an event into a master name and a notice; `undefined` for an event without news. */
 export function parseNotice(channel: string, payload: string): [name: string, notice: Notice] | undefined {
   const words = payload.split(' ');
   if (channel === '+switch-master') return parseSwitch(words);
@@ -149,9 +149,9 @@ function parseInstance(
 }
 
 /**
- * Reads the answers to {@link questionsAbout}, of which a server may give only the first. The address comes from `GET-MASTER-ADDR-BY-NAME`, since
- * `SENTINEL MASTER` lags behind it on the leader of a failover; the config epoch from `SENTINEL MASTER`,
- * where the leader raises it together with the address of the former.
+ * Reads the answers to {@link questionsAbout}. A server may answer only the first question. The address comes from
+ * `GET-MASTER-ADDR-BY-NAME`, since a leader's `SENTINEL MASTER` keeps the old address for longer. The config epoch
+ * comes from `SENTINEL MASTER`, where it rises as soon as the new address is named.
  */
 export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   const [address, master, replicas, peers, info] = replies;
@@ -219,9 +219,9 @@ function toReplicas(rows: readonly Map<string, string>[]): SeenReplica[] {
   });
 }
 
-/** A sentinel demotes what has said `master` for 8 s (`+convert-to-slave`); what is close to that counts. */
+/** A sentinel demotes a node that has said `master` for 8 s (`+convert-to-slave`). This limit leaves a margin. */
 const undemotedMs = 5000;
-/** It asks replicas for their role each 10 s. A promotion is announced within 1.3 s from the choice of the replica. */
+/** A sentinel asks replicas for their role each 10 s. A promotion is announced within 1.3 s of the choice. */
 const askedSoonMs = 8000;
 
 function isUndemoted(row: Map<string, string>): boolean {
@@ -232,10 +232,7 @@ function isUndemoted(row: Map<string, string>): boolean {
   );
 }
 
-/**
- * A sentinel ticks 10 to 19 times a second: at each tick `sentinelTimer()` chooses by chance when the next one is, and
- * `INFO` tells.
- */
+/** A sentinel ticks 10 to 19 times a second. `sentinelTimer()` picks a random rate at each tick, and `INFO` shows it. */
 function tickIn(info: Reply | undefined): number | undefined {
   const hz = typeof info === 'string' ? Number(/^hz:(\d+)\r?$/m.exec(info)?.[1]) : NaN;
   return hz >= 10 && hz < 20 ? Math.floor(1000 / hz) : undefined;

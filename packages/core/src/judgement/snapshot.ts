@@ -20,7 +20,7 @@ export interface SentinelStatus extends NodeAddress {
   readonly origin: 'configured' | 'learnt';
   /** The master this sentinel last named. */
   readonly master: NodeAddress | undefined;
-  /** The config epoch it gave with it. */
+  /** The config epoch of that master. */
   readonly configEpoch: number | undefined;
 }
 
@@ -40,7 +40,7 @@ export interface TopologySnapshot {
    * itself.
    */
   readonly unfit?: readonly NodeAddress[];
-  /** After a failover: the master refuses writes until it has more replicas, and there is one on its way. */
+  /** After a failover: the master refuses writes for lack of replicas, and a replica is about to connect. */
   readonly lacksReplicas?: boolean;
   readonly sentinels: readonly SentinelStatus[];
   /** The config epoch under which the master was accepted. */
@@ -78,12 +78,12 @@ const shown = [
   'lacksReplicas',
 ] as const satisfies readonly (keyof Topology)[];
 
-/** Whether nothing changed that a snapshot is made from. */
+/** Whether the inputs of a snapshot are unchanged. */
 export function looksSame(a: Topology, b: Topology): boolean {
   return shown.every((key) => a[key] === b[key]) && (a.roles === b.roles || isSameSaid(a, b));
 }
 
-/** Whether all nodes that are asked say the same of themselves as before. */
+/** Whether all watched nodes give the same answers as before. */
 function isSameSaid({ roles: before }: Topology, { roles: after }: Topology): boolean {
   return (
     before.size === after.size && [...after].every(([key, { since }]) => before.get(key)?.since === since)

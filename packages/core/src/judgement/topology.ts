@@ -1,6 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import type { Restriction } from '../wire/access.ts';
-import type { Sentinels, SentinelView } from './consensus.ts';
+import type { SentinelViews, SentinelView } from './consensus.ts';
 import type { Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
@@ -28,7 +28,7 @@ export type Observation =
       readonly type: 'notice';
       readonly sentinel: string;
       readonly notice: Notice;
-      /** For how long it may have lain there unread. */
+      /** How long the message may have waited in the socket. */
       readonly lateMs?: number;
     }
   | {
@@ -39,7 +39,7 @@ export type Observation =
       readonly place?: string | undefined;
     }
   | { readonly type: 'suspect'; readonly address: NodeAddress }
-  /** It refused a write for want of replicas. */
+  /** The master refused a write for lack of replicas. */
   | { readonly type: 'lacks-replicas'; readonly address: NodeAddress }
   /** A server refuses to tell something. */
   | { readonly type: 'restriction'; readonly restriction: Restriction }
@@ -72,7 +72,7 @@ export interface FailoverPhases {
   readonly announcedAt?: number;
 }
 
-/** What is to be done about it. */
+/** A decision for the resolver to act on. */
 export type Change =
   | {
       readonly type: 'hold';
@@ -109,7 +109,7 @@ export type Change =
       readonly to: NodeAddress;
       readonly loss: Loss;
     }
-  /** Less is known than there could be; told once. */
+  /** A server refuses a command. Reported once. */
   | { readonly type: 'restricted'; readonly restriction: Restriction }
   | {
       readonly type: 'minority';
@@ -127,7 +127,7 @@ export interface Failover {
   readonly since: number;
   /** When the leader told that it has chosen the candidate; `undefined` where that was missed. */
   readonly chosenAt: number | undefined;
-  /** When the candidate was seen to have all that the master had written by then; `undefined` until it is. */
+  /** When the candidate was seen to have caught up with the master; `undefined` until then. */
   readonly inStepAt: number | undefined;
   /** From when on a `master` from the candidate means that it was promoted. */
   readonly promotingSince: number | undefined;
@@ -144,26 +144,26 @@ export interface Provisional {
   readonly epochBefore: number;
 }
 
-/** What a hold is for; the same `id` is the same occasion, which is held for once. */
+/** The cause of a hold. Traffic is held only once for each `id`. */
 export interface HoldCause {
   readonly reason: HoldReason;
   readonly id: string;
   readonly since: number;
-  /** Where going on would lose writes, it lasts as long as its cause: `Infinity`. */
+  /** `Infinity` if going on would lose writes: the hold then lasts as long as its cause. */
   readonly until: number;
 }
 
-/** What a node said of itself at a moment, and since when it has not said anything else. */
+/** A node's last answer, and since when its role has been the same. */
 export type Said = (NodeRole | Unreachable) & {
   readonly address: NodeAddress;
   readonly place: string | undefined;
   readonly at: number;
   readonly since: number;
-  /** Of a master's history: there were no changes after this offset. */
+  /** The master's data has not changed after this offset. */
   readonly changedTo?: number | undefined;
 };
 
-/** What only the old master has. */
+/** The writes that only the old master has. */
 export interface Loss {
   /** `undefined` where nobody can say. */
   readonly bytes: number | undefined;
@@ -175,11 +175,11 @@ export interface Loss {
 export interface Succession {
   readonly from: NodeAddress;
   readonly since: number;
-  /** What the new one said of its history when it took over. */
+  /** The new master's replication history when it took over. */
   readonly replication: Replication;
-  /** What was last told of that which only the old one has. */
+  /** The last reported loss. */
   readonly loss: Loss | undefined;
-  /** When the new one last refused a write for want of replicas. */
+  /** When the new master last refused a write for lack of replicas. */
   readonly refusedAt: number | undefined;
 }
 
@@ -193,14 +193,14 @@ export interface Retired {
 export interface Topology {
   readonly settings: Settings;
   readonly startedAt: number;
-  readonly sentinels: Sentinels;
+  readonly sentinels: SentinelViews;
   /** When a sentinel named a master for the first time. */
   readonly firstNamedAt: number | undefined;
   /** The master that followers are on. */
   readonly master: NodeAddress | undefined;
-  /** Whether it said `master` when last asked, and nobody has complained of it since. */
+  /** Whether the master said `master` when last asked, and no client has suspected it since. */
   readonly verified: boolean;
-  /** The config epoch under which it was accepted. */
+  /** The config epoch under which the master was accepted. */
   readonly configEpoch: number;
   /** The last answers of the nodes on the watch list, and since when each has said so. */
   readonly roles: ReadonlyMap<string, Said>;
@@ -211,21 +211,21 @@ export interface Topology {
   readonly hold: (HoldCause & { readonly heldSince: number }) | undefined;
   /** Every cause that stands, also one whose hold ran into its deadline. */
   readonly occasions: readonly HoldCause[];
-  /** The last abort. Answers to earlier questions to its leader are older than it. */
+  /** The last abort. It outdates the leader's answers to earlier questions. */
   readonly abort: { readonly leader: string; readonly at: number } | undefined;
-  /** How the last failover that did not move anybody ended; what a release gives as its reason. */
+  /** How the last failover without a move ended. A release gives this as its reason. */
   readonly calledOff: 'aborted' | 'confirmed';
   readonly succession: Succession | undefined;
-  /** The new master refuses writes until it has more replicas, and there is one on its way. */
+  /** The new master refuses writes for lack of replicas, and a replica is about to connect. */
   readonly lacksReplicas: boolean;
   readonly retired: readonly Retired[];
-  /** A master that was given up again; only a leader that chooses it anew makes it a candidate. */
+  /** A node whose promotion was undone. It is a candidate again only if a leader chooses it again. */
   readonly abandoned: NodeAddress | undefined;
   readonly minority: boolean;
   readonly phases: FailoverPhases;
   /** The nodes that clients with `role: 'replica'` read from. */
   readonly readers: readonly NodeAddress[];
-  /** Those of them that readers should leave. */
+  /** The nodes that their readers should leave. */
   readonly unfit: readonly NodeAddress[];
   /** What the servers refuse to tell. */
   readonly restrictions: readonly Restriction[];

@@ -34,7 +34,7 @@ export function watchList(t: Topology, now: number): Watched[] {
   const failover = failoverAtHand(t);
   if (failover) watch(failover.candidate, isAwaited(t, failover, now) ? 'urgent' : 'brisk');
   watch(announced(t, now)?.address, t.master ? 'urgent' : 'brisk');
-  // The first one named is asked before a decision is due, so that its answer is there when it is.
+  // The first named master is asked early, so that its answer is ready for the first decision.
   if (t.master === undefined) watch(nominations(t.sentinels)[0]?.address, 'brisk');
   watch(rivalOfProvisional(t)?.address, 'brisk');
   watch(successorOf(t), 'brisk');
@@ -47,8 +47,8 @@ export function watchList(t: Topology, now: number): Watched[] {
   for (const { address } of t.retired) watch(address, 'steady');
   watch(deniedNomination(t), 'steady');
   for (const address of t.readers) watch(address, 'steady', false);
-  // A reader that is on the master moves to a replica as soon as there is one. A replica that is promoted ends its
-  // connections, which tells of it where the sentinels do not.
+  // Replicas are watched for two reasons. A reader on the master moves to the first healthy replica. And a promoted
+  // replica ends its connections, which reveals a failover if the sentinels send no events.
   if (t.readers.some((address) => isMaster(t, address)) || (t.master && tellNoEvents(t))) {
     for (const replica of replicasOf(t).slice(0, mostReplicasAsked)) watch(replica, 'steady', false);
   }

@@ -9,9 +9,7 @@ import { findPlaceToRead } from './find-place-to-read.ts';
 import type { Preference } from './preference.ts';
 import { reachMaster, type ConnectRole, type Found, type Missed, type Source } from './source.ts';
 
-/**
- * For clients that count their attempts: `connect()` ends when the attempt of a client without us would have ended.
- */
+/** For clients that count their attempts: `connect()` fails when a plain client's attempt would fail. */
 export interface Attempt {
   /** How long the named node may be silent, in milliseconds. 0 or `undefined`: for ever. */
   readonly silentMs?: number | undefined;
@@ -48,7 +46,7 @@ export async function connect(
   }
 }
 
-/** The named node is dialled without waiting for a confirmation. Only its silence counts as time. */
+/** Dials the named node without waiting for a confirmation. The timeout runs only while the node is silent. */
 async function attempt(
   source: Source,
   wanted: Wanted,
@@ -98,7 +96,7 @@ async function untilFound(source: Source, wanted: Wanted, signal: AbortSignal): 
     throwIfAborted(signal, diagnose);
     failure = found.error;
     const node = wanted.attempt && failure && !isPassing(failure) && source.nodeToTry();
-    // While no sentinel names a node, a client without us would go on trying.
+    // While no sentinel names a node, a plain client would go on trying.
     if (node && failure && !source.whyNoneNamed()) throw source.explain(node, failure);
     await pause(delay.delayMs, signal);
   }

@@ -4,7 +4,7 @@ import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { askRole, openNode } from './node.ts';
 
-/** A role, and whether the old connection is dead, so that a fresh one had to get the answer. */
+/** A node's role, and whether the old connection turned out to be dead. */
 export interface DoubtedRole {
   readonly role: NodeRole;
   readonly isDead: boolean;

@@ -14,7 +14,7 @@ export interface ReadableReplica extends NodeAddress {
 export type Preference = (replicas: readonly ReadableReplica[]) => readonly ReadableReplica[];
 
 /**
- * Those of an availability zone first, and the others when it is gone.
+ * Prefers the replicas of an availability zone. The others are used if none of these answers.
  *
  * @example
  * createResolver({ name: 'mymaster', sentinels, prefer: sameZone('eu-central-1a') });
@@ -23,11 +23,11 @@ export function sameZone(zone: string): Preference {
   return (replicas) => replicas.toSorted((a, b) => Number(b.zone === zone) - Number(a.zone === zone));
 }
 
-/** The one with the newest data first. */
+/** Prefers the replica with the newest data. */
 export const leastLag: Preference = (replicas) => replicas.toSorted((a, b) => a.lagBytes - b.lagBytes);
 
 /**
- * Each as often as its weight says, where one without has 1. Weight 0: only when there is no other.
+ * Chooses replicas in proportion to their weights, 1 by default. A replica with weight 0 is the last resort.
  *
  * @example
  * createResolver({ name: 'mymaster', sentinels, prefer: weighted({ 'r1:6379': 3, 'r2:6379': 1 }) });

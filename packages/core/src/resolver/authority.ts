@@ -1,13 +1,29 @@
-import type { CheckedSetOptions } from '../sentinels/options.ts';
-import { Sentinels } from '../sentinels/sentinel-set.ts';
+import type { SentinelSetOptions } from '../options/contract.ts';
+import { checkSetOptions } from '../options/deployment.ts';
+import type { CheckedSetOptions, SentinelSet } from '../sentinels/contract.ts';
+import { SentinelLinks } from '../sentinels/sentinel-set.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { NodeSet } from '../without-sentinel/node-set.ts';
-import type { CheckedNodes } from '../without-sentinel/options.ts';
+import { NodeSet, type CheckedNodes } from '../without-sentinel/node-set.ts';
 import { setKey } from './same-options.ts';
 
-/** Who says which node is the master: sentinels, or the nodes themselves. */
+/**
+ * Connects to sentinels, to be shared by resolvers: one connection per sentinel and process, whatever the
+ * number of master names and clients. A resolver that was given a set leaves it open when it is closed.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`, at once.
+ *
+ * @example
+ * const sentinels = createSentinelSet({ sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
+ * const orders = createResolver({ name: 'orders', sentinels });
+ * const carts = createResolver({ name: 'carts', sentinels });
+ */
+export function createSentinelSet(options: SentinelSetOptions): SentinelSet {
+  return new SentinelLinks(checkSetOptions(options));
+}
+
+/** The servers that say which node is the master: sentinels, or the nodes themselves. */
 export interface Authority extends Pick<
-  Sentinels,
+  SentinelLinks,
   'outOfSightAfterMs' | 'assertOpen' | 'join' | 'ask' | 'request' | 'on' | 'close'
 > {
   /** Adds what is needed to dial a node. */
@@ -30,7 +46,7 @@ interface Shared {
 const inUse = new Map<string, Shared>();
 
 function authorityBy(options: CheckedSetOptions | CheckedNodes): Authority {
-  return options.kind === 'node' ? new NodeSet(options) : new Sentinels(options);
+  return options.kind === 'node' ? new NodeSet(options) : new SentinelLinks(options);
 }
 
 /** One connection per sentinel and process: resolvers that were given the same addresses and settings share them. */

@@ -24,8 +24,8 @@ export interface ConnectOptions extends MasterOptions {
   /** Which replica to read from; see {@link ResolverOptions.prefer}, which is the default. */
   readonly prefer?: Preference | undefined;
   /**
-   * End when the attempt of a client without switchmaster would have ended: as soon as the node that the sentinels name
-   * refuses the connection or the credentials, or says another role. For adapters of clients that count their attempts.
+   * For adapters of clients that count their attempts. Fails as a plain client's attempt would: when the named node
+   * refuses the connection or the credentials, or has another role.
    */
   readonly attempt?: Attempt | undefined;
 }
@@ -36,7 +36,7 @@ export interface Resolver extends AsyncDisposable {
   readonly name: string;
   /** The database that the URL in `sentinels` names. Adapters choose it; sockets of `connect()` are in database 0. */
   readonly database?: number | undefined;
-  /** Which replicas clients read from: the option of that name. */
+  /** The option `prefer`. */
   readonly prefer?: Preference | undefined;
   /** What is known now; frozen, a new object at each change. */
   readonly topology: TopologySnapshot;
@@ -52,7 +52,7 @@ export interface Resolver extends AsyncDisposable {
    * const { host, port } = await resolver.master({ signal: AbortSignal.timeout(2000) });
    */
   master(options?: MasterOptions): Promise<NodeAddress>;
-  /** The replicas that are healthy: up, and so is their link to the master as long as there is one. */
+  /** The healthy replicas: they are up, and linked to the master if there is one. */
   replicas(): readonly Replica[];
   /** The address to dial for an announced one, by the option `mapAddress`. */
   mapAddress(address: NodeAddress): NodeAddress;
@@ -68,9 +68,9 @@ export interface Resolver extends AsyncDisposable {
   /** Tells `follower` of every failover until the returned function is called. */
   follow(follower: Follower): () => void;
   /**
-   * A client met READONLY, a refused connection or a deadline at `address`: the master and the sentinels are
-   * asked again now. Nothing moves before that is confirmed. After NOREPLICAS `topology.lacksReplicas` says whether it
-   * is worth while to give the refused command again.
+   * Reports that a client met READONLY, a refused connection or a deadline at `address`. The resolver asks the master
+   * and the sentinels at once, and moves only if they confirm a change. After NOREPLICAS, `topology.lacksReplicas` says
+   * whether the refused command is worth repeating.
    */
   suspect(address: NodeAddress, error?: unknown): void;
   /** Calls `listener` at each event; returns its undo. */

@@ -9,13 +9,13 @@ export interface FailoverMessage {
   readonly name: string;
   /** Missing where traffic moved without a hold. */
   readonly hold?: HoldEvent;
-  /** There at the end, if traffic moved. */
+  /** Set at the end, if traffic moved. */
   switch?: SwitchEvent;
-  /** There at the end, if traffic went on where it was. Where neither is there, the resolver was closed. */
+  /** Set at the end, if traffic stayed. If the resolver was closed, the message has neither a move nor a release. */
   release?: ReleaseEvent;
 }
 
-type Told = ReturnType<typeof toEvent>;
+type TracedEvent = ReturnType<typeof toEvent>;
 
 const channels = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
 
@@ -23,7 +23,7 @@ const channels = tracingChannel<unknown, FailoverMessage>('switchmaster:failover
 export class FailoverTrace {
   #current: FailoverMessage | undefined;
 
-  tell({ type, event }: Told): void {
+  tell({ type, event }: TracedEvent): void {
     if (type === 'hold') this.#current = begin({ name: event.name, hold: event });
     else if (type === 'release') this.#end({ release: event });
     // The first master is no failover.
@@ -33,7 +33,6 @@ export class FailoverTrace {
     }
   }
 
-  /** The resolver ends. */
   close(): void {
     this.#end({});
   }

@@ -17,7 +17,7 @@ export class Followers {
 
   /** A follower that joins while traffic is held is told so as soon as the caller's turn is over. */
   add(follower: Follower): () => void {
-    // Its own object, so that one follower may follow twice and each undo is its own.
+    // A wrapper, so that a follower may follow twice and undo each time by itself.
     const member: Member = { follower };
     let active = true;
     queueMicrotask(() => {
@@ -34,18 +34,18 @@ export class Followers {
   tell(call: FollowerCall): void {
     this.#held = call.type === 'hold' ? call : undefined;
     for (const member of [...this.#followers]) {
-      // An earlier one may have made this one stop following.
+      // An earlier follower may have removed this one.
       if (this.#followers.has(member)) this.#call(member, call);
     }
   }
 
-  prepare(spareMs: number): void {
+  prepare(finishWithinMs: number): void {
     for (const member of [...this.#followers]) {
-      if (this.#followers.has(member)) this.#guarded(() => member.follower.prepare?.(spareMs));
+      if (this.#followers.has(member)) this.#guarded(() => member.follower.prepare?.(finishWithinMs));
     }
   }
 
-  /** What waits in all followers that can say. `undefined` if none can, and while traffic is not held. */
+  /** Sums up the commands that wait in followers. `undefined` outside a hold, or if no follower reports them. */
   get waiting(): Waiting | undefined {
     if (!this.#held) return undefined;
     const said: Waiting[] = [];
@@ -54,7 +54,7 @@ export class Followers {
     return said[0] && { commands: sum(said, 'commands'), bytes: sum(said, 'bytes') };
   }
 
-  /** For good: those that are about to join hear nothing either. */
+  /** Final: followers that are about to join get no call either. */
   clear(): void {
     this.#cleared = true;
     this.#followers.clear();

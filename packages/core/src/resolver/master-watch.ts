@@ -9,7 +9,7 @@ import { watchList } from '../judgement/watch-list.ts';
 import { diagnose, explain, isHopeless } from '../judgement/diagnosis.ts';
 import { placesToRead, type PlacesToRead } from '../judgement/replicas.ts';
 import { toEvent, type ChangeEvents, type ResolverEvents, type SwitchEvent } from '../judgement/events.ts';
-import { foretellsPromotion, spareMs } from '../judgement/foresight.ts';
+import { foretellsPromotion, finishWithinMs } from '../judgement/coming-promotion.ts';
 import type { FollowerCall } from '../judgement/follower.ts';
 import { nextHoldAt } from '../judgement/holding.ts';
 import { isSameTopology, looksSame, snapshot, type TopologySnapshot } from '../judgement/snapshot.ts';
@@ -22,25 +22,25 @@ import { Readers } from '../nodes/readers.ts';
 import { Access } from '../wire/access.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { FailoverTrace } from './failover-trace.ts';
-import type { CheckedResolverOptions } from './options.ts';
-import { planHold } from './planned-holds.ts';
+import type { CheckedResolverOptions } from '../options/deployment.ts';
+import { planHold } from './due-holds.ts';
 import { watchKey } from './same-options.ts';
 import type { Authority } from './authority.ts';
 import { expectPromotion, unreadMs, watchTurns } from './turns.ts';
 
-/** A resolver, as its watch tells it what happens. */
+/** The calls of a watch to each of its resolvers. */
 export interface WatchMember {
   /** For its followers. */
   command(call: FollowerCall): void;
   /** See {@link Follower.prepare}. */
-  prepare(spareMs: number): void;
+  prepare(finishWithinMs: number): void;
   /** For its listeners. */
   tell<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
   /** A node could not be asked for its role. */
   unreachable(error: Error): void;
   /** Sockets that clients have to this node may be of no use. */
   useless(address: NodeAddress, why: Useless): void;
-  /** Something was judged: who waits looks again. */
+  /** An observation was judged, so waiting calls check their condition again. */
   judged(): void;
 }
 
@@ -65,7 +65,7 @@ export class MasterWatch {
   readonly #unwatchTurns: () => void;
   #topology: Topology;
   #snapshot: TopologySnapshot;
-  /** The call that a resolver which joins now has missed. */
+  /** The hold in force, for resolvers that join during it. */
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
   readonly #look = (): void => this.observe({ type: 'tick' });
@@ -109,14 +109,11 @@ export class MasterWatch {
     });
   }
 
-  /** What is known now. */
   get snapshot(): TopologySnapshot {
     return this.#snapshot;
   }
 
-  /**
-   * Tells a member all that happens, until it leaves. It hears what is known already after this turn of the event loop.
-   */
+  /** Passes all news to a member until it leaves. The member learns of the present master in a microtask. */
   join(member: WatchMember): () => void {
     this.#members.add(member);
     if (this.#hold) member.command(this.#hold);
@@ -144,7 +141,7 @@ export class MasterWatch {
     }
   }
 
-  /** Whether it is the master, and traffic flows. */
+  /** Whether this node is the master, and traffic flows. */
   isOpen(address: NodeAddress): boolean {
     const { master, verified, hold } = this.#topology;
     return master !== undefined && sameAddress(master, address) && verified && !hold;
@@ -175,7 +172,7 @@ export class MasterWatch {
     return placesToRead(this.#topology);
   }
 
-  /** Members dial with their own options: those that count as the same may check certificates differently. */
+  /** Each member dials with its own options, since members may check certificates differently. */
   endpoint(address: NodeAddress, { node }: Pick<CheckedResolverOptions, 'node'> = this.#options): Endpoint {
     const endpoint = endpointAt(address, 'node', node, this.#options, this.#access);
     return this.#authority.complete?.(endpoint) ?? endpoint;
@@ -195,8 +192,8 @@ export class MasterWatch {
     if (!looksSame(topology, before)) this.#refreshSnapshot();
     for (const change of changes) this.#act(change, at);
     if (topology.settings.holdTimeoutMs !== undefined && foretellsPromotion(observation)) expectPromotion();
-    const spare = spareMs(topology, observation);
-    if (spare !== undefined) this.#forEach((member) => member.prepare(spare));
+    const withinMs = finishWithinMs(topology, observation);
+    if (withinMs !== undefined) this.#forEach((member) => member.prepare(withinMs));
     this.#guard?.look(topology, observation);
     this.#forEach((member) => member.judged());
   }
@@ -248,7 +245,7 @@ export class MasterWatch {
     const holdAt = this.#closed ? Infinity : nextHoldAt(this.#topology);
     planHold(this.#look, holdAt);
     if (due === Infinity || this.#closed) return;
-    // A hold must not be late, so its timer does not wait until the process has read what has come.
+    // A hold must not be late, so its timer does not wait for sockets to be read.
     const wait = due === holdAt ? after : deadline;
     this.#cancelDeadline = wait(Math.ceil(due - at), this.#look);
   }

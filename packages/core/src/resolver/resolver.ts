@@ -16,27 +16,21 @@ import { connect } from '../nodes/connect.ts';
 import { ClientSockets } from '../nodes/client-sockets.ts';
 import type { Source } from '../nodes/source.ts';
 import { currentCredentials } from '../wire/connection.ts';
-import type { NodeAccess } from '../wire/server-options.ts';
-import { isSentinelSet } from '../sentinels/sentinel-set.ts';
+import { checkPreference, connectRole } from '../options/client.ts';
+import type { Deployment, ResolverOptions } from '../options/contract.ts';
+import { checkResolverOptions, type CheckedResolverOptions } from '../options/deployment.ts';
+import type { NodeAccess } from '../options/server.ts';
+import { isSentinelSet } from '../sentinels/contract.ts';
 import { shareAuthority, type Authority, type SharedAuthority } from './authority.ts';
 import type { ConnectOptions, MasterOptions, Resolver } from './contract.ts';
 import { Followers } from './followers.ts';
 import { MasterWatch } from './master-watch.ts';
-import {
-  checkPreference,
-  checkResolverOptions,
-  type CheckedResolverOptions,
-  type Deployment,
-  type ResolverOptions,
-} from './options.ts';
-import { connectRole } from './role.ts';
 
 export type { ConnectOptions, MasterOptions, Resolver };
 
 /**
- * Starts to watch a master through its sentinels. Nothing of it keeps the process alive, calls that wait
- * excepted. Resolvers with the same sentinels and settings share their connections, and those of the same
- * name what they know.
+ * Starts to watch a master through its sentinels. Only a waiting call keeps the process alive. Resolvers with the same
+ * sentinels and settings share their connections. If the name is the same too, they share their topology.
  *
  * @throws SwitchmasterError `INVALID_OPTION`, at once.
  *
@@ -88,7 +82,7 @@ class MasterResolver implements Resolver {
     this.#shared = isSentinelSet(options.authority) ? undefined : shareAuthority(options.authority);
     const authority = this.#shared?.authority ?? (options.authority as unknown as Authority);
     this.#followers = new Followers((error) => this.#fail(error));
-    // Every call that waits listens to it.
+    // Every waiting call listens to this signal.
     allowManyListeners(this.#closing.signal);
     this.#watch = MasterWatch.of(authority, options);
     this.#source = {
@@ -113,7 +107,7 @@ class MasterResolver implements Resolver {
     this.#undo = [
       this.#watch.join({
         command: (call) => this.#command(call),
-        prepare: (spareMs) => this.#followers.prepare(spareMs),
+        prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
         tell: (name, event) => this.#emitter.emit(name, event),
         unreachable: (error) => this.#tellOfFirst(error),
         useless: (address, why) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { checkSetOptions, type SentinelSetOptions } from '../sentinels/options.ts';
-import { checkResolverOptions, type ResolverOptions } from './options.ts';
+import type { ResolverOptions, SentinelSetOptions } from '../options/contract.ts';
+import { checkResolverOptions, checkSetOptions } from '../options/deployment.ts';
 import { setKey, watchKey } from './same-options.ts';
 
 const sentinels = ['s1', 's2'];

@@ -1,21 +1,21 @@
 import { isUint8Array } from 'node:util/types';
 import { addressKey } from '../address.ts';
-import type { CheckedSetOptions } from '../sentinels/options.ts';
+import type { CheckedSetOptions } from '../sentinels/contract.ts';
 import { AskedCredentials } from '../wire/credentials.ts';
-import type { CheckedServer } from '../wire/server-options.ts';
-import type { CheckedNodes } from '../without-sentinel/options.ts';
-import type { CheckedResolverOptions } from './options.ts';
+import type { CheckedServer } from '../wire/dial.ts';
+import type { CheckedNodes } from '../without-sentinel/node-set.ts';
+import type { CheckedResolverOptions } from '../options/deployment.ts';
 
 /**
- * The same text for two resolvers of one sentinel set that would ask the same nodes in the same way, and judge alike.
- * Each of them dials for its clients with its own options, so neither the replica that they prefer nor the database counts.
+ * Resolvers of one sentinel set with the same key can share a watch. `prefer` and the database do not count, since each
+ * resolver dials for its own clients.
  */
 export function watchKey(options: CheckedResolverOptions): string {
   const { authority: _authority, database: _database, prefer: _prefer, node, ...others } = options;
   return textOf([others, serverKey(node)]);
 }
 
-/** The same text for two sets that would talk to the same sentinels, or to the same nodes, in the same way. */
+/** Sets with the same key would talk to the same servers in the same way. */
 export function setKey({ server, ...options }: CheckedSetOptions | CheckedNodes): string {
   return textOf([{ ...options, addresses: options.addresses.map(addressKey) }, serverKey(server)]);
 }

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs';
 import { expect, test } from 'vitest';
 import { now } from '../clock.ts';
-import { planHold } from './planned-holds.ts';
+import { planHold } from './due-holds.ts';
 import { expectPromotion, isBehind, joinLateWriters, mustWait, watchTurns } from './turns.ts';
 
 function standStill(ms: number): void {

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout } from 'node:timers';
 import { shared } from '../shared.ts';
-import { holdWhatIsDue } from './planned-holds.ts';
+import { holdWhatIsDue } from './due-holds.ts';
 
 /**
  * A process reads news once in each turn of its event loop. The first news of a failover comes at least 105 ms before the

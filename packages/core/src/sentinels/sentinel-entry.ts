@@ -30,6 +30,24 @@ export interface Entry {
   cancelRefresh: () => void;
 }
 
+export function newEntry(known: Pick<Entry, 'key' | 'address' | 'origin' | 'link' | 'id'>): Entry {
+  return {
+    ...known,
+    state: 'connecting',
+    lastSeenAt: now(),
+    error: undefined,
+    peers: new Map(),
+    asking: new Map(),
+    notices: new Map(),
+    isWhole: true,
+    toldAt: new Map(),
+    cancelRefresh: () => {},
+  };
+}
+
+/** How long a learnt sentinel may be lost and unnamed before it is forgotten. */
+const forgetAfterMs = 60_000;
+
 /** How long watchers are not told of the same wrong answer again. */
 const tellAgainAfterMs = 60_000;
 
@@ -58,6 +76,16 @@ export function isNews({ toldAt }: Entry, name: string, error: SwitchmasterError
 export function isSame(entry: Entry, id: string, address: NodeAddress): boolean {
   if (sameAddress(entry.address, address)) return true;
   return id !== '' && entry.id === id && entry.state !== 'lost';
+}
+
+/** Whether to forget a learnt sentinel: it has been lost for long, and no connected sentinel names it. */
+export function isGone(entry: Entry, all: ReadonlyMap<string, Entry>): boolean {
+  if (entry.origin === 'configured' || entry.state === 'connected') return false;
+  if (now() - entry.lastSeenAt < forgetAfterMs) return false;
+  const named = [...all.values()].flatMap((one) =>
+    one.state === 'connected' ? [...one.peers.values()].flat() : [],
+  );
+  return !named.some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
 }
 
 export function viewOf(entry: Entry): Observation {

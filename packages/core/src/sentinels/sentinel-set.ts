@@ -1,61 +1,19 @@
-import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import { hasBrand, sentinelSetBrand } from '../brand.ts';
+import { addressKey, type NodeAddress } from '../address.ts';
+import { sentinelSetBrand } from '../brand.ts';
 import { after, now } from '../clock.ts';
 import { publish } from '../diagnostics.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../judgement/events.ts';
 import { parseNotice, type Report } from '../judgement/sentinel-messages.ts';
-import type { SentinelStatus } from '../judgement/snapshot.ts';
 import type { Observation } from '../judgement/topology.ts';
 import { Access } from '../wire/access.ts';
 import { endpointAt } from '../wire/dial.ts';
 import type { Command } from '../wire/command.ts';
 import type { Reply } from '../wire/resp/reply.ts';
+import type { CheckedSetOptions, SentinelSet, Watcher } from './contract.ts';
 import { Link } from './link.ts';
-import { checkSetOptions, type CheckedSetOptions, type SentinelSetOptions } from './options.ts';
-import { isNews, isSame, countNotice, viewOf, type Entry } from './sentinel-entry.ts';
-
-/** The connections to a group of sentinels, one each, for all resolvers that share it. */
-export interface SentinelSet extends AsyncDisposable {
-  /** Every sentinel that is known: configured ones first, then those learnt from others. */
-  readonly sentinels: readonly Omit<SentinelStatus, 'master' | 'configEpoch'>[];
-  /** Calls `listener` when a sentinel connects, is lost, learnt or forgotten; returns its undo. */
-  on(event: 'sentinel', listener: (event: SentinelEvent) => void): () => void;
-  /** Closes all connections. Resolvers that share the set keep what they know, and learn nothing more. */
-  close(): Promise<void>;
-}
-
-/**
- * Connects to sentinels, to be shared by resolvers: one connection per sentinel and process, whatever the
- * number of master names and clients. A resolver that was given a set leaves it open when it is closed.
- *
- * @throws SwitchmasterError `INVALID_OPTION`, at once.
- *
- * @example
- * const sentinels = createSentinelSet({ sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
- * const orders = createResolver({ name: 'orders', sentinels });
- * const carts = createResolver({ name: 'carts', sentinels });
- */
-export function createSentinelSet(options: SentinelSetOptions): SentinelSet {
-  return new Sentinels(checkSetOptions(options));
-}
-
-/** Whether `value` is a {@link SentinelSet}, also one made by another copy of this package. */
-export function isSentinelSet(value: unknown): value is SentinelSet {
-  return hasBrand(value, sentinelSetBrand);
-}
-
-/** What a set tells the watcher of a master. */
-export interface Watcher {
-  readonly name: string;
-  observe(observation: Observation): void;
-  /** A connected sentinel has given a wrong answer. */
-  fail(error: SwitchmasterError): void;
-}
-
-/** How long a learnt sentinel may be lost and unnamed before it is forgotten. */
-const forgetAfterMs = 60_000;
+import { countNotice, isGone, isNews, isSame, newEntry, viewOf, type Entry } from './sentinel-entry.ts';
 
 /** How often a sentinel that publishes no events is asked. */
 const withoutEventsMs = 1000;
@@ -63,7 +21,8 @@ const withoutEventsMs = 1000;
 /** The limit of known sentinels. No real deployment has more, so a sentinel that names more is wrong. */
 const maxSentinels = 64;
 
-export class Sentinels implements SentinelSet {
+/** Keeps a link to each sentinel, configured or learnt, and passes their news on to the watchers. */
+export class SentinelLinks implements SentinelSet {
   /** How long a dead sentinel may count as present: until its answer to a `PING` is overdue. */
   readonly outOfSightAfterMs: number;
   /** A private field, because a printed set must not show credentials. */
@@ -145,17 +104,7 @@ export class Sentinels implements SentinelSet {
       lost: (error, lastSeenAt) => this.#lost(entry, error, lastSeenAt),
       message: (channel, payload) => this.#message(entry, channel, payload),
     });
-    const entry: Entry = {
-      ...{ key, address, origin, link, id, state: 'connecting', lastSeenAt: now(), error: undefined },
-      ...{
-        peers: new Map(),
-        asking: new Map(),
-        toldAt: new Map(),
-        notices: new Map(),
-        isWhole: true,
-        cancelRefresh: () => {},
-      },
-    };
+    const entry: Entry = newEntry({ key, address, origin, link, id });
     this.#entries.set(key, entry);
     this.#tell(viewOf(entry));
     if (origin === 'learnt') this.#announce(entry, 'learnt');
@@ -167,7 +116,7 @@ export class Sentinels implements SentinelSet {
     const twin = [...this.#entries.values()].find(
       (one) => one !== entry && one.id !== undefined && one.id === id,
     );
-    if (twin?.state === 'connected') return this.#join(entry, twin);
+    if (twin?.state === 'connected') return this.#keepOne(entry, twin);
     if (twin?.origin === 'learnt') this.#forget(twin);
     this.#tell(viewOf(entry));
     this.#announce(entry, 'connected');
@@ -176,7 +125,7 @@ export class Sentinels implements SentinelSet {
   }
 
   /** A sentinel with two addresses keeps one connection, to its configured address if it has one. */
-  #join(entry: Entry, twin: Entry): void {
+  #keepOne(entry: Entry, twin: Entry): void {
     const spare = entry.origin === 'configured' && twin.origin === 'learnt' ? twin : entry;
     const kept = spare === entry ? twin : entry;
     if (spare.origin === 'configured' && spare.id !== undefined) {
@@ -260,16 +209,7 @@ export class Sentinels implements SentinelSet {
       if (known) known.id ??= id || undefined;
       else if (this.#entries.size < maxSentinels) this.#add(address, 'learnt', id || undefined);
     }
-    for (const entry of this.#entries.values()) if (this.#isForgotten(entry)) this.#forget(entry);
-  }
-
-  #isForgotten(entry: Entry): boolean {
-    if (entry.origin === 'configured' || entry.state === 'connected') return false;
-    if (now() - entry.lastSeenAt < forgetAfterMs) return false;
-    const named = [...this.#entries.values()].flatMap((one) =>
-      one.state === 'connected' ? [...one.peers.values()].flat() : [],
-    );
-    return !named.some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
+    for (const entry of this.#entries.values()) if (isGone(entry, this.#entries)) this.#forget(entry);
   }
 
   #forget(entry: Entry): void {

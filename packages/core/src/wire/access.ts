@@ -76,7 +76,6 @@ export class Access {
     return wordings.find((command) => (this.#refusedAt.get(commandName(command)) ?? -Infinity) < since);
   }
 
-  /** The server has refused a command. */
   refuse(line: Line, question: Question, command: Command, reply: ReplyError): void {
     this.#refusedAt.set(commandName(command), now());
     if (!this.wordingOf(question)) this.#tell(line.restriction(question, reply));

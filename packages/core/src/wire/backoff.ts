@@ -1,7 +1,5 @@
 export interface BackoffOptions {
-  /** The first delay. */
   readonly initialMs: number;
-  /** The longest delay. */
   readonly maxMs: number;
   /** The factor from one delay to the next. Default 2. */
   readonly factor?: number;

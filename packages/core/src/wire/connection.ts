@@ -13,7 +13,7 @@ import { Decoder, type Sink } from './resp/decoder.ts';
 import { encodePipeline } from './resp/encoder.ts';
 import { ReplyError, type Push, type Reply } from './resp/reply.ts';
 
-interface Waiting {
+interface PendingReply {
   readonly expected: number;
   /** The command has several confirmations, but a single reply if it fails. */
   readonly errorEnds: boolean;
@@ -35,7 +35,7 @@ export class Connection {
   readonly #socket: Socket;
   readonly #decoder: Decoder;
   readonly #signal: AbortSignal;
-  readonly #waiting: Waiting[] = [];
+  readonly #waiting: PendingReply[] = [];
   readonly #pushes: Quota = new Quota(maxPushesPerSecond);
   #heard = false;
   #closedBy: Error | undefined;
@@ -74,7 +74,6 @@ export class Connection {
     return remoteAddress && `${remoteAddress} ${remotePort}`;
   }
 
-  /** What the peer showed in TLS. */
   get certificate(): PeerCertificate | undefined {
     return this.#socket instanceof TLSSocket ? this.#socket.getPeerCertificate() : undefined;
   }
@@ -253,7 +252,7 @@ function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]]
   return Array.isArray(reply) && (reply[0] === 'message' || reply[0] === 'subscribe');
 }
 
-/** What a connection that is made now authenticates with. */
+/** The credentials for a connection that is made now. */
 export async function currentCredentials(
   { credentials, credentialsTimeoutMs }: Pick<Endpoint, 'credentials' | 'credentialsTimeoutMs'>,
   signal: AbortSignal,

@@ -92,7 +92,6 @@ export class AskedCredentials {
   }
 }
 
-/** Whether there are no credentials. */
 export function isEmpty(source: CredentialsSource): boolean {
   return !(source instanceof AskedCredentials) && source.password === undefined;
 }

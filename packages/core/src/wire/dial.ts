@@ -1,43 +1,44 @@
 import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
-import { formatAddress, type NodeAddress } from '../address.ts';
+import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { deadline } from '../clock.ts';
 import { asPassing, SwitchmasterError } from '../errors.ts';
 import { Access } from './access.ts';
 import type { CredentialsSource } from './credentials.ts';
-import { readBuffer, takeOut } from './read-buffer.ts';
-import type { CheckedServer } from './server-options.ts';
+import { deliver, readBuffer, takeOut } from './read-buffer.ts';
 
-/** A server, and how to connect to it. */
-export interface Endpoint {
-  /** `sentinel` or `node`, for messages. */
-  readonly kind: 'sentinel' | 'node';
-  /** The announced address, which identifies the server. */
-  readonly address: NodeAddress;
-  /** The address to dial, computed at each connection. It may be the user's function, and throw. */
-  readonly mapAddress: (address: NodeAddress) => NodeAddress;
+/** How to get in at the sentinels, or at the nodes. */
+export interface CheckedServer {
   readonly credentials: CredentialsSource;
   readonly tls: ConnectionOptions | undefined;
-  /** Looks host names up, at each connection. It may be the user's function as well. */
+  /** Looks host names up, at each connection. It may be the user's function, and throw. */
   readonly lookup: LookupFunction | undefined;
+}
+
+/** The settings that all connections of a deployment share. */
+export interface Dialling {
+  /** The address to dial, computed at each connection. It may be the user's function, and throw. */
+  readonly mapAddress: (address: NodeAddress) => NodeAddress;
   readonly connectTimeoutMs: number;
   readonly commandTimeoutMs: number;
   readonly credentialsTimeoutMs: number;
+}
+
+/** A server, and how to connect to it. */
+export interface Endpoint extends CheckedServer, Dialling {
+  readonly kind: ServerKind;
+  /** The announced address, which identifies the server. */
+  readonly address: NodeAddress;
   /** Which commands the server refuses. */
   readonly access: Access;
   /** There is no Sentinel, and the address may lead to another node later. */
   readonly isAlone?: boolean;
 }
 
-type Dialling = Pick<
-  Endpoint,
-  'mapAddress' | 'connectTimeoutMs' | 'commandTimeoutMs' | 'credentialsTimeoutMs'
->;
-
 /** The endpoint at an announced address, by the options for servers of its kind. */
 export function endpointAt(
   address: NodeAddress,
-  kind: Endpoint['kind'],
+  kind: ServerKind,
   server: CheckedServer,
   { mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs }: Dialling,
   access: Access = new Access(),
@@ -98,7 +99,7 @@ function ignore(): void {}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress): Socket {
   const { address, tls, lookup } = endpoint;
-  const onread = { buffer: readBuffer, callback: (length: number) => socket.push(takeOut(length)) };
+  const onread = { buffer: readBuffer, callback: (length: number) => deliver(socket, takeOut(length)) };
   const target = { host, port, onread, ...(lookup && { lookup: guarded(lookup) }) };
   const socket: Socket = tls
     ? connectTls({ ...target, ...serverName(host, address.host), ...tls })
@@ -145,13 +146,13 @@ function whyOf(cause: Error): string {
   return cause.errors.map((error: unknown) => (error as Error).message).join(', ');
 }
 
-function certificateProblem(kind: Endpoint['kind'], socket: Socket, cause: Error): string | undefined {
+function certificateProblem(kind: ServerKind, socket: Socket, cause: Error): string | undefined {
   if (!(socket instanceof TLSSocket && (socket.authorizationError as unknown))) return undefined;
   return `shows a certificate that is not accepted: ${cause.message}; check \`${kind}.tls\`, its \`ca\` and \`servername\``;
 }
 
 /** The problem with TLS, if any. With TLS 1.3, a server refuses a client's certificate after the handshake. */
-export function problemOfTls(kind: Endpoint['kind'], cause: Error): string | undefined {
+export function problemOfTls(kind: ServerKind, cause: Error): string | undefined {
   const { code = '', reason = cause.message } = cause as NodeJS.ErrnoException & { readonly reason?: string };
   if (code !== 'EPROTO' && !code.startsWith('ERR_SSL')) return undefined;
   if (code.includes('_ALERT_'))

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { readBuffer, takeOut } from './read-buffer.ts';
+import { deliver, readBuffer, takeOut } from './read-buffer.ts';
 
 /** A pair of connected sockets, of which the near one reads as ours do. */
 async function connectPair(): Promise<{ near: Socket; far: Socket }> {
@@ -10,7 +11,7 @@ async function connectPair(): Promise<{ near: Socket; far: Socket }> {
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const accepted = once(server, 'connection');
-  const onread = { buffer: readBuffer, callback: (length: number) => near.push(takeOut(length)) };
+  const onread = { buffer: readBuffer, callback: (length: number) => deliver(near, takeOut(length)) };
   const near: Socket = connect({ host: '127.0.0.1', port, onread });
   const [far] = (await accepted) as [Socket];
   server.close();
@@ -25,6 +26,17 @@ test('what one socket has read is its own, whatever others read', async () => {
   b.far.write('for the second');
   const [second] = (await once(b.near, 'data')) as [Buffer];
   expect([first.toString(), second.toString()]).toEqual(['for the first', 'for the second']);
+});
+
+test('bytes that find no listener are kept, and come before later ones', async () => {
+  const stream = new Readable({ read() {} }).resume();
+  deliver(stream, Buffer.from('first '));
+  const heard: string[] = [];
+  stream.on('data', (chunk) => heard.push(String(chunk)));
+  deliver(stream, Buffer.from('second'));
+  stream.push(null);
+  await once(stream, 'end');
+  expect(heard.join('')).toBe('first second');
 });
 
 test('more than fits into the buffer, for one who reads slowly, comes whole and in order', async () => {

@@ -43,7 +43,7 @@ export function refused(
   const cure =
     reply.code === 'NOPERM'
       ? missingRight(endpoint, reply, command)
-      : wrongCredentials(endpoint) + doubt(endpoint);
+      : wrongCredentials(endpoint) + portHint(endpoint);
   const code = refusals.has(reply.code) ? reply.code : 'ERR';
   const message = `${nameOf(endpoint)} refused us with ${code}: ${cure}`;
   return new SwitchmasterError('AUTH_REFUSED', message, said ? { cause: new ReplyError(said) } : undefined);
@@ -55,7 +55,7 @@ function wrongCredentials({ kind, credentials }: Endpoint): string {
 }
 
 /** The server may be a Redis node: one that asks for a password does not say that it is no sentinel. */
-function doubt({ kind, address: { port } }: Endpoint): string {
+function portHint({ kind, address: { port } }: Endpoint): string {
   return kind === 'sentinel' && port === 6379
     ? ', or the port: 6379 is that of Redis nodes, and 26379 that of sentinels'
     : '';

@@ -1,25 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeAddress } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { masterAmong, whyNone, type Answer } from './answers.ts';
+import { masterAmong, whyNone, type NodeAnswer } from './answers.ts';
 
 const [a, b, c] = ['a', 'b', 'c'].map((host) => ({ host, port: 6379 })) as [
   NodeAddress,
   NodeAddress,
   NodeAddress,
 ];
-const master = (address: NodeAddress, offset = 0): Answer => ({ address, role: { kind: 'master', offset } });
-const replica = (address: NodeAddress, of?: NodeAddress, linkUp = true): Answer => ({
+const master = (address: NodeAddress, offset = 0): NodeAnswer => ({
+  address,
+  role: { kind: 'master', offset },
+});
+const replica = (address: NodeAddress, of?: NodeAddress, linkUp = true): NodeAnswer => ({
   address,
   role: { kind: 'replica', of, linkUp, offset: 0 },
 });
-const away = (address: NodeAddress, error = new Error('connect ECONNREFUSED')): Answer => ({
+const away = (address: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeAnswer => ({
   address,
   role: { kind: 'unreachable', error },
 });
 
 describe('the master among nodes', () => {
-  it.each<[string, Answer[], NodeAddress | undefined, NodeAddress | undefined]>([
+  it.each<[string, NodeAnswer[], NodeAddress | undefined, NodeAddress | undefined]>([
     ['says so', [replica(a, b), master(b)], undefined, b],
     ['stays as long as it says so', [master(a, 9), master(b)], b, b],
     ['is not the one in use any more once that says otherwise', [replica(a, b), master(b)], a, b],
@@ -32,7 +35,7 @@ describe('the master among nodes', () => {
   });
 });
 
-it.each<[string, Answer[], string]>([
+it.each<[string, NodeAnswer[], string]>([
   ['a node that is away', [away(a)], 'connect ECONNREFUSED'],
   ['several', [away(a), away(b)], 'no node answers: connect ECONNREFUSED; connect ECONNREFUSED'],
   [

@@ -5,7 +5,7 @@ import type { NodeRole } from '../judgement/node-role.ts';
 import type { Unreachable } from '../judgement/topology.ts';
 
 /** The role that a node reported, or the reason why it did not. */
-export interface Answer {
+export interface NodeAnswer {
   readonly address: NodeAddress;
   readonly role: NodeRole | Unreachable;
 }
@@ -15,7 +15,7 @@ export interface Answer {
  * that say `master` decides, and if there is none, the node that a replica follows.
  */
 export function masterAmong(
-  answers: readonly Answer[],
+  answers: readonly NodeAnswer[],
   inUse: NodeAddress | undefined,
 ): NodeAddress | undefined {
   const masters = answers.flatMap(({ address, role }) =>
@@ -28,11 +28,11 @@ export function masterAmong(
 }
 
 /** Whether a node itself says that it is the master. */
-export function saysSo(answers: readonly Answer[], master: NodeAddress): boolean {
+export function saysSo(answers: readonly NodeAnswer[], master: NodeAddress): boolean {
   return answers.some(({ address, role }) => role.kind === 'master' && sameAddress(address, master));
 }
 
-export function replicasAmong(answers: readonly Answer[]): Replica[] {
+export function replicasAmong(answers: readonly NodeAnswer[]): Replica[] {
   const replicas = answers.flatMap(({ address, role }) =>
     role.kind === 'replica' ? [{ address, role }] : [],
   );
@@ -51,7 +51,7 @@ export function replicasAmong(answers: readonly Answer[]): Replica[] {
 const pointless: ReadonlySet<string> = new Set(['INVALID_OPTION', 'AUTH_REFUSED', 'PROTOCOL_ERROR']);
 
 /** Why there is no master. An error that needs a cure goes before a temporary one. */
-export function whyNone(answers: readonly Answer[]): SwitchmasterError {
+export function whyNone(answers: readonly NodeAnswer[]): SwitchmasterError {
   const errors = answers.flatMap(({ role }) =>
     role.kind === 'unreachable' ? [asSwitchmasterError(role.error, 'MASTER_UNREACHABLE')] : [],
   );

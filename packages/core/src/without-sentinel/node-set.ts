@@ -5,14 +5,22 @@ import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../judgement/consensus.ts';
 import type { Observation } from '../judgement/topology.ts';
 import { askRole, openNode } from '../nodes/node.ts';
-import type { Watcher } from '../sentinels/sentinel-set.ts';
+import type { CheckedSetOptions, Watcher } from '../sentinels/contract.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
-import { masterAmong, replicasAmong, saysSo, whyNone, type Answer } from './answers.ts';
+import { masterAmong, replicasAmong, saysSo, whyNone, type NodeAnswer } from './answers.ts';
 import { lookUp } from './names.ts';
-import type { CheckedNodes } from './options.ts';
+
+/** The nodes of a deployment without Sentinel, and how to ask them. */
+export interface CheckedNodes extends Omit<CheckedSetOptions, 'kind'> {
+  readonly kind: 'node';
+  /** The given addresses. A host name may lead to several nodes, and to others tomorrow. */
+  readonly addresses: readonly NodeAddress[];
+  /** How long to wait for the other nodes once one says `master`. */
+  readonly discoveryTimeoutMs: number;
+}
 
 /** Stands in reports for the address of a sentinel. */
 const reporter = 'nodes';
@@ -28,7 +36,7 @@ export class NodeSet {
   readonly #watchers = new Set<Watcher>();
   readonly #closing = new AbortController();
   /** The host name of each address, since certificates are made out to names. */
-  readonly #names = new Map<string, string>();
+  readonly #hostNames = new Map<string, string>();
   #known: readonly Observation[] = [];
   #master: NodeAddress | undefined;
   #epoch = 0;
@@ -75,7 +83,7 @@ export class NodeSet {
 
   /** How dialling differs for a node that no sentinel has named. */
   complete(endpoint: Endpoint): Endpoint {
-    const servername = this.#names.get(addressKey(endpoint.address));
+    const servername = this.#hostNames.get(addressKey(endpoint.address));
     const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
     return { ...endpoint, tls, isAlone: true };
   }
@@ -101,7 +109,7 @@ export class NodeSet {
     this.#cancel = after(isAskedAgain ? 0 : delayMs, () => void this.#ask());
   }
 
-  #judge(answers: readonly Answer[], askedAt: number): void {
+  #judge(answers: readonly NodeAnswer[], askedAt: number): void {
     const master = masterAmong(answers, this.#master);
     if (master && !(this.#master && sameAddress(master, this.#master))) {
       this.#master = master;
@@ -125,7 +133,7 @@ export class NodeSet {
     return { type: 'sentinel', sentinel: reporter, view };
   }
 
-  #report(answers: readonly Answer[], askedAt: number): Observation {
+  #report(answers: readonly NodeAnswer[], askedAt: number): Observation {
     const report = {
       ...{ master: this.#master, configEpoch: this.#epoch, replicas: replicasAmong(answers) },
       ...{ leading: false, failover: undefined, undemoted: [], peers: [], tickMs: undefined },
@@ -134,41 +142,41 @@ export class NodeSet {
   }
 
   /** Once a node says `master`, the others have only a moment more to answer. */
-  async #answers(): Promise<Answer[]> {
-    const answers: Answer[] = [];
+  async #answers(): Promise<NodeAnswer[]> {
+    const answers: NodeAnswer[] = [];
     const asked = new Set<string>();
     const over = new AbortController();
     let found = (): void => {};
     const enough = new Promise<void>((resolve) => (found = resolve)).then(() =>
       pause(this.#options.discoveryTimeoutMs, over.signal),
     );
-    const hear = (answer: Answer): void => {
+    const hear = (answer: NodeAnswer): void => {
       answers.push(answer);
       if (answer.role.kind === 'master') found();
     };
     const all = this.#options.addresses.map(async (node) => {
-      const places = (await this.#places(node, hear)).filter((place) => !asked.has(addressKey(place)));
-      for (const place of places) asked.add(addressKey(place));
-      await Promise.all(places.map(async (address) => hear({ address, role: await this.#role(address) })));
+      const addresses = (await this.#lookUp(node, hear)).filter((one) => !asked.has(addressKey(one)));
+      for (const one of addresses) asked.add(addressKey(one));
+      await Promise.all(addresses.map(async (address) => hear({ address, role: await this.#role(address) })));
     });
     await Promise.race([Promise.all(all), enough]);
     over.abort();
     return [...answers];
   }
 
-  async #places(node: NodeAddress, hear: (answer: Answer) => void): Promise<NodeAddress[]> {
+  async #lookUp(node: NodeAddress, hear: (answer: NodeAnswer) => void): Promise<NodeAddress[]> {
     const { server, connectTimeoutMs } = this.#options;
     try {
-      const places = await lookUp(node, server.lookup, connectTimeoutMs);
-      if (!isIP(node.host)) for (const place of places) this.#names.set(addressKey(place), node.host);
-      return places;
+      const addresses = await lookUp(node, server.lookup, connectTimeoutMs);
+      if (!isIP(node.host)) for (const one of addresses) this.#hostNames.set(addressKey(one), node.host);
+      return addresses;
     } catch (error) {
       hear({ address: node, role: { kind: 'unreachable', error: error as Error } });
       return [];
     }
   }
 
-  async #role(address: NodeAddress): Promise<Answer['role']> {
+  async #role(address: NodeAddress): Promise<NodeAnswer['role']> {
     const endpoint = this.complete(endpointAt(address, 'node', this.#options.server, this.#options));
     let connection: Connection | undefined;
     try {

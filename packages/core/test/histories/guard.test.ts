@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { decide } from '../../src/guard/decide.ts';
+import { nextAction } from '../../src/guard/next-action.ts';
 import type { Decision } from '../../src/guard/decision.ts';
 import type { GuardSettings } from '../../src/guard/options.ts';
-import { record, startOutage, type Sight } from '../../src/guard/outage.ts';
-import type { ListedReplica, ReplicaAnswer, SentinelAnswer, Vote } from '../../src/guard/answers.ts';
-import type { Sentinels, SentinelView } from '../../src/judgement/consensus.ts';
+import { withSight, startOutage, type Sight } from '../../src/guard/outage.ts';
+import type { ListedReplica, ReplicaAnswer, SentinelAnswer, Vote } from '../../src/guard/inquiry.ts';
+import type { SentinelViews, SentinelView } from '../../src/judgement/consensus.ts';
 import { A, B, C, keyOf, trio } from './history.ts';
 
 /*
@@ -103,17 +103,19 @@ interface History {
   /** Sentinels that are out of reach; `gone` ones refuse connections. */
   readonly lost?: readonly string[];
   readonly gone?: readonly string[];
+  /** When `lost` and `gone` begin. Default: 0. */
+  readonly lostAt?: number;
   readonly steps: readonly Step[];
 }
 
 const refusal = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
 
-function viewsOf({ lost = [], gone: refusing = [] }: History): Sentinels {
+function viewsOf({ lost = [], gone: refusing = [], lostAt = 0 }: History): SentinelViews {
   return new Map(
     trio.map((name): [string, SentinelView] => {
       const state = lost.includes(name) || refusing.includes(name) ? 'lost' : 'connected';
       const error = refusing.includes(name) ? refusal : undefined;
-      const rest = { configured: true, lastSeenAt: 0, report: undefined };
+      const rest = { configured: true, lastSeenAt: lostAt, report: undefined };
       return [keyOf(name), { address: { host: name, port: 26379 }, id: `id-${name}`, state, error, ...rest }];
     }),
   );
@@ -128,17 +130,17 @@ function inWords(decision: Decision): string {
 
 function play(history: History): string[] {
   const settings = { graceMs: 200, silentMs: 15_000, dryRun: false, ...history.settings };
-  const sentinels = viewsOf(history);
   let outage = startOutage(A, 0);
   return history.steps.map(([at, seen]) => {
-    for (const see of seen) outage = record(outage, see(at), at);
+    for (const see of seen) outage = withSight(outage, see(at), at);
     if (outage.isOver) return 'over';
-    const decision = decide(outage, sentinels, settings, at);
+    const sentinels = viewsOf(at < (history.lostAt ?? 0) ? { steps: [] } : history);
+    const decision = nextAction(outage, sentinels, settings, at);
     // The guard's action after this decision.
     if (decision.do === 'elect')
-      outage = record(outage, { type: 'ballot', id: decision.id, epoch: decision.epoch, asked: 3 }, at);
+      outage = withSight(outage, { type: 'ballot', id: decision.id, epoch: decision.epoch, asked: 3 }, at);
     if (decision.do === 'order')
-      outage = record(outage, { type: 'ordered', sentinel: decision.sentinel }, at);
+      outage = withSight(outage, { type: 'ordered', sentinel: decision.sentinel }, at);
     return inWords(decision);
   });
 }
@@ -148,6 +150,7 @@ const withCut = (said: Partial<SentinelAnswer>): See[] => [
   ...trio.map((one) => says(one, said)),
   ...replicas,
 ];
+const withoutS1 = (said: Partial<SentinelAnswer> = {}): See[] => withCut(said).slice(1);
 
 const histories: Record<string, Record<string, History>> = {
   'a master whose process is gone': {
@@ -379,6 +382,29 @@ const histories: Record<string, Record<string, History>> = {
           [3100, [refused, says('s2', { vote: elected('s1') }), says('s3'), ...replicas], 'elect s2 in 3'],
         ],
       },
+    'is the next one only when the last command of a dead leader must have arrived': {
+      gone: ['s1'],
+      lostAt: 400,
+      steps: [
+        ...gone,
+        [202, trio.map((one) => votesFor(one, 'id-s1')), 'order s1'],
+        [410, [refused, ...withoutS1()], 'wait turn until 2400'],
+        [2400, [refused, ...withoutS1()], 'elect s2 in 3'],
+      ],
+    },
+    'is none if the dead leader of another guard turns out to have promoted a replica': {
+      gone: ['s1'],
+      steps: [
+        [0, [refused, ...withoutS1({ vote: elected('s1') })], 'wait grace until 200'],
+        [200, [refused, ...withoutS1({ vote: elected('s1') })], 'wait turn until 2000'],
+        [500, [replica(B, { isMaster: true })], 'leave promoted'],
+      ],
+    },
+    'is not the next one if our nominee goes out of sight: another guard may have told it': {
+      lost: ['s1'],
+      lostAt: 400,
+      steps: [...gone, [2500, [refused, ...withoutS1({ vote: elected('s1') })], 'wait turn until 120000']],
+    },
     'is the next one where the first has not begun': {
       steps: [
         ...gone,

@@ -11,7 +11,7 @@ import { realSubject, type Subject } from './resolver.ts';
 import { sentinelPort } from './sentinel.ts';
 import { Story } from './story.ts';
 
-/** Observations in an order that no Sentinel would bring about; what must never happen does not happen here either. */
+/** Observations in an order that no Sentinel would produce. The promises must hold here too. */
 export interface Nonsense {
   readonly settings: Pick<Settings, 'switchOn' | 'holdTimeoutMs' | 'onMinority'>;
   readonly seen: readonly { readonly afterMs: number; readonly observation: Observation }[];
@@ -87,7 +87,7 @@ const view = fc
     ago,
   }));
 
-/** `askedAt` and `lastSeenAt` are meant as so long ago, and become moments when they are played. */
+/** `askedAt` and `lastSeenAt` are generated as ages, and become moments when they are played. */
 const anyObservation: fc.Arbitrary<Observation> = fc.oneof(
   {
     weight: 4,
@@ -123,7 +123,7 @@ export const nonsense: fc.Arbitrary<Nonsense> = fc.record({
   ),
 });
 
-/** Plays it on the pure part alone, with the ticks that are due; throws what the referee finds. */
+/** Plays the observations and the due ticks on `judgement/` alone. Throws if a promise is broken. */
 export async function playNonsense(
   history: Nonsense,
   subject: Subject = realSubject,

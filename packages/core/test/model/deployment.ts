@@ -1,19 +1,25 @@
+import assert from 'node:assert';
 import { Chance } from './chance.ts';
 import { VirtualClock } from './clock.ts';
+import type { Failover } from './failover.ts';
 import { Network } from './network.ts';
 import { RedisNode } from './redis-node.ts';
 import { masterName, Sentinel } from './sentinel.ts';
 import { Story } from './story.ts';
-import { timings } from './timings.ts';
+import type { Timings } from './timings.ts';
 
-export interface Size {
+export interface Setup {
   readonly nodes: number;
   readonly sentinels: number;
   /** `min-replicas-to-write 1` */
   readonly wantsReplicas: boolean;
+  /** `replica-priority` of B, C and D. */
+  readonly priorities?: readonly number[];
+  /** By default nobody writes. */
+  readonly writeEveryMs?: number;
 }
 
-/** The step of a failover at which something happens to somebody. */
+/** A fault that waits for a step of a failover. */
 export interface Ambush {
   readonly channel: string;
   readonly strike: (leader: Sentinel) => void;
@@ -27,49 +33,36 @@ export class Deployment {
   readonly nodes: readonly RedisNode[];
   readonly sentinels: readonly Sentinel[];
   readonly story: Story | undefined;
+  readonly setup: Setup;
+  readonly timings: Timings;
+  readonly quorum = 2;
+  onlooker: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   readonly #ambushes: Ambush[] = [];
   #calm = false;
 
-  constructor(size: Size, seed: number, told: boolean) {
+  constructor(setup: Setup, timings: Timings, seed: number, told: boolean) {
+    this.setup = setup;
+    this.timings = timings;
     this.chance = new Chance(seed);
     this.network = new Network(this.clock, this.chance);
     this.story = told ? new Story(this.clock) : undefined;
-    const names = ['A', 'B', 'C', 'D'].slice(0, size.nodes);
-    const master = 'A';
-    const follows = (of: string): number =>
-      this.nodes.filter((one) => one.state === 'up' && one.of === of).length;
-    const { wantsReplicas } = size;
-    this.nodes = names.map(
-      (name) => new RedisNode(name, name === master ? undefined : master, { follows, wantsReplicas }),
+    const nodes = ['A', 'B', 'C', 'D'].slice(0, setup.nodes);
+    const sentinels = ['s1', 's2', 's3', 's4', 's5'].slice(0, setup.sentinels);
+    this.nodes = nodes.map(
+      (name, i) => new RedisNode(this, name, i === 0 ? undefined : 'A', setup.priorities?.[i - 1]),
     );
-    this.sentinels = Array.from(
-      { length: size.sentinels },
-      (_, index) => new Sentinel(this, `s${index + 1}`, master, 2),
-    );
-    for (const sentinel of this.sentinels) {
-      sentinel.know(
-        names,
-        this.sentinels.map(({ name }) => name),
-      );
-      this.clock.after(this.chance.between(0, timings.tickMs), () =>
-        this.clock.every(timings.tickMs, () => sentinel.tick()),
-      );
-    }
+    this.sentinels = sentinels.map((name) => new Sentinel(this, name));
+    for (const sentinel of this.sentinels) sentinel.know(nodes, sentinels);
+    if (setup.writeEveryMs)
+      this.clock.every(setup.writeEveryMs, () => this.nodes.forEach((node) => node.write()));
   }
 
-  node(name: string): RedisNode | undefined {
-    return this.nodes.find((node) => node.name === name);
+  node(name: string): RedisNode {
+    return this.nodes.find((node) => node.name === name) ?? assert.fail(`no node ${name}`);
   }
 
-  sentinel(name: string): Sentinel | undefined {
-    return this.sentinels.find((sentinel) => sentinel.name === name);
-  }
-
-  /** Whether both sentinels hear of each other through this node's channels. */
-  carries(from: Sentinel, node: string, to: Sentinel): boolean {
-    const { network } = this;
-    const isUp = this.node(node)?.state === 'up';
-    return isUp && network.isOpen(from.name, node) && network.isOpen(to.name, node);
+  sentinel(name: string): Sentinel {
+    return this.sentinels.find((sentinel) => sentinel.name === name) ?? assert.fail(`no sentinel ${name}`);
   }
 
   /** The end of a turn: followers that were added follow from then on. */
@@ -86,7 +79,6 @@ export class Deployment {
   heard(sentinel: Sentinel, channel: string): void {
     const index = this.#ambushes.findIndex((ambush) => ambush.channel === channel);
     const [ambush] = index < 0 ? [] : this.#ambushes.splice(index, 1);
-    // It has been heard by then: the way of an event and what comes after it are told apart.
     if (ambush === undefined) return;
     this.clock.after(this.chance.between(0, 30), () => {
       if (!this.#calm) ambush.strike(sentinel);
@@ -98,29 +90,22 @@ export class Deployment {
     this.#calm = true;
     this.#ambushes.length = 0;
     this.network.heal();
-    for (const node of this.nodes) {
-      node.thaw();
-      node.restart(false);
-    }
-    for (const sentinel of this.sentinels) {
-      sentinel.thaw();
-      sentinel.restart(0);
-    }
+    for (const server of [...this.nodes, ...this.sentinels]) server.revive();
     this.story?.tell('-', 'the faults stop');
   }
 
-  /** The master that all sentinels name, with no failover under way, and that is one. */
+  /** The master that all sentinels name, if it has that role and no failover is under way. */
   agreedMaster(): string | undefined {
     const [first, ...others] = this.sentinels;
     const master = first?.master;
-    if (master === undefined || this.node(master)?.of !== undefined) return undefined;
+    if (master === undefined || !this.node(master).isMaster) return undefined;
     if ([first, ...others].some((one) => one?.failover || one?.namedMaster !== master)) return undefined;
     return master;
   }
 
   /**
-   * What an operator does where sentinels cannot agree by themselves (equal epochs, a demoted master without a
-   * replica): one master, and all sentinels told anew.
+   * An operator picks one master and tells all sentinels. Sentinels cannot agree by themselves with equal epochs, or
+   * with a demoted master that has no replica.
    */
   repair(): void {
     const [first] = [...this.sentinels].sort((a, b) => b.configEpoch - a.configEpoch);

@@ -1,7 +1,7 @@
+import type { Vote } from '../../src/guard/inquiry.ts';
 import { majorityOf } from '../../src/judgement/consensus.ts';
 import type { FailoverStage } from '../../src/judgement/sentinel-messages.ts';
 import type { Sentinel } from './sentinel.ts';
-import { timings } from './timings.ts';
 
 type State =
   | 'wait_start'
@@ -18,25 +18,35 @@ const stages: Readonly<Partial<Record<State, FailoverStage>>> = {
   update_config: 'promoted',
 };
 
-/** A failover as its leader goes through it, a state at each tick. */
+/** `sentinelSelectSlave()`. Where nobody writes, chance stands in for the offsets. */
+export function selectReplica(sentinel: Sentinel): string | undefined {
+  const { setup, chance } = sentinel.world;
+  const validMs = sentinel.watchedMaster.isDown ? 5000 : 30_000;
+  const fit = sentinel
+    .replicas()
+    .filter(({ isUp, priority, infoAgeMs }) => isUp && priority !== 0 && infoAgeMs <= validMs)
+    .sort((a, b) => a.priority - b.priority || b.offset - a.offset || (a.runId < b.runId ? -1 : 1));
+  return (setup.writeEveryMs ? fit[0] : chance.pick(fit))?.address.host;
+}
+
+/** A failover, which its leader takes one state further at each tick. */
 export class Failover {
-  readonly #sentinel: Sentinel;
-  readonly #forced: boolean;
+  readonly leader: Sentinel;
+  readonly master: string;
+  readonly isForced: boolean;
+  /** Empty until the leader has chosen. */
+  candidate = '';
   readonly #epoch: number;
   #state: State = 'wait_start';
   #since: number;
-  #candidate: string | undefined;
   readonly #told = new Map<string, number>();
 
-  constructor(sentinel: Sentinel, forced: boolean) {
-    this.#sentinel = sentinel;
-    this.#forced = forced;
-    this.#epoch = sentinel.currentEpoch;
-    this.#since = sentinel.now;
-  }
-
-  get candidate(): string {
-    return this.#candidate ?? '';
+  constructor(leader: Sentinel, isForced: boolean) {
+    this.leader = leader;
+    this.master = leader.master;
+    this.isForced = isForced;
+    this.#epoch = leader.currentEpoch;
+    this.#since = leader.now;
   }
 
   get isPromoted(): boolean {
@@ -60,98 +70,90 @@ export class Failover {
       case 'reconf_slaves':
         return this.#reconfigure();
       case 'update_config':
-        return this.#sentinel.switchTo(this.candidate);
+        return this.leader.switchTo(this.candidate);
     }
   }
 
   /** `INFO` of the candidate says master: from here on it is the master under the new config epoch. */
   sawPromotion(): void {
     if (this.#state !== 'wait_promotion') return;
-    const { candidate } = this;
-    this.#sentinel.configEpoch = this.#epoch;
-    this.#sentinel.save();
+    this.leader.configEpoch = this.#epoch;
+    this.leader.save();
     this.#enter('reconf_slaves');
-    this.#sentinel.publish('+promoted-slave', this.#sentinel.replicaText(candidate));
-    // Whoever listens may have ended this sentinel.
-    if (this.#sentinel.failover === this) this.#sentinel.sayHello();
+    this.leader.announce('+promoted-slave', this.candidate);
+    this.leader.sayHello();
   }
 
   #awaitElection(): void {
-    const sentinel = this.#sentinel;
-    if (!this.#forced && this.#leader() !== sentinel.name) {
-      const waited = sentinel.now - sentinel.triedAt;
-      if (waited > timings.electionMs) return this.#abort('-failover-abort-not-elected');
-      return waited % timings.askMs < timings.tickMs ? sentinel.askPeers() : undefined;
-    }
-    this.#enter('select_slave');
-    sentinel.publish('+elected-leader', sentinel.masterText());
+    const { now, triedAt, world } = this.leader;
+    if (this.isForced || this.#isElected()) {
+      this.#enter('select_slave');
+      this.leader.announce('+elected-leader');
+    } else if (now - triedAt > world.timings.electionMs) this.#abort('-failover-abort-not-elected');
   }
 
-  /** Who has a majority of all known sentinels, and the quorum, for the failover's epoch. */
-  #leader(): string | undefined {
-    const { peers, quorum, name } = this.#sentinel;
+  /** A sentinel votes for the one that has the most votes, and for itself if nobody has any. */
+  #isElected(): boolean {
+    const { peers, name, world } = this.leader;
     const epoch = this.#epoch;
-    const votes = new Map<string, number>();
-    const count = (vote: { leader: string; epoch: number } | undefined): void => {
-      if (vote?.epoch === epoch) votes.set(vote.leader, (votes.get(vote.leader) ?? 0) + 1);
-    };
-    for (const peer of peers.values()) count(peer.vote);
-    const [front = name] = [...votes].sort((a, b) => b[1] - a[1])[0] ?? [];
-    count(this.#sentinel.castVote({ leader: front, epoch }));
-    const needed = Math.max(majorityOf(peers.size + 1), quorum);
-    return [...votes].find(([, number]) => number >= needed)?.[0];
+    const counted = (vote: Vote | undefined): string[] => (vote?.epoch === epoch ? [vote.id] : []);
+    const votes = [...peers.values()].flatMap(({ vote }) => counted(vote));
+    const votesFor = (id: string): number => votes.filter((one) => one === id).length;
+    const [id = name] = [...votes].sort((a, b) => votesFor(b) - votesFor(a));
+    votes.push(...counted(this.leader.castVote({ id, epoch })));
+    return votesFor(name) >= Math.max(majorityOf(peers.size + 1), world.quorum);
   }
 
   #select(): void {
-    const sentinel = this.#sentinel;
-    this.#candidate = sentinel.world.chance.pick(sentinel.nodes.goodReplicas());
-    if (this.#candidate === undefined) return this.#abort('-failover-abort-no-good-slave');
+    this.candidate = selectReplica(this.leader) ?? '';
+    if (!this.candidate) return this.#abort('-failover-abort-no-good-slave');
     this.#enter('send_slaveof_noone');
-    sentinel.publish('+selected-slave', sentinel.replicaText(this.#candidate));
-    if (sentinel.failover === this) this.#tellCandidate('+failover-state-send-slaveof-noone');
+    this.leader.announce('+selected-slave', this.candidate);
+    this.leader.announce('+failover-state-send-slaveof-noone', this.candidate);
+    this.leader.world.onlooker?.chosen(this);
   }
 
   #promote(): void {
-    const { world, name } = this.#sentinel;
-    const node = world.node(this.candidate);
-    if (node === undefined || node.state === 'down' || !world.network.isOpen(name, this.candidate)) {
-      return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
-    }
+    const { leader } = this;
+    const { network, onlooker, story } = leader.world;
+    const { node, hasLink } = leader.watch(this.candidate);
+    if (!hasLink) return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
     this.#enter('wait_promotion');
-    world.clock.after(world.network.latencyMs(), () => node.replicate(undefined));
-    this.#tellCandidate('+failover-state-wait-promotion');
+    const promote = (): void => {
+      story?.tell(node.name, `SLAVEOF NO ONE from ${leader.name}`);
+      if (!node.isMaster) onlooker?.promoted(this);
+      node.replicate(undefined);
+    };
+    network.stream(() => node.state !== 'down' && !leader.reaches(node)).push(() => node.receive(promote));
+    leader.announce('+failover-state-wait-promotion', this.candidate);
   }
 
-  /** The other replicas follow the new master; when all do, or it takes too long, everybody is told. */
+  /** Points one more replica at the new master. The failover ends when all replicas follow, or at its timeout. */
   #reconfigure(): void {
-    const sentinel = this.#sentinel;
-    const others = sentinel.nodes.goodReplicas().filter((name) => name !== this.#candidate);
-    const untold = others.find((name) => !this.#told.has(name));
-    if (untold !== undefined) {
-      this.#told.set(untold, sentinel.now);
-      return sentinel.world.node(untold)?.replicate(this.candidate);
+    const { now, world, nodes } = this.leader;
+    for (const [name, { node, hasLink, isDown }] of nodes) {
+      if (name === this.master || name === this.candidate || this.#told.has(name)) continue;
+      if (isDown || !hasLink || !this.leader.reaches(node)) continue;
+      this.#told.set(name, now);
+      return node.replicate(this.candidate);
     }
-    const settled = [...this.#told.values()].every((at) => sentinel.now - at >= timings.eagerInfoMs);
+    const settled = [...this.#told.values()].every((at) => now - at >= world.timings.eagerInfoMs);
     if (!settled && !this.#isOverdue()) return;
     this.#enter('update_config');
-    sentinel.publish(settled ? '+failover-end' : '+failover-end-for-timeout', sentinel.masterText());
-  }
-
-  #tellCandidate(channel: string): void {
-    this.#sentinel.publish(channel, this.#sentinel.replicaText(this.candidate));
+    this.leader.announce(settled ? '+failover-end' : '+failover-end-for-timeout');
   }
 
   #isOverdue(): boolean {
-    return this.#sentinel.now - this.#since > timings.failoverTimeoutMs;
+    return this.leader.now - this.#since > this.leader.world.timings.failoverTimeoutMs;
   }
 
   #enter(state: State): void {
     this.#state = state;
-    this.#since = this.#sentinel.now;
+    this.#since = this.leader.now;
   }
 
   #abort(channel: string): void {
-    this.#sentinel.failover = undefined;
-    this.#sentinel.publish(channel, this.#sentinel.masterText());
+    this.leader.failover = undefined;
+    this.leader.announce(channel);
   }
 }

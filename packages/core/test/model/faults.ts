@@ -47,50 +47,30 @@ export interface TimedFault {
   readonly fault: Fault;
 }
 
+/** One kind of fault for `fc.oneof`. */
+export function weighted<const At, Fields>(
+  weight: number,
+  at: At,
+  fields: { [Key in keyof Fields]: fc.Arbitrary<Fields[Key]> },
+): fc.WeightedArbitrary<{ at: At } & Fields> {
+  return { weight, arbitrary: fc.record(fields).map((values) => ({ at, ...(values as Fields) })) };
+}
+
 const ordinal = fc.nat(4);
 const anyFault: fc.Arbitrary<Fault> = fc.oneof(
-  {
-    weight: 5,
-    arbitrary: fc.record({
-      at: fc.constant('node' as const),
-      which: ordinal,
-      what: fc.constantFrom(...nodeFaults),
-    }),
-  },
-  {
-    weight: 8,
-    arbitrary: fc.record({
-      at: fc.constant('sentinel' as const),
-      which: ordinal,
-      what: fc.constantFrom(...sentinelFaults),
-    }),
-  },
-  {
-    weight: 3,
-    arbitrary: fc.record({
-      at: fc.constant('network' as const),
-      island: fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }),
-      what: fc.constantFrom(...networkFaults),
-    }),
-  },
-  {
-    weight: 2,
-    arbitrary: fc.record({
-      at: fc.constant('client' as const),
-      which: ordinal,
-      what: fc.constantFrom(...clientFaults),
-    }),
-  },
-  {
-    weight: 5,
-    arbitrary: fc.record({
-      at: fc.constant('step' as const),
-      // Most of what can go wrong does so around the promotion.
-      step: fc.constantFrom(...steps, ...steps.slice(4, 8)),
-      whom: fc.constantFrom('leader', 'candidate', 'master'),
-      what: fc.constantFrom('crash', 'freeze', 'cut off', 'reset'),
-    }),
-  },
+  weighted(5, 'node', { which: ordinal, what: fc.constantFrom(...nodeFaults) }),
+  weighted(8, 'sentinel', { which: ordinal, what: fc.constantFrom(...sentinelFaults) }),
+  weighted(3, 'network', {
+    island: fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }),
+    what: fc.constantFrom(...networkFaults),
+  }),
+  weighted(2, 'client', { which: ordinal, what: fc.constantFrom(...clientFaults) }),
+  weighted(5, 'step', {
+    // The steps around the promotion are the most fragile.
+    step: fc.constantFrom(...steps, ...steps.slice(4, 8)),
+    whom: fc.constantFrom('leader', 'candidate', 'master'),
+    what: fc.constantFrom('crash', 'freeze', 'cut off', 'reset'),
+  }),
 );
 
 const afterMs = fc.oneof(fc.nat(150), fc.nat(2500));
@@ -99,18 +79,14 @@ const some = (maxLength: number): fc.Arbitrary<TimedFault[]> =>
 
 /** What makes sentinels fail over, planned or not. */
 const trigger: fc.Arbitrary<Fault> = fc.oneof(
-  fc.record({ at: fc.constant('sentinel' as const), which: ordinal, what: fc.constant('failover') }),
-  fc.record({
-    at: fc.constant('node' as const),
-    which: fc.constant(0),
-    what: fc.constantFrom('crash', 'freeze'),
-  }),
+  weighted(1, 'sentinel', { which: ordinal, what: fc.constant('failover') }),
+  weighted(1, 'node', { which: fc.constant(0), what: fc.constantFrom('crash', 'freeze') }),
 );
 
-/** Time for what was begun to go wrong before all is repaired. */
+/** Gives the last fault time to take effect before the repair. */
 const nothing: Fault = { at: 'network', island: [], what: 'heal' };
 
-/** What goes wrong, one thing after the other, and among it one failover at least. */
+/** A series of faults with at least one failover. */
 export const faults: fc.Arbitrary<TimedFault[]> = fc
   .tuple(
     some(3),
@@ -147,7 +123,6 @@ export function inflict(world: Deployment, clients: Clients, fault: Fault): void
 
 function strikeNode(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
-  if (node === undefined) return;
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
@@ -195,9 +170,9 @@ function strikeAtStep(
     whom === 'leader' ? leader.name : whom === 'master' ? leader.master : leader.failover?.candidate;
   if (!struck) return;
   world.story?.tell('fault', `${step} of ${leader.name}: ${what} ${struck}`);
-  const target = world.sentinel(struck) ?? world.node(struck);
-  if (what === 'crash') target?.crash();
-  else if (what === 'freeze') target?.freeze();
+  const target = whom === 'leader' ? leader : world.node(struck);
+  if (what === 'crash') target.crash();
+  else if (what === 'freeze') target.freeze();
   else if (what === 'cut off') world.network.partition([struck]);
   else leader.reset(undefined);
 }

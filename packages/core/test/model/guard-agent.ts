@@ -1,14 +1,14 @@
 import { addressKey, sameAddress } from '../../src/address.ts';
-import type { decide as realDecide } from '../../src/guard/decide.ts';
+import type { nextAction as realDecide } from '../../src/guard/next-action.ts';
 import type { Decision } from '../../src/guard/decision.ts';
+import type { SentinelAnswer } from '../../src/guard/inquiry.ts';
 import type { GuardSettings } from '../../src/guard/options.ts';
-import { record, startOutage, type Outage, type Sight } from '../../src/guard/outage.ts';
-import { nextLook } from '../../src/guard/pace.ts';
-import type { Sentinels } from '../../src/judgement/consensus.ts';
-import type { DataNode } from './guard-node.ts';
-import type { DataSentinel } from './guard-sentinel.ts';
-import type { GuardWorld } from './guard-world.ts';
-import { sentinelPort } from './sentinel.ts';
+import { withSight, startOutage, type Outage, type Sight } from '../../src/guard/outage.ts';
+import { nextLook } from '../../src/guard/next-look.ts';
+import type { SentinelViews } from '../../src/judgement/consensus.ts';
+import type { Deployment } from './deployment.ts';
+import type { RedisNode } from './redis-node.ts';
+import type { Sentinel } from './sentinel.ts';
 
 export type Decide = typeof realDecide;
 
@@ -20,27 +20,28 @@ export class GuardAgent {
   readonly name: string;
   isPaused = false;
   master = 'A';
-  readonly #world: GuardWorld;
-  readonly #settings: GuardSettings;
+  readonly #world: Deployment;
+  readonly settings: GuardSettings;
   readonly #decide: Decide;
-  readonly #ordered: (agent: GuardAgent, sentinel: DataSentinel) => void;
+  readonly #ordered: (agent: GuardAgent) => void;
   readonly #asking = new Set<string>();
   readonly #lost = new Set<string>();
+  readonly #seenAt = new Map<string, number>();
   #configEpoch = 1;
   #outage: Outage | undefined;
   #cancel: () => void = () => {};
   readonly #unread: (() => void)[] = [];
 
   constructor(
-    world: GuardWorld,
+    world: Deployment,
     name: string,
     settings: GuardSettings,
     decide: Decide,
-    ordered: (agent: GuardAgent, sentinel: DataSentinel) => void,
+    ordered: (agent: GuardAgent) => void,
   ) {
     this.#world = world;
     this.name = name;
-    this.#settings = settings;
+    this.settings = settings;
     this.#decide = decide;
     this.#ordered = ordered;
     world.clock.every(20, () => this.#run(() => this.#follow()));
@@ -55,7 +56,7 @@ export class GuardAgent {
     for (const run of this.#unread.splice(0)) run();
   }
 
-  /** What comes while the process stands still is read afterwards. */
+  /** A paused process handles its events when it resumes. */
   #run(run: () => void): void {
     if (!this.isPaused) run();
     else if (this.#unread.length < 1000) this.#unread.push(run);
@@ -66,11 +67,12 @@ export class GuardAgent {
     const { clock, network, sentinels } = this.#world;
     for (const sentinel of sentinels) {
       const isThere = sentinel.state === 'up' && network.isOpen(this.name, sentinel.name);
+      if (isThere) this.#seenAt.set(sentinel.name, clock.now);
       if (isThere) this.#lost.delete(sentinel.name);
       else if (sentinel.state === 'down') this.#lost.add(sentinel.name);
       const { namedMaster, configEpoch } = sentinel;
       if (!isThere || configEpoch <= this.#configEpoch || !this.#world.node(namedMaster).isMaster) continue;
-      Object.assign(this, { master: namedMaster });
+      this.master = namedMaster;
       this.#configEpoch = configEpoch;
       this.#end();
     }
@@ -100,7 +102,7 @@ export class GuardAgent {
       this.#ask(sentinel.name, () =>
         this.#exchange(
           sentinel,
-          () => sentinel.answer(askedAt),
+          () => answerOf(sentinel, askedAt),
           (answer) => {
             this.#asking.delete(sentinel.name);
             this.#see({ type: 'sentinel', sentinel: keyOf(sentinel), answer: { ...answer, at: clock.now } });
@@ -119,10 +121,10 @@ export class GuardAgent {
     question();
   }
 
-  #probe(node: DataNode): void {
+  #probe(node: RedisNode): void {
     const { clock, network } = this.#world;
     const askedAt = clock.now;
-    clock.after(network.latencyMs(), () => {
+    network.later(() => {
       const isOpen = network.isOpen(this.name, node.name);
       const answer =
         !isOpen || node.state === 'frozen' ? 'silent' : node.state === 'up' ? 'answers' : 'refused';
@@ -135,13 +137,12 @@ export class GuardAgent {
     });
   }
 
-  #askReplica(node: DataNode): void {
+  #askReplica(node: RedisNode): void {
     const { clock, network } = this.#world;
     const askedAt = clock.now;
-    clock.after(network.latencyMs(), () => {
+    network.later(() => {
       const isOpen = network.isOpen(this.name, node.name);
-      const hasLink = this.#world.isLinkedToMaster(node);
-      const [isMaster, offset, { priority, state }] = [node.isMaster, node.offset, node];
+      const { isMaster, hasLink, offset, priority, state } = node;
       clock.after(isOpen && state === 'up' ? network.latencyMs() : answerMs, () =>
         this.#run(() => {
           this.#asking.delete(node.name);
@@ -154,8 +155,8 @@ export class GuardAgent {
     });
   }
 
-  /** One command over the connection to a sentinel. It may still be read when nobody waits for the answer any more. */
-  #exchange<T>(sentinel: DataSentinel, run: () => T, answered: (answer: T) => void): void {
+  /** Sends one command to a sentinel. The sentinel may still run the command after the guard has given up. */
+  #exchange<T>(sentinel: Sentinel, run: () => T, answered: (answer: T) => void): void {
     const { clock, network } = this.#world;
     let isOver = false;
     const giveUp = clock.after(answerMs, () => {
@@ -168,23 +169,23 @@ export class GuardAgent {
       if (!network.isOpen(this.name, sentinel.name)) return isOver ? undefined : void clock.after(60, arrive);
       sentinel.receive(() => {
         const answer = run();
-        clock.after(network.latencyMs(), () => {
+        network.later(() => {
           if (isOver || !network.isOpen(this.name, sentinel.name)) return;
           giveUp();
           this.#run(() => answered(answer));
         });
       });
     };
-    clock.after(network.latencyMs(), arrive);
+    network.later(arrive);
   }
 
   #see(seen: Sight): void {
     if (this.#outage === undefined) return;
     const { now } = this.#world.clock;
-    this.#outage = record(this.#outage, seen, now);
+    this.#outage = withSight(this.#outage, seen, now);
     if (this.#outage.isOver) return this.#end();
     const decision = this.#outage.isProbed
-      ? this.#decide(this.#outage, this.#views(), this.#settings, now)
+      ? this.#decide(this.#outage, this.#views(), this.settings, now)
       : undefined;
     if (decision?.do === 'elect') return this.#elect(decision);
     if (decision?.do === 'order') return this.#order(decision.sentinel);
@@ -196,21 +197,21 @@ export class GuardAgent {
 
   #elect({ id, epoch }: Extract<Decision, { do: 'elect' }>): void {
     const voters = this.#world.sentinels.filter(({ name }) => !this.#lost.has(name));
-    this.#world.tell(this.name, `elects ${id} in ${epoch}`);
+    this.#world.story?.tell(this.name, `elects ${id} in ${epoch}`);
     this.#see({ type: 'ballot', id, epoch, asked: voters.length });
     for (const sentinel of voters) {
       this.#exchange(
         sentinel,
-        () => sentinel.castVote(id, epoch),
+        () => sentinel.castVote({ id, epoch }),
         (vote) => this.#see({ type: 'vote', sentinel: keyOf(sentinel), epoch, vote }),
       );
     }
   }
 
   #order(key: string): void {
-    const sentinel = this.#world.sentinels.find((one) => keyOf(one) === key) as DataSentinel;
-    this.#world.tell(this.name, `orders ${sentinel.name}`);
-    this.#ordered(this, sentinel);
+    const sentinel = this.#world.sentinels.find((one) => keyOf(one) === key) as Sentinel;
+    this.#world.story?.tell(this.name, `orders ${sentinel.name}`);
+    this.#ordered(this);
     this.#exchange(
       sentinel,
       () => sentinel.forceFailover(),
@@ -219,22 +220,39 @@ export class GuardAgent {
     this.#see({ type: 'ordered', sentinel: key });
   }
 
-  #views(): Sentinels {
+  #views(): SentinelViews {
     return new Map(
       this.#world.sentinels.map((sentinel) => {
         const isLost = this.#lost.has(sentinel.name);
         const error = sentinel.state === 'down' ? refusal : undefined;
-        const address = { host: sentinel.name, port: sentinelPort };
+        const { address } = sentinel;
+        const lastSeenAt = this.#seenAt.get(sentinel.name) ?? 0;
         const state = isLost ? ('lost' as const) : ('connected' as const);
         return [
           keyOf(sentinel),
-          { address, id: sentinel.name, configured: true, state, lastSeenAt: 0, report: undefined, error },
+          { address, id: sentinel.name, configured: true, state, lastSeenAt, report: undefined, error },
         ];
       }),
     );
   }
 }
 
-function keyOf({ name }: DataSentinel): string {
-  return addressKey({ host: name, port: sentinelPort });
+const keyOf = ({ address }: Sentinel): string => addressKey(address);
+
+function answerOf(sentinel: Sentinel, askedAt: number): SentinelAnswer {
+  const { now, world, configEpoch, isTilted, vote } = sentinel;
+  const { hasLink, lastOkAt, downSince } = sentinel.watchedMaster;
+  const { downAfterMs, failoverTimeoutMs } = world.timings;
+  return {
+    ...{ askedAt, at: now, configEpoch, hasLink, isTilted, vote, downAfterMs, failoverTimeoutMs },
+    master: world.node(sentinel.namedMaster).address,
+    quorum: world.quorum,
+    known: sentinel.peers.size + 1,
+    silentMs: now - lastOkAt,
+    downMs: downSince === undefined ? undefined : now - downSince,
+    isFailingOver: sentinel.failover !== undefined,
+    replicas: sentinel.replicas(),
+    hidden: 0,
+    others: [],
+  };
 }

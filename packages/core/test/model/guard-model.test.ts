@@ -4,7 +4,7 @@ import type { Decide } from './guard-agent.ts';
 import { guardHistories, playGuard } from './guard-history.ts';
 import { guardMutants } from './guard-mutants.ts';
 
-/** What the first history says that breaks a promise. */
+/** The message of the first broken promise. */
 async function search(numRuns: number, seed: number, decide?: Decide): Promise<string | undefined> {
   const property = fc.asyncProperty(guardHistories, async (history) => {
     await playGuard(history, decide);

@@ -1,11 +1,11 @@
-import { decide } from '../../src/guard/decide.ts';
+import { nextAction } from '../../src/guard/next-action.ts';
 import type { Decide } from './guard-agent.ts';
 
 /** Guards that break a promise on purpose: the model has to notice. */
 export const guardMutants: readonly {
   readonly breaks: string;
   readonly what: string;
-  /** Of histories in which it shows soon. */
+  /** A seed with which the model notices soon. */
   readonly seed: number;
   readonly decide: Decide;
 }[] = [
@@ -13,15 +13,16 @@ export const guardMutants: readonly {
     breaks: 'no order while the master is there',
     what: 'a supervisor gets no time',
     seed: 5,
-    decide: (outage, sentinels, settings, now) => decide(outage, sentinels, { ...settings, graceMs: 1 }, now),
+    decide: (outage, sentinels, settings, now) =>
+      nextAction(outage, sentinels, { ...settings, graceMs: 1 }, now),
   },
   {
     breaks: 'the most data',
     what: 'all replicas are taken for equal',
-    seed: 8,
+    seed: 196,
     decide: (outage, sentinels, settings, now) => {
       const replicas = new Map([...outage.replicas].map(([key, answer]) => [key, { ...answer, offset: 1 }]));
-      return decide({ ...outage, replicas }, sentinels, settings, now);
+      return nextAction({ ...outage, replicas }, sentinels, settings, now);
     },
   },
   {
@@ -29,7 +30,7 @@ export const guardMutants: readonly {
     what: 'a sentinel is told to fail over that nobody has elected',
     seed: 5,
     decide: (outage, sentinels, settings, now) => {
-      const decision = decide(outage, sentinels, settings, now);
+      const decision = nextAction(outage, sentinels, settings, now);
       return decision.do === 'elect' ? { do: 'order', sentinel: decision.sentinel } : decision;
     },
   },

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import type { Settings } from '../../src/judgement/topology.ts';
-import { Deployment, type Size } from './deployment.ts';
+import { Deployment, type Setup } from './deployment.ts';
 import { faults, inflict, type Clients, type TimedFault } from './faults.ts';
 import { Referee } from './referee.ts';
 import { ModelResolver, realSubject, type Subject } from './resolver.ts';
 import { linkTimings } from './sentinel-link.ts';
+import { shortTimings } from './timings.ts';
 
-/** Everything that a history is determined by. */
 export interface History {
-  readonly size: Size;
+  readonly setup: Setup;
   readonly settings: Pick<Settings, 'switchOn' | 'holdTimeoutMs' | 'onMinority'>;
   readonly resp3: boolean;
   readonly faults: readonly TimedFault[];
-  /** Of delays, and of what sentinels leave to chance. */
+  /** Decides the delays and the random choices of the sentinels. */
   readonly seed: number;
 }
 
@@ -23,7 +23,7 @@ export const settings: fc.Arbitrary<History['settings']> = fc.record({
 });
 
 export const histories: fc.Arbitrary<History> = fc.record({
-  size: fc.record({
+  setup: fc.record({
     nodes: fc.constantFrom(3, 3, 2, 4),
     sentinels: fc.constantFrom(3, 3, 3, 5),
     wantsReplicas: fc.boolean(),
@@ -37,7 +37,7 @@ export const histories: fc.Arbitrary<History> = fc.record({
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
 const calm = {
   stepMs: 500,
-  /** Agreement that lasted for this long, on both sides, is the end. */
+  /** A history ends when the sentinels and the resolver have agreed for this long. */
   restMs: 3000,
   /** A refresh (6 s at most), and what it takes to act on it. */
   graceMs: 8000,
@@ -46,13 +46,13 @@ const calm = {
   endMs: 120_000,
 } as const;
 
-/** Plays a history; throws what the referee finds. Returns it in words where `told`. */
+/** Plays a history, and throws if a promise is broken. With `told`, returns the story instead. */
 export async function play(
   history: History,
   subject: Subject = realSubject,
   told = false,
 ): Promise<string[]> {
-  const world = new Deployment(history.size, history.seed, told);
+  const world = new Deployment(history.setup, shortTimings, history.seed, told);
   const referee = new Referee(world.story);
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
@@ -132,10 +132,7 @@ function clientsOf(
     },
     leave: (which) => joined[which % joined.length]?.leave(),
     throw: () => referee.letThrow(),
-    suspect: (node) => {
-      const address = world.node(node)?.address;
-      if (address) resolver.observe({ type: 'suspect', address });
-    },
+    suspect: (node) => resolver.observe({ type: 'suspect', address: world.node(node).address }),
     breakLink: (which) => resolver.links[which]?.break(),
     arrive: () => {
       for (const { arrive } of joined) arrive();

@@ -6,22 +6,22 @@ import type { Subject } from './resolver.ts';
 
 export interface Found {
   readonly numRuns: number;
-  /** Shrunk; `path` leads to it at once. */
+  /** The shortest failing history that was found. `path` plays it again. */
   readonly failure: { readonly error: Error; readonly path: string; readonly story: string[] } | undefined;
 }
 
 export interface Search {
   readonly runs: number;
   readonly seed: number;
-  /** Of a failure that was found before: only that one is played. */
+  /** Plays only the failing history with this path. */
   readonly path?: string | undefined;
   readonly subject?: Subject;
   readonly shrink?: boolean;
 }
 
-/** The two kinds of histories: what happens around real sentinels, and what nobody would ever do. */
+/** The default kinds: faults around simulated sentinels, and observations in any order. */
 export const kinds = ['sentinel', 'nonsense'] as const;
-/** That of the guard has a world of its own, which takes longer: it is played where it is asked for. */
+/** The guard's histories take longer, so they are played only on request. */
 export const allKinds: readonly ['sentinel', 'nonsense', 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
 

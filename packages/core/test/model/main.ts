@@ -12,6 +12,9 @@ interface Choice {
   readonly part: boolean;
 }
 
+/** A fixed size, so that every machine plays the same histories. */
+const runsPerPart = 5000;
+
 // `pnpm model -- --seed 1` hands the two dashes on.
 const argv = process.argv.slice(2);
 const { runs, seed, path, ...choice } = createCommand()
@@ -36,22 +39,23 @@ async function play(kind: Kind): Promise<boolean> {
   return false;
 }
 
-/** Each process has seeds of its own, so that what it finds can be played by itself. */
+/** Each part has its own process and seed, so a failure can be played again without the other parts. */
 async function playInParts(kind: Kind): Promise<boolean> {
   const begun = performance.now();
-  const parts = availableParallelism();
-  const each = Math.ceil(runs / parts);
-  const codes = await Promise.all(
-    Array.from({ length: parts }, async (_, part) => {
-      const options = ['--part', '--kind', kind, '--runs', `${each}`, '--seed', `${seed + part}`];
+  let next = 0;
+  let isWell = true;
+  const work = async (): Promise<void> => {
+    for (let part = next++; part * runsPerPart < runs; part = next++) {
+      const count = Math.min(runsPerPart, runs - part * runsPerPart);
+      const options = ['--part', '--kind', kind, '--runs', `${count}`, '--seed', `${seed + part}`];
       const [code] = (await once(fork(import.meta.filename, options), 'exit')) as [number | null];
-      return code;
-    }),
-  );
-  const isWell = codes.every((code) => code === 0);
+      isWell &&= code === 0;
+    }
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
   const seconds = ((performance.now() - begun) / 1000).toFixed(0);
   process.stdout.write(
-    `${kind}: ${each * parts} histories in ${seconds} s, ${isWell ? 'no promise broken' : 'FAILED'}\n`,
+    `${kind}: ${runs} histories in ${seconds} s, ${isWell ? 'no promise broken' : 'FAILED'}\n`,
   );
   return isWell;
 }

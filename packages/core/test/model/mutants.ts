@@ -18,7 +18,7 @@ type Step = typeof step;
 /** Looks at what was decided, and may decide otherwise. */
 const judgingBy = (judge: Step): Subject => ({ ...realSubject, step: judge });
 
-/** A rule that never applies: whatever it would have done is as if it had not been seen. */
+/** Switches a rule off by ignoring its effect. */
 const without = (isMeant: (change: Change, before: Topology) => boolean): Subject =>
   judgingBy((before, seen, now) => {
     const [after, changes] = step(before, seen, now);

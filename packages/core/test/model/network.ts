@@ -20,7 +20,8 @@ export class Network {
   }
 
   isOpen(a: string, b: string): boolean {
-    return this.#island.has(a) === this.#island.has(b) && !this.#cut.has(pairOf(a, b));
+    if (this.#island.size > 0 && this.#island.has(a) !== this.#island.has(b)) return false;
+    return this.#cut.size === 0 || !this.#cut.has(pairOf(a, b));
   }
 
   /** Nobody on the island reaches anybody who is not. */
@@ -43,11 +44,15 @@ export class Network {
     return this.#chance.between(1, this.slow ? 300 : 12);
   }
 
-  /** What is said over different connections overtakes, gets lost and is repeated. */
+  later(arrive: () => void): void {
+    this.#clock.after(this.latencyMs(), arrive);
+  }
+
+  /** A message that may be overtaken, lost or repeated. */
   send(from: string, to: string, arrive: () => void): void {
     if (!this.isOpen(from, to) || (this.lossy && this.#chance.oneIn(3))) return;
-    this.#clock.after(this.latencyMs(), arrive);
-    if (this.lossy && this.#chance.oneIn(4)) this.#clock.after(this.latencyMs(), arrive);
+    this.later(arrive);
+    if (this.lossy && this.#chance.oneIn(4)) this.later(arrive);
   }
 
   /** One direction of a connection: in order, each thing once, late while the way is blocked. */

@@ -5,7 +5,7 @@ import type { Deployment } from './deployment.ts';
 import { client } from './network.ts';
 import type { RedisNode } from './redis-node.ts';
 
-/** No pause is shorter here: what is decided is the same, and a history has fewer steps. */
+/** Shorter pauses would add steps to a history, and change no decision. */
 const leastPauseMs = 20;
 const steadyMs = 1000;
 const answerTimeoutMs = 1000;
@@ -14,7 +14,7 @@ const unreachable: Unreachable = { kind: 'unreachable', error: new Error('unreac
 
 interface Question {
   readonly since: number;
-  /** The first one was lost with its connection. */
+  /** The first question was lost with its connection. */
   readonly isSecond: boolean;
 }
 
@@ -82,7 +82,7 @@ export class ModelNodeWatch {
     clock.after(network.latencyMs(), attempt);
   }
 
-  /** What was under way is asked again over a fresh connection, once. */
+  /** An unanswered question is repeated once, on a fresh connection. */
   #broken(): void {
     const asking = this.#asking;
     this.#world.clock.after(1, () => {
@@ -97,7 +97,7 @@ export class ModelNodeWatch {
     this.#asking = undefined;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
     this.#report(role);
-    // What was just reported may have changed the pace, or closed this watch.
+    // The report may have changed the pace, or closed this watch.
     if (this.#isIdle()) this.#cancel = this.#world.clock.after(this.#delayMs(), () => this.#ask());
   }
 

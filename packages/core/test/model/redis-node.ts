@@ -1,51 +1,74 @@
-import type { NodeAddress } from '../../src/address.ts';
 import type { NodeRole } from '../../src/judgement/node-role.ts';
+import type { Deployment } from './deployment.ts';
+import { Server } from './server.ts';
 
 export const nodePort = 6379;
 
-/** One Redis server: its role, and how it fares. */
-export class RedisNode {
-  readonly name: string;
-  readonly address: NodeAddress;
-  state: 'up' | 'frozen' | 'down' = 'up';
-  /** The master that it replicates; `undefined` where it is one itself. */
-  #of: string | undefined;
-  /** Commands that lie in its socket until it is thawed. */
-  #unread: (() => void)[] = [];
-  readonly #connections = new Set<() => void>();
-  readonly #follows: (name: string) => number;
-  readonly #wantsReplicas: boolean;
+/** A guard may miss a process that runs for less than the time between two of its looks. */
+const unseenMs = 80;
 
-  /** `follows` tells how many replicas a master has. */
-  constructor(
-    name: string,
-    of: string | undefined,
-    { follows, wantsReplicas }: { follows: (name: string) => number; wantsReplicas: boolean },
-  ) {
-    this.name = name;
-    this.#follows = follows;
-    this.#wantsReplicas = wantsReplicas;
-    this.address = Object.freeze({ host: name, port: nodePort });
-    this.#of = of;
+export class RedisNode extends Server {
+  readonly priority: number;
+  readonly runId: string;
+  /** The master of a replica; `undefined` for a master. */
+  of: string | undefined;
+  offset = 1000;
+  /** The times without a process. `to` is `Infinity` until the restart. */
+  readonly downtimes: { readonly from: number; to: number }[] = [];
+  /** When the master's last write arrives. The replica cannot notice the end of the connection earlier. */
+  #lastDueAt = 0;
+  readonly #connections = new Set<() => void>();
+
+  constructor(world: Deployment, name: string, of: string | undefined, priority = 100) {
+    super(world, name, nodePort);
+    this.of = of;
+    this.priority = priority;
+    this.runId = `${world.chance.between(0, 99)}${name}`;
   }
 
-  get of(): string | undefined {
-    return this.#of;
+  get isMaster(): boolean {
+    return this.of === undefined;
+  }
+
+  get hasLink(): boolean {
+    return (
+      this.of !== undefined && (this.world.node(this.of).state !== 'down' || this.now <= this.#lastDueAt)
+    );
   }
 
   get role(): NodeRole {
-    if (this.#of === undefined) {
-      const replicas = this.#follows(this.name);
-      return { kind: 'master', offset: 0, replicas, wantsReplicas: this.#wantsReplicas };
+    const { of, offset, world } = this;
+    if (of !== undefined) return { kind: 'replica', of: world.node(of).address, linkUp: true, offset };
+    const replicas = world.nodes.filter((one) => one.state === 'up' && one.of === this.name).length;
+    return { kind: 'master', offset, replicas, wantsReplicas: world.setup.wantsReplicas };
+  }
+
+  /** A write that is on its way to a replica arrives even if the master dies. */
+  write(): void {
+    if (!this.isMaster || this.state !== 'up') return;
+    const { nodes, clock, network } = this.world;
+    const offset = (this.offset += 1);
+    for (const replica of nodes) {
+      if (replica.of !== this.name || !this.reaches(replica)) continue;
+      replica.#lastDueAt = Math.max(replica.#lastDueAt, this.now + network.latencyMs());
+      clock.after(replica.#lastDueAt - this.now, () =>
+        replica.receive(() => {
+          if (replica.of === this.name) replica.offset = Math.max(replica.offset, offset);
+        }),
+      );
     }
-    return { kind: 'replica', of: { host: this.#of, port: nodePort }, linkUp: true, offset: 0 };
   }
 
   /** `SLAVEOF`, and the `CLIENT KILL` that sentinels send with it. */
   replicate(of: string | undefined): void {
-    this.#send(() => {
-      this.#of = of === this.name ? undefined : of;
+    this.receive(() => {
+      this.of = of === this.name ? undefined : of;
       this.killClients();
+      if (of === undefined) return;
+      const master = this.world.node(of);
+      this.world.network.later(() => {
+        if (master.state === 'up' && this.reaches(master)) this.offset = master.offset;
+      });
     });
   }
 
@@ -53,39 +76,31 @@ export class RedisNode {
     for (const killed of [...this.#connections]) killed();
   }
 
-  /** `killed` is called when the connection breaks; returns its undo. */
+  /** Calls `killed` when the connection breaks. Returns its undo. */
   connect(killed: () => void): () => void {
     this.#connections.add(killed);
     return () => void this.#connections.delete(killed);
   }
 
-  crash(): void {
-    this.state = 'down';
-    this.#unread = [];
+  override crash(): void {
+    super.crash();
+    const last = this.downtimes.at(-1);
+    if (last && this.now - last.to < unseenMs) last.to = Infinity;
+    else this.downtimes.push({ from: this.now, to: Infinity });
     this.killClients();
+    for (const sentinel of this.world.sentinels.filter((one) => this.reaches(one))) {
+      this.world.network.later(() => {
+        if (this.state === 'down') sentinel.receive(() => sentinel.nodes.get(this.name)?.loseLink());
+      });
+    }
   }
 
-  /** Its configuration may be that of the time when it was a master. */
-  restart(asMaster: boolean): void {
-    if (this.state !== 'down') return;
-    this.state = 'up';
-    if (asMaster) this.#of = undefined;
-  }
-
-  freeze(): void {
-    if (this.state === 'up') this.state = 'frozen';
-  }
-
-  thaw(): void {
-    if (this.state !== 'frozen') return;
-    this.state = 'up';
-    const unread = this.#unread;
-    this.#unread = [];
-    for (const command of unread) command();
-  }
-
-  #send(command: () => void): void {
-    if (this.state === 'up') command();
-    else if (this.state === 'frozen') this.#unread.push(command);
+  /** `asMaster`: the configuration file is from a time when the node was the master. */
+  restart(asMaster = false): void {
+    const downtime = this.downtimes.at(-1);
+    if (downtime?.to !== Infinity) return;
+    downtime.to = this.now;
+    this.enter('up');
+    if (asMaster) this.of = undefined;
   }
 }

@@ -39,7 +39,7 @@ export interface Judgement {
   readonly now: number;
 }
 
-/** An answer to `ROLE` that is older says nothing about now. */
+/** An older answer to `ROLE` does not count. */
 const freshMs = 250;
 
 /** Causes that last for as long as going on would lose writes, as the documentation says. */
@@ -49,7 +49,7 @@ function limitOf(reason: HoldReason, { holdTimeoutMs }: Settings): number | unde
   return reason === 'few-replicas' && holdTimeoutMs !== undefined ? fewReplicasMs : holdTimeoutMs;
 }
 
-/** What a follower that throws throws; anything else that comes out of one is a violation. */
+/** The error that followers throw on purpose. Any other error breaks a promise. */
 const refusal = new Error('this follower throws');
 
 /** A client as an adapter moves it. */
@@ -58,7 +58,7 @@ interface Client {
   state: 'joining' | 'following' | 'left';
   master: NodeAddress | undefined;
   held: boolean;
-  /** Of its next call. */
+  /** Whether the client's next call throws. */
   throws: boolean;
 }
 
@@ -70,7 +70,7 @@ export class Referee {
     string,
     { readonly kind: string; readonly linkUp: boolean; readonly at: number }
   >();
-  /** Since when each occasion was held for; those that ended otherwise than by their deadline are over. */
+  /** When the hold for each occasion began. An occasion is over when its hold ends before the deadline. */
   readonly #heldSince = new Map<string, number>();
   #violation: Violation | undefined;
 
@@ -78,7 +78,7 @@ export class Referee {
     this.#story = story;
   }
 
-  /** The first promise that was broken is thrown where the history is played. */
+  /** Throws the first broken promise. */
   check(): void {
     if (this.#violation) throw this.#violation;
   }
@@ -105,7 +105,7 @@ export class Referee {
       if (client.state === 'following') this.#checkClient(client, judgement);
   }
 
-  /** What is waited for is asked for: the master and a candidate are watched, and no alarm is set for the past. */
+  /** The master and the candidate must be watched, and no alarm may lie in the past. */
   checkWatches(t: Topology, watched: readonly Watched[], deadline: number, now: number): void {
     const keys = watched.map(({ address }) => addressKey(address));
     if (new Set(keys).size !== keys.length)
@@ -115,7 +115,6 @@ export class Referee {
     if (deadline <= now) this.fail('holds end', `an alarm for ${deadline} at ${now}`);
   }
 
-  /** A client of its own for each call. */
   client(name: string): { readonly follower: Follower; joined(topology: Topology): void; left(): void } {
     const client: Client = { name, state: 'joining', master: undefined, held: false, throws: false };
     this.#clients.push(client);
@@ -172,7 +171,7 @@ export class Referee {
     this.fail('no move without ROLE', `${formatAddress(to)} ${said}`);
   }
 
-  /** Each move leaves where the last one led to, once for each judgement. */
+  /** A move begins where the last move ended. A judgement has at most one move. */
   #checkChain({ before, after, changes }: Judgement): void {
     const keyOf = (address: NodeAddress | undefined): string => (address ? addressKey(address) : '-');
     const moves = changes.filter((change) => change.type === 'move');
@@ -190,7 +189,7 @@ export class Referee {
   #checkEpoch(judgement: Judgement): void {
     const { before, after } = judgement;
     if (after.configEpoch >= before.configEpoch || this.#isSetUpAnew(judgement)) return;
-    // What the majority has said of the old master may be heard in the moment that makes another one.
+    // One observation may bring both the majority's view of the old master and a new master.
     const faults = [before.master, after.master].map((master) => this.#whyNoReset(master, after));
     if (faults.every((fault) => fault !== undefined))
       this.fail('epochs only go up', `${before.configEpoch} → ${after.configEpoch} ${faults.join(', ')}`);
@@ -243,7 +242,7 @@ export class Referee {
     if (now - since > limitMs) this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
   }
 
-  /** Nobody is to leave a replica that is in step by its own word. */
+  /** Readers stay on a replica that says it is in step. */
   #checkReaders({ after }: Judgement): void {
     for (const address of after.unfit) {
       const isMaster = after.master && addressKey(after.master) === addressKey(address);
@@ -252,7 +251,7 @@ export class Referee {
     }
   }
 
-  /** What only the old master has is told of until it is final, and not after that. */
+  /** No `loss` follows the final one. */
   #checkLoss({ before, changes }: Judgement): void {
     const isOver = before.succession?.loss?.isFinal === true;
     const isMoved = changes.some(({ type }) => type === 'move');
@@ -260,7 +259,7 @@ export class Referee {
     if (loss && isOver && !isMoved) this.fail('one last word', `${loss.loss.bytes ?? 'unknown'} after it`);
   }
 
-  /** When the hold that is on has to end. */
+  /** The deadline of the current hold. */
   #dueAt({ hold, settings }: Topology): number {
     const since = hold && this.#heldSince.get(hold.id);
     if (hold === undefined || since === undefined || unlimited.has(hold.reason)) return Infinity;
@@ -270,7 +269,7 @@ export class Referee {
   #checkClient(client: Client, { after }: Judgement): void {
     const { master, hold } = after;
     const isThere = (client.master && addressKey(client.master)) === (master && addressKey(master));
-    // Who joins before the first discovery starts at what is found.
+    // A client that joins before the first discovery starts on the discovered master.
     if (client.master === undefined) client.master = master;
     else if (!isThere) this.fail('one master', `${client.name} is on ${formatAddress(client.master)}`);
     if (client.held !== (hold !== undefined)) {

@@ -92,7 +92,7 @@ export class ModelResolver {
       const known = this.#watches.get(address.host);
       const node = this.#world.node(address.host);
       if (known) known.lookAt(pace);
-      else if (node) {
+      else {
         const report = (role: Parameters<ConstructorParameters<typeof ModelNodeWatch>[3]>[0]): void =>
           this.observe({ type: 'role', address: node.address, role });
         this.#watches.set(address.host, new ModelNodeWatch(this.#world, node, pace, report));

@@ -63,7 +63,7 @@ export class SentinelLink {
     const askedAt = this.#world.clock.now;
     const cancelDeadline = this.#world.clock.after(linkTimings.commandTimeoutMs, () => this.#lose(session));
     session.requests.push(() => {
-      const report = this.sentinel.report();
+      const report = reportOf(this.sentinel);
       session.answers.push(() => {
         cancelDeadline();
         this.#answered(session, report, askedAt);
@@ -178,3 +178,16 @@ export class SentinelLink {
 }
 
 const gone = new Error('gone');
+
+function reportOf({ world, namedMaster, configEpoch, failover, peers }: Sentinel): Report {
+  return {
+    master: world.node(namedMaster).address,
+    configEpoch,
+    leading: failover !== undefined,
+    failover: failover?.stage && { stage: failover.stage, candidate: world.node(failover.candidate).address },
+    replicas: [],
+    undemoted: [],
+    peers: [...peers.keys()].map((id) => ({ id, address: world.sentinel(id).address })),
+    tickMs: world.timings.tickMs,
+  };
+}

@@ -8,7 +8,7 @@ import {
   integer,
   lengthOf,
   mapOf,
-  refused,
+  malformed,
   text,
   typeAt,
   verbatim,
@@ -51,12 +51,12 @@ const CR = 0x0d;
  * - `bulk`: reading the `length` bytes of a bulk string and the line end after them.
  * - `stopped`: something was refused; where the next value starts is unknown, so nothing more is read.
  */
-type State =
+type DecoderState =
   | { readonly at: 'line' }
   | { readonly at: 'bulk'; readonly type: BulkType; readonly length: number }
   | { readonly at: 'stopped'; readonly cause: unknown };
 
-const readingLine: State = { at: 'line' };
+const readingLine: DecoderState = { at: 'line' };
 
 /** An aggregate whose items are still arriving. Maps gather fields and values in turn. */
 interface Frame {
@@ -74,7 +74,7 @@ export class Decoder {
   readonly #sink: Sink;
   readonly #limits: Limits;
   readonly #partial = new Gathered();
-  #state: State = readingLine;
+  #state: DecoderState = readingLine;
   #open: Frame[] = [];
   #replyBytes = 0;
   #elements = 0;
@@ -147,7 +147,7 @@ export class Decoder {
   /** A whole line, line end included. */
   #line(bytes: Buffer, from: number, to: number): void {
     const type = typeAt(bytes, from);
-    if (bytes[to - 2] !== CR) throw refused('a line does not end in CRLF', bytes, from, to);
+    if (bytes[to - 2] !== CR) throw malformed('a line does not end in CRLF', bytes, from, to);
     this.#countBytes(to - from);
     const [start, end] = [from + 1, to - 2];
     switch (type) {
@@ -164,7 +164,7 @@ export class Decoder {
       case '#':
         return this.#value(boolean(bytes, start, end));
       case '_':
-        if (start !== end) throw refused('a null has a content', bytes, from, to);
+        if (start !== end) throw malformed('a null has a content', bytes, from, to);
         return this.#value(null);
       default:
         return this.#announced(type, lengthOf(type, bytes, start, end));
@@ -185,7 +185,7 @@ export class Decoder {
   #bulk(bytes: Buffer, from: number, to: number, type: BulkType): void {
     const end = to - 2;
     if (bytes[end] !== CR || bytes[end + 1] !== LF) {
-      throw refused('a bulk string is not followed by CRLF', bytes, end, to);
+      throw malformed('a bulk string is not followed by CRLF', bytes, end, to);
     }
     this.#state = readingLine;
     if (type === '=') return this.#value(verbatim(bytes, from, end));

@@ -11,7 +11,7 @@ const COLON = 0x3a;
 export function typeAt(bytes: Buffer, at: number): Type {
   const type = String.fromCharCode(bytes[at] as number);
   if (types.includes(type)) return type as Type;
-  throw refused(whyNoType(type), bytes, at, bytes.length);
+  throw malformed(whyNoType(type), bytes, at, bytes.length);
 }
 
 function whyNoType(type: string): string {
@@ -22,24 +22,24 @@ function whyNoType(type: string): string {
 
 export function text(bytes: Buffer, from: number, to: number): string {
   const line = bytes.toString('utf8', from, to);
-  if (line.includes('\r')) throw refused('a line has a CR in its midst', bytes, from, to);
+  if (line.includes('\r')) throw malformed('a line has a CR in its midst', bytes, from, to);
   return line;
 }
 
 export function verbatim(bytes: Buffer, from: number, to: number): string {
   if (to - from < 4 || bytes[from + 3] !== COLON) {
-    throw refused('a verbatim string has no format', bytes, from, Math.min(from + 4, to));
+    throw malformed('a verbatim string has no format', bytes, from, Math.min(from + 4, to));
   }
   return bytes.toString('utf8', from + 4, to);
 }
 
 export function integer(bytes: Buffer, from: number, to: number): number | bigint {
   const digits = bytes.toString('latin1', from, to);
-  if (!/^[+-]?\d{1,19}$/.test(digits)) throw refused('not an integer', bytes, from, to);
+  if (!/^[+-]?\d{1,19}$/.test(digits)) throw malformed('not an integer', bytes, from, to);
   const value = Number(digits);
   if (Number.isSafeInteger(value)) return value === 0 ? 0 : value;
   const exact = BigInt(digits);
-  if (BigInt.asIntN(64, exact) !== exact) throw refused('not a 64-bit integer', bytes, from, to);
+  if (BigInt.asIntN(64, exact) !== exact) throw malformed('not a 64-bit integer', bytes, from, to);
   return exact;
 }
 
@@ -48,18 +48,18 @@ export function double(bytes: Buffer, from: number, to: number): number {
   if (/^[+-]?\d+(\.\d*)?(e[+-]?\d+)?$/i.test(digits)) return Number(digits);
   if (/^[+-]?nan$/i.test(digits)) return Number.NaN;
   if (/^[+-]?inf$/i.test(digits)) return digits.startsWith('-') ? -Infinity : Infinity;
-  throw refused('not a double', bytes, from, to);
+  throw malformed('not a double', bytes, from, to);
 }
 
 export function bigNumber(bytes: Buffer, from: number, to: number): bigint {
   const digits = bytes.toString('latin1', from, to);
-  if (!/^[+-]?\d+$/.test(digits)) throw refused('not a big number', bytes, from, to);
+  if (!/^[+-]?\d+$/.test(digits)) throw malformed('not a big number', bytes, from, to);
   return BigInt(digits);
 }
 
 export function boolean(bytes: Buffer, from: number, to: number): boolean {
   const value = bytes.toString('latin1', from, to);
-  if (value !== 't' && value !== 'f') throw refused('not a boolean', bytes, from, to);
+  if (value !== 't' && value !== 'f') throw malformed('not a boolean', bytes, from, to);
   return value === 't';
 }
 
@@ -69,7 +69,7 @@ export function lengthOf(type: BulkType | AggregateType, bytes: Buffer, from: nu
   if (/^\d{1,15}$/.test(digits)) return Number(digits);
   if (digits === '-1' && (type === '$' || type === '*')) return -1;
   if (digits === '?') throw new ProtocolError('streamed replies are unsupported');
-  throw refused('not a length', bytes, from - 1, to);
+  throw malformed('not a length', bytes, from - 1, to);
 }
 
 export function mapOf(items: readonly Reply[]): Map<Reply, Reply> {
@@ -79,7 +79,7 @@ export function mapOf(items: readonly Reply[]): Map<Reply, Reply> {
 }
 
 /** The error with a short excerpt only, since the bytes may be data. */
-export function refused(what: string, bytes: Buffer, from: number, to: number): ProtocolError {
+export function malformed(what: string, bytes: Buffer, from: number, to: number): ProtocolError {
   const excerpt = JSON.stringify(bytes.toString('latin1', from, Math.min(to, from + 16)));
   const printable = excerpt.replace(/[^ -~]/g, (char) => `\\x${char.charCodeAt(0).toString(16)}`);
   return new ProtocolError(`${what}: ${printable}${to > from + 16 ? '...' : ''}`);

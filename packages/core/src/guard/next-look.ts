@@ -1,16 +1,13 @@
 import type { Decision } from './decision.ts';
 import type { Outage } from './outage.ts';
 
-const briskMs = 50;
-const steadyMs = 250;
+const earlyLookMs = 50;
+const lateLookMs = 250;
 /** An outage that lasts longer is looked at less often. */
-const briskForMs = 5000;
+const earlyForMs = 5000;
 
-/**
- * When to ask everybody again: right after the moment that the decision waits for, so that the answers are newer than
- * it.
- */
+/** When to ask all servers again. A decision that waits for a moment needs answers from right after that moment. */
 export function nextLook({ since }: Outage, decision: Decision | undefined, now: number): number {
-  const latest = now + (now - since < briskForMs ? briskMs : steadyMs);
+  const latest = now + (now - since < earlyForMs ? earlyLookMs : lateLookMs);
   return decision?.do === 'wait' && decision.until > now ? Math.min(latest, decision.until) : latest;
 }

@@ -18,7 +18,7 @@ export interface ListedReplica {
   readonly runId: string;
   readonly priority: number;
   readonly offset: number;
-  /** How old the `INFO` is that the two above are from. */
+  /** The age of the `INFO` that gave `priority` and `offset`. */
   readonly infoAgeMs: number;
   readonly linkDownMs: number;
   /** Up, connected and answering, as far as this sentinel knows. */
@@ -41,22 +41,22 @@ export interface SentinelAnswer {
   readonly master: NodeAddress | undefined;
   readonly configEpoch: number;
   readonly quorum: number;
-  /** How many sentinels it has ever seen, itself included: so many take part in an election. */
+  /** How many sentinels this sentinel has ever seen, itself included. An election needs their majority. */
   readonly known: number;
-  /** Whether its own connections to the master stand. */
+  /** Whether the sentinel is connected to the master. */
   readonly hasLink: boolean;
   /** For how long the master has not answered its pings. */
   readonly silentMs: number;
-  /** For how long it has taken the master for down; `undefined` if it does not. */
+  /** How long the sentinel has taken the master for down; `undefined` if it does not. */
   readonly downMs: number | undefined;
   readonly isFailingOver: boolean;
-  /** In TILT a sentinel distrusts its clock: it acts upon nothing, and on what it was told when that is over. */
+  /** In TILT a sentinel distrusts its clock. It accepts orders, but acts only when TILT is over. */
   readonly isTilted: boolean;
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly vote: Vote | undefined;
   readonly replicas: readonly ListedReplica[];
-  /** Replicas that it may promote and does not list (`replica-announced no`). */
+  /** How many replicas the sentinel may promote but does not list (`replica-announced no`). */
   readonly hidden: number;
   /** The masters that it watches under other names. */
   readonly others: readonly NodeAddress[];
@@ -70,12 +70,12 @@ export interface ReplicaAnswer {
   /** For how long its master has sent nothing; 0 where there is no link. */
   readonly unheardMs: number;
   readonly priority: number;
-  /** `undefined` where a full synchronization was begun and not ended: it has no data that counts. */
+  /** `undefined` after an unfinished full synchronization: the replica has no usable data. */
   readonly offset: number | undefined;
   readonly hasKeys: boolean;
 }
 
-/** A question with epoch 0 asks for no vote, as all epochs are higher: the sentinel tells its last one. */
+/** A sentinel never votes in epoch 0. It answers with its last vote instead. */
 export function sentinelQuestions(name: string, { host, port }: NodeAddress): Command[] {
   return [
     ['SENTINEL', 'MASTER', name],
@@ -162,7 +162,7 @@ export const replicaQuestions: readonly Command[] = [
 ];
 
 export function readReplica([replication, keyspace]: readonly Reply[], askedAt: number): ReplicaAnswer {
-  const fields = parseInfo(textOf(replication));
+  const fields = parseInfo(infoText(replication));
   const number = (field: string): number => toNumber(fields.get(field));
   const offset = number('slave_repl_offset');
   const hasLink = fields.get('master_link_status') === 'up';
@@ -173,25 +173,25 @@ export function readReplica([replication, keyspace]: readonly Reply[], askedAt: 
     unheardMs: hasLink ? number('master_last_io_seconds_ago') * 1000 : 0,
     priority: number('slave_priority'),
     offset: offset === noOffset ? undefined : offset,
-    hasKeys: hasKeys(textOf(keyspace)),
+    hasKeys: hasKeys(infoText(keyspace)),
   };
 }
 
-/** A node that still loads its data has some. */
+/** A node that is loading its data does not count as empty. */
 export const emptinessQuestions: readonly Command[] = [
   ['INFO', 'keyspace'],
   ['INFO', 'persistence'],
 ];
 
-export function isEmpty([keyspace, persistence]: readonly Reply[]): boolean {
-  return !hasKeys(textOf(keyspace)) && parseInfo(textOf(persistence)).get('loading') === '0';
+export function hasNoData([keyspace, persistence]: readonly Reply[]): boolean {
+  return !hasKeys(infoText(keyspace)) && parseInfo(infoText(persistence)).get('loading') === '0';
 }
 
 function hasKeys(keyspace: string): boolean {
   return /^db\d+:keys=/m.test(keyspace);
 }
 
-function textOf(reply: Reply | undefined): string {
+function infoText(reply: Reply | undefined): string {
   if (reply instanceof ReplyError) throw reply;
   if (typeof reply === 'string') return reply;
   throw new TypeError('expected a text in the reply to INFO');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createResolver } from './resolver.ts';
-import { connectRole } from './role.ts';
+import { createResolver } from '../index.ts';
+import { connectRole } from './client.ts';
 
 test('a client that says nothing wants the master', () => {
   expect([undefined, 'master', 'replica'].map(connectRole)).toEqual(['master', 'master', 'replica']);

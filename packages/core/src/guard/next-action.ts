@@ -1,21 +1,26 @@
 import { sameAddress } from '../address.ts';
-import type { Sentinels } from '../judgement/consensus.ts';
+import type { SentinelViews } from '../judgement/consensus.ts';
 import { abstention } from './abstention.ts';
 import { misjudgement } from './misjudgement.ts';
 import { leave, type Decision } from './decision.ts';
 import { election } from './election.ts';
-import { doubt, isFresh, neededFor, witnesses } from './evidence.ts';
+import { missingProof, isFresh, neededFor, testimonies } from './proof.ts';
 import type { GuardSettings } from './options.ts';
 import type { Outage } from './outage.ts';
 import { nominee } from './nominee.ts';
 
 /** What to do about a master that does not answer. The first rule that gives a decision counts. */
-export function decide(outage: Outage, sentinels: Sentinels, settings: GuardSettings, now: number): Decision {
+export function nextAction(
+  outage: Outage,
+  sentinels: SentinelViews,
+  settings: GuardSettings,
+  now: number,
+): Decision {
   const needed = neededFor(outage, sentinels);
   return (
     underWay(outage, now) ??
     abstention(outage, now) ??
-    doubt(outage, needed, settings, now) ??
+    missingProof(outage, needed, settings, now) ??
     failover(outage, sentinels, needed, settings, now)
   );
 }
@@ -25,7 +30,7 @@ function underWay(outage: Outage, now: number): Decision | undefined {
     .map(({ answer }) => answer)
     .filter((answer) => isFresh(answer, now));
   if (answers.some((answer) => answer.isFailingOver)) return leave('failover');
-  const epoch = Math.max(0, ...witnesses(outage, now).map(([, { answer }]) => answer.configEpoch));
+  const epoch = Math.max(0, ...testimonies(outage, now).map(([, { answer }]) => answer.configEpoch));
   const isReplaced = answers.some(
     ({ master, configEpoch }) => master && !sameAddress(master, outage.master) && configEpoch >= epoch,
   );
@@ -35,7 +40,7 @@ function underWay(outage: Outage, now: number): Decision | undefined {
 
 function failover(
   outage: Outage,
-  sentinels: Sentinels,
+  sentinels: SentinelViews,
   needed: number,
   settings: GuardSettings,
   now: number,

@@ -1,12 +1,11 @@
-import { parseAddress, type NodeAddress } from '../address.ts';
+import { defaultPorts, parseAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { invalid } from '../invalid.ts';
-import { asMeant, type Credentials } from '../wire/credentials.ts';
-import { defaultPorts, type Kind } from './given-address.ts';
+import { asMeant, type Credentials, type SharedCredentials } from '../wire/credentials.ts';
 
 export interface DeploymentUrl {
-  readonly kind: Kind;
+  readonly kind: ServerKind;
   readonly addresses: readonly NodeAddress[];
-  readonly credentials: Credentials;
+  readonly credentials: SharedCredentials;
   readonly name: string | undefined;
   readonly database: number | undefined;
   readonly secure: boolean;
@@ -40,7 +39,7 @@ export function parseDeploymentUrl(text: string, option: string): DeploymentUrl 
   return {
     kind,
     addresses: splitAddresses(hosts).map((host, index) => parseHost(host, `${option}[${index}]`, kind)),
-    credentials: parseAuth(auth, option),
+    credentials: { ...parseAuth(auth, option), ...(kind === 'sentinel' && { isShared: true }) },
     ...(kind === 'sentinel' ? parseTarget(parts, option) : parseDatabase(parts, option)),
     secure: secure !== '',
   };
@@ -62,7 +61,7 @@ function parseTarget({ path = '', query, fragment }: Parts, option: string): Tar
   const [number = database, ...rest] = segments;
   if (rest.length > 0 || Object.keys(others).length > 0 || !/^\d*$/.test(number ?? ''))
     throw invalid(option, 'a URL that ends with /name, /name/2 or /name?db=2', 'another end');
-  return { name: name ? decode(name, option) : undefined, database: number ? Number(number) : undefined };
+  return { name: name ? unescaped(name, option) : undefined, database: number ? Number(number) : undefined };
 }
 
 /** `/2` or `?db=2`. */
@@ -78,7 +77,7 @@ function parseDatabase({ path, query, fragment }: Parts, option: string): Target
 }
 
 /** Without the `@`, user and password look like a host. Errors must not show them. */
-function parseHost(text: string, option: string, kind: Kind): NodeAddress {
+function parseHost(text: string, option: string, kind: ServerKind): NodeAddress {
   try {
     return parseAddress(text, defaultPorts[kind]);
   } catch {
@@ -89,12 +88,12 @@ function parseHost(text: string, option: string, kind: Kind): NodeAddress {
 function parseAuth(auth: string | undefined, option: string): Credentials {
   if (auth === undefined) return {};
   const colon = auth.indexOf(':');
-  if (colon === -1) return asMeant({ password: decode(auth, option) });
+  if (colon === -1) return asMeant({ password: unescaped(auth, option) });
   const [username, password] = [auth.slice(0, colon), auth.slice(colon + 1)];
-  return asMeant({ username: decode(username, option), password: decode(password, option) });
+  return asMeant({ username: unescaped(username, option), password: unescaped(password, option) });
 }
 
-function decode(text: string, option: string): string {
+function unescaped(text: string, option: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -6,6 +6,7 @@ interface Plans {
   nextAt: number;
 }
 
+// Other versions of core in the same process use this key too.
 const plans = shared('planned-holds', (): Plans => ({ holds: new Map(), nextAt: Infinity }));
 
 /** Plans a hold: whoever writes at that moment or later calls `hold` first. `Infinity` removes it. */

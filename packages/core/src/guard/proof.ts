@@ -1,20 +1,20 @@
 import { sameAddress } from '../address.ts';
-import { majorityOf, voters, type Sentinels } from '../judgement/consensus.ts';
+import { majorityOf, voters, type SentinelViews } from '../judgement/consensus.ts';
 import { leave, wait, type Decision } from './decision.ts';
 import type { GuardSettings } from './options.ts';
-import type { Outage, Witness } from './outage.ts';
+import type { Outage, Testimony } from './outage.ts';
 
 /** Older answers do not count: this process may have stood still since. */
-const freshMs = 700;
+const answerValidMs = 700;
 /** How long to wait for the first answers of the sentinels. */
 const firstAnswersMs = 100;
 
 export function isFresh({ askedAt }: { readonly askedAt: number }, now: number): boolean {
-  return now - askedAt <= freshMs;
+  return now - askedAt <= answerValidMs;
 }
 
-/** The sentinels that have just been heard, and that watch this master with a clock they trust. */
-export function witnesses({ sentinels, master }: Outage, now: number): (readonly [string, Witness])[] {
+/** The fresh answers of sentinels that watch this master and are not in TILT. */
+export function testimonies({ sentinels, master }: Outage, now: number): (readonly [string, Testimony])[] {
   return [...sentinels].filter(
     ([, { answer }]) =>
       isFresh(answer, now) &&
@@ -24,23 +24,23 @@ export function witnesses({ sentinels, master }: Outage, now: number): (readonly
   );
 }
 
-/** As many as an election takes: the majority of all that were ever seen, and the quorum. */
-export function neededFor(outage: Outage, sentinels: Sentinels): number {
+/** The votes that an election needs: a majority of all sentinels ever seen, and at least the quorum. */
+export function neededFor(outage: Outage, sentinels: SentinelViews): number {
   const answers = [...outage.sentinels.values()].map(({ answer }) => answer);
   const known = Math.max(voters(sentinels).length, ...answers.map((answer) => answer.known));
   return Math.max(majorityOf(known), ...answers.map((answer) => answer.quorum));
 }
 
 /** Why the master does not count as gone yet; `undefined` if it does. */
-export function doubt(
+export function missingProof(
   outage: Outage,
   needed: number,
   { graceMs, silentMs }: GuardSettings,
   now: number,
 ): Decision | undefined {
-  const seen = witnesses(outage, now).map(([, witness]) => witness);
+  const seen = testimonies(outage, now).map(([, testimony]) => testimony);
   const { refused } = outage;
-  if (refused && now - refused.until <= freshMs) {
+  if (refused && now - refused.until <= answerValidMs) {
     const cuts = [refused, ...seen.flatMap(({ cut }) => cut ?? [])];
     if (cuts.length <= needed)
       return now < outage.since + firstAnswersMs

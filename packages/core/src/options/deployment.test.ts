@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { isSwitchmasterError } from '../errors.ts';
-import { checkSetOptions, type SentinelSetOptions } from '../sentinels/options.ts';
-import { createSentinelSet, isSentinelSet } from '../sentinels/sentinel-set.ts';
-import { checkResolverOptions, type ResolverOptions } from './options.ts';
+import { createSentinelSet, isSentinelSet } from '../index.ts';
+import type { ResolverOptions, SentinelSetOptions } from './contract.ts';
+import { checkResolverOptions, checkSetOptions } from './deployment.ts';
 
 const least = { name: 'mymaster', sentinels: ['s1'] };
 
@@ -281,14 +281,6 @@ describe('every bad option is refused in one sentence', () => {
       { sentinels: [{ host: '', port: 1 }] },
       "`sentinels[0].host`: expected a host name or IP address, got ''",
     ],
-    [
-      { sentinels: [{ host: 'redis://app:secret@s1', port: 1 }] },
-      '`sentinels[0].host`: expected a host name or IP address, got a string',
-    ],
-    [
-      { sentinels: [{ host: 'x'.repeat(256), port: 1 }] },
-      '`sentinels[0].host`: expected a host name or IP address, got a string',
-    ],
     [{ sentinels: [{ host: 's1' }] }, '`sentinels[0].port`: expected a port from 1 to 65535, got undefined'],
     [{ sentinels: [{ host: 's1', port: 0 }] }, '`sentinels[0].port`: expected a port from 1 to 65535, got 0'],
     [
@@ -432,6 +424,20 @@ describe('every bad option is refused in one sentence', () => {
   ])('%s, which belongs elsewhere', (option, cure) => {
     const message = refusalOf(() => check({ ...least, [option]: 'hunter2' }));
     expect(message).toBe(`unknown option \`${option}\` in createResolver(); ${cure}`);
+  });
+
+  it.each([
+    ['127.0.0.1:26379', 'a text that ends with a port; give the port only as `port`'],
+    ['[::1]:26379', 'a text that ends with a port; give the port only as `port`'],
+    ['redis://app:secret@s1', 'a URL; give it as `url`'],
+    ['app:secret@s1', 'a text with `@`; give credentials in `sentinel` or `node`'],
+    ['s1:26379,s2:26379', 'a text with a blank or a comma; give each address by itself'],
+    ['s1/mymaster', 'a text with "/"'],
+    ['x'.repeat(256), 'a text with more than 255 characters'],
+  ])('the host %s', (host, flaw) => {
+    expect(refusalOf(() => check({ ...least, sentinels: [{ host, port: 26379 }] }))).toBe(
+      `\`sentinels[0].host\`: expected a host name or IP address, got ${flaw}`,
+    );
   });
 
   it('a password for a set', () => {

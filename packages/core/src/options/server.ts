@@ -1,13 +1,17 @@
 import type { LookupFunction } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
+import type { ServerKind } from '../address.ts';
 import { invalid, kindOf, knownKeys } from '../invalid.ts';
 import {
   AskedCredentials,
   asMeant,
+  isEmpty,
   type CredentialsProvider,
   type CredentialsSource,
   type SharedCredentials,
-} from './credentials.ts';
+} from '../wire/credentials.ts';
+import type { CheckedServer } from '../wire/dial.ts';
+import type { DeploymentUrl } from './url.ts';
 
 /** How to connect to sentinels, or to nodes. */
 export interface ServerOptions {
@@ -29,35 +33,31 @@ export interface ServerOptions {
   readonly lookup?: LookupFunction | undefined;
 }
 
-export interface CheckedServer {
-  readonly credentials: CredentialsSource;
-  readonly tls: ConnectionOptions | undefined;
-  readonly lookup: LookupFunction | undefined;
-}
-
-/** What a client needs that dials a node by itself: the credentials that are valid now, and the options of TLS. */
+/** For a client that dials nodes by itself: the credentials that are valid now, and the options of TLS. */
 export interface NodeAccess extends SharedCredentials {
   readonly tls?: ConnectionOptions | undefined;
 }
 
-const serverNames = ['username', 'password', 'credentials', 'tls', 'lookup'] as const;
+export const serverNames: readonly string[] = ['username', 'password', 'credentials', 'tls', 'lookup'];
 
-/** The cure for an option that belongs into `node` or `sentinel` and stands beside them. */
-export function cureForServer(key: string, ...kinds: readonly ('sentinel' | 'node')[]): string | undefined {
-  const isOfServer = (serverNames as readonly string[]).includes(key);
-  return isOfServer ? `give ${kinds.map((kind) => `\`${kind}.${key}\``).join(' or ')}` : undefined;
-}
-
-export function checkServer(server: unknown, option: 'sentinel' | 'node'): CheckedServer {
-  if (server === undefined) return { credentials: {}, tls: undefined, lookup: undefined };
+/**
+ * Checks `sentinel` or `node`, and fills its gaps from the URL. The URL's user and password are for the nodes, as in other
+ * libraries, and for sentinels that accept them. The `s` of `rediss` is for the servers that the URL names.
+ */
+export function checkServer(
+  option: ServerKind,
+  url: DeploymentUrl | undefined,
+  server: unknown = {},
+): CheckedServer {
   if (typeof server !== 'object' || server === null) throw invalid(option, 'an object', kindOf(server));
   knownKeys(server, `\`${option}\``, serverNames);
   const { tls, lookup } = server as ServerOptions;
   if (lookup !== undefined && typeof lookup !== 'function')
     throw invalid(`${option}.lookup`, 'a function, as of net.connect()', kindOf(lookup));
+  const own = checkCredentials(server, option);
   return {
-    credentials: checkCredentials(server, option),
-    tls: checkTls(tls, option),
+    credentials: url && isEmpty(own) && !isEmpty(url.credentials) ? url.credentials : own,
+    tls: checkTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
   };
 }
@@ -65,7 +65,7 @@ export function checkServer(server: unknown, option: 'sentinel' | 'node'): Check
 /** Errors name only the types of wrong values, since the values may be secrets. */
 function checkCredentials(
   { username, password, credentials }: ServerOptions,
-  option: 'sentinel' | 'node',
+  option: ServerKind,
 ): CredentialsSource {
   for (const [key, value] of Object.entries({ username, password })) {
     if (value !== undefined && typeof value !== 'string') {
@@ -87,7 +87,7 @@ function checkProvider(credentials: unknown, option: string): AskedCredentials {
 }
 
 /** Reads certificates and keys once, so that a wrong one is refused now and not at each connection. */
-function checkTls(tls: ServerOptions['tls'], option: 'sentinel' | 'node'): ConnectionOptions | undefined {
+function checkTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
   if (typeof tls !== 'object' || tls === null)
     throw invalid(`${option}.tls`, 'true, false or options of tls.connect()', kindOf(tls));

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
-import { holdWhatIsDue, planHold } from './planned-holds.ts';
+import { holdWhatIsDue, planHold } from './due-holds.ts';
 
 test('whoever is about to write begins the holds that are due, each once', () => {
   const held: string[] = [];
@@ -34,7 +34,7 @@ test('a hold that one copy of the package has planned begins before a write thro
   const held: string[] = [];
   planHold(() => void held.push('held'), now() - 1);
   vi.resetModules();
-  const copy = await import('./planned-holds.ts');
+  const copy = await import('./due-holds.ts');
   expect(copy.holdWhatIsDue).not.toBe(holdWhatIsDue);
   copy.holdWhatIsDue();
   expect(held).toEqual(['held']);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkGuard, type GuardOptions } from './options.ts';
+import type { GuardOptions } from '../guard/options.ts';
+import { checkGuard } from './failover.ts';
 
 describe('the options of the guard', () => {
   it('are none unless it is asked for', () => {

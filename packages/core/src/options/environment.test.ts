@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
+import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { type EnvironmentKey, optionsFromEnv, variablesFor } from './environment.ts';
-import { checkResolverOptions } from './options.ts';
+import { checkResolverOptions } from './deployment.ts';
 
 const two = [
   { host: 's1', port: 26379 },
@@ -66,6 +67,10 @@ describe('optionsFromEnv()', () => {
     [{ REDIS_SENTINELS: 's1', REDIS_TLS: 'maybe' }, '`REDIS_TLS`: expected 1 or 0'],
     [{ REDIS_SENTINELS: 's1', SWITCHMASTER_TIMEOUT_MS: '1.5' }, '`SWITCHMASTER_TIMEOUT_MS`: expected'],
     [{ REDIS_SENTINELS: 's1', SWITCHMASTER_MAP_ADDRESS: 'a' }, '`SWITCHMASTER_MAP_ADDRESS`: expected'],
+    [{ REDIS_SENTINELS: 's1:x', REDIS_SENTINEL_PORT: '1' }, '`REDIS_SENTINELS`: expected host'],
+    [{ REDIS_SENTINEL_HOSTS: 's1,s2:x', REDIS_DB: '1' }, '`REDIS_SENTINEL_HOSTS[1]`: expected host'],
+    [{ REDIS_URL: 'http://s1' }, '`REDIS_URL`: expected a URL'],
+    [{ REDIS_HOST: 'r1', SWITCHMASTER_NODE_CA: '/nowhere' }, '`SWITCHMASTER_NODE_CA`: cannot read the file'],
   ])('names the variable that it cannot read: %o', (env, message) => {
     expect(() => optionsFromEnv(env)).toThrow(message);
   });
@@ -100,6 +105,30 @@ describe('optionsFromEnv()', () => {
     expect(databaseOf('redis+sentinel://s1/mymaster/3')).toBe(3);
     expect(databaseOf('redis+sentinel://s1/mymaster')).toBe(2);
     expect(databaseOf('redis://localhost')).toBe(2);
+  });
+
+  it.each([
+    'redis-sentinel://s1#m',
+    'redis-sentinel://s1?sentinelMasterId=m',
+    'redis+sentinel://:a?b#c@s1/m',
+  ])('adds REDIS_DB to %s', (REDIS_URL) => {
+    const checked = checkResolverOptions(optionsFromEnv({ REDIS_URL, REDIS_DB: '2' }));
+    expect(checked).toMatchObject({ name: 'm', database: 2 });
+  });
+
+  const body = `${'hunter22'.repeat(8)}\nhunter22`;
+  const pem = `-----BEGIN PRIVATE KEY-----\n${body}\n-----END PRIVATE KEY-----\n`;
+  it.each([
+    ['SWITCHMASTER_NODE_KEY', pem],
+    ['SWITCHMASTER_SENTINEL_CERT', JSON.stringify(pem)],
+    ['SWITCHMASTER_NODE_CA', btoa(pem)],
+    ['SWITCHMASTER_NODE_PASSWORD_FILE', body],
+  ])('does not show a PEM text in %s', async (name, text) => {
+    const printed = await Promise.resolve({ REDIS_HOST: 'r1', [name]: text })
+      .then(optionsFromEnv)
+      .catch(inspect);
+    expect(printed).toContain(`\`${name}\`: expected the path of a file, got a PEM text`);
+    expect(printed).not.toMatch(/hunter22|LS0t/);
   });
 
   it('takes what the command line takes', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { foretellsPromotion, spareMs } from './foresight.ts';
+import { foretellsPromotion, finishWithinMs } from './coming-promotion.ts';
 import { defaults } from '../../test/histories/history.ts';
 import { parseNotice } from './sentinel-messages.ts';
 import { emptyTopology } from './topology.ts';
 
-test.each<[channel: string, payload: string, spareMs: number | undefined, foretold: boolean]>([
+test.each<[channel: string, payload: string, finishWithinMs: number | undefined, foretold: boolean]>([
   ['+try-failover', 'master mymaster a 6379', 40, true],
   ['+selected-slave', 'slave b:6379 b 6379 @ mymaster a 6379', 10, true],
   ['+failover-state-send-slaveof-noone', 'slave b:6379 b 6379 @ mymaster a 6379', undefined, true],
@@ -14,7 +14,7 @@ test.each<[channel: string, payload: string, spareMs: number | undefined, foreto
   const [, notice] = parseNotice(channel, payload) ?? [];
   if (notice === undefined) throw new Error('it says nothing');
   const seen = { type: 'notice', sentinel: 's1', notice } as const;
-  expect(spareMs(emptyTopology(defaults, 0), seen)).toBe(expected);
-  expect(spareMs(emptyTopology({ ...defaults, holdTimeoutMs: undefined }, 0), seen)).toBe(undefined);
+  expect(finishWithinMs(emptyTopology(defaults, 0), seen)).toBe(expected);
+  expect(finishWithinMs(emptyTopology({ ...defaults, holdTimeoutMs: undefined }, 0), seen)).toBe(undefined);
   expect(foretellsPromotion(seen)).toBe(foretold);
 });

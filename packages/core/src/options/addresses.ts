@@ -1,0 +1,109 @@
+import {
+  defaultPorts,
+  formatAddress,
+  isHost,
+  isPort,
+  parseAddress,
+  type NodeAddress,
+  type ServerKind,
+} from '../address.ts';
+import { SwitchmasterError } from '../errors.ts';
+import { invalid, kindOf, show } from '../invalid.ts';
+import { isUrl, parseDeploymentUrl, splitAddresses, type DeploymentUrl } from './url.ts';
+
+/** Where a deployment is: the checked value of `sentinels`, `nodes` or `url`. */
+export interface Location {
+  readonly kind: ServerKind;
+  readonly addresses: readonly NodeAddress[];
+  /** A URL may also have a name, a database and credentials. */
+  readonly url?: DeploymentUrl;
+}
+
+/** Reads addresses, texts of them or a URL. Without a URL, `kind` says which servers listen there. */
+export function checkLocation(given: unknown, option: string, kind: ServerKind): Location {
+  // A URL may have been split at its commas.
+  const text = Array.isArray(given) && typeof given[0] === 'string' ? given.join(',') : given;
+  if (typeof text !== 'string' || !isUrl(text))
+    return { kind, addresses: checkAddresses(given, option, kind) };
+  const url = parseDeploymentUrl(text, option);
+  return { kind: url.kind, addresses: url.addresses, url };
+}
+
+export const expectedAddresses: Readonly<Record<ServerKind, string>> = {
+  sentinel: "one or more sentinels' addresses, such as [{ host: 's1', port: 26379 }]",
+  node: "one or more nodes' addresses, such as ['localhost:6379']",
+};
+
+function checkAddresses(given: unknown, option: string, kind: ServerKind): NodeAddress[] {
+  const list: unknown = typeof given === 'string' ? splitAddresses(given) : given;
+  // A trailing comma leaves an empty text, and a text in a list may have commas itself.
+  const all = Array.isArray(list)
+    ? list.flatMap((one: unknown) => (typeof one === 'string' ? one.split(/[\s,]*,[\s,]*/) : [one]))
+    : [];
+  const addresses = all.filter((one) => typeof one !== 'string' || one.trim() !== '');
+  if (addresses.length === 0)
+    throw invalid(option, expectedAddresses[kind], Array.isArray(list) ? 'none' : show(list));
+  return addresses.map((one, index) => checkAddress(one, `${option}[${index}]`, kind));
+}
+
+function checkAddress(address: unknown, option: string, kind: ServerKind = 'sentinel'): NodeAddress {
+  if (typeof address === 'string') return checkAddressText(address.trim(), option, defaultPorts[kind]);
+  const given = (address ?? {}) as { readonly host?: unknown; readonly port?: unknown };
+  const host = typeof given.host === 'string' ? given.host.trim().replace(/^\[(.*)\]$/, '$1') : given.host;
+  const port =
+    typeof given.port === 'string' && /^\s*\d+\s*$/.test(given.port) ? Number(given.port) : given.port;
+  if (typeof host !== 'string' || !isHost(host))
+    throw invalid(`${option}.host`, 'a host name or IP address', flawOf(host));
+  if (typeof port !== 'number' || !isPort(port))
+    throw invalid(`${option}.port`, 'a port from 1 to 65535', show(port));
+  return Object.freeze({ host, port });
+}
+
+/** Describes a wrong host without its text, which may have a password. */
+function flawOf(host: unknown): string {
+  if (!host) return show(host);
+  if (typeof host !== 'string') return kindOf(host);
+  if (isUrl(host)) return 'a URL; give it as `url`';
+  if (host.includes('@')) return 'a text with `@`; give credentials in `sentinel` or `node`';
+  if (/[\s,]/.test(host)) return 'a text with a blank or a comma; give each address by itself';
+  if (/^([^:]+|\[.*\]):\d+$/.test(host)) return 'a text that ends with a port; give the port only as `port`';
+  const [character] = /[\p{Cc}:/?#[\]\\]/u.exec(host) ?? [];
+  return `a text with ${character === undefined ? 'more than 255 characters' : JSON.stringify(character)}`;
+}
+
+/** Reads `'host'` or `'host:port'`. */
+export function checkAddressText(text: string, option: string, defaultPort: number): NodeAddress {
+  try {
+    return parseAddress(text, defaultPort);
+  } catch (cause) {
+    throw new SwitchmasterError('INVALID_OPTION', `\`${option}\`: ${(cause as Error).message}`, { cause });
+  }
+}
+
+export type AddressMap = (address: NodeAddress) => NodeAddress;
+
+const same: AddressMap = (address) => address;
+/** Resolvers with the same function share what they know, so each function is wrapped only once. */
+const checkedMaps = new WeakMap<AddressMap, AddressMap>();
+
+export function checkMap(map: AddressMap | undefined): AddressMap {
+  if (map === undefined) return same;
+  if (typeof map !== 'function') throw invalid('mapAddress', 'a function from address to address', show(map));
+  const checked: AddressMap = checkedMaps.get(map) ?? ((address) => checkMapped(map, address));
+  checkedMaps.set(map, checked);
+  return checked;
+}
+
+function checkMapped(map: AddressMap, address: NodeAddress): NodeAddress {
+  const call = `mapAddress(${formatAddress(address)})`;
+  return checkAddress(callMap(map, address, call), call);
+}
+
+function callMap(map: (address: NodeAddress) => unknown, { host, port }: NodeAddress, call: string): unknown {
+  try {
+    return map({ host, port });
+  } catch (cause) {
+    const why = cause instanceof Error ? cause.message : String(cause);
+    throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${why}`, { cause });
+  }
+}

@@ -1,0 +1,207 @@
+import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
+import { SwitchmasterError } from '../errors.ts';
+import { invalid, show } from '../invalid.ts';
+import { checkAddressText, checkLocation, type Location } from './addresses.ts';
+import type { ResolverOptions } from './contract.ts';
+import type { ServerOptions } from './server.ts';
+import * as setting from './settings.ts';
+import { isUrl, splitAddresses } from './url.ts';
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+export type ServerEnvironment = setting.ServerSettings;
+
+/** The settings of a deployment that variables give. */
+export interface DeploymentEnvironment {
+  readonly name?: string;
+  /** In place of `sentinels`, or where a node without Sentinel is. */
+  readonly url?: string;
+  /** Addresses, separated by commas. */
+  readonly sentinels?: string;
+  readonly database?: number;
+  /** Announced address → address to dial. */
+  readonly mapAddress?: Readonly<Record<string, string>>;
+  readonly timeoutMs?: number;
+  readonly sentinel: ServerEnvironment;
+  readonly node: ServerEnvironment;
+}
+
+/** A setting that variables give. */
+export type EnvironmentKey =
+  | Exclude<keyof DeploymentEnvironment, ServerKind>
+  | 'sentinelPort'
+  | 'host'
+  | 'port'
+  | `${ServerKind}.${keyof ServerEnvironment}`;
+
+/** The variables of other programs. Ours are `SWITCHMASTER_` and the name of the setting. */
+const common: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
+  name: ['REDIS_SENTINEL_MASTER_NAME', 'REDIS_SENTINEL_NAME', 'REDIS_SENTINEL_MASTER', 'REDIS_MASTER_NAME'],
+  url: ['REDIS_URL'],
+  sentinels: [
+    'SWITCHMASTER_SENTINELS',
+    'REDIS_SENTINELS',
+    'REDIS_SENTINEL_HOSTS',
+    'REDIS_SENTINEL_NODES',
+    'REDIS_SENTINEL_HOST',
+  ],
+  sentinelPort: ['REDIS_SENTINEL_PORT'],
+  host: ['REDIS_HOST'],
+  port: ['REDIS_PORT'],
+  database: ['REDIS_DB'],
+  'sentinel.username': ['REDIS_SENTINEL_USERNAME'],
+  'sentinel.password': ['REDIS_SENTINEL_PASSWORD'],
+  // REDIS_TLS counts for sentinels too: a failed handshake is better than a password in plain text.
+  'sentinel.tls': ['REDIS_SENTINEL_TLS', 'REDIS_TLS'],
+  'node.username': ['REDIS_USERNAME'],
+  'node.password': ['REDIS_PASSWORD'],
+  'node.tls': ['REDIS_TLS'],
+};
+
+/** The variables for a setting. The first one that is set counts. */
+export function variablesFor(key: EnvironmentKey): readonly string[] {
+  const words = key === 'sentinels' ? 'sentinel' : key.replace('.', '_');
+  const own = `SWITCHMASTER_${words.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}`;
+  return key === 'host' || key === 'port' || key === 'sentinelPort'
+    ? (common[key] ?? [])
+    : [own, ...(common[key] ?? [])];
+}
+
+/**
+ * Reads every variable of a deployment: `SWITCHMASTER_*`, and the `REDIS_*` of other programs. `optionsFromEnv()` and the
+ * command line both use this function.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`, with the name of the variable that is wrong.
+ */
+export function settingsFromEnv(env: Environment = process.env): DeploymentEnvironment {
+  return {
+    ...given({
+      name: read(env, 'name', tidy),
+      ...locationInEnv(env),
+      database: read(env, 'database', toDatabase),
+      mapAddress: read(env, 'mapAddress', setting.mappings),
+      timeoutMs: read(env, 'timeoutMs', setting.milliseconds),
+    }),
+    sentinel: serverIn(env, 'sentinel'),
+    node: serverIn(env, 'node'),
+  };
+}
+
+/**
+ * The options of a resolver, from the variables that deployments have: `REDIS_SENTINELS` or `REDIS_SENTINEL_HOSTS`,
+ * `REDIS_SENTINEL_MASTER_NAME`, `REDIS_PASSWORD`, `REDIS_SENTINEL_PASSWORD` and their like, or a URL in `REDIS_URL`.
+ * Where none of them names sentinels, it is the plain node of `REDIS_URL` or `REDIS_HOST`.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`, if a variable is wrong, or none says where the deployment is.
+ *
+ * @example
+ * const resolver = createResolver(optionsFromEnv());
+ */
+export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
+  const { name, url, sentinels = url, database, mapAddress, timeoutMs, ...servers } = settingsFromEnv(env);
+  if (sentinels === undefined) {
+    const cure = 'set REDIS_SENTINELS to their addresses, such as s1:26379,s2:26379, or REDIS_URL';
+    throw new SwitchmasterError('INVALID_OPTION', `the environment names no sentinels: ${cure}`);
+  }
+  const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
+  const location = checkLocation(sentinels, variable ?? 'REDIS_HOST', 'sentinel');
+  return {
+    sentinels: database === undefined ? sentinels : withDatabase(sentinels, location, database),
+    name: location.url?.name ?? name,
+    sentinel: serverOptions(servers.sentinel, 'sentinel'),
+    node: serverOptions(servers.node, 'node'),
+    ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
+    ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
+  };
+}
+
+function variableIn(env: Environment, key: EnvironmentKey): string | undefined {
+  return variablesFor(key).find((name) => env[name]?.trim());
+}
+
+/** A URL of sentinels goes before the URL of a plain node. */
+function urlVariableIn(env: Environment): string | undefined {
+  const hasSentinels = (name: string): boolean => /^\s*(redis|valkey)s?[+-]sentinel:/i.test(env[name] ?? '');
+  return variablesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
+}
+
+function read<T>(
+  env: Environment,
+  key: EnvironmentKey,
+  parse: (text: string, name: string) => T,
+): T | undefined {
+  const name = variableIn(env, key);
+  return name === undefined ? undefined : parse(env[name] ?? '', name);
+}
+
+/** Sentinels go before a URL, and a URL before a host. */
+function locationInEnv(env: Environment): Pick<DeploymentEnvironment, 'url' | 'sentinels'> {
+  const port = read(env, 'sentinelPort', toPort);
+  const sentinels = read(env, 'sentinels', (text, name) => {
+    if (port === undefined || isUrl(text)) return tidy(text);
+    const addresses = splitAddresses(text).map((one) => checkAddressText(one, name, port));
+    return addresses.map(formatAddress).join(',');
+  });
+  if (sentinels !== undefined) return { sentinels };
+  const urlVariable = urlVariableIn(env);
+  if (urlVariable !== undefined) return { url: tidy(env[urlVariable] ?? '') };
+  const host = read(env, 'host', (text, name) =>
+    checkAddressText(tidy(text), name, read(env, 'port', toPort) ?? defaultPorts.node),
+  );
+  return host ? { url: `redis://${formatAddress(host)}` } : {};
+}
+
+function serverIn(env: Environment, kind: ServerKind): ServerEnvironment {
+  const texts = setting.serverTexts.map(
+    (key) => [key, read(env, `${kind}.${key}`, key === 'password' ? line : tidy)] as const,
+  );
+  return given({ ...Object.fromEntries(texts), tls: read(env, `${kind}.tls`, toSwitch) });
+}
+
+/** Only a URL can name a database. The URL's own database stays. */
+function withDatabase(text: string, { addresses, url }: Location, database: number): string {
+  if (!url) return `redis+sentinel://${addresses.map(formatAddress).join(',')}?db=${database}`;
+  if (url.database !== undefined) return text;
+  // The query stands between the password, which may have any character, and `#name`.
+  const [, login = '', target = '', fragment = ''] = /^(.*@)?([^#]*)(.*)$/s.exec(text) ?? [];
+  return `${login}${target}${target.includes('?') ? '&' : '?'}db=${database}${fragment}`;
+}
+
+function serverOptions(server: ServerEnvironment, kind: ServerKind): ServerOptions | undefined {
+  const nameOf = (key: keyof ServerEnvironment): string => variablesFor(`${kind}.${key}`)[0] ?? key;
+  const { username, passwordFile } = server;
+  const password = passwordFile ? line(setting.file(passwordFile, nameOf('passwordFile'))) : server.password;
+  const tls = setting.tls(server, nameOf);
+  // A user without a password is left out: the password's variable was probably emptied.
+  if (password === undefined) return tls ? { tls } : undefined;
+  return { username, password, ...(tls && { tls }) };
+}
+
+function given<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as {
+    [K in keyof T]?: Exclude<T[K], undefined>;
+  };
+}
+
+const tidy = (text: string): string => text.trim();
+
+/** A password may have blanks of its own. */
+const line = (text: string): string => text.split(/[\r\n]/, 1)[0] ?? '';
+
+/** Where a service is named redis, Kubernetes sets REDIS_PORT to tcp://10.0.0.1:6379. */
+function toPort(text: string, name: string): number {
+  const port = Number(/^\w+:\/\/.*:(\d+)$/.exec(tidy(text))?.[1] ?? text);
+  if (isPort(port)) return port;
+  throw invalid(name, 'a port from 1 to 65535', show(text));
+}
+
+function toDatabase(text: string, name: string): number {
+  if (/^\s*\d+\s*$/.test(text)) return Number(text);
+  throw invalid(name, 'the number of a database', show(text));
+}
+
+function toSwitch(text: string, name: string): boolean {
+  const isOn = setting.onOrOff(text);
+  if (isOn === undefined) throw invalid(name, '1 or 0', show(text));
+  return isOn;
+}

@@ -1,0 +1,41 @@
+import type { GuardOptions, GuardSettings } from '../guard/options.ts';
+import { duration, flag, invalid, knownKeys, oneOf, show } from '../invalid.ts';
+import type { Settings } from '../judgement/topology.ts';
+import type { ResolverOptions } from './contract.ts';
+
+export type FailoverSettings = Omit<Settings, 'minorityAfterMs'>;
+
+/** Checks the options that say when to hold traffic, and when to move. */
+export function checkFailover(options: Omit<ResolverOptions, 'sentinels'>): FailoverSettings {
+  return {
+    switchOn: oneOf(options.switchOn, 'switchOn', ['promotion', 'announcement']),
+    ...checkHold(options.hold),
+    onMinority: oneOf(options.onMinority, 'onMinority', ['continue', 'hold']),
+    discoveryTimeoutMs: duration(options.discoveryTimeoutMs, 'discoveryTimeoutMs', 300),
+  };
+}
+
+function checkHold(hold: ResolverOptions['hold'] = {}): Pick<Settings, 'holdTimeoutMs' | 'holdLeadMs'> {
+  if (hold === null || (hold && typeof hold !== 'object'))
+    throw invalid('hold', 'false or { timeoutMs, leadMs }', show(hold));
+  const { timeoutMs, leadMs } = hold || {};
+  knownKeys(hold || {}, '`hold`', ['timeoutMs', 'leadMs']);
+  return {
+    holdTimeoutMs: hold ? duration(timeoutMs, 'hold.timeoutMs', 2000) : undefined,
+    holdLeadMs: duration(leadMs, 'hold.leadMs', 10),
+  };
+}
+
+export function checkGuard(guard: boolean | GuardOptions | undefined): GuardSettings | undefined {
+  if (guard === undefined || guard === false) return undefined;
+  const options = guard === true ? {} : guard;
+  if (typeof options !== 'object' || options === null)
+    throw invalid('guard', 'true, false or { graceMs, silentMs, dryRun }', show(options));
+  knownKeys(options, '`guard`', ['graceMs', 'silentMs', 'dryRun']);
+  const { graceMs, silentMs, dryRun } = options;
+  return {
+    graceMs: duration(graceMs, 'guard.graceMs', 200),
+    silentMs: silentMs === false ? undefined : duration(silentMs, 'guard.silentMs', 15_000),
+    dryRun: flag(dryRun, 'guard.dryRun', false),
+  };
+}

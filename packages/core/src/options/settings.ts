@@ -1,0 +1,102 @@
+import { readFileSync } from 'node:fs';
+import type { ConnectionOptions } from 'node:tls';
+import { addressKey, defaultPorts } from '../address.ts';
+import { SwitchmasterError } from '../errors.ts';
+import { invalid, show } from '../invalid.ts';
+import { checkAddressText, type AddressMap } from './addresses.ts';
+import { splitAddresses } from './url.ts';
+
+/** How to get in at a kind of server. `ca`, `cert` and `key` are the paths of PEM files. */
+export interface ServerSettings {
+  readonly username?: string;
+  readonly password?: string;
+  readonly passwordFile?: string;
+  readonly tls?: boolean;
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+  readonly servername?: string;
+}
+
+/** The settings of a server that are texts. */
+export const serverTexts = [
+  'username',
+  'password',
+  'passwordFile',
+  'ca',
+  'cert',
+  'key',
+  'servername',
+] as const;
+
+export function milliseconds(value: unknown, name: string): number {
+  const ms = typeof value === 'string' ? Number(value) : value;
+  if (typeof ms === 'number' && Number.isInteger(ms) && ms >= 1) return ms;
+  throw invalid(name, 'a whole number of milliseconds from 1', show(String(value)));
+}
+
+/** Returns `undefined` for a word that means neither on nor off. */
+export function onOrOff(value: unknown): boolean | undefined {
+  const word = String(value).trim().toLowerCase();
+  if (['1', 'true', 'yes', 'on'].includes(word)) return true;
+  return ['0', 'false', 'no', 'off'].includes(word) ? false : undefined;
+}
+
+/** Reads `announced=dialled,announced=dialled`. */
+export function mappings(text: string, name: string): Record<string, string> {
+  const pairs = splitAddresses(text).map((pair) => pair.split('='));
+  if (pairs.every(([from, to, ...rest]) => from && to && rest.length === 0))
+    return Object.fromEntries(pairs) as Record<string, string>;
+  throw invalid(name, 'announced=dialled, such as 10.0.0.1:6379=localhost:7001', show(text));
+}
+
+/** Makes the option `mapAddress`. `nameOf` says where the mapping of an announced address was given. */
+export function addressMap(pairs: Record<string, string>, nameOf: (from: string) => string): AddressMap {
+  const map = new Map(
+    Object.entries(pairs).map(([from, to]) => [
+      addressKey(checkAddressText(from, nameOf(from), defaultPorts.node)),
+      checkAddressText(to, nameOf(from), defaultPorts.node),
+    ]),
+  );
+  return (address) => map.get(addressKey(address)) ?? address;
+}
+
+/** Makes the option `tls`. A file or a server name turns TLS on, unless `tls` is `false`. */
+export function tls(
+  server: ServerSettings,
+  nameOf: (key: keyof ServerSettings) => string,
+): ConnectionOptions | false {
+  const options: ConnectionOptions = {};
+  for (const key of ['ca', 'cert', 'key', 'servername'] as const) {
+    const text = server[key];
+    if (text !== undefined) options[key] = key === 'servername' ? text : file(text, nameOf(key));
+  }
+  return (server.tls ?? Object.keys(options).length > 0) && options;
+}
+
+/** Returns the text of a file. */
+export function file(given: string, name: string): string {
+  const checked = path(given, name);
+  try {
+    return decode(readFileSync(checked));
+  } catch (cause) {
+    const message = `\`${name}\`: cannot read the file: ${(cause as Error).message}`;
+    throw new SwitchmasterError('INVALID_OPTION', message, { cause });
+  }
+}
+
+/** Refuses a PEM text, also in Base64 or without its first line: an error of the file system would show the key. */
+export function path(text: string, name: string): string {
+  if (!/-----(BEGIN|END) |LS0tLS1CRUdJTi|[\w+/]{64}\r?\n./.test(text)) return text;
+  throw invalid(name, 'the path of a file', 'a PEM text; save it in a file');
+}
+
+/** Decodes UTF-8, or UTF-16 as PowerShell and Notepad write it, without the byte order mark. */
+export function decode(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+}
+
+function encodingOf([first, second]: Uint8Array): string {
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
+  return (first === 0xff && second === 0xfe) || second === 0 ? 'utf-16le' : 'utf-8';
+}

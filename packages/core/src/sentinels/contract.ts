@@ -1,0 +1,39 @@
+import type { NodeAddress } from '../address.ts';
+import { hasBrand, sentinelSetBrand } from '../brand.ts';
+import type { SwitchmasterError } from '../errors.ts';
+import type { SentinelEvent } from '../judgement/events.ts';
+import type { SentinelStatus } from '../judgement/snapshot.ts';
+import type { Observation } from '../judgement/topology.ts';
+import type { CheckedServer, Dialling } from '../wire/dial.ts';
+import type { LinkOptions } from './link.ts';
+
+/** The connections to a group of sentinels, one each, for all resolvers that share it. */
+export interface SentinelSet extends AsyncDisposable {
+  /** Every sentinel that is known: configured ones first, then those learnt from others. */
+  readonly sentinels: readonly Omit<SentinelStatus, 'master' | 'configEpoch'>[];
+  /** Calls `listener` when a sentinel connects, is lost, learnt or forgotten; returns its undo. */
+  on(event: 'sentinel', listener: (event: SentinelEvent) => void): () => void;
+  /** Closes all connections. Resolvers that share the set keep what they know, and learn nothing more. */
+  close(): Promise<void>;
+}
+
+/** Whether `value` is a {@link SentinelSet}, also one made by another copy of this package. */
+export function isSentinelSet(value: unknown): value is SentinelSet {
+  return hasBrand(value, sentinelSetBrand);
+}
+
+/** Receives the news of a set about one master. */
+export interface Watcher {
+  readonly name: string;
+  observe(observation: Observation): void;
+  /** A connected sentinel has given a wrong answer. */
+  fail(error: SwitchmasterError): void;
+}
+
+/** Where the sentinels of a set are, and how to ask them. */
+export interface CheckedSetOptions extends Dialling, LinkOptions {
+  readonly kind: 'sentinel';
+  readonly addresses: readonly NodeAddress[];
+  readonly server: CheckedServer;
+  readonly refreshIntervalMs: number;
+}
