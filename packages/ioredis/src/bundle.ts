@@ -12,13 +12,13 @@ import { prepare } from './newborn.ts';
 
 export * from './index.ts';
 
-/** What a bundler takes for `createRedis()`: it packs ioredis only where it sees the import. */
+/** `createRedis()` for bundlers, which pack ioredis only if they see the import. */
 export const createRedis = ((
   resolver: Resolver | ResolverOptions,
   options?: FollowingOptions & { readonly client?: ClientConstructor<Client> },
 ) => create(resolver, { ...options, client: options?.client ?? Redis })) as typeof create;
 
-/** The same for `sentinelConnection()`: nobody else sees the class that a bundler has packed. */
+/** `sentinelConnection()` for bundlers: a packed class is not in the module cache. */
 export const sentinelConnection: typeof connection = (resolver, options) => {
   if (isRedisClass(Redis)) prepare(Redis);
   return connection(resolver, options);

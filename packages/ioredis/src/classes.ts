@@ -18,7 +18,7 @@ let known: { readonly modules: number; readonly classes: readonly Loaded[] } = {
 
 /** The classes that this process has loaded: there may be several copies. Those in bundles are not seen. */
 export function loadedClasses(): readonly Loaded[] {
-  // Not imported, since bundles declare it, and not for `import.meta.url`, which they may lack. There is one cache for all.
+  // Bundles declare `createRequire` themselves and may lack `import.meta.url`. Any path leads to the same cache.
   const { cache } = process.getBuiltinModule('node:module').createRequire(process.execPath);
   const { length } = Object.keys(cache);
   if (length !== known.modules) known = { modules: length, classes: Object.values(cache).flatMap(look) };
@@ -31,7 +31,7 @@ function look(module: NodeJS.Module | undefined): Loaded[] {
   return folder !== undefined && found ? [{ found, folder }] : [];
 }
 
-/** What a module of the library exports, if it is the class. */
+/** The client class, if a module exports it. */
 export function classIn(exports: unknown): RedisClass | undefined {
   const value = (exports as { default?: unknown } | undefined)?.default;
   return isRedisClass(value) ? value : undefined;

@@ -2,12 +2,12 @@ import { SwitchmasterError } from '@switchmaster/core';
 import { queueDuringMove } from './offline-queue.ts';
 import { settleUnanswered } from './unanswered.ts';
 import type { Command } from './command.ts';
-import { afterHandshake, connectAgain } from './handshake.ts';
+import { afterHandshake, connectAgain, monitorAtOnce, keptSubscriptions } from './handshake.ts';
 import { markMended } from './mended.ts';
 import { fitToServer } from './one-server/fit.ts';
-import { quit, type Quitting } from './quit.ts';
+import { forgetQuit, quit, type Quitting } from './quit.ts';
 
-/** What is used of a client: those of ioredis 5 and 6 and of iovalkey have it in common. */
+/** The parts of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
 export interface Client extends Quitting {
   on(event: 'close' | 'end', listener: (this: Client) => void): unknown;
   on(event: 'error', listener: (error: Error) => void): unknown;
@@ -43,9 +43,9 @@ export function loadIoredis(): ClientConstructor<Client> {
  *   Here they are settled: see {@link settleUnanswered}.
  * - A client that is disconnected between two connections would never end, nor would the commands in its queue. One more
  *   attempt, which the connector refuses, ends them.
- * - A command that names what only one server knows is sent as another one needs it: see {@link fitToServer}.
- * - A client without an offline queue keeps what it is given during a move: see {@link queueDuringMove}.
- * - What is given while a connection is set up waits until that is done: see {@link afterHandshake}.
+ * - Cursors, transactions, timeouts and scripts are fitted to the next server: see {@link fitToServer}.
+ * - A client without an offline queue keeps its commands during a move: see {@link queueDuringMove}.
+ * - Commands wait until the handshake is done: see {@link afterHandshake}.
  */
 export function mend<Instance extends Client>(client: Instance): Instance {
   if (Object.hasOwn(client, 'duplicate')) return client;
@@ -60,6 +60,10 @@ function connect(this: Client, ...args: Parameters<Client['connect']>): Promise<
 }
 
 function disconnect(this: Client, reconnect = false): void {
+  if (!reconnect) {
+    forgetQuit(this);
+    for (const command of keptSubscriptions(this)) unmended(this).sendCommand.call(this, command);
+  }
   unmended(this).disconnect.call(this, reconnect);
   if (!reconnect && this.status === 'reconnecting') this.connect().catch(() => {});
 }
@@ -80,9 +84,18 @@ export function leadsElsewhere(override: object = {}): boolean {
 
 function sendCommand(this: Client, command: Command, stream?: unknown): unknown {
   fitToServer(this, command);
-  const write = (): unknown => unmended(this).sendCommand.call(this, command, stream);
-  const send = (): unknown => queueDuringMove(this, () => afterHandshake(this, command, write));
-  return command.name === 'quit' ? quit(this, command, send) : send();
+  if (command.name === 'monitor') monitorAtOnce(this, command);
+  const isUsual = this.status === 'ready' && this.stream.writable && command.name !== 'quit';
+  return isUsual
+    ? unmended(this).sendCommand.call(this, command, stream)
+    : sendUnusual(this, command, stream);
+}
+
+/** A function of its own, so that the usual command does not pay for these closures. */
+function sendUnusual(client: Client, command: Command, stream: unknown): unknown {
+  const write = (): unknown => unmended(client).sendCommand.call(client, command, stream);
+  const send = (): unknown => queueDuringMove(client, () => afterHandshake(client, command, write));
+  return command.name === 'quit' ? quit(client, command, send) : send();
 }
 
 function unmended(client: Client): Client {

@@ -1,4 +1,4 @@
-/** What is used of a command of ioredis. It is put on the wire again where its connection closed before the reply. */
+/** The parts of an ioredis command that the adapter uses. ioredis writes it again if its connection closed before the reply. */
 export interface Command {
   name: string;
   /** Texts and bytes, as they are sent. */

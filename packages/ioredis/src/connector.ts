@@ -5,7 +5,7 @@ import { rejectWaiting } from './mended.ts';
 import { roleOf, type Role } from './role.ts';
 import { Session, type End, type SessionOptions } from './session.ts';
 
-/** What is read of a client's options, and set in them: ioredis hands over the very object that it uses. */
+/** The options of a client that the connector reads and sets. ioredis hands over its own object, not a copy. */
 export interface ClientOptions extends Mutable<SessionOptions['client']>, Hooks {
   role?: 'master' | 'slave' | 'slave-master' | undefined;
   host?: string | undefined;
@@ -18,7 +18,7 @@ export type Emit = (event: 'error', error: Error) => void;
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
-/** A second refusal this soon, by a node that has said `master` in between, is about the command itself. */
+/** If a node says `master` and refuses a write again this soon, the command is at fault and is not repeated. */
 const refusedAgainMs = 1000;
 
 /** How long the lease of a connector outlasts a connection. ioredis asks for the next one in the next turn. */
@@ -31,8 +31,8 @@ interface Refusal {
 
 /**
  * - `idle`: there is no stream, and none is asked for: not yet, or not any more.
- * - `following`: there is one, or will be.
- * - `retrying`: ioredis is about to ask for the next one, and was told of no delay: that is waited for here.
+ * - `following`: there is a stream, or one is being dialled.
+ * - `retrying`: ioredis is about to ask for the next stream. The connector waits out the delay, not ioredis.
  * - `refusing`: the client was disconnected while it was retrying. It ends when its next attempt fails.
  */
 type State =
@@ -42,8 +42,8 @@ type State =
   | { readonly kind: 'refusing' };
 
 /**
- * What ioredis takes as its `Connector` option, and asks for a stream at every (re)connect. It follows the
- * resolver from that moment until the stream closes: so nothing is left of it, whichever way a client ends.
+ * The `Connector` option of ioredis, which asks it for a stream at every (re)connect. The connector follows the
+ * resolver only until that stream closes, so it leaves nothing behind however a client ends.
  */
 export class FollowingConnector implements Decider {
   /** ioredis reports it when the stream it got is destroyed already. */
@@ -109,6 +109,11 @@ export class FollowingConnector implements Decider {
     return (this.#session?.end ?? this.#lastEnd) === 'moved';
   }
 
+  /** Whether the present connection is closing because the master has moved. */
+  get isLeaving(): boolean {
+    return this.#session?.end === 'moved';
+  }
+
   get #session(): Session | undefined {
     return this.#state.kind === 'following' ? this.#state.session : undefined;
   }
@@ -126,11 +131,11 @@ export class FollowingConnector implements Decider {
     if (this.#session !== session) return;
     this.#lastEnd = session.end;
     this.#state = { kind: 'idle', last: session };
-    // A client that is disconnected before it tries again may not tell: the lease's grace period bridges the gap.
+    // ioredis may end without telling the connector. If it reconnects, it does so within the lease's grace period.
     this.#lease.release(this);
   }
 
-  /** For ioredis' tracing channels, which report these two. */
+  /** The tracing channels of ioredis report `host` and `port`. */
   #show(address: NodeAddress | undefined): void {
     Object.assign(this.#options, address && { host: address.host, port: address.port });
   }
@@ -152,7 +157,7 @@ export class FollowingConnector implements Decider {
     return this.#isRefusal(error) ? 2 : asked();
   }
 
-  /** A move is no failed attempt and must not flush what was held. ioredis reads the limit in this tick. */
+  /** A move is no failed attempt and must not reject the held commands. ioredis reads the limit in this tick. */
   #excuseOneRetry(): void {
     const options = this.#options;
     const { maxRetriesPerRequest } = options;
@@ -162,7 +167,7 @@ export class FollowingConnector implements Decider {
     });
   }
 
-  /** Whether a master that was demoted unannounced refused a write: it was not run, another may run it. */
+  /** Whether a master that was demoted unannounced refused a write. The next master may run that write. */
   #isRefusal(error: Error): boolean {
     const session = this.#session;
     if (!session || this.#role === 'replica') return false;
@@ -182,6 +187,11 @@ export class FollowingConnector implements Decider {
     session.suspect(error);
     return this.#lease.current?.topology.lacksReplicas === true;
   }
+}
+
+export function connectorOf(client: object): FollowingConnector | undefined {
+  const connector: unknown = Reflect.get(client, 'connector');
+  return connector instanceof FollowingConnector ? connector : undefined;
 }
 
 function isSame(a: Session, b: Session): boolean {

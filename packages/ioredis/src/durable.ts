@@ -33,12 +33,13 @@ interface Given {
   readonly stream: unknown;
 }
 
+/** Marks a write that belongs to a turn: ioredis gives a command again when its connection was lost. */
+const hasTurn: unique symbol = Symbol('switchmaster.hasTurn');
+
 class Turns {
   readonly #client: Client;
   readonly #sendCommand: Client['sendCommand'];
   readonly #writes: DurableWrites;
-  /** ioredis gives a command again when its connection was lost. */
-  readonly #seen = new WeakSet<Command>();
   /** Set while a `WAIT` is under way. */
   #confirming: object | undefined;
   readonly #kept: Given[] = [];
@@ -78,10 +79,10 @@ class Turns {
     for (const { command, stream } of this.#kept.splice(0)) this.give(command, stream);
   }
 
-  #confirmed(command: Command, name: string): void {
-    const turn = this.#writes.given(name, this.#seen.has(command));
+  #confirmed(command: Command & { [hasTurn]?: true }, name: string): void {
+    const turn = this.#writes.given(name, command[hasTurn]);
     if (!turn) return;
-    this.#seen.add(command);
+    command[hasTurn] = true;
     const resolve = command.resolve.bind(command);
     const reject = command.reject.bind(command);
     command.resolve = (reply) => turn.answered(name, reply, resolve, reject);

@@ -1,27 +1,31 @@
 import type { Command } from './command.ts';
-import type { Unanswered } from './unanswered.ts';
+import { queuedOffline } from './offline-queue.ts';
+import { isSubscription, type Unanswered } from './unanswered.ts';
 
-/** What is used of a client while it sets up a connection. */
+/** The parts of a client that are used while it sets up a connection. */
 export interface Connecting extends Unanswered {
   status: string;
-  /** What the last connection was set to that was ready, until the next one is. */
+  /** The database of the last ready connection. ioredis 5 selects it when the next connection is ready. */
   readonly prevCondition?: Unanswered['condition'];
-  /** What waits for an answer on the present connection, or was left without one on the last. */
-  readonly commandQueue: { shift(): { readonly command: Settleable } | undefined };
+  /** The unanswered commands of the latest connection. */
+  readonly commandQueue: { readonly length: number; shift(): { readonly command: Settleable } | undefined };
 }
 
 type Settleable = Pick<Command, 'name' | 'args' | 'resolve' | 'reject'>;
 
-/** ioredis 5 and iovalkey set up a connection with these. */
-const ofHandshake: ReadonlySet<string> = new Set(['auth', 'readonly', 'info']);
+/**
+ * ioredis 5 and iovalkey set up a connection with these commands. A program's `SELECT` does not wait either: ioredis would take
+ * the database for selected, and send older commands to the wrong one.
+ */
+const ofHandshake: ReadonlySet<string> = new Set(['auth', 'select', 'readonly', 'info']);
 
 /**
- * What a program gives while a connection is set up waits until that is done. ioredis 6 sees to that itself. The others send some
- * commands at once: their own `INFO` would become part of a transaction that is begun there, and a `SELECT` would be undone.
+ * Keeps a program's commands until the handshake is done, as ioredis 6 does. ioredis 5 and iovalkey send some commands at once:
+ * their own `INFO` would then land in the program's transaction, or fail behind its `SUBSCRIBE`.
  */
 export function afterHandshake<Result>(client: Connecting, command: Command, send: () => Result): Result {
   const { status, prevCondition } = client;
-  const waits = status === 'connect' && mayWait(client) && !isHandshake(client, command);
+  const waits = status === 'connect' && mayWait(client) && !isHandshake(command);
   if (waits) client.status = 'connecting';
   try {
     return send();
@@ -32,18 +36,21 @@ export function afterHandshake<Result>(client: Connecting, command: Command, sen
   }
 }
 
+/** The subscriptions that {@link afterHandshake} keeps. The plain client has sent them, so `disconnect()` does not reject them. */
+export function keptSubscriptions(client: Connecting): Command[] {
+  if (client.status !== 'connect' || !mayWait(client)) return [];
+  return queuedOffline(client)
+    .filter(isSubscription)
+    .map(({ command }) => command);
+}
+
 function mayWait({ condition, options }: Connecting): boolean {
   const { enableOfflineQueue }: { enableOfflineQueue?: boolean } = options;
   return enableOfflineQueue !== false && condition !== null && !('handshake' in condition);
 }
 
-function isHandshake({ condition }: Connecting, command: Command): boolean {
-  const { name, args } = command;
-  return (
-    ofHandshake.has(name) ||
-    isIntroduction(command) ||
-    (name === 'select' && Number(args[0]) === condition?.select)
-  );
+function isHandshake(command: Command): boolean {
+  return ofHandshake.has(command.name) || isIntroduction(command);
 }
 
 /** `CLIENT SETNAME` and `CLIENT SETINFO`. */
@@ -51,7 +58,7 @@ function isIntroduction({ name, args }: Pick<Command, 'name' | 'args'>): boolean
   return name === 'client' && /^set/i.test(String(args[0]));
 }
 
-/** Connects to the database that was chosen last, and settles what was lost together with a connection that was never ready. */
+/** Connects to the database that was chosen last, and settles the commands of a handshake that was cut short. */
 export function connectAgain<Result>(client: Connecting, connect: () => Result): Result {
   const { condition: last, commandQueue, prevCommandQueue } = client;
   const result = connect();
@@ -67,4 +74,14 @@ export function connectAgain<Result>(client: Connecting, connect: () => Result):
 function settle(command: Settleable): void {
   if (command.name === 'select') command.resolve(Buffer.from('OK'));
   else if (!isIntroduction(command)) command.reject(new Error('Connection is closed.'));
+}
+
+/** ioredis begins to monitor a microtask after the `OK`. It fails if a line comes with the `OK`, such as the resolver's `ROLE`. */
+export function monitorAtOnce(client: Connecting, command: Command): void {
+  if (!Reflect.get(client.options, 'monitor')) return;
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => {
+    client.status = 'monitoring';
+    resolve(reply);
+  };
 }

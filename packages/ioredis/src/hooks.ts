@@ -1,13 +1,13 @@
 type RetryStrategy = (this: Hooks, times: number) => number | void | null;
 type ReconnectOnError = (this: Hooks, error: Error) => boolean | 1 | 2;
 
-/** The options of a client, as far as ioredis calls them. It calls them as methods, so that `this` is the options. */
+/** The options of a client that are functions. It calls them as methods, so that `this` is the options. */
 export interface Hooks {
   retryStrategy?: RetryStrategy | null | undefined;
   reconnectOnError?: ReconnectOnError | null | undefined;
 }
 
-/** What decides in the place of the user's own hooks, and asks those where the decision is theirs. */
+/** Answers ioredis in place of the user's hooks. `asked` calls the user's hook. */
 export interface Decider {
   nextDelay(asked: () => ReturnType<RetryStrategy>): ReturnType<RetryStrategy>;
   reconnects(error: Error, asked: () => ReturnType<ReconnectOnError>): ReturnType<ReconnectOnError>;
@@ -38,8 +38,7 @@ function stay(): boolean {
 type Hook<Argument, Answer> = (this: Hooks, argument: Argument) => Answer;
 
 /**
- * Wraps each hook once: the many clients that have the same hook share what it is wrapped in, and the options of a
- * duplicate, which are those of the original, have it already.
+ * Wraps each hook once. Clients with the same hook share one wrapper, and a duplicate inherits the wrapper of its original.
  */
 function wrapping<Argument, Answer>(
   decide: (decider: Decider, argument: Argument, asked: () => Answer) => Answer,

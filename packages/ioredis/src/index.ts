@@ -21,7 +21,7 @@ import { refuseSentinelOptions, type Replaced } from './sentinel-options.ts';
 export type { Client, ClientConstructor } from './client.ts';
 export type { DurableOptions, ReadsOptions } from '@switchmaster/core';
 
-/** What the resolver decides. */
+/** The options that the resolver replaces. */
 type Decided = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | Replaced;
 
 /** Which nodes a client talks to. */
@@ -38,7 +38,7 @@ export type FollowingOptions<Options = RedisOptions> = Omit<Options, Decided> &
 
 /** Which writes a client acknowledges. */
 export interface DurableOption {
-  /** Only those that replicas have, so that a crash of the master does not take them back; the others are rejected. */
+  /** Acknowledges a write only when replicas have it, so that it survives a crash of the master. Other writes are rejected. */
   readonly durable?: DurableOptions | undefined;
 }
 
@@ -48,21 +48,21 @@ export interface ReadsOption {
   readonly readReplicas?: boolean | ReadsOptions | undefined;
 }
 
-/** Options for whoever builds the client: to be spread into those of ioredis 5 or 6 or of iovalkey. */
+/** To be spread into the options of ioredis 5 or 6 or of iovalkey. */
 export interface SentinelConnection {
   readonly Connector: new (options: unknown) => never;
   readonly role: 'master' | 'slave';
-  /** Where the resolver's URL names a database. */
+  /** Set if the resolver's URL names a database. */
   readonly db?: number;
   /** ioredis 6.1 and later asks for news of Redis Enterprise, which servers behind Sentinel refuse. */
   readonly maintNotifications: 'disabled';
 }
 
 /**
- * An ordinary ioredis client that follows the master. All that it can do stays, and so do its options.
+ * An ordinary ioredis client that follows the master. It keeps all its methods and options.
  *
- * Options of a resolver may take the place of a resolver: the one that is made of them is closed with the
- * client and its duplicates. Unless they say otherwise, it has the client's `username`, `password` and `tls`.
+ * Given options or a URL in place of a resolver, it makes a resolver, which closes with the
+ * client and its duplicates. By default that resolver uses the client's `username`, `password` and `tls`.
  *
  * @example
  * const resolver = createResolver({ name: 'mymaster', sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
@@ -98,7 +98,7 @@ export function createRedis(
   };
   const mended = mend(new Constructor(all as never));
   const client = durability ? makeDurable(mended, durability) : mended;
-  // A client that never connected has no connection whose end would tell.
+  // A connection releases the lease when it ends. A client that never connected has none.
   if (!isResolver(resolver)) client.on('end', () => lease.release(client));
   if (!afterWriteMs) return client;
   const reader = {
@@ -107,7 +107,7 @@ export function createRedis(
     durable: undefined,
     readReplicas: undefined,
     lazyConnect: true,
-    // For the database that is chosen before it is connected.
+    // `SELECT` may come before the reader is connected.
     enableOfflineQueue: true,
   };
   return readElsewhere(client, () => createRedis(resolver, reader as FollowingOptions), afterWriteMs);
@@ -116,8 +116,8 @@ export function createRedis(
 /**
  * The options that make a client follow the master, for libraries that build their own.
  *
- * Options of a resolver may take the place of a resolver: the one that is made of them is closed with the
- * last client, and made anew for the next.
+ * Given options or a URL in place of a resolver, it makes a resolver, which closes with the
+ * last client and is made anew for the next.
  *
  * @example
  * new Worker('queue', job, { connection: { ...sentinelConnection(resolver), maxRetriesPerRequest: null } });
@@ -158,7 +158,7 @@ function leaseOut(source: Resolver | Deployment, node?: ServerOptions): Leased {
   return { lease, Connector: Connector as unknown as SentinelConnection['Connector'] };
 }
 
-/** The role is read first: where it is refused, no resolver is made. */
+/** The role is read first, so that a wrong role leaves no resolver open. */
 function follow(
   source: Resolver | Deployment,
   option: RoleOption['role'],
@@ -170,7 +170,7 @@ function follow(
 }
 
 /**
- * Who gave the client its credentials need not give them again for the questions of the resolver. The name of a TLS
+ * The resolver asks the nodes with the client's credentials. The name of a TLS
  * profile means something to ioredis alone: the client then says that the resolver lacks `node.tls`.
  */
 function nodeOf({ username, password, tls }: FollowingOptions): ServerOptions {

@@ -1,4 +1,4 @@
-/** The mended clients, by their options: a connector knows no more of its client. */
+/** The mended clients, by their options: ioredis gives a connector only the options. */
 const clients = new WeakMap<object, object>();
 
 export function markMended(client: { readonly options: object }): void {
@@ -9,7 +9,7 @@ export function isMended(options: object): boolean {
   return clients.has(options);
 }
 
-/** Rejects what waits for a connection, as ioredis does when a server refuses the password. */
+/** Rejects the commands that wait for a connection, as ioredis does when a server refuses the password. */
 export function rejectWaiting(options: object, error: Error): void {
   const client = clients.get(options);
   const flushQueue: unknown = client && Reflect.get(client, 'flushQueue');

@@ -18,7 +18,7 @@ export function whenMade(options: object, meet: Newborn['meet']): void {
   expected = { options, meet };
 }
 
-/** Whoever has a class that {@link loadedClasses} does not see names it before its first client is made. */
+/** To be called before the first client is made of a class that {@link loadedClasses} does not see. */
 export function prepare({ prototype }: RedisClass): void {
   if (prepared.has(prototype)) return;
   prepared.add(prototype);

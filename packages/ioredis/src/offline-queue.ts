@@ -1,4 +1,10 @@
-import { FollowingConnector } from './connector.ts';
+import { connectorOf } from './connector.ts';
+import type { Item } from './unanswered.ts';
+
+/** The commands that ioredis keeps for its next connection. */
+export function queuedOffline(client: object): readonly Item[] {
+  return (Reflect.get(client, 'offlineQueue') as { toArray(): Item[] }).toArray();
+}
 
 /**
  * With `enableOfflineQueue: false`, ioredis refuses a command if there is no connection. During a move there is none for
@@ -6,19 +12,11 @@ import { FollowingConnector } from './connector.ts';
  */
 export function queueDuringMove<Result>(client: { readonly options: object }, send: () => Result): Result {
   const options: { enableOfflineQueue?: boolean } = client.options;
-  if (options.enableOfflineQueue !== false) return send();
-  const connector: unknown = Reflect.get(client, 'connector');
-  if (!(connector instanceof FollowingConnector && connector.isMoving)) return send();
+  if (options.enableOfflineQueue !== false || !connectorOf(client)?.isMoving) return send();
   options.enableOfflineQueue = true;
   try {
     return send();
   } finally {
     options.enableOfflineQueue = false;
   }
-}
-
-/** Whether a client has no connection, or a fresh one, because the master has moved. */
-export function isMoving(client: object): boolean {
-  const connector: unknown = Reflect.get(client, 'connector');
-  return connector instanceof FollowingConnector && connector.isMoving;
 }

@@ -17,7 +17,7 @@ interface Preferred extends Slave {
   readonly prio?: number | undefined;
 }
 
-/** What `preferredSlaves` of ioredis asks for. Where none of the named replicas answers, any other serves. */
+/** Translates `preferredSlaves` of ioredis. If none of the named replicas answers, any other serves. */
 export function preferenceOf(preferred: PreferredSlaves): Preference {
   if (typeof preferred === 'function') return (replicas) => named(preferred(replicas.map(slaveOf)), replicas);
   const inOrder = [preferred].flat().toSorted((a, b) => (a.prio ?? 1) - (b.prio ?? 1));

@@ -1,43 +1,53 @@
+import type { Socket } from 'node:net';
 import { PacedWrites } from '@switchmaster/core';
 import type { Command } from './command.ts';
+import { connectorOf } from './connector.ts';
 import type { Connecting } from './handshake.ts';
-import { isMoving } from './offline-queue.ts';
+import { queuedOffline } from './offline-queue.ts';
 
-/** What is used of a client that quits. */
+/** The parts of a client that `QUIT` needs. */
 export interface Quitting extends Connecting {
-  once(event: 'close', listener: () => void): unknown;
   disconnect(reconnect?: boolean): void;
   ping(): Promise<unknown>;
 }
 
+/** The clients whose `QUIT` has no answer yet. */
+const quitting = new WeakSet<Quitting>();
+
 /**
- * `QUIT` comes after what was given before, on the next master as well. ioredis would end with the connection, and reject what waits
- * for the next one. Where nothing is under way, the client just ends, as without a connection.
+ * `QUIT` runs after all earlier commands, even if they run on the next master. A held client without unanswered commands ends
+ * at once, as ioredis does without a connection.
  */
 export function quit(client: Quitting, command: Command, send: () => unknown): unknown {
   const writes = client.status === 'ready' ? PacedWrites.of(client.stream) : undefined;
-  if (writes?.isHeldIdle) {
+  if (writes?.isHeldIdle && queuedOffline(client).length === 0) {
     client.disconnect();
     command.resolve(Buffer.from('OK'));
     return command.promise;
   }
   // ioredis keeps `QUIT` only behind another command.
-  if (client.status !== 'ready' && isMoving(client) && client.prevCommandQueue?.length)
-    client.ping().catch(() => {});
-  const answer = send();
-  if (writes?.isHeld) endLater(client, command);
-  return answer;
+  if (waitsForNextMaster(client)) client.ping().catch(() => {});
+  if (writes) outlastMove(client, command, writes.socket);
+  return send();
 }
 
-/** The client ends when `QUIT` is answered, or when its connection is lost. A move is neither. */
-function endLater(client: Quitting, command: Command): void {
-  const setEnding = (isEnding: boolean): void => void Reflect.set(client, 'manuallyClosing', isEnding);
-  setEnding(false);
-  command.promise.then(
-    () => setEnding(true),
-    () => {},
-  );
-  client.once('close', () => {
-    if (!isMoving(client)) client.disconnect();
+function waitsForNextMaster(client: Quitting): boolean {
+  const connector = connectorOf(client);
+  if (client.status === 'ready') return Boolean(connector?.isLeaving && client.commandQueue.length);
+  return Boolean(connector?.isMoving && client.prevCommandQueue?.length);
+}
+
+/** A client that is disconnected ends with its connection, even at a move. */
+export function forgetQuit(client: Quitting): void {
+  quitting.delete(client);
+}
+
+/** ioredis ends when the connection closes on which it wrote `QUIT`. After a move it has to reconnect and write `QUIT` again. */
+function outlastMove(client: Quitting, command: Command, socket: Socket): void {
+  const forget = (): void => forgetQuit(client);
+  quitting.add(client);
+  command.promise.then(forget, forget);
+  socket.prependOnceListener('close', () => {
+    if (quitting.has(client) && connectorOf(client)?.isLeaving) Reflect.set(client, 'manuallyClosing', false);
   });
 }

@@ -18,7 +18,7 @@ export function readElsewhere<Instance extends Client>(
   const reader = open();
   client.on('end', () => reader.disconnect());
   reader.on('error', (error) => client.silentEmit('error', error));
-  // It ends with the client, which may be connected again.
+  // The reader ends with the client, which may be connected again.
   const current = (): Client => {
     if (reader.status === 'wait' || reader.status === 'end') reader.connect().catch(() => {});
     return reader;
@@ -29,7 +29,7 @@ export function readElsewhere<Instance extends Client>(
   return Object.assign(client, {
     sendCommand(command: Command, stream?: unknown): unknown {
       const name = command.name.toLowerCase();
-      // What has a stream is part of a pipeline, which goes to one server.
+      // A command with a stream is part of a pipeline, which goes to one server.
       const isOpen = client.status !== 'end';
       const isRead = route.leadsToReplica(name) && stream === undefined;
       if (isRead && isOpen && takes(current())) return reader.sendCommand(command);

@@ -30,7 +30,7 @@ type NatMap =
 
 type Server = NonNullable<ResolverOptions['node']>;
 
-/** How ioredis calls the options of a resolver that errors name. */
+/** ioredis' names for the resolver's options, for error messages. */
 export const words: Readonly<Record<string, string>> = {
   mapAddress: 'natMap',
   'node.username': 'username',
@@ -41,7 +41,7 @@ export const words: Readonly<Record<string, string>> = {
   'sentinel.tls': 'sentinelTLS',
 };
 
-/** The options of a resolver that does what ioredis' own options for Sentinel ask for. */
+/** Translates ioredis' options for Sentinel into the options of a resolver. */
 export function resolverOptions(options: SentinelOptions): ResolverOptions {
   const { sentinels, name, natMap, family } = options;
   const how = { lookup: lookups.get(family ?? 0) };
@@ -67,7 +67,7 @@ export function speaksTls({ sentinels, tls, enableTLSForSentinelMode }: Sentinel
   return Boolean(tls) && (!sentinels || enableTLSForSentinelMode === true);
 }
 
-/** What to use in place of ioredis' own options for Sentinel where there is a resolver. */
+/** The replacement for each of ioredis' options for Sentinel. */
 const replacements = {
   sentinels: "the resolver's `sentinels`",
   name: "the resolver's `name`",
@@ -83,7 +83,7 @@ const replacements = {
 export type Replaced = keyof typeof replacements;
 
 /**
- * `defaults` are ioredis' own, which the options of another client have as well.
+ * ioredis' `defaults` are accepted, since options copied from another client contain them.
  *
  * @throws SwitchmasterError `INVALID_OPTION` for an option that would have no effect.
  */

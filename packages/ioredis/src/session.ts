@@ -2,7 +2,6 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   FollowingConnection,
-  PacedWrites,
   type ConnectionOwner,
   type NodeAddress,
   type Resolver,
@@ -10,7 +9,7 @@ import {
 } from '@switchmaster/core';
 import { preferenceOf } from './preferred-slaves.ts';
 import { speaksTls, type SentinelOptions } from './sentinel-options.ts';
-import { forgetsUnsent } from './unanswered.ts';
+import { writesOf, type Writes } from './writes.ts';
 
 export interface SessionOptions {
   readonly role: 'master' | 'replica';
@@ -29,18 +28,9 @@ export interface SessionOptions {
   };
 }
 
-/** What keeps commands from the wire. */
-interface Traffic {
-  /** How long the slowest of the recent commands took. */
-  readonly slowestMs: number;
-  readonly waiting?: Waiting;
-  hold(): void;
-  release(): void;
-}
-
 /**
- * - `lost`: the connection broke, or there was none to be had.
- * - `left`: the client is done with it.
+ * - `lost`: the connection broke, or could not be made.
+ * - `left`: the client has disconnected.
  * - `moved`: another connection is wanted at once.
  */
 export type End = 'lost' | 'left' | 'moved';
@@ -54,12 +44,7 @@ export type End = 'lost' | 'left' | 'moved';
 type State =
   | { readonly kind: 'waiting'; readonly wake: () => void }
   | { readonly kind: 'dialling' }
-  | {
-      readonly kind: 'open';
-      readonly socket: Socket;
-      readonly traffic: Traffic;
-      readonly readyAt: number | undefined;
-    }
+  | { readonly kind: 'open'; readonly socket: Socket; readonly readyAt: number | undefined }
   | { readonly kind: 'ended'; readonly why: End; readonly lasted: boolean };
 
 const lastingMs = 1000;
@@ -71,8 +56,8 @@ export class Session implements ConnectionOwner {
   readonly #client: SessionOptions['client'];
   readonly waits: SessionOptions['waits'];
   #state: State = { kind: 'dialling' };
-  /** The client is done with it, and it has yet to close. */
-  #ending: Socket | undefined;
+  /** Outlasts the state `open`: a socket that is ending still follows a hold and a move. */
+  #writes: Writes | undefined;
 
   constructor(resolver: Resolver, { role, client, waits }: SessionOptions) {
     this.#resolver = resolver;
@@ -88,19 +73,19 @@ export class Session implements ConnectionOwner {
   }
 
   get slowestMs(): number {
-    return this.#state.kind === 'open' ? this.#state.traffic.slowestMs : 0;
+    return this.#state.kind === 'open' ? (this.#writes?.slowestMs ?? 0) : 0;
   }
 
   get waiting(): Waiting | undefined {
-    return this.#state.kind === 'open' ? this.#state.traffic.waiting : undefined;
+    return this.#state.kind === 'open' ? this.#writes?.waiting : undefined;
   }
 
-  /** Why it has ended, if it has. */
+  /** Why the session has ended. `undefined` while it lasts. */
   get end(): End | undefined {
     return this.#state.kind === 'ended' ? this.#state.why : undefined;
   }
 
-  /** Whether it was in use for a while: a node that accepts and drops is dialled ever more slowly. */
+  /** Whether the connection was in use for a while. A node that drops each connection at once is dialled ever more slowly. */
   get lasted(): boolean {
     return this.#state.kind === 'ended' && this.#state.lasted;
   }
@@ -115,10 +100,10 @@ export class Session implements ConnectionOwner {
         'the client has the option `tls`, but the resolver connects without: set its `node.tls`',
       );
     }
-    const traffic = forgetsUnsent(this.#client) ? this.#queueOffline(socket) : new PacedWrites(socket);
+    this.#writes = writesOf(socket, this.#client, () => this.finish('moved'));
     // Without a ready check, ioredis says nothing of its handshake.
     const readyAt = this.#client.enableReadyCheck === false ? performance.now() : undefined;
-    this.#state = { kind: 'open', socket, traffic, readyAt };
+    this.#state = { kind: 'open', socket, readyAt };
     return socket;
   }
 
@@ -131,15 +116,14 @@ export class Session implements ConnectionOwner {
     this.#connection.suspect(error);
   }
 
-  /** Ends the socket as ioredis does: what is under way is finished, and a socket that does not close is destroyed. */
+  /** Ends the socket as ioredis does: commands in flight are answered, and a socket that does not close is destroyed. */
   finish(why: End): void {
     const state = this.#state;
     this.#endFor(why);
     if (state.kind === 'waiting') state.wake();
     if (state.kind !== 'open') return this.#connection.cancel();
     const { socket } = state;
-    this.#ending = socket;
-    // Ending the socket would send what is held.
+    // Held commands must not reach the old master.
     if (this.#connection.isHeld) return void socket.destroy();
     const timer = setTimeout(() => socket.destroy(), this.#client.disconnectTimeout ?? 0);
     socket.once('close', () => clearTimeout(timer)).end();
@@ -154,23 +138,23 @@ export class Session implements ConnectionOwner {
   }
 
   hold(): void {
-    if (this.#state.kind !== 'open') return;
-    // A handshake that is held would run into `commandTimeout`, and that rejects every queued command.
-    if (this.#state.readyAt === undefined) this.leave();
-    else this.#state.traffic.hold();
+    this.#writes?.hold();
+    // A held handshake would run into `commandTimeout`, which rejects every queued command. The hold may begin while ioredis
+    // writes the handshake: with a destroyed socket, ioredis would queue the rest for the next connection.
+    if (this.#isInHandshake) setImmediate(() => this.#connection.isHeld && this.leave());
   }
 
   release(): void {
-    if (this.#state.kind === 'open') this.#state.traffic.release();
+    this.#writes?.release();
   }
 
   leave(): void {
-    // What the old master still acknowledges is lost.
-    this.#ending?.destroy();
-    if (this.#state.kind !== 'open') return;
-    const { socket } = this.#state;
-    this.#endFor('moved');
-    socket.destroy();
+    if (this.#state.kind === 'open') this.#endFor('moved');
+    this.#writes?.socket.destroy();
+  }
+
+  get #isInHandshake(): boolean {
+    return this.#state.kind === 'open' && this.#state.readyAt === undefined;
   }
 
   /** The first reason counts. */
@@ -194,17 +178,5 @@ export class Session implements ConnectionOwner {
     await sleep(delayMs, undefined, { signal: pause.signal }).catch(() => {});
     unlisten();
     if (this.#state.kind === 'waiting') this.#state = { kind: 'dialling' };
-  }
-
-  /**
-   * For a client that forgets commands which wait here: during a hold it queues them itself, and sends them on the next
-   * connection.
-   */
-  #queueOffline(socket: Socket): Traffic {
-    return {
-      slowestMs: 0,
-      hold: () => void Object.defineProperty(socket, 'writable', { value: false }),
-      release: () => this.finish('moved'),
-    };
   }
 }

@@ -1,15 +1,14 @@
 import { PacedWrites } from '@switchmaster/core';
 import type { Command } from './command.ts';
-import { isMended } from './mended.ts';
 
-/** What is used of a client to settle the commands that a connection left without an answer. */
+/** The parts of a client that are needed to settle the commands that a connection left without an answer. */
 export interface Unanswered {
   readonly options: object;
-  /** The last one. */
-  readonly stream: object;
-  /** What the present connection is set to. */
+  /** The socket of the latest connection. */
+  readonly stream: { readonly writable: boolean };
+  /** The database of the present connection. */
   readonly condition: { select: number } | null;
-  /** What was under way when the connection closed, from then until the next one is ready. */
+  /** The commands in flight when the connection closed. ioredis keeps them until the next connection is ready. */
   readonly prevCommandQueue?: Queue | null;
   on(event: 'close', listener: (this: Unanswered) => void): unknown;
   select(database: number): Promise<unknown>;
@@ -21,7 +20,8 @@ interface Queue {
   shift(): Item | undefined;
 }
 
-interface Item {
+/** An entry in a queue of ioredis. The commands of a pipeline have a `stream`. */
+export interface Item {
   readonly command: Command;
   readonly stream?: unknown;
   readonly select: number;
@@ -29,17 +29,10 @@ interface Item {
 
 /**
  * With `autoResendUnfulfilledCommands: false`, ioredis forgets the commands that were under way when a connection closes,
- * and their promises never settle. From here on, those that were never sent are given again, and the others are rejected.
+ * and their promises never settle. After this call, commands that were never sent are given again, and the others are rejected.
  */
 export function settleUnanswered(client: Unanswered): void {
   client.on('close', settle);
-}
-
-/** Whether a client with these options forgets what was written, whether it was sent or not. */
-export function forgetsUnsent(options: {
-  readonly autoResendUnfulfilledCommands?: boolean | undefined;
-}): boolean {
-  return options.autoResendUnfulfilledCommands === false && !isMended(options);
 }
 
 function settle(this: Unanswered): void {
@@ -47,11 +40,18 @@ function settle(this: Unanswered): void {
   const isLeftToUs = Reflect.get(options, 'autoResendUnfulfilledCommands') === false;
   if (!queue || !isLeftToUs) return;
   const unsent = PacedWrites.of(stream)?.unsent ?? 0;
-  while (queue.length > unsent) queue.shift()?.command.reject(unknownOutcome());
-  for (let item = queue.shift(); item; item = queue.shift()) giveAgain(this, item);
+  for (let item = queue.shift(); item; item = queue.shift()) {
+    if (queue.length < unsent || isSubscription(item) || item.command.name === 'quit') giveAgain(this, item);
+    else item.command.reject(unknownOutcome());
+  }
 }
 
-/** ioredis puts it into its queue for the next connection. */
+/** A subscription ends with its connection, so it is safe to repeat. ioredis itself subscribes after each reconnect. */
+export function isSubscription({ command, stream }: Item): boolean {
+  return !stream && /^[ps]?subscribe$/.test(command.name);
+}
+
+/** ioredis queues the command for the next connection. */
 function giveAgain(client: Unanswered, { command, stream, select }: Item): void {
   if (select !== client.condition?.select) client.select(select).catch(() => {});
   client.sendCommand(command, stream);

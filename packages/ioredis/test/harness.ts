@@ -12,7 +12,7 @@ import { all } from '../../../test/extent.ts';
 import { createRedis, type Client, type ClientConstructor } from '../src/index.ts';
 import { wrap } from './wrap.ts';
 
-/** The three libraries by one of their types: what is called here, they have in common. */
+/** One type for all three libraries: the tests call only methods that all of them have. */
 export type Library = typeof Redis;
 
 export const libraries: readonly (readonly [name: string, library: Library])[] = [
@@ -22,13 +22,13 @@ export const libraries: readonly (readonly [name: string, library: Library])[] =
 ];
 
 /**
- * One library's run of the suite. They are in files of their own, since files run side by side. What the adapter is
- * proven with once is not played again for each further library, unless all is asked for.
+ * One library's run of the suite. Each library has its own file, since files run side by side. Scenarios in which
+ * the resolver alone decides are played only with the first library.
  */
 export function conformance(
   name: string,
   library: ClientConstructor<Client>,
-  scenarios: ConformanceOptions['scenarios'] = all ? 'all' : 'brief',
+  scenarios: ConformanceOptions['scenarios'] = all ? 'client' : 'brief',
 ): void {
   adapterConformance({ describe, it }, harness(name, library as Library), {
     scenarios,

@@ -1,11 +1,21 @@
+import { ResolverLease } from '@switchmaster/core';
 import { eventually, expectNoLeaks, snapshotHandles, whileAwake, Writer } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { representatives } from '../../../test/extent.ts';
+import { FollowingConnector } from '../src/connector.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { cluster, resolverOf, steer, tend } from './support.ts';
 
 const lone = { replicas: 0, sentinels: 1 };
+
+/** Makes this turn of the event loop so long that news of a failover may be unread. */
+function standStill(redis: Redis): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 110);
+  // The first command of a turn may leave all the same, if earlier turns were long too. The next commands wait.
+  redis.ping().catch(() => {});
+}
 
 describe.each(representatives(libraries))('%s: while traffic is held', (_, client) => {
   const policies = [
@@ -110,6 +120,61 @@ describe.each(representatives(libraries))('%s: while traffic is held', (_, clien
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
+  test.each([true, false])(
+    'commands and `quit()` after a long turn run on the next master; resending: %s',
+    async (autoResendUnfulfilledCommands) => {
+      const steered = steer(resolverOf(await cluster(lone)));
+      const redis = tend(createRedis(steered.resolver, { client, autoResendUnfulfilledCommands }));
+      await redis.ping();
+      standStill(redis);
+      const answers = Promise.all([redis.set('key', 'value'), redis.quit()]);
+      steered.hold();
+      steered.move({ host: 'next', port: 6379 });
+      expect(await answers).toEqual(['OK', 'OK']);
+      await eventually(() => expect(redis.status).toBe('end'));
+    },
+  );
+
+  test.each([
+    ['no failover', 'fulfilled'],
+    ['a failover', 'rejected'],
+  ])('a write before `disconnect()`, after a long turn with %s, is %s', async (_news, status) => {
+    const steered = steer(resolverOf(await cluster(lone)));
+    const redis = tend(createRedis(steered.resolver, { client, disconnectTimeout: 60_000 }));
+    await redis.ping();
+    standStill(redis);
+    const outcomes = Promise.allSettled([redis.set('key', 'value')]);
+    redis.disconnect();
+    if (status === 'rejected') steered.hold();
+    expect(await outcomes).toMatchObject([{ status }]);
+    await eventually(() => expect(redis.status).toBe('end'));
+  });
+
+  test.each(['held', 'given after the move'])(
+    '`quit()` in the turn of a move waits for a command that was %s',
+    async (when) => {
+      const steered = steer(resolverOf(await cluster(lone)));
+      const redis = tend(createRedis(steered.resolver, { client }));
+      await redis.ping();
+      steered.hold();
+      const held = when === 'held' ? redis.incr('counter') : undefined;
+      steered.move({ host: 'next', port: 6379 });
+      expect(await Promise.all([held ?? redis.incr('counter'), redis.quit()])).toEqual([1, 'OK']);
+      await eventually(() => expect(redis.status).toBe('end'));
+    },
+  );
+
+  test('a client that cannot be mended, and resends nothing, keeps its held commands', async () => {
+    const steered = steer(resolverOf(await cluster(lone)));
+    const Connector = FollowingConnector.bind(undefined, new ResolverLease(steered.resolver));
+    const redis = tend(new client({ Connector, autoResendUnfulfilledCommands: false } as never));
+    await redis.ping();
+    steered.hold();
+    const held = redis.incr('counter');
+    steered.move({ host: 'next', port: 6379 });
+    expect(await held).toBe(1);
+  });
+
   test('a client that quits ends with its connection, if that is lost', async () => {
     const nodes = await cluster(lone);
     const steered = steer(resolverOf(nodes));
@@ -159,42 +224,46 @@ describe.each(representatives(libraries))('%s: a planned failover', (_, client) 
     { retryStrategy: () => 5000 },
     { retryStrategy: null },
     { enableReadyCheck: false },
-    { keyPrefix: 'app:', db: 3 },
+    { db: 3 },
   ];
-  test.each(policies)('loses and fails nothing, whatever the options: %o', (policy) =>
+  test('loses and fails nothing, whatever the options', () =>
     whileAwake(async () => {
       const nodes = await cluster();
-      const redis = tend(createRedis(resolverOf(nodes), { client, ...policy }));
-      const writer = new Writer({ set: (key, value) => redis.set(key, value) });
-      writer.start();
-      await writer.more(100);
+      const resolver = resolverOf(nodes);
+      const users = policies.map((policy, i) => {
+        const redis = tend(createRedis(resolver, { client, keyPrefix: `${i}:`, ...policy }));
+        return {
+          policy,
+          redis,
+          writer: new Writer({ set: (key, value) => redis.set(key, value), perSecond: 300 }),
+        };
+      });
+      for (const { writer } of users) writer.start();
+      await Promise.all(users.map(({ writer }) => writer.more(30)));
       const old = await nodes.master();
       await nodes.failover();
       await nodes.masterAfter(old);
-      await writer.more(100);
-      await writer.stop();
-      const { lost, failed, hung } = await writer.check((keys) => redis.mget(...keys));
-      expect({ lost, failed, hung }).toEqual({ lost: 0, failed: 0, hung: 0 });
-      expect(redis.status).toBe('ready');
-    }),
-  );
+      await Promise.all(users.map(({ writer }) => writer.more(30).then(() => writer.stop())));
+      for (const { policy, redis, writer } of users) {
+        const { lost, failed, hung } = await writer.check((keys) => redis.mget(...keys));
+        expect({ policy, lost, failed, hung }).toEqual({ policy, lost: 0, failed: 0, hung: 0 });
+        expect(redis.status).toBe('ready');
+      }
+    }));
 });
 
-describe.each(representatives(libraries))('%s: a master that hangs', (_, client) => {
-  test('without `autoResendUnfulfilledCommands`, what was under way is rejected for good', async () => {
-    const nodes = await cluster();
-    const redis = tend(createRedis(resolverOf(nodes), { client, autoResendUnfulfilledCommands: false }));
-    const duplicate = tend(redis.duplicate());
-    await Promise.all([redis.ping(), duplicate.ping()]);
-    const old = await nodes.master();
-    await nodes.freeze(old);
-    const underWay = Promise.allSettled([redis.incr('counter'), duplicate.incr('counter')]);
-    await nodes.masterAfter(old);
-    const outcomes = await underWay;
-    expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
-    expect(String(outcomes[0] && 'reason' in outcomes[0] && outcomes[0].reason)).toMatch(
-      /whether .* is unknown/,
-    );
-    expect(await redis.get('counter')).toBeNull();
+test('a master hangs: without `autoResendUnfulfilledCommands`, commands in flight are rejected for good', async () => {
+  const nodes = await cluster();
+  const resolver = resolverOf(nodes);
+  const clients = libraries.flatMap(([, client]) => {
+    const redis = tend(createRedis(resolver, { client, autoResendUnfulfilledCommands: false }));
+    return [redis, tend(redis.duplicate())];
   });
+  await Promise.all(clients.map((redis) => redis.ping()));
+  const old = await nodes.master();
+  await nodes.freeze(old);
+  const outcomes = Promise.all(clients.map((redis) => redis.incr('counter').then(String, String)));
+  await nodes.masterAfter(old);
+  for (const outcome of await outcomes) expect(outcome).toMatch(/whether .* is unknown/);
+  for (const redis of clients) expect(await redis.get('counter')).toBeNull();
 });

@@ -1,14 +1,49 @@
 import { readFile } from 'node:fs/promises';
-import { startCluster } from '@switchmaster/testing';
-import { expect, test } from 'vitest';
+import {
+  startCluster,
+  startFakeNode,
+  startFakeSentinel,
+  type Address,
+  type Cluster,
+} from '@switchmaster/testing';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { examplesOf, runExample } from '../../../test/readme.ts';
 
-test.each(['bullmq', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
-  await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
-  const examples = examplesOf(await readFile(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8'));
+let cluster: Cluster;
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 1, sentinels: 1 });
+});
+afterAll(() => cluster.stop());
+
+const read = (page: string): Promise<string> =>
+  readFile(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8');
+
+/** Runs the examples of a page, and returns the promised lines that they did not print. */
+async function missingOutput(page: string, sentinels: readonly Address[]): Promise<string[]> {
+  const missing: string[] = [];
+  const examples = examplesOf(page);
   expect(examples.length).toBeGreaterThan(0);
   for (const example of examples) {
-    const { said } = await runExample(example, { from: import.meta.url, sentinels: cluster.sentinels });
-    expect(said).toEqual(expect.arrayContaining([...example.promised]));
+    const { said } = await runExample(example, { from: import.meta.url, sentinels });
+    missing.push(...example.promised.filter((line) => !said.includes(line)));
   }
+  return missing;
+}
+
+test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
+  expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
+});
+
+test('the example of proxy.md runs, on free ports', async () => {
+  const page = (await read('proxy'))
+    .replaceAll(/ \/\/ .*6379.*/g, '')
+    .replaceAll(/\b(6379|6380|9121)\b/g, '0');
+  expect(await missingOutput(page, cluster.sentinels)).toEqual([]);
+});
+
+test('the `mapAddress` of kubernetes.md leads to the published port', async () => {
+  await using node = await startFakeNode({ role: 'master' });
+  await using sentinel = await startFakeSentinel({ master: { host: 'redis-1', port: node.port - 2 } });
+  const page = (await read('kubernetes')).replace('localhost:26381', 's1:26379');
+  expect(await missingOutput(page, [{ host: sentinel.host, port: sentinel.port }])).toEqual([]);
 });

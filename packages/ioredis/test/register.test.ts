@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { outages } from '../../../test/extent.ts';
+import { all, outages } from '../../../test/extent.ts';
 import { Unchanged } from '../../../test/unchanged.ts';
 
 const register = '@switchmaster/ioredis/register';
@@ -26,20 +26,24 @@ function play(
 }
 
 describe('a program that is not changed follows with one flag', () => {
-  test.each([
+  const ways = [
     ['writer-once.mjs', 'ioredis', ['--import', register]],
     ['writer.cjs', 'ioredis', ['--import', register]],
     ['writer.cjs', 'ioredis5', ['--require', register]],
     ['writer-once.mjs', 'ioredis5', ['--import', 'ioredis5', '--import', register]],
     ['writer-once.mjs', 'iovalkey', ['--import', register, '--import', register]],
-  ])('%s with %s: %j', async (file, LIBRARY, flags) => {
-    const program = play(file, flags, { LIBRARY });
-    expect(await program.message()).toBe('OK');
-    const lines = (await program.end()).trim().split('\n');
-    expect(lines).toEqual([
-      expect.stringMatching(/^switchmaster: io\w+ \d+\.\d+\.\d+ follows the master 'mymaster'/),
-    ]);
-  });
+  ] as const;
+  test.each(ways.filter(([, library]) => all || library === 'ioredis'))(
+    '%s with %s: %j',
+    async (file, LIBRARY, flags) => {
+      const program = play(file, flags, { LIBRARY });
+      expect(await program.message()).toBe('OK');
+      const lines = (await program.end()).trim().split('\n');
+      expect(lines).toEqual([
+        expect.stringMatching(/^switchmaster: io\w+ \d+\.\d+\.\d+ follows the master 'mymaster'/),
+      ]);
+    },
+  );
 
   test('and keeps its own support where an option cannot be translated, or it is told to', async () => {
     const flags = ['--import', register];

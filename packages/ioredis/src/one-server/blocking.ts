@@ -2,7 +2,7 @@ import { stillWaiting } from '@switchmaster/core';
 import type { Command } from '../command.ts';
 import type { Rule } from './rule.ts';
 
-/** A command that waits is given again with the rest of its time, so that it ends when its caller expects it. */
+/** A blocking command is sent again with the rest of its timeout, so that it ends when its caller expects it. */
 export function blockingRule(command: Command, now: () => number = () => performance.now()): Rule {
   const given = [command.name, ...(command.args as (string | Uint8Array)[])];
   let since: number | undefined;

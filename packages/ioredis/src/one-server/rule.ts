@@ -1,12 +1,12 @@
 import type { Command } from '../command.ts';
 
 /**
- * Called whenever a command is written to a connection. It may change the command, and returns what is written in its
- * place, if anything is.
+ * Called whenever a command is written to a connection. A rule may change the command, or return a text that is written
+ * in its place.
  */
 export type Rule = (connection: object) => string | undefined;
 
-/** Rejects a command that is about to be written. ioredis expects an answer for it: what is written instead gets one. */
+/** Rejects a command that is about to be written. ioredis expects a reply, so a `PING` is written instead. */
 export function refuse(command: Command, error: Error): string {
   const reject = command.reject.bind(command);
   command.resolve = () => reject(error);

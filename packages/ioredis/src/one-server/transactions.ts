@@ -1,18 +1,24 @@
 import type { Command } from '../command.ts';
 import { refuse, type Rule } from './rule.ts';
 
-/** What a server knows of a client's next transaction, and forgets when the connection closes. */
+/** A client's next transaction. The server forgets it when the connection closes. */
 interface Transaction {
   /** The connection on which each `WATCH` was written last. */
   readonly watches: Map<Command, object>;
-  /** The one on which `MULTI` was written, if it was sent by itself and not in a pipeline. */
+  /** The connection on which `MULTI` was written, if it was sent by itself and not in a pipeline. */
   begunOn?: object;
 }
 
-const transactions = new WeakMap<object, Transaction>();
+/** A property of the client, since every command reads it. */
+const transactionOf: unique symbol = Symbol('switchmaster.transaction');
+
+interface Transacting {
+  [transactionOf]?: Transaction | undefined;
+}
+
 const ends: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard', 'reset']);
 const concerned: ReadonlySet<string> = new Set(['watch', 'multi', ...ends]);
-/** ioredis gives these by itself, whenever it has connected. */
+/** ioredis sends these commands by itself, whenever it has connected. */
 const ofConnection: ReadonlySet<string> = new Set([
   ...['hello', 'auth', 'client', 'info', 'readonly', 'select'],
   ...['subscribe', 'psubscribe', 'ssubscribe'],
@@ -27,12 +33,12 @@ const ofConnection: ReadonlySet<string> = new Set([
 export function transactionRule(client: object, command: Command, name: string): Rule | undefined {
   // ioredis sends a pipeline with a transaction of its own as a whole, or not at all.
   if (command.inTransaction || ofConnection.has(name)) return undefined;
-  const isBegun = transactions.get(client)?.begunOn !== undefined;
+  const isBegun = isInTransaction(client);
   if (!isBegun && !concerned.has(name)) return undefined;
   const isLast = ends.has(name) && !(isBegun && name === 'unwatch');
   let own: Transaction | undefined;
   // ioredis rejects an `EXEC` that waits for a connection without its `MULTI`.
-  if (isBegun && isLast) command.promise.catch(() => own ?? transactions.delete(client));
+  if (isBegun && isLast) command.promise.catch(() => own ?? finished(client));
   return (connection) => {
     own ??= isLast ? finished(client) : current(client);
     if (name === 'watch') own.watches.set(command, connection);
@@ -43,9 +49,18 @@ export function transactionRule(client: object, command: Command, name: string):
   };
 }
 
+/** Whether a client has written `MULTI` by itself, and no `EXEC` yet. */
+export function isInTransaction(client: object): boolean {
+  return (client as Transacting)[transactionOf]?.begunOn !== undefined;
+}
+
+export function isTransactionCommand(name: string): boolean {
+  return concerned.has(name);
+}
+
 function begin(client: object, own: Transaction, command: Command, connection: object): void {
   // If the server refuses `MULTI`, it runs the commands behind it one by one.
-  if (!own.begunOn) command.promise.catch(() => transactions.delete(client));
+  if (!own.begunOn) command.promise.catch(() => finished(client));
   own.begunOn = connection;
 }
 
@@ -55,15 +70,13 @@ function discardInstead(command: Command): string {
   return '*1\r\n$7\r\ndiscard\r\n';
 }
 
-function current(client: object): Transaction {
-  const transaction = transactions.get(client) ?? { watches: new Map() };
-  transactions.set(client, transaction);
-  return transaction;
+function current(client: Transacting): Transaction {
+  return (client[transactionOf] ??= { watches: new Map() });
 }
 
-function finished(client: object): Transaction {
+function finished(client: Transacting): Transaction {
   const transaction = current(client);
-  transactions.delete(client);
+  client[transactionOf] = undefined;
   return transaction;
 }
 

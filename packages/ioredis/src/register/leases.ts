@@ -25,7 +25,7 @@ export function leaseFor(all: SentinelOptions): ResolverLease {
   return lease;
 }
 
-/** iovalkey changes `family` at each reconnect, and duplicates have its options. This is what the user gave. */
+/** iovalkey changes `family` at each reconnect, and duplicates have its options. This keeps the user's value. */
 interface FamilyOptions {
   readonly familyFallback?: object | undefined;
 }
