@@ -1,6 +1,7 @@
 import { durableOf, type Durable } from './durable.ts';
 import { giveCommand, givePipeline, giveTransaction, type Batch, type Commanding } from './give.ts';
 import { late, type Writer } from './late.ts';
+import { isSpecial } from './names.ts';
 import { untilReady, type Connecting } from './ready.ts';
 import { readsOf, type Reads } from './reads.ts';
 import { Page } from './scan.ts';
@@ -16,7 +17,7 @@ export interface Errors {
 const errorsOf: unique symbol = Symbol('switchmaster.errors');
 const watchOf: unique symbol = Symbol('switchmaster.watch');
 
-/** What a client of ours has beside its own. */
+/** The parts that switchmaster adds to a client. */
 export interface Parts {
   readonly errors: Errors;
   readonly repeats: Repeats;
@@ -35,11 +36,10 @@ interface Mended extends Commanding, Connecting {
 }
 
 /**
- * Lets only those commands go on elsewhere that can. What a client is given may leave on a later connection, and to
- * another server:
+ * A command may leave on a later connection than it was given on, and so to another server. Three kinds need care:
  *
  * - A scan begins again there: see {@link Page}.
- * - A transaction fails whose keys another connection watched: see {@link Watch}.
+ * - A transaction fails if an earlier connection watched its keys: see {@link Watch}.
  * - A pipeline is written whole: see {@link Writer.beginPipeline}.
  */
 export function mendCommands(client: object, { errors, repeats, durable, reads }: Parts): void {
@@ -56,28 +56,26 @@ const mended = {
     const reader = reads.readerFor(args);
     const { _commandOptions: own } = this;
     if (reader) return reader.sendCommand(args, { ...own, ...options });
-    return reads.given([{ args }], sendOne(this, args, options));
+    return reads.given(args, sendOne(this, args, options));
   },
 
   _executePipeline(this: Mended, commands: Batch, ...more: readonly unknown[]): Promise<unknown> {
     const reply = sendPipeline(this, commands, ...more);
-    return this[readsOf]?.given(commands, reply) ?? reply;
+    return this[readsOf]?.givenAll(commands, reply) ?? reply;
   },
 
   _executeMulti(this: Mended, commands: Batch, ...more: readonly unknown[]): Promise<unknown> {
     this[readsOf]?.readerFor(['EXEC']);
     const reply = sendTransaction(this, commands, ...more);
-    return this[readsOf]?.given(commands, reply) ?? reply;
+    return this[readsOf]?.givenAll(commands, reply) ?? reply;
   },
 };
 
 function sendOne(client: Mended, args: readonly Chunk[], options?: object): Promise<unknown> {
   const repeats = client[repeatsOf];
-  if (!isSpecial.test(String(args[0]))) {
-    const give = (): Promise<unknown> => giveCommand(client, args, options);
-    return repeats.isAll ? repeats.run(give) : give();
-  }
-  return repeats.command(args, (again) => special(client, again, options));
+  if (isSpecial(args)) return repeats.command(args, (again) => special(client, again, options));
+  if (repeats.isAll) return repeats.run(() => giveCommand(client, args, options));
+  return giveCommand(client, args, options);
 }
 
 function sendPipeline(client: Mended, commands: Batch, ...more: readonly unknown[]): Promise<unknown> {
@@ -96,25 +94,19 @@ function sendTransaction(client: Mended, commands: Batch, ...more: readonly unkn
   return self[repeatsOf].isAll ? self[repeatsOf].run(run) : run();
 }
 
-/** Commands that scan, watch or block. Almost none does. */
-const isSpecial = /^(?:[HSZ]?SCAN|(?:UN)?WATCH|B[LRZ].+|XREAD.*)$/i;
 const isWatch = /^WATCH$/i;
 const isUnwatch = /^UNWATCH$/i;
 
-async function special(
-  client: Mended,
-  args: readonly Chunk[],
-  ...more: readonly unknown[]
-): Promise<unknown> {
+async function special(client: Mended, args: readonly Chunk[], options?: object): Promise<unknown> {
   const { _self: self } = client;
   const name = String(args[0]);
   const page = Page.of(args);
-  if (page) return page.answered(await giveCommand(client, page.args, ...more));
+  if (page) return page.answered(await giveCommand(client, page.args, options));
   if (isUnwatch.test(name)) self[watchOf] = undefined;
-  if (!isWatch.test(name)) return await giveCommand(client, args, ...more);
+  if (!isWatch.test(name)) return await giveCommand(client, args, options);
   const watch = (self[watchOf] ??= new Watch());
-  const reply = await giveCommand(client, watch.command(args), ...more);
-  // An answer that comes before the client is ready would be taken for one of the connection before.
+  const reply = await giveCommand(client, watch.command(args), options);
+  // Until the client is ready, node-redis would ascribe the `WATCH` to the previous connection.
   if (!self.isReady) await untilReady(self);
   return reply;
 }
@@ -138,15 +130,15 @@ async function watched(
     const replies = await paged(commands, (all) => giveTransaction(client, begunBy(all, begin), ...more));
     if (!isDiscarded) return replies;
   } catch (error) {
-    // node-redis has refused it, and the connection at hand would watch keys for the next one.
+    // node-redis has refused the transaction. Its keys must not stay watched for the next transaction.
     if (!isWritten) giveCommand(self, ['UNWATCH']).catch(() => {});
     throw error;
   }
-  // As node-redis says it where the client had reconnected before exec().
+  // The words of node-redis for a client that has reconnected before `exec()`.
   throw new self[errorsOf].WatchError('Client reconnected after WATCH');
 }
 
-/** Has `begin` called when the first of these commands is written. */
+/** Calls `begin` when the first of these commands is written. */
 function begunBy(commands: Batch, begin: (writer: Writer) => void): Batch {
   const [first, ...others] = commands;
   if (!first) return commands;
@@ -159,7 +151,7 @@ function begunBy(commands: Batch, begin: (writer: Writer) => void): Batch {
   return [{ ...first, args: first.args.with(at, mark) }, ...others];
 }
 
-/** Gives the commands to `execute`, with the scans among them as {@link Page} has them. */
+/** Gives the commands to `execute`, and treats each scan among them as a {@link Page}. */
 async function paged(commands: Batch, execute: (commands: Batch) => Promise<unknown>): Promise<unknown> {
   const pages = commands.map(({ args }) => Page.of(args));
   if (!pages.some(Boolean)) return await execute(commands);

@@ -6,13 +6,13 @@ import { ownOf } from './own.ts';
 import type { Connecting } from './ready.ts';
 import type { Chunk } from './socket.ts';
 
-/** What is used of a client. */
+/** The members of a client that this file uses. */
 interface Sending extends Connecting {
   readonly _self: Sending;
   readonly sendCommand: (this: Sending, args: readonly Chunk[], options: object) => Promise<unknown>;
 }
 
-/** Where a client has it. */
+/** The key of this part in a client. */
 export const durableOf: unique symbol = Symbol('switchmaster.durable');
 
 /** A `WAIT` stays behind its writes for as long as these stay in the queue. */
@@ -28,13 +28,13 @@ const patient = {
  * commands: the server would run none of them, and they share the next `WAIT`.
  */
 export class Durable implements DurableClient {
-  /** Goes up when there is a connection, since every reply of the one before has been read by then. */
+  /** Counts connections. It goes up at `connect`, when all replies of the previous connection have been read. */
   connection = 0;
   readonly #client: Sending;
   readonly #gate: Gate;
   readonly #writes: DurableWrites;
 
-  /** `open` has who waits for the next batch to leave: {@link confirm} is to be called before it does. */
+  /** A client with unconfirmed writes joins `open`. Call {@link confirm} of each member before the next batch leaves. */
   constructor(client: Sending, gate: Gate, open: Set<Durable>, durability: Durability) {
     this.#client = client;
     this.#gate = gate;

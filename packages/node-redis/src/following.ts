@@ -20,7 +20,7 @@ import {
   type Start,
 } from './start.ts';
 
-/** What is used of a client, in versions 5 and 6. */
+/** The members of a client that this file uses, in versions 5 and 6. */
 interface Client extends Pausable, Listened, Connecting {
   readonly _self: Client;
   readonly options: Options | undefined;
@@ -64,7 +64,7 @@ export function createFollowingPool(
   return followPool(start, inDatabase(start, options), poolOptions);
 }
 
-/** For how long a client that is closed in a hold waits for its end. */
+/** How long `close()` waits for the end of a hold. */
 const mostHeldMs = 1000;
 
 function follow(start: Start, options: Options, create: (options: object) => Client): Client {
@@ -77,7 +77,7 @@ function follow(start: Start, options: Options, create: (options: object) => Cli
   return client;
 }
 
-/** What a client has written, or the clients of a pool, if that matters to its reads. */
+/** Only a client or pool with `readReplicas` keeps track of its writes. */
 function ownWrites({ afterWriteMs }: Start): OwnWrites | undefined {
   return afterWriteMs === undefined ? undefined : new OwnWrites(afterWriteMs);
 }
@@ -146,19 +146,19 @@ const extensions = {
     const { close, destroy } = ownOf(this);
     const { reader } = this[readsOf] ?? {};
     if (reader?.isOpen) await reader.close();
-    // What is held is run on the new master, as it would be run where nothing is held.
+    // The plain client runs all given commands before it closes. Held commands do so on the new master.
     if (this.isReady)
       await Promise.race([this[gateOf].opened(), sleep(mostHeldMs, undefined, { ref: false })]);
     // node-redis takes no `WAIT` from then on.
     this[durableOf]?.confirm();
     const closed = close.call(this).then(() => true);
-    // The replies that it waits for never come once the connection is lost, and there will be no other.
+    // `close()` waits for replies, which never come if the last connection is lost.
     const lost = this[socketsOf].none().then(() => false);
     if ((await Promise.race([closed, lost])) || this.isOpen) return;
     try {
       destroy.call(this);
     } catch {
-      // Version 5 rejects what waits, and then says that the client is closed.
+      // Version 5 rejects the waiting commands, and then says that the client is closed.
     }
   },
   ref(this: Following): void {
@@ -177,7 +177,7 @@ function followPool(start: Start, options: Options, poolOptions: object): Pool {
   if (start.afterWriteMs !== undefined) refuseCache(poolOptions);
   const { sockets, all } = withSockets(start, options);
   const pool = start.library.createClientPool(all as never, poolOptions as never) as Pool;
-  // As of a client: an error that nobody listens to ends no process.
+  // As with a client, an error that nobody listens to ends no process.
   pool.on('error', () => {});
   const writes = ownWrites(start);
   const gate = (client: Client): Client => {
@@ -194,7 +194,7 @@ function followPool(start: Start, options: Options, poolOptions: object): Pool {
   };
   Object.assign(self, {
     connect: () => sockets.connect(pool, () => connect.call(pool).catch(endPool)),
-    // A pool shows its clients to those who borrow them, and nobody writes with one before.
+    // Only `execute()` reveals a client of the pool. No command is written with it earlier.
     execute: (run: (client: Client) => unknown) => execute.call(pool, (client) => run(gate(client))),
     close: async () => {
       const over = new AbortController();

@@ -3,7 +3,10 @@ import type { Chunk } from './socket.ts';
 /** Where a client has its gate. */
 export const gateOf: unique symbol = Symbol('switchmaster.gate');
 
-/** What is used of a client. The two hooks are node-redis' own, for its maintenance; versions before 5.9 lack them. */
+/**
+ * The members of a client that this file uses. The two hooks are node-redis' own, for its maintenance; versions
+ * before 5.9 lack them.
+ */
 export interface Pausable {
   readonly _self: Pausable;
   [gateOf]?: Gate;
@@ -14,7 +17,7 @@ export interface Pausable {
   on(event: string, listener: (cause?: unknown) => void): unknown;
 }
 
-/** What a gate heeds: whether traffic is held, and whom to tell when that changes. */
+/** Whether traffic is held, and the gates that are told of a change. */
 export interface Traffic {
   readonly isHeld: boolean;
   readonly gates: Set<Gate>;
@@ -28,11 +31,14 @@ export interface Traffic {
 export class Gate {
   readonly #client: Pausable;
   readonly #traffic: Traffic;
-  /** What ended the last connection. node-redis rejects the commands that were unanswered with the very same error. */
+  /**
+   * The error that ended the last connection. node-redis rejects the commands that were unanswered with the very
+   * same error.
+   */
   loss: unknown;
   #isClosed = false;
   #isConfirming = false;
-  /** What was given since the gate is closed. */
+  /** The commands that were given since the gate closed. */
   readonly kept: (readonly Chunk[])[] = [];
   readonly #waiting: (() => void)[] = [];
 

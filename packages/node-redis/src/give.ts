@@ -1,6 +1,7 @@
 import { isWrite } from '@switchmaster/core';
 import { durableOf, type Durable } from './durable.ts';
 import { gateOf, type Gate } from './gate.ts';
+import { nameOf } from './names.ts';
 import { ownOf } from './own.ts';
 import type { Chunk } from './socket.ts';
 
@@ -10,7 +11,10 @@ export interface Command {
 
 export type Batch = readonly Command[];
 
-/** What is used of a client. Each command goes through one of these methods, all of which are node-redis' own. */
+/**
+ * The members of a client that this file uses. Each command goes through one of these methods, all of which are
+ * node-redis' own.
+ */
 export interface Commanding {
   readonly _self: Commanding;
   readonly [durableOf]?: Durable | undefined;
@@ -25,20 +29,16 @@ type Give<What> = (this: Commanding, what: What, ...more: readonly unknown[]) =>
 /** These may be answered a minute later. */
 const blocking = /^(?:b[lrz]|xreadgroup)/;
 
-/** Gives node-redis a command, and resolves with a reply that counts: see {@link Durable}. */
-export function giveCommand(
-  client: Commanding,
-  args: readonly Chunk[],
-  ...more: readonly unknown[]
-): Promise<unknown> {
+/** Gives node-redis a command, and resolves with its reply. With {@link Durable}, a write is confirmed first. */
+export function giveCommand(client: Commanding, args: readonly Chunk[], options?: object): Promise<unknown> {
   const { sendCommand: send } = ownOf(client);
   client[gateOf]?.given(args);
   const durable = client[durableOf];
-  if (!durable) return send.call(client, args, ...more);
+  if (!durable) return send.call(client, args, options);
   const name = nameOf(args);
-  if (blocking.test(name)) return durable.afterwards(name, send.call(client, args, ...more));
+  if (blocking.test(name)) return durable.afterwards(name, send.call(client, args, options));
   const turn = durable.begin(name);
-  const reply = send.call(client, args, ...more);
+  const reply = send.call(client, args, options);
   return turn ? turn.confirmed(name, reply) : reply;
 }
 
@@ -69,17 +69,4 @@ export function giveTransaction(
   const turn = client[durableOf]?.begin('exec');
   const reply = execute.call(client, commands, ...more);
   return turn ? turn.confirmed('exec', reply) : reply;
-}
-
-/** Names that were asked for, in small letters. */
-const names = new Map<string, string>();
-const mostNames = 1000;
-
-/** In small letters. */
-export function nameOf([given = '']: readonly Chunk[]): string {
-  const known = names.get(given as string);
-  if (known !== undefined) return known;
-  const name = String(given).toLowerCase();
-  if (typeof given === 'string' && names.size < mostNames) names.set(given, name);
-  return name;
 }

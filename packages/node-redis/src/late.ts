@@ -1,19 +1,19 @@
 import type { ScanCursors } from '@switchmaster/core';
 import type { Chunk } from './socket.ts';
 
-/** The connection that an argument is written to, as far as what is written depends on it. */
+/** The connection that an argument is being written to. */
 export interface Writer {
   /** The cursors of its server. */
   readonly cursors: ScanCursors;
-  /** Writes as many commands together, the one with this argument being the first. */
+  /** Writes this number of commands together, beginning with the current command. */
   beginPipeline(commands: number): void;
-  /** Writes nothing more in this go, after the command with this argument. */
+  /** Ends the batch after the current command. */
   endBatch(): void;
-  /** Has the server forget the transaction to which this argument belongs, in place of running it. */
+  /** Writes `DISCARD` in place of the current transaction's `EXEC`. */
   discardTransaction(): void;
 }
 
-/** Says what is written in place of an argument: as many bytes, since their number is on the wire by then. */
+/** Returns the replacement of an argument. It must be equally long, since the length is written already. */
 type Decide = (writer: Writer, given: Chunk) => Chunk;
 
 const decisions = new WeakMap<Uint8Array, (writer: Writer) => Chunk>();

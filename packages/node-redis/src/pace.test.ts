@@ -1,4 +1,5 @@
-import { Socket, type SocketConstructorOpts } from 'node:net';
+import { Socket } from 'node:net';
+import { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { mendCommands } from './commands.ts';
@@ -14,11 +15,11 @@ const commands = (count: number): Command[] => Array.from({ length: count }, () 
 
 /** Writes as node-redis does: each command in its parts, until the socket has to drain. */
 function start() {
-  const options = { write: (_: Chunk, __: string, done: () => void) => done() };
-  const socket = new Socket(options as SocketConstructorOpts);
+  const socket = new Socket();
   const queue: Command[] = [];
   const seen = { sent: 0, finished: 0 };
   const pace = new Pace(socket, { writes: () => false, finished: () => seen.finished++ });
+  pace.join(new Writable({ highWaterMark: 2 ** 20, write: (_, __, done) => done() }));
   class Client {
     readonly _self: Client = this;
     async _executePipeline(all: readonly Command[]): Promise<void> {
@@ -28,11 +29,13 @@ function start() {
   const client = new Client();
   mendCommands(client, { errors: { WatchError: Error }, repeats: { isAll: false } as Repeats });
   const write = (): void => {
+    socket.cork();
     for (let next = queue.shift(); next; next = queue.shift()) {
       for (const part of ['*2\r\n', ...next.args]) socket.write(part);
       seen.sent++;
-      if (socket.writableNeedDrain) return;
+      if (socket.writableNeedDrain) break;
     }
+    socket.uncork();
   };
   socket.on('drain', write);
   // The handshake was answered.

@@ -1,11 +1,13 @@
-import { Socket } from 'node:net';
+import type { Socket } from 'node:net';
+import type { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers';
-import { Outlet, ScanCursors } from '@switchmaster/core';
+import { Outlet, ScanCursors, waitsByIntent } from '@switchmaster/core';
+import { Joiner } from './joiner.ts';
 import { written, type Writer } from './late.ts';
 import type { Chunk } from './socket.ts';
 
 export interface PaceOwner {
-  /** node-redis is about to write. What it is given now leaves in the same go. Returns whether a `WAIT` does. */
+  /** node-redis is about to write. Commands that are given now join the batch. Returns whether it ends in a `WAIT`. */
   writes(): boolean;
   /** The rest of a pipeline has left, see {@link Pace.finish}. */
   finished(): void;
@@ -26,12 +28,14 @@ export class Pace implements Writer {
   #isInTransaction = false;
   /** The transaction that is being written is not to be run. */
   #isDiscarding = false;
-  /** What node-redis writes in one go. With a `WAIT` at its end, it is written whole, as a pipeline is. */
+  /** The commands that node-redis writes in one go. With a `WAIT` at its end, it is written whole, as a pipeline is. */
   #batch = { sent: 0, endsInWait: false, isOver: false };
   #cursors: ScanCursors | undefined;
-  /** Whether the stream took the last part without asking to be drained. */
-  #hasRoom = true;
-  /** How many more commands may leave, as far as was asked. */
+  #joiner: Joiner | undefined;
+  /** The commands that the outlet has not been told of: it reads the clock each time. */
+  #untold = 0;
+  #isUntoldWaiting = false;
+  /** How many more commands may leave before the outlet is asked again. */
   #room = 0;
   /** How many commands have left of the pipeline that is being written, and how many have not. */
   #pipeline = { sent: 0, rest: 0 };
@@ -42,11 +46,13 @@ export class Pace implements Writer {
   constructor(socket: Socket, owner: PaceOwner) {
     this.#socket = socket;
     this.#owner = owner;
-    Object.defineProperties(socket, {
-      write: { value: (part: Chunk) => this.#write(part) },
-      cork: { value: () => this.#cork() },
-      writableNeedDrain: { get: () => this.#mustStop },
-    });
+    Object.defineProperties(socket, { [paceOf]: { value: this }, ...paced });
+  }
+
+  /** Leads the commands of node-redis to this connection. */
+  join(connection: Writable): void {
+    this.#joiner = new Joiner(connection);
+    connection.on('drain', () => this.#goOn());
   }
 
   /** Whether the rest of a pipeline is leaving, though traffic is held. */
@@ -55,8 +61,7 @@ export class Pace implements Writer {
   }
 
   /**
-   * Has the rest of a pipeline leave whose beginning did, at the start of a hold: node-redis would reject it when the
-   * connection is left.
+   * At the start of a hold, sends the rest of a half-sent pipeline. node-redis would reject it at the move.
    */
   finish(): void {
     if (this.#pipeline.rest === 0 || !this.#outlet.isInTime) return;
@@ -109,14 +114,18 @@ export class Pace implements Writer {
     this.#outlet.close();
   }
 
-  /** node-redis begins to write. What it writes in one go takes so little time that the room is asked for once. */
-  #cork(): void {
+  /** node-redis begins to write. A batch takes so little time that the room is asked for once. */
+  cork(): void {
     this.#room = 0;
     this.#batch = { sent: 0, endsInWait: this.#owner.writes(), isOver: false };
-    Socket.prototype.cork.call(this.#socket);
   }
 
-  get #mustStop(): boolean {
+  uncork(): void {
+    this.#joiner?.flush();
+    this.#tellOutlet();
+  }
+
+  get mustStop(): boolean {
     const batch = this.#batch;
     if (batch.isOver) return true;
     if (this.#isInTransaction || (batch.endsInWait && batch.sent < Outlet.leastPart)) return false;
@@ -126,23 +135,30 @@ export class Pace implements Writer {
   }
 
   get #isFull(): boolean {
-    if (!this.#hasRoom) return true;
+    if (!this.#joiner?.hasRoom) return true;
     if (!this.#isAnswered || this.#room > 0) return false;
+    this.#tellOutlet();
     this.#room = this.#outlet.room;
     return this.#room === 0;
   }
 
   /** Each command comes in parts, of which the first begins with the number of its arguments. */
-  #write(part: Chunk): boolean {
+  write(part: Chunk): void {
     if (typeof part === 'string' && part.startsWith('*')) this.#begin(part);
     const isDiscarded = part === exec && this.#isDiscarding;
     if (isDiscarded) this.#isDiscarding = false;
-    this.#hasRoom = Socket.prototype.write.call(this.#socket, isDiscarded ? discard : written(part, this));
-    return this.#hasRoom;
+    this.#joiner?.add(isDiscarded ? discard : written(part, this));
+  }
+
+  #tellOutlet(): void {
+    if (this.#untold > 0) this.#outlet.sent(this.#untold, this.#isUntoldWaiting);
+    this.#untold = 0;
+    this.#isUntoldWaiting = false;
   }
 
   #begin(command: string): void {
-    this.#outlet.sentCommand(command);
+    this.#untold++;
+    this.#isUntoldWaiting ||= waitsByIntent(command);
     this.#room--;
     this.#batch.sent++;
     if (command === multi) this.#isInTransaction = true;
@@ -165,6 +181,25 @@ export class Pace implements Writer {
     if (!this.#socket.destroyed) this.#socket.emit('drain');
   }
 }
+
+const paceOf: unique symbol = Symbol('switchmaster.pace');
+
+/** In place of the socket's own methods. All sockets share these functions. */
+const paced = Object.getOwnPropertyDescriptors({
+  cork(): void {
+    this[paceOf].cork();
+  },
+  uncork(): void {
+    this[paceOf].uncork();
+  },
+  write(part: Chunk): boolean {
+    this[paceOf].write(part);
+    return true;
+  },
+  get writableNeedDrain(): boolean {
+    return this[paceOf].mustStop;
+  },
+} satisfies Partial<Socket> & ThisType<{ readonly [paceOf]: Pace }>);
 
 const multi = '*1\r\n$5\r\nMULTI\r\n';
 const exec = '*1\r\n$4\r\nEXEC\r\n';

@@ -1,10 +1,11 @@
 import { isWrite, ReadRoute, type OwnWrites } from '@switchmaster/core';
-import { nameOf, type Batch } from './give.ts';
+import type { Batch } from './give.ts';
+import { nameOf } from './names.ts';
 import { ownOf } from './own.ts';
 import type { Connecting } from './ready.ts';
 import type { Chunk } from './socket.ts';
 
-/** What is used of the client that reads from replicas. */
+/** The client that reads from replicas. */
 export interface Reader extends Connecting {
   sendCommand(args: readonly Chunk[], options: object): Promise<unknown>;
   select(database: number): Promise<unknown>;
@@ -15,17 +16,17 @@ export interface Reader extends Connecting {
   unref(): void;
 }
 
-/** What is used of the client whose reads these are. */
+/** The client that writes to the master. */
 interface Resettable extends Connecting {
   readonly _self: Resettable;
   readonly options: { readonly database?: number | undefined } | undefined;
   reset(): Promise<void>;
 }
 
-/** Where a client has it. */
+/** The key under which a client keeps its `Reads`. */
 export const readsOf: unique symbol = Symbol('switchmaster.reads');
 
-/** Gives the reads of a client to another one, which is connected for as long as the client itself. */
+/** Sends a client's reads to a second client, the reader. The reader opens and closes with the client. */
 export class Reads {
   readonly reader: Reader;
   readonly #writes: OwnWrites;
@@ -35,7 +36,7 @@ export class Reads {
     this.reader = reader;
     this.#writes = writes;
     this.#route = new ReadRoute(writes);
-    // The master answers what the reader cannot.
+    // While the reader is away, the master answers.
     reader.on('error', () => {});
     const open = (): void => {
       if (!reader.isOpen) reader.connect().catch(() => {});
@@ -54,7 +55,7 @@ export class Reads {
     Object.assign(self, { reset });
   }
 
-  /** The client that answers a command, if it is not the client itself. To be called with each command, in their order. */
+  /** The reader, if a replica may answer this command. To be called with each command, in their order. */
   readerFor(args: readonly Chunk[]): Reader | undefined {
     const name = nameOf(args);
     // A replica may not know the script.
@@ -62,12 +63,22 @@ export class Reads {
     return isRead && this.reader.isReady ? this.reader : undefined;
   }
 
-  /** To be called with all that the client itself is given. */
-  given<T>(commands: Batch, reply: Promise<T>): Promise<T> {
+  /** To be called with each command that goes to the master. */
+  given<T>(args: readonly Chunk[], reply: Promise<T>): Promise<T> {
+    const name = nameOf(args);
+    if (name === 'select') this.#select(Number(args[1]));
+    return isWrite(name) ? this.#writing(reply) : reply;
+  }
+
+  /** To be called with each pipeline or transaction that goes to the master. */
+  givenAll<T>(commands: Batch, reply: Promise<T>): Promise<T> {
     const names = commands.map(({ args }) => nameOf(args));
     const select = commands[names.lastIndexOf('select')];
     if (select) this.#select(Number(select.args[1]));
-    if (!names.some(isWrite)) return reply;
+    return names.some(isWrite) ? this.#writing(reply) : reply;
+  }
+
+  #writing<T>(reply: Promise<T>): Promise<T> {
     const written = this.#writes.write();
     reply.then(written, written);
     return reply;

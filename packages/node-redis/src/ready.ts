@@ -1,4 +1,4 @@
-/** What is used of a client. */
+/** The members of a client that this file uses. */
 export interface Connecting {
   readonly isOpen: boolean;
   readonly isReady: boolean;
@@ -8,7 +8,7 @@ export interface Connecting {
 
 const waits = new WeakMap<object, Promise<void>>();
 
-/** Resolves when the client has a connection, or has ended. All who wait for it share its listeners. */
+/** Resolves when the client has a connection, or has ended. All callers share one set of listeners. */
 export function untilReady(client: Connecting): Promise<void> {
   const known = waits.get(client);
   if (known) return known;

@@ -86,7 +86,7 @@ export class Repeats {
     throw error;
   }
 
-  /** Throws an error after which the commands are not given again. */
+  /** Throws `error` if the commands must not be given again. */
   async #mayRepeat(error: unknown, blocks: () => boolean): Promise<void> {
     if (!this.#client.isOpen) throw error;
     if (this.isAll && this.#isMaster && isRefusal(error)) await this.#suspectMaster(error);

@@ -25,7 +25,7 @@ export class Page {
     this.args = args.with(position, cursor);
   }
 
-  /** What the program gets for the server's answer. */
+  /** Turns the server's answer into the answer for the program. */
   answered(reply: unknown): unknown {
     if (this.#refusal) throw this.#refusal;
     if (!this.#cursors || !Array.isArray(reply)) return reply;
@@ -47,5 +47,5 @@ export class Page {
   }
 }
 
-/** Almost no command is one, and this is quicker than to look it up. */
+/** Almost no command is a scan, and this check is quicker than a lookup. */
 const isScan = /scan$/i;

@@ -2,7 +2,7 @@ import { createFollowing } from './following.ts';
 import type { Library } from './start.ts';
 import { readSentinelOptions, type SentinelOptions } from './sentinel-options.ts';
 
-/** What is used of a client. */
+/** The members of a client that this file uses. */
 interface Client {
   readonly _self: object;
   on(event: 'end', listener: () => void): unknown;
@@ -16,9 +16,9 @@ interface Pool {
   close(): Promise<void>;
 }
 
-/** What the client of `createSentinel()` has beside the methods of an ordinary one. */
+/** The method that `createSentinel()` adds to an ordinary client. */
 export interface Using<Own> {
-  /** Runs something on a connection of its own, of which there are `masterPoolSize`. */
+  /** Calls `run` with an exclusive connection from a pool of `masterPoolSize`. */
   use<T>(run: (client: Own) => Promise<T>): Promise<T>;
 }
 

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import {
+  deliver,
   FollowingConnection,
   formatAddress,
   joinLateWriters,
@@ -10,14 +11,14 @@ import {
   type ResolverLease,
   type Waiting,
 } from '@switchmaster/core';
-import { Pace } from './pace.ts';
-import type { Chunk, Line, Pieces } from './socket.ts';
+import { Pace, type PaceOwner } from './pace.ts';
+import type { Line } from './socket.ts';
 
 /** The client, or the pool, that sessions belong to. */
 export interface SessionOwner {
   /** Whether a connection keeps the process alive. */
   readonly isRef: boolean;
-  /** What waits for traffic to go on. Every session is asked, and one of them answers for all. */
+  /** The commands that wait for the end of a hold. Every session is asked, and one of them answers for all. */
   waiting(session: Session): Waiting | undefined;
   /** node-redis is about to write. Returns whether a `WAIT` follows. */
   writes(): boolean;
@@ -35,7 +36,7 @@ export class LeftError extends Error {
  * One connection of a client, from the wait for a master to its end: the socket that node-redis has made leads to the one
  * that the resolver has opened.
  */
-export class Session implements Line, ConnectionOwner, LateWriter {
+export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
   readonly #socket: Socket;
   readonly #lease: ResolverLease;
   readonly #owner: SessionOwner;
@@ -59,7 +60,7 @@ export class Session implements Line, ConnectionOwner, LateWriter {
     this.#owner = owner;
     this.#connection = new FollowingConnection(lease.acquire(this), options, this);
     this.#stopPauses = options.role === 'master' ? joinLateWriters(this) : () => {};
-    this.#pace = new Pace(socket, { writes: () => owner.writes(), finished: () => owner.changed() });
+    this.#pace = new Pace(socket, this);
     void this.#open();
   }
 
@@ -103,23 +104,13 @@ export class Session implements Line, ConnectionOwner, LateWriter {
     this.#inner?.resume();
   }
 
-  /**
-   * What is written goes to the system as it is: to write it to the other stream would copy each piece into its buffer. Nobody
-   * else writes there.
-   */
-  write(chunk: Chunk, encoding: BufferEncoding, done: () => void): void {
+  writes(): boolean {
     this.#refreshTimeout();
-    this.#inner?.['_write'](chunk, encoding, (error) => this.#written(error, done));
+    return this.#owner.writes();
   }
 
-  writev(chunks: Pieces, done: () => void): void {
-    this.#refreshTimeout();
-    this.#inner?.['_writev']?.(chunks, (error) => this.#written(error, done));
-  }
-
-  #written(error: Error | null | undefined, done: () => void): void {
-    if (error) this.#inner?.destroy(error);
-    else done();
+  finished(): void {
+    this.#owner.changed();
   }
 
   close(error: Error | undefined): void {
@@ -170,6 +161,7 @@ export class Session implements Line, ConnectionOwner, LateWriter {
     const socket = this.#socket;
     if (socket.destroyed) return void inner.destroy();
     this.#inner = inner;
+    this.#pace.join(inner);
     this.setRef(this.#owner.isRef);
     inner.on('data', (chunk: Buffer) => this.#received(chunk));
     inner.on('close', () => this.#lost());
@@ -185,7 +177,7 @@ export class Session implements Line, ConnectionOwner, LateWriter {
   #received(chunk: Buffer): void {
     this.#pace.received(chunk);
     this.#refreshTimeout();
-    if (!this.#socket.push(chunk)) this.#inner?.pause();
+    if (!deliver(this.#socket, chunk)) this.#inner?.pause();
   }
 
   #lost(): void {

@@ -42,7 +42,7 @@ type NetOptions = DuplexOptions & {
 export class Sockets implements SessionOwner, Traffic {
   /** The gates of the clients that have a connection. */
   readonly gates: Set<Gate> = new Set();
-  /** Those whose clients have writes that no `WAIT` is behind. */
+  /** The clients that have writes without a `WAIT` behind them. */
   readonly unconfirmed: Set<Durable> = new Set();
   /** Whether a {@link Gate} keeps the client from writing to a socket that broke. */
   isGated = true;
@@ -57,7 +57,7 @@ export class Sockets implements SessionOwner, Traffic {
   #onNone: (() => void) | undefined;
   #owner: Listened | undefined;
   #connecting = 0;
-  /** What ended `connect()`, if nobody listens for errors. */
+  /** The error that ended `connect()`, if nobody listens for errors. */
   #unheard: Error | undefined;
 
   /** `isPatient`: a first attempt that fails ends nothing, though nobody listens for errors. */

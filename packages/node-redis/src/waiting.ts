@@ -2,8 +2,8 @@ import type { Waiting } from '@switchmaster/core';
 import type { Chunk } from './socket.ts';
 
 /**
- * What waits, where node-redis says how many commands it has not sent. `kept` were given while it could not send: it may have
- * had others before, or have dropped some since. All count as much as these do on average.
+ * node-redis tells the number of its unsent commands, and not their size. So the size is estimated from `kept`,
+ * the commands that were given during the hold.
  */
 export function waitingOf(commands: number, kept: readonly (readonly Chunk[])[]): Waiting | undefined {
   if (commands === 0) return { commands, bytes: 0 };

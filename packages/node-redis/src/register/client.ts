@@ -11,9 +11,9 @@ export const subscriptions = [
 
 export type Subscription = (typeof subscriptions)[number];
 
-/** What is used of an ordinary client of node-redis. */
+/** The members of an ordinary client that this folder uses. */
 export interface Client extends Record<Subscription, (...args: readonly unknown[]) => Promise<unknown>> {
-  /** Here is where it leads. */
+  /** The address of its node. */
   readonly options: { readonly socket: NodeAddress };
   readonly isOpen: boolean;
   readonly isReady: boolean;

@@ -96,7 +96,7 @@ export class Internals {
     return await this.#opened.run(isReadOnly, command);
   }
 
-  /** Goes on in a failover, where that of node-redis throws. */
+  /** Goes on in a failover, where node-redis' own method throws. */
   async *scanIterator(commandOptions: object = {}, scan?: object): AsyncGenerator {
     const client = await this.run(false, async (master) => master.withCommandOptions(commandOptions));
     yield* client.scanIterator(scan);

@@ -4,7 +4,7 @@ import type { Client } from './client.ts';
 /** Makes a client that reads from this replica, and from another one while it is away. */
 export type CreateReader = (replica: NodeAddress) => Client;
 
-/** The clients that read from replicas: as many for each replica, as replicas come and go. */
+/** The clients that read from replicas: the same number for each replica, while replicas come and go. */
 export class Readers {
   readonly #size: number;
   readonly #create: CreateReader;
@@ -20,7 +20,7 @@ export class Readers {
     return [...this.#clients.values()].flat();
   }
 
-  /** The next one in turn that can read at once. `undefined` if there is none. */
+  /** The next client in turn that can read at once. `undefined` if there is none. */
   next(): Client | undefined {
     const ready = this.all.filter(({ isReady }) => isReady);
     return ready[this.#next++ % ready.length];

@@ -1,0 +1,47 @@
+import type { Writable } from 'node:stream';
+import type { Chunk } from './socket.ts';
+
+/** A text of this length leaves at once, so that the server works while the next commands are encoded. */
+const fullLength = 8192;
+
+/** Joins the parts that node-redis writes: one long text is written far faster than many short ones. */
+export class Joiner {
+  readonly #stream: Writable;
+  #text = '';
+  #isCorked = false;
+
+  constructor(stream: Writable) {
+    this.#stream = stream;
+  }
+
+  /** Whether the stream takes more, before it has drained. */
+  get hasRoom(): boolean {
+    return !this.#stream.writableNeedDrain && !this.#stream.destroyed;
+  }
+
+  add(part: Chunk): void {
+    if (typeof part !== 'string') return this.#addBytes(part);
+    this.#text += part;
+    if (this.#text.length >= fullLength) this.flush();
+  }
+
+  flush(): void {
+    this.#passText();
+    if (!this.#isCorked) return;
+    this.#isCorked = false;
+    this.#stream.uncork();
+  }
+
+  #addBytes(bytes: Uint8Array): void {
+    if (!this.#isCorked) this.#stream.cork();
+    this.#isCorked = true;
+    this.#passText();
+    this.#stream.write(bytes);
+  }
+
+  #passText(): void {
+    const text = this.#text;
+    this.#text = '';
+    if (text !== '') this.#stream.write(text);
+  }
+}
