@@ -9,7 +9,7 @@ export interface ProxyOptions {
   /** Where clients are led to the master. A port alone is one of 127.0.0.1, and port 0 any free one. */
   readonly listen: Listen;
   /**
-   * Where they are led to a healthy replica, and to the master while there is none. A port alone is one of the host in
+   * Where clients are led to a healthy replica, and to the master while there is none. A port alone is one of the host in
    * `listen`. Default: nowhere.
    */
   readonly replicas?: Listen | undefined;

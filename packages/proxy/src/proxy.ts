@@ -33,7 +33,7 @@ export interface Proxy extends AsyncDisposable {
  * Listens at one address that always leads to the master, for clients that know nothing of Sentinel. They keep their
  * connections through a planned failover.
  *
- * Options of a resolver may take the place of a resolver: the one that is made of them is closed with the proxy.
+ * `source` is a resolver, or the options of a resolver that the proxy makes and closes.
  *
  * @throws SwitchmasterError `INVALID_OPTION`, and the error of the system where it cannot listen.
  *
@@ -93,7 +93,7 @@ function whyNoMaster({ name, topology }: Resolver): string | undefined {
 const leastHoldMs = 5;
 
 /**
- * The old master was well, and got no commands from the moment before the promotion on: the new one has everything. A
+ * Whether the new master has every write: the old master was up, and traffic was held before the promotion. A
  * process that stood still hears of the hold and of the promotion at once, and has written in between.
  */
 function isPlanned({ downAt, heldAt, promotedAt }: FailoverPhases): boolean {

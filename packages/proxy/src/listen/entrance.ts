@@ -1,9 +1,9 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
-import { dismiss } from '../relay/dismiss.ts';
 import type { Door } from '../relay/door.ts';
 import { Relay } from '../relay/relay.ts';
-import { readInto } from './reader.ts';
+import { dismiss } from '../sockets/dismiss.ts';
+import { readInto } from '../sockets/reader.ts';
 
 /** After this long without a byte, the system asks whether the client is still there: as a server does by default. */
 const keepAliveInitialDelay = 300_000;

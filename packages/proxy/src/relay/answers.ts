@@ -6,7 +6,7 @@ import { beginningOf } from '../wire/reply.ts';
 export class Answers {
   readonly #session: Session;
   readonly #counter = new MessageCounter();
-  /** What becomes of the message that is being received. */
+  /** What the proxy does with the current message. */
   #fate: 'counted' | 'passed' | 'dropped' = 'counted';
   /** The first bytes of a message, too few to tell what it is. */
   #scrap: Buffer | undefined;
@@ -28,7 +28,7 @@ export class Answers {
     return at === bytes.length ? bytes : this.#pick(bytes, at);
   }
 
-  /** Passes answers on that need not be read. Returns where they end. */
+  /** Counts the answers that the session need not read. Returns where they end. */
   #count(bytes: Buffer, from: number): number {
     const { unseen } = this.#session;
     if (unseen === Infinity) return bytes.length;

@@ -9,13 +9,13 @@ export interface Door {
   readonly role: 'master' | 'replica';
   /** Whether clients have the rights of the resolver's credentials, without authenticating themselves. */
   readonly lendCredentials: boolean;
-  /** How long a client that has something to say waits for a server. */
+  /** How long a client that has sent a command waits for a server. */
   readonly waitMs: number;
   /** How many bytes of all clients may wait for a server. */
   readonly maxHeldBytes: number;
   readonly turnstile: Turnstile;
   readonly scripts: Scripts;
   readonly figures: Figures;
-  /** Whether the master has changed without a loss the last time: it was well, and held until the promotion. */
+  /** Whether the last failover lost nothing: the old master was up, and traffic was held before the promotion. */
   wasPlanned(): boolean;
 }

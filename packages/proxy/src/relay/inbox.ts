@@ -13,12 +13,12 @@ export interface Batch {
 const longestWhole = 1024 * 1024;
 const nothing = Buffer.alloc(0);
 
-/** What a client has sent and no server has received. Commands are sent whole, so that no old master has half of one. */
+/** The bytes of a client that no server has received yet. Commands are sent whole, so that no old master has half of one. */
 export class Inbox {
   #bytes: Buffer = nothing;
-  /** Set while a server has only the beginning of a command. It finds the end. */
+  /** Finds the end of a long command whose beginning was sent. */
   #begun: MessageCounter | undefined;
-  /** The client has sent what is no command. All that follows is the server's to judge. */
+  /** The client has broken the protocol. All further bytes go to the server unread. */
   #isNonsense = false;
 
   get length(): number {

@@ -1,39 +1,42 @@
 import type { Socket } from 'node:net';
 import { holdWhatIsDue } from '@switchmaster/core';
 import { Session } from '../session/session.ts';
-import { dismiss } from './dismiss.ts';
+import { dismiss } from '../sockets/dismiss.ts';
+import { Writer } from '../sockets/writer.ts';
 import type { Door } from './door.ts';
 import { Inbox } from './inbox.ts';
 import { Wire, type WireOwner } from './wire.ts';
 
 /** How much the proxy reads from a client that has to wait. */
 const readAheadBytes = 64 * 1024;
-/** How long a client that sends no more may wait for a server. It may be gone, and its commands must not run much later. */
+/** How long a client that has closed its side waits for a server. The client may be gone, so its commands must not run late. */
 const lastWordMs = 500;
 
 /**
  * - `open`: the client may send more.
- * - `finishing`: the proxy reads no more from it, and closes it when it has its answers.
- * - `left`: the client sends no more. The server hears of it at once.
+ * - `finishing`: the proxy stops reading, and closes the client after the last answer.
+ * - `left`: the client has closed its side. The proxy closes its side to the server at once.
  */
 type State = 'open' | 'finishing' | 'left';
 
 /** One client, and its connections to servers, one after the other. */
 export class Relay implements WireOwner {
   readonly #client: Socket;
+  readonly #writer: Writer;
   readonly #door: Door;
   readonly #session: Session;
   readonly #inbox = new Inbox();
   #wire: Wire | undefined;
   #state: State = 'open';
   #heldBytes = 0;
-  /** When the last command left with which a server waits. */
+  /** When the last blocking command was sent. */
   #sentAt = 0;
   /** Runs while the client waits for a server. */
   #patience: NodeJS.Timeout | undefined;
 
   constructor(client: Socket, door: Door) {
     this.#client = client;
+    this.#writer = new Writer(client);
     this.#door = door;
     this.#session = new Session(door.lendCredentials, door.scripts);
     client.on('drain', () => this.#wire?.resume());
@@ -44,7 +47,7 @@ export class Relay implements WireOwner {
 
   /** The client has sent something. */
   receive(chunk: Buffer): void {
-    // It may still be sending when it is dismissed.
+    // A dismissed client may still be sending.
     if (this.#client.writableEnded) return;
     this.#inbox.add(chunk);
     if (!this.#wire) this.#door.turnstile.hurry(this.#dial);
@@ -73,8 +76,8 @@ export class Relay implements WireOwner {
   }
 
   answer(bytes: Buffer): void {
-    if (!this.#client.write(bytes)) this.#wire?.pause();
-    // What came after a command that the server has waited with can leave now.
+    if (!this.#writer.write(bytes)) this.#wire?.pause();
+    // Commands behind a blocking command may be sent now.
     if (this.#inbox.length > 0 || this.#state !== 'open') this.send();
   }
 
@@ -109,7 +112,7 @@ export class Relay implements WireOwner {
       .finally(() => this.#door.turnstile.left(this.#dial));
   };
 
-  /** Sends what there is room for. Returns whether at most the beginning of a command is left. */
+  /** Sends as many commands as there is room for. Returns whether all whole commands were sent. */
   #sendTo(wire: Wire): boolean {
     for (let { room } = wire; room > 0; room = wire.room) {
       const batch = this.#inbox.take(room, this.#session);
@@ -145,7 +148,7 @@ export class Relay implements WireOwner {
     const { resolver, waitMs } = this.#door;
     try {
       await resolver.master({ signal: AbortSignal.timeout(1) });
-      // There is a master, and it lets nobody in.
+      // There is a master, but it accepts no connection.
       if (this.#wire) this.#wire.giveUp();
       else this.refuse(`no connection to the master within ${waitMs} ms`);
     } catch (error) {
@@ -167,7 +170,7 @@ export class Relay implements WireOwner {
     this.send();
   }
 
-  /** A server that is told of the end gives up a command that it waits with. */
+  /** Does not wait for a blocking command: the server drops it when the connection ends. */
   #endIfDone(): void {
     const { isBlocked, isAnswered, isAstray } = this.#session;
     const isAllSent = this.#inbox.length === 0 || isBlocked || isAstray;

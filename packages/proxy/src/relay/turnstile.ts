@@ -15,13 +15,13 @@ export class Turnstile {
   readonly #subscribers = new Set<Go>();
   readonly #hurried = new Set<Go>();
   readonly #others = new Set<Go>();
-  /** Whether a subscriber is connecting, by all that are. */
+  /** The clients that are connecting, and whether each is a subscriber. */
   readonly #inside = new Map<Go, boolean>();
 
   /** Calls `go` when there is a place. The caller frees it with {@link left}. */
   enter(go: Go, isSubscriber: boolean): void {
     (isSubscriber ? this.#subscribers : this.#others).add(go);
-    // All that come in this turn are there before the first one goes.
+    // All clients of a failover have to be queued before the first one connects.
     queueMicrotask(() => this.#next());
   }
 

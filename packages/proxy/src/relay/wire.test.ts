@@ -69,9 +69,11 @@ it.each(cases)('$title', async ({ asked, wasPlanned = false, happens, isPlanned 
 
 it('leaves with the server what the client does not read', async () => {
   const { server, wire } = await opened(true);
-  expect(server.push(Buffer.from('+OK\r\n'))).toBe(true);
   wire.pause();
-  expect(server.push(Buffer.from('+OK\r\n'))).toBe(false);
+  server.push(Buffer.from('+OK\r\n'));
+  expect(server.readableLength).toBe(5);
+  wire.resume();
+  await eventually(() => expect(server.readableLength).toBe(0));
   wire.close();
 });
 

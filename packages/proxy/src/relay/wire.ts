@@ -7,6 +7,7 @@ import {
   type ConnectionOwner,
 } from '@switchmaster/core';
 import type { Session } from '../session/session.ts';
+import { Writer } from '../sockets/writer.ts';
 import { Answers } from './answers.ts';
 import type { Door } from './door.ts';
 import type { Batch } from './inbox.ts';
@@ -16,7 +17,7 @@ const minus = 0x2d;
 const lastAnswerMs = 1000;
 
 export interface WireOwner {
-  /** Traffic is held: nothing leaves for a while. */
+  /** Traffic is held: no command is sent for a while. */
   hold(): void;
   /** There may be room for commands. */
   send(): void;
@@ -24,8 +25,8 @@ export interface WireOwner {
   /** The client cannot go on at this server. */
   refuse(problem: string): void;
   /**
-   * The connection has ended. Called once, and only after it was open. `isPlanned`: another server has all that this one
-   * had, and takes over.
+   * The connection has ended. Called once, and only after it was open. `isPlanned`: another server has all data of this
+   * server, and takes over.
    */
   lost(wire: Wire, isPlanned: boolean): void;
 }
@@ -48,6 +49,7 @@ export class Wire implements ConnectionOwner {
   readonly #outlet: Outlet;
   readonly #answers: Answers;
   #socket: Socket | undefined;
+  #writer: Writer | undefined;
   #state: State = 'dialling';
   /** The server does not read as fast as it is sent commands. */
   #isFull = false;
@@ -97,14 +99,14 @@ export class Wire implements ConnectionOwner {
     }
   }
 
-  /** Ends the wait of {@link open}, which says why there is no connection. */
+  /** Ends the wait of {@link open}, which then fails with the reason. */
   giveUp(): void {
     this.#connection.cancel(new DOMException('waitMs has passed', 'TimeoutError'));
   }
 
   write({ bytes, commands }: Batch): void {
     if (commands > 0) this.#outlet.sent(commands, this.#session.isBlocked);
-    this.#isFull = this.#socket?.write(bytes) === false;
+    this.#isFull = this.#writer?.write(bytes) === false;
   }
 
   /** The client sends nothing more. The server closes the connection when it has read everything. */
@@ -128,7 +130,7 @@ export class Wire implements ConnectionOwner {
     this.#socket?.destroy();
   }
 
-  /** A server that waits with its answer must not take anything when another one takes over. */
+  /** Ends a blocking command, which must not take an item from the old master after the promotion. */
   hold(): void {
     if (this.#state === 'ready' && this.#session.isBlocked) this.#leaveInPeace();
     this.#owner.hold();
@@ -142,11 +144,11 @@ export class Wire implements ConnectionOwner {
   leave(): void {
     if (!this.#socket || this.#state === 'leaving') return;
     if (this.#door.role === 'replica' && !this.#session.isAnswered) return this.#leaveInPeace();
-    // The resolver says next how the master has changed.
+    // The resolver's event `switch` follows this call, and says whether the failover was planned.
     queueMicrotask(() => this.#lose(this.#door.role === 'replica' || this.#door.wasPlanned()));
   }
 
-  /** At the end of what it is sent, a server gives up a command that waits, and closes the connection. */
+  /** Closes the proxy's side. The server then sends its last answers, drops a blocking command, and closes its side. */
   #leaveInPeace(): void {
     this.#state = 'leaving';
     this.#socket?.end();
@@ -156,13 +158,8 @@ export class Wire implements ConnectionOwner {
   #begin(socket: Socket): void {
     this.#state = 'introducing';
     this.#socket = socket;
-    // The bytes need not go through the stream, which would cost as much as all that the proxy does with them.
-    const push = socket.push.bind(socket);
-    socket.push = (chunk: Buffer | null) => {
-      if (chunk === null) return push(null);
-      this.#hear(chunk);
-      return !socket.isPaused();
-    };
+    this.#writer = new Writer(socket);
+    socket.on('data', (chunk: Buffer) => this.#hear(chunk));
     socket.resume();
     socket.on('drain', () => {
       this.#isFull = false;

@@ -8,14 +8,14 @@ export interface Noted {
   readonly bytes: Buffer;
   /** `DISCARD` was sent in place of this `EXEC`. */
   readonly mustFail: boolean;
-  /** Answers that are to come; `undefined` before the first. */
+  /** How many answers are missing; `undefined` before the first. */
   missing?: number;
 }
 
 /** The commands that a server has not answered, in order. Most are only counted. */
 export class Asked {
   readonly #noted: { readonly command: Noted; before: number }[] = [];
-  /** Counted ones behind the last noted one. */
+  /** How many counted commands follow the last noted command. */
   #last = 0;
 
   get isEmpty(): boolean {
@@ -42,14 +42,14 @@ export class Asked {
     this.#last = 0;
   }
 
-  /** Counted ones were answered. */
+  /** The server has answered so many counted commands. */
   answered(count: number): void {
     const first = this.#noted[0];
     if (first) first.before -= count;
     else this.#last = Math.max(0, this.#last - count);
   }
 
-  /** The next one is answered, or was not run. */
+  /** Removes the next noted command: it was answered, or not run. */
   shift(): void {
     this.#noted.shift();
   }

@@ -1,7 +1,7 @@
-/** Longer names of channels are not kept for the next server. */
+/** A session cannot move if the names of its channels together are longer. */
 const maxLength = 4 * 1024 * 1024;
 
-/** What a connection is subscribed to. There may be very many, so it changes in place. */
+/** The subscriptions of a connection. They are changed in place, since there may be very many. */
 export class Channels {
   #length = 0;
   #size = 0;
@@ -34,7 +34,7 @@ export class Channels {
     this.#size = 0;
   }
 
-  /** The commands that subscribe to all of them. */
+  /** The commands that restore all subscriptions. */
   introduction(): string[][] {
     return [...this.#names].filter(([, { size }]) => size > 0).map(([name, names]) => [name, ...names]);
   }

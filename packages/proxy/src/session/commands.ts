@@ -1,9 +1,9 @@
 /**
- * What the proxy has to know of a command. Only what is named here can go on at another server. Any other command
+ * The sort of a command. A session can move only if all its commands are named here. Any other command
  * binds its client to the server that has answered it.
  *
  * - `data`: has one answer, and leaves nothing behind but data, which the other server has as well.
- * - `blocking`: the same, but the server waits with the answer and takes nothing meanwhile.
+ * - `blocking`: the same, but the server waits with the answer and runs no further command of the client meanwhile.
  * - `scan`: answers with a cursor, which means something only to the server that gave it.
  * - `script`: names a script, or gives its text.
  * - `settings`, `reset`, `subscription`: another server can be told the same.
@@ -43,7 +43,7 @@ const names = {
   unwatch: 'unwatch',
 } as const;
 
-/** As programs write them: in capitals or in small letters. */
+/** Has each name in capitals and in small letters, so that the usual names need no conversion. */
 const sorts = new Map<string, Sort>([['', 'blank']]);
 for (const [sort, list] of Object.entries(names)) {
   for (const name of list.trim().split(/\s+/)) {
@@ -82,7 +82,7 @@ export function isUncounted([name = '', what = '']: readonly string[], mayBeQueu
   return /^(monitor|p?sync)$/i.test(name) || (/^client$/i.test(name) && /^reply$/i.test(what));
 }
 
-/** Without `BLOCK` there is an answer at once. `$` is the end of the stream, which may have moved meanwhile. */
+/** Whether an `XREAD` blocks and can be sent again. `$` and `+` name the end of the stream, which may have moved. */
 function canWaitAnew(words: readonly string[]): boolean {
   return words.some((word) => /^block$/i.test(word)) && !words.some((word) => word === '$' || word === '+');
 }

@@ -3,14 +3,14 @@ import { encode } from '../wire/command.ts';
 
 interface Told {
   readonly words: readonly string[];
-  /** Answers that are to come. */
+  /** How many answers are missing. */
   missing: number;
 }
 
 const tooOld =
   'RESET, without which every client would have the rights of the proxy: it takes Redis 6.2, or `lendCredentials`';
 
-/** What a new server is told of a client before it gets the client's commands. The client sees none of the answers. */
+/** The commands that restore a session at a new server. The client sees none of their answers. */
 export class Introduction {
   readonly bytes: Buffer;
   /** The command that the server has refused. Without it the client would have other rights or data. */
@@ -19,7 +19,7 @@ export class Introduction {
   lacksScripts = false;
   readonly #told: Told[];
 
-  /** `transaction`: the commands of one that is open, as they were sent. */
+  /** `transaction`: the commands of an open transaction, as they were sent. */
   constructor(commands: readonly (readonly string[])[], transaction: readonly Buffer[]) {
     this.#told = [
       ...commands.map((words) => ({ words, missing: isSubscription(words) ? words.length - 1 : 1 })),
@@ -32,7 +32,7 @@ export class Introduction {
     return this.#told.length === 0;
   }
 
-  /** Returns whether the client gets the message: it is none of the answers. */
+  /** Returns whether the client gets the message. It gets every message but the answers to the introduction. */
   hear(beginning: Beginning): boolean {
     const told = this.#told[0];
     if (!told || isMessage(beginning)) return true;

@@ -1,7 +1,7 @@
 import { cursorPosition, ScanCursors } from '@switchmaster/core';
 import { encode } from '../wire/command.ts';
 
-/** These bytes take the place of as many as `length` at the beginning of a message. */
+/** `bytes` replaces the first `length` bytes of a message. */
 export interface Instead {
   readonly bytes: Buffer;
   readonly length: number;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** As many as a server keeps of those that come with `EVAL`. */
+/** A server also keeps only so many scripts of `EVAL`. */
 const most = 500;
 const mostBytes = 4 * 1024 * 1024;
 
@@ -9,13 +9,13 @@ const mostBytes = 4 * 1024 * 1024;
  * the first clients that move to it load them.
  */
 export class Scripts {
-  /** By digest; the one used last is the last. */
+  /** By digest, oldest first. */
   readonly #texts = new Map<string, string>();
   #bytes = 0;
-  /** The server that has all of them. */
+  /** The server that has all these scripts. */
   #home: string | undefined;
 
-  /** The server has this script. Returns its digest. */
+  /** Keeps a script that the server has accepted. Returns its digest. */
   keep(text: string): string {
     const digest = createHash('sha1').update(text, 'latin1').digest('hex');
     this.#drop(digest);
@@ -32,7 +32,7 @@ export class Scripts {
     return this.#texts.has(digest);
   }
 
-  /** What `server` may lack. */
+  /** The scripts that `server` may lack. */
   missingAt(server: string): string[] {
     return server === this.#home ? [] : [...this.#texts.values()];
   }

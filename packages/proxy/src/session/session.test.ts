@@ -183,6 +183,15 @@ it('fails the transaction whose keys nobody has watched all the time', () => {
   expect([say(session, 'MULTI'), say(session, 'EXEC')]).toEqual([undefined, undefined]);
 });
 
+it.each(['EXEC', 'DISCARD'])('still watches keys after %s without MULTI', (command) => {
+  const session = play(['> WATCH a', `> ${command}`, '< +OK', '< -ERR']);
+  moved(session);
+  expect(session.isIntroduced).toBe(true);
+  expect([say(session, command), hear(session, '-ERR')]).toEqual([undefined, 'pass']);
+  say(session, 'MULTI');
+  expect(commandsIn(say(session, 'EXEC') ?? Buffer.of())).toEqual(['DISCARD']);
+});
+
 it('fails no transaction after one that was sent at once with its WATCH', () => {
   const session = play(['> WATCH a', '> MULTI', '> EXEC', '< +OK', '< +OK', '< *0']);
   moved(session);

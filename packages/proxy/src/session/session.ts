@@ -21,7 +21,7 @@ const null2 = Buffer.from('*-1\r\n');
 const null3 = Buffer.from('_\r\n');
 
 /**
- * What a client has done at its server: whether another server can take over, and what that one has to be told. It has no
+ * What a client has done at its server: whether another server can take over, and what that server has to be told. It has no
  * socket and no clock.
  *
  * @example
@@ -44,7 +44,7 @@ export class Session {
   /** The scripts that the client calls by their digest. */
   readonly #called = new Set<string>();
   readonly #transaction = new Transaction();
-  /** Only this server can go on with it. */
+  /** The session cannot move to another server. */
   #isBound = false;
 
   readonly #asked = new Asked();
@@ -65,12 +65,12 @@ export class Session {
     return this.#isUncounted || this.#asked.isEmpty;
   }
 
-  /** Whether the server waits with its answer, and takes no other command meanwhile. */
+  /** Whether a blocking command is unanswered. No other command is sent meanwhile. */
   get isBlocked(): boolean {
     return this.#isBlocked;
   }
 
-  /** Whether the client has sent a command that no server can be asked any more. */
+  /** Whether the client has sent a command that must not reach this server. The client is then closed. */
   get isAstray(): boolean {
     return this.#isAstray;
   }
@@ -79,7 +79,7 @@ export class Session {
     return !this.#isBlocked && !this.#isAstray;
   }
 
-  /** Whether it has left the server that it began with. */
+  /** Whether the session has left the server that it began with. */
   get isAway(): boolean {
     return this.#isAway;
   }
@@ -130,7 +130,7 @@ export class Session {
     return this.#introduction.bytes;
   }
 
-  /** What a new server has refused of the introduction. Without it, the client would have other rights or data. */
+  /** The command of the introduction that the server refused. Without it, the client would have other rights or data. */
   get refused(): string | undefined {
     const { refused, lacksScripts = false } = this.#introduction ?? {};
     return refused ?? (lacksScripts && this.#called.size > 0 ? 'SCRIPT LOAD' : undefined);
@@ -194,7 +194,7 @@ export class Session {
     return { bytes: this.#isOnResp3 ? null3 : null2, length: ok.length };
   }
 
-  /** The server has not run the command with which it waited for `elapsedMs`, and will not. Returns what is left of it. */
+  /** Returns the blocking command that the server has dropped, with a timeout that is shorter by `elapsedMs`. */
   takeBack(elapsedMs: number): Buffer | undefined {
     const { next } = this.#asked;
     if (!this.#isBlocked || !next) return undefined;
@@ -215,7 +215,7 @@ export class Session {
   #note(known: Sort, bytes: Buffer): Buffer | undefined {
     const words = wordsOf(bytes);
     const sort = words.length === 0 ? 'other' : refine(known, words, this.#transaction.mayQueue);
-    // Whoever has left must not take an item that comes later.
+    // Only the first server could answer an unlisted command. A client that has left must not take an item.
     if ((sort === 'other' && this.#isAway) || (sort === 'blocking' && this.#hasEnded)) {
       this.#isAstray = true;
       return nothing;
@@ -229,9 +229,10 @@ export class Session {
   }
 
   #refused({ sort }: Noted): void {
-    // A transaction with a refused command fails, and no other server could be told so.
+    if (!this.#transaction.isOpen) return;
+    // A refused command makes the transaction fail, and only this server knows of it.
     if (sort === 'exec') this.#transaction.end();
-    else this.#isBound ||= this.#transaction.isOpen;
+    else this.#isBound = true;
   }
 
   /** The server has carried out a command, or queued it. */

@@ -1,9 +1,9 @@
 type Words = readonly string[];
 
-/** What a client has told the server about itself: the commands that tell another one the same, by what they set. */
+/** A client's user, protocol, database and names, each as the command that sets it. */
 export type Settings = ReadonlyMap<Kind, Words>;
 
-/** In the order in which they are told. */
+/** In the order in which a new server gets them. */
 const kinds = ['auth', 'hello', 'select', 'setname', 'setinfo lib-name', 'setinfo lib-ver'] as const;
 type Kind = (typeof kinds)[number];
 
@@ -23,7 +23,7 @@ export function settle(settings: Settings, words: Words): Settings {
   }
 }
 
-/** The commands that tell another server the same. */
+/** The commands that restore the settings at another server. */
 export function tell(settings: Settings): Words[] {
   return kinds.map((kind) => settings.get(kind)).filter((words) => words !== undefined);
 }

@@ -8,7 +8,7 @@ const mostBytes = 1024 * 1024;
 export class Transaction {
   /** `MULTI` was sent, and no end of the transaction: the server may queue what follows. */
   mayQueue = false;
-  /** What the server has queued, and how long it is. */
+  /** The commands that the server has queued. */
   #queue: Buffer[] | undefined;
   #bytes = 0;
   /** `lost`: the next server cannot say whether a watched key has changed meanwhile, so the transaction must fail. */
@@ -31,7 +31,8 @@ export class Transaction {
   ask(sort: Sort): boolean {
     const mustFail = sort === 'exec' && this.mayQueue && this.#watch === 'lost';
     if (sort === 'multi') this.mayQueue = true;
-    const endsWatch = ends(sort) || (sort === 'unwatch' && !this.mayQueue);
+    // Without `MULTI`, the server refuses `EXEC` and `DISCARD`, and goes on watching.
+    const endsWatch = this.mayQueue ? ends(sort) : sort === 'unwatch' || sort === 'reset';
     if (ends(sort)) this.mayQueue = false;
     if (endsWatch && this.#watch === 'lost') this.#watch = 'no';
     return mustFail;
@@ -42,7 +43,7 @@ export class Transaction {
     if (ends(sort)) this.end();
     if (this.#queue) {
       this.#bytes += command.length;
-      // Copied, since it is a part of all that has come at once.
+      // A copy, since a view would keep the whole chunk in memory.
       if (!this.isTooLong) this.#queue.push(Buffer.from(command));
       return true;
     }

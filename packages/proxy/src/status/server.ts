@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import { listenAt, placeOf } from '../listen/listen.ts';
 import { type Listen, type Place, place } from '../options.ts';
 
-/** Whose health and metrics are served. */
+/** The program whose health and metrics are served. */
 export interface StatusSubject {
   /** Why it cannot do its work now; `undefined` if it can. */
   obstacle(): string | undefined;

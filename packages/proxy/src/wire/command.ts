@@ -14,17 +14,17 @@ const mostWords = 2 ** 31 - 1;
 const longestWord = 512 * 1024 * 1024;
 const longestLine = 64 * 1024;
 
-/** Where the number ends that {@link numberAt} has read. */
+/** The position after the line that {@link numberAt} read last. Returning it would cost an object for each number. */
 let end = 0;
 
 /** Where the next command begins, after any blank lines. They have no answer. */
 export function skipBlanks(bytes: Buffer, from: number): number {
   let at = from;
-  while (bytes[at] === CR || bytes[at] === LF) at++;
+  while (at < bytes.length && (bytes[at] === CR || bytes[at] === LF)) at++;
   return at;
 }
 
-/** Where the command that begins at `from` ends: as a server reads it. */
+/** Where the command that begins at `from` ends, by the rules of a server. */
 export function endOfCommand(bytes: Buffer, from: number): number {
   if (bytes[from] !== star) return endOfLine(bytes, from);
   const words = numberAt(bytes, from + 1, mostWords);
@@ -46,10 +46,24 @@ export function nameOf(bytes: Buffer, from: number): string {
     return /^\s*(\S*)/.exec(bytes.toString('latin1', from, endOfLine(bytes, from)))?.[1] ?? '';
   if (numberAt(bytes, from + 1, mostWords) === 0) return '';
   const length = numberAt(bytes, end + 1, longestWord);
-  return bytes.toString('latin1', end, end + length);
+  return nameAt(bytes, end, length);
 }
 
-/** The words of a whole command, one character for each byte. None for a typed line with quotes. */
+/** Recent names, by a hash of their bytes. Comparing a name costs far less than making a string of it. */
+const recentNames = Array.from({ length: 256 }, () => '');
+const longestName = 32;
+
+function nameAt(bytes: Buffer, from: number, length: number): string {
+  if (length > longestName) return bytes.toString('latin1', from, from + length);
+  let hash = 0;
+  for (let at = 0; at < length; at++) hash = (hash * 31 + (bytes[from + at] ?? 0)) & 0xff;
+  const recent = recentNames[hash] ?? '';
+  let isSame = recent.length === length;
+  for (let at = 0; isSame && at < length; at++) isSame = recent.charCodeAt(at) === bytes[from + at];
+  return isSame ? recent : (recentNames[hash] = bytes.toString('latin1', from, from + length));
+}
+
+/** The words of a whole command, one character for each byte. None for an inline command with quotes. */
 export function wordsOf(command: Buffer): readonly string[] {
   if (command[0] !== star) {
     const line = command.toString('latin1').trim();
@@ -78,7 +92,7 @@ function endOfLine(bytes: Buffer, from: number): number {
   return at + 1;
 }
 
-/** The number in a line. A command with a negative number of words has none. */
+/** The number in the line at `from`, or `partial`, or `nonsense`. */
 function numberAt(bytes: Buffer, from: number, most: number): number {
   let number = 0;
   let at = from;

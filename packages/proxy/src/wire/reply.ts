@@ -33,10 +33,10 @@ export function isMessage(beginning: Beginning): boolean {
   return beginning.type === 'array' && messages.has(beginning.word);
 }
 
-/** The longest one that matters: a cursor. */
+/** A cursor is the longest first word that the proxy needs. */
 const longestWord = '18446744073709551615'.length;
 
-/** Empty if it is not a short string. */
+/** The first element of an array; empty if that element is not a short string. */
 function firstWord(bytes: Buffer, from: number): string | undefined {
   const line = bytes.indexOf(LF, from) + 1;
   if (line === 0) return undefined;

@@ -1,0 +1,44 @@
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { buffer, text } from 'node:stream/consumers';
+import { expect, it, onTestFinished } from 'vitest';
+import { Writer } from './writer.ts';
+
+it('keeps the order of the bytes when the connection is full', async () => {
+  const { near, far } = await connectPair();
+  const writer = new Writer(near);
+  const sent: Buffer[] = [];
+  const write = (): boolean => {
+    const bytes = Buffer.alloc(100_000, `${sent.length},`);
+    sent.push(bytes);
+    return writer.write(bytes);
+  };
+  let hasRoom = true;
+  while (near.writableLength < 200_000 && sent.length < 1000) hasRoom = write();
+  expect(hasRoom).toBe(false);
+  const received = buffer(far);
+  await once(far, 'readable');
+  write();
+  near.end();
+  expect((await received).equals(Buffer.concat(sent))).toBe(true);
+});
+
+it('writes nothing to the connection that has got the descriptor of a closed one', async () => {
+  const old = await connectPair();
+  const writers = [new Writer(old.near), new Writer(old.far)];
+  await Promise.all([once(old.near.destroy(), 'close'), once(old.far.destroy(), 'close')]);
+  const { near, far } = await connectPair();
+  for (const writer of writers) expect(writer.write(Buffer.from('late'))).toBe(false);
+  expect(await Promise.all([text(near.end()), text(far.end())])).toEqual(['', '']);
+});
+
+async function connectPair(): Promise<{ near: Socket; far: Socket }> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const near = connect((server.address() as AddressInfo).port, '127.0.0.1');
+  const [accepted] = await Promise.all([once(server, 'connection'), once(near, 'connect')]);
+  const [far] = accepted as [Socket];
+  server.close();
+  onTestFinished(() => void [near, far].map((socket) => socket.destroy()));
+  return { near, far };
+}
