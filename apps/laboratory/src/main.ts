@@ -1,10 +1,11 @@
-// pnpm demo, pnpm bench [proxy], pnpm chaos [partition | durable | guard | twins]: finds the page, which reads its own options.
+// pnpm demo, pnpm bench [proxy], pnpm chaos [busy | partition | durable | guard | twins]: finds the page, which reads its own options.
 
 const pages: Readonly<Record<string, () => Promise<unknown>>> = {
   demo: () => import('./demo/main.ts'),
   bench: () => import('./bench/main.ts'),
   'bench proxy': () => import('./bench/proxy.ts'),
   chaos: () => import('./chaos/main.ts'),
+  'chaos busy': () => import('./chaos/busy.ts'),
   'chaos partition': () => import('./chaos/partition.ts'),
   'chaos durable': () => import('./chaos/durable.ts'),
   'chaos guard': () => import('./chaos/guard.ts'),

@@ -34,8 +34,7 @@ export function selfSignedCertificate(options: CertificateOptions = {}): Cluster
 }
 
 /**
- * Makes a key and a certificate that a self-signed one vouches for: for a server, or for a client of servers that
- * ask for one.
+ * Makes a key and a certificate signed by a self-signed authority, for a server or a client.
  *
  * @example
  * ```ts

@@ -12,13 +12,12 @@ export interface WriterOptions {
   readonly prefix?: string | undefined;
 }
 
-/** Writes in a row that were all acknowledged and are all gone: what a master takes with it is one of these. */
+/** A run of acknowledged writes that are all lost, such as the last writes of a killed master. */
 export interface LostRun {
-  /** How many. */
   readonly count: number;
-  /** When the first of them was acknowledged, by `performance.now()`. */
+  /** When the first write of the run was acknowledged, by `performance.now()`. */
   readonly fromMs: number;
-  /** When the last of them was. */
+  /** When the last write of the run was acknowledged. */
   readonly toMs: number;
   /** When the next write that is still there was acknowledged. Undefined: there is none. */
   readonly untilMs: number | undefined;
@@ -112,7 +111,7 @@ export class Writer {
     return this.#longestGapMs;
   }
 
-  /** When the acknowledgement came that ended it, as `performance.now()` tells it. */
+  /** When the longest time without an acknowledgement ended, by `performance.now()`. */
   get resumedAt(): number {
     return this.#resumedAt;
   }
@@ -173,7 +172,7 @@ export class Writer {
   #tick(): void {
     const { perSecond = 1000, maxPending = 50 } = this.#options;
     const now = performance.now();
-    // What a busy machine has missed is caught up with, but not in one burst.
+    // Catches up on the writes that a busy machine has missed, but not in one burst.
     this.#due = Math.min(this.#due + ((now - this.#lastTickAt) * perSecond) / 1000, perSecond / 20);
     this.#lastTickAt = now;
     for (; this.#due >= 1 && this.#pending < maxPending; this.#due--) this.#write(this.#begun++);

@@ -18,21 +18,46 @@ export interface Load {
   readonly level: number;
   /** How often both clients have a turn, if nobody says. */
   readonly rounds: number;
+  /** Who is measured, if nobody says. */
+  readonly clients: readonly string[];
   /** Whether it is for stores of a cache, or for clients. Default: for both. */
   readonly ofCaches?: boolean;
 }
 
 const inFlight = (level: number): string => (level === 1 ? 'one at a time' : `${level} in flight`);
 const throughput = { section: 'throughput', unit: 'per second', rounds: 5 } as const;
+const ours = (...names: readonly string[]): string[] => names.map((name) => `switchmaster-${name}`);
+const adapters = ours('ioredis6', 'node-redis6-default', 'valkey-glide');
+const readers = ours('ioredis6-replicas', 'node-redis6-replicas');
+const withOptions = [...ours('node-redis6', 'ioredis6-durable', 'node-redis6-durable'), ...readers];
+const caches = ours('cache-manager');
 
 export const loads: readonly Load[] = [
   ...[1, 50, 500, 5000].map((level): Load => {
     const title = `SET, ${inFlight(level)}`;
-    return { ...throughput, id: `set-${level}`, title, measure: 'set', level, ofCaches: false };
+    const clients = level === 50 ? [...adapters, ...withOptions] : adapters;
+    return { ...throughput, id: `set-${level}`, title, measure: 'set', level, clients, ofCaches: false };
   }),
+  {
+    ...throughput,
+    id: 'read-50',
+    title: `GET, ${inFlight(50)}`,
+    measure: 'get',
+    level: 50,
+    clients: readers,
+    ofCaches: false,
+  },
   ...[1, 50].map((level): Load => {
     const title = `get() of a cache, ${inFlight(level)}`;
-    return { ...throughput, id: `get-${level}`, title, measure: 'get', level, ofCaches: true };
+    return {
+      ...throughput,
+      id: `get-${level}`,
+      title,
+      measure: 'get',
+      level,
+      clients: caches,
+      ofCaches: true,
+    };
   }),
   {
     ...throughput,
@@ -40,6 +65,7 @@ export const loads: readonly Load[] = [
     title: `wrap() of a cache that misses, ${inFlight(50)}`,
     measure: 'wrap',
     level: 50,
+    clients: caches,
     ofCaches: true,
   },
   ...[30, 60].map((level): Load => {
@@ -52,6 +78,7 @@ export const loads: readonly Load[] = [
       measure: 'turns',
       level,
       rounds: 3,
+      clients: adapters,
       ofCaches: false,
     };
   }),
@@ -63,6 +90,7 @@ export const loads: readonly Load[] = [
     measure: 'heap',
     level: 1,
     rounds: 2,
+    clients: [...adapters, ...caches],
   },
 ];
 

@@ -30,12 +30,6 @@ interface Options {
 const ids = scenarios.map(({ id }) => id);
 const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
 const kinds = ['ours', 'peer', 'plain'];
-const underLoad = [
-  'switchmaster-ioredis6',
-  'switchmaster-node-redis6',
-  'switchmaster-valkey-glide',
-  'switchmaster-cache-manager',
-];
 
 const command = new Command('bench')
   .usage('[options]')
@@ -117,7 +111,7 @@ async function measure({
       await keep(
         load.section,
         load.id,
-        measureLoad(cluster, load, named(client ?? underLoad), runs ?? load.rounds),
+        measureLoad(cluster, load, named(client ?? load.clients), runs ?? load.rounds),
       );
   }
   if (report) writeReport(results);

@@ -14,7 +14,7 @@ import { renderScenario } from './results.ts';
 
 const clients = 50;
 /** The key is the number of commands in flight on each connection. */
-const requests = { 1: 30_000, 16: 300_000 } as const;
+const requests = { 1: 100_000, 16: 300_000 } as const;
 /** Linux counts processor time in ticks of this length. */
 const tickMs = 10;
 
@@ -32,18 +32,26 @@ for (const id of ['S3', 'S1']) {
 await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
 await using ours = await startOurProxy(cluster);
 await using theirs = await startHaproxy(cluster);
-const ways = { server: await cluster.master(), switchmaster: ours, haproxy: theirs };
-for (const pipeline of [1, 16] as const)
-  for (const [name, way] of Object.entries(ways)) {
-    const address = 'address' in way && typeof way.address === 'object' ? way.address : ways.server;
-    const all: Figures[] = [];
-    for (let round = 0; round < rounds; round++) all.push(await benchmark(address, way.pid, pipeline));
+const master = await cluster.master();
+const ways = { server: { address: master, pid: master.pid }, switchmaster: ours, haproxy: theirs };
+for (const pipeline of [1, 16] as const) {
+  const runs: (Figures & { readonly name: string })[] = [];
+  // The ways take turns, so that other work on the machine slows all of them. In round 0, Node.js compiles.
+  for (let round = 0; round <= rounds; round++)
+    for (const [name, { address, pid }] of Object.entries(ways)) {
+      const figures = await benchmark(address, pid, pipeline);
+      if (round > 0) runs.push({ name, ...figures });
+    }
+  for (const name of Object.keys(ways)) {
     const of = (key: keyof Figures): string =>
-      median(all.map((one) => one[key])).toFixed(key === 'perSecond' ? 0 : 1);
+      median(runs.filter((run) => run.name === name).map((run) => run[key])).toFixed(
+        key === 'perSecond' ? 0 : 1,
+      );
     process.stdout.write(
       `-P ${pipeline} ${name}: ${of('perSecond')} SET a second, p99 ${of('p99Ms')} ms, ${of('cpuUs')} µs of its processor time each\n`,
     );
   }
+}
 
 interface Figures {
   readonly perSecond: number;

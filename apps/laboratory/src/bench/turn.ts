@@ -21,8 +21,9 @@ const measures: Readonly<Record<Measure, (level: number) => Promise<number>>> = 
     return await rate(inFlight, (n) => client.set(`key${n % keys}`, value));
   },
   get: async (inFlight) => {
-    const client = await connect();
-    for (let n = 0; n < keys; n++) await client.set(`key${n}`, value);
+    // A client with `readReplicas` would read its own writes from the master.
+    const [writer, client] = [await connect(), await connect()];
+    for (let n = 0; n < keys; n++) await writer.set(`key${n}`, value);
     return await rate(inFlight, (n) => client.get(`key${n % keys}`));
   },
   /** What `wrap()` asks of a store for a key that is not there. */
@@ -69,6 +70,7 @@ async function rate(inFlight: number, operation: (n: number) => Promise<unknown>
 async function turns(turnMs: number): Promise<number> {
   const client = await connect();
   await client.set('key', value);
+  await sleep(leadInMs);
   const tookMs: number[] = [];
   const pending: Promise<unknown>[] = [];
   for (const end = performance.now() + turnsMs; performance.now() < end; await sleep(1)) {

@@ -20,13 +20,14 @@ const options = read(
     .addOption(listOption('--client <names>', 'which clients', Object.keys(twins)))
     .addOption(listOption('--fault <names>', 'which faults', faults).default(faults, 'all'))
     .option('--programs <number>', 'how many for each client and fault', wholeNumber(1), 1000)
+    .option('--at-once <number>', 'how many programs meet one fault', wholeNumber(1), 60)
     .option('--seed <number>', 'which programs', wholeNumber(0), 1),
-).opts<{ client?: string[]; fault: TwinFault[]; programs: number; seed: number }>();
+).opts<{ client?: string[]; fault: TwinFault[]; programs: number; atOnce: number; seed: number }>();
 
 for (const [name, client] of Object.entries(twins)) {
   if (options.client && !options.client.includes(name)) continue;
   for (const fault of options.fault) {
-    const verdict = await playTwins({ client, fault, programs: options.programs, seed: options.seed });
+    const verdict = await playTwins({ ...options, client, fault });
     process.stdout.write(`${client.name}, ${fault}: ${reportOf(verdict)}\n`);
     if (verdict.findings.length > 0) process.exitCode = 1;
   }

@@ -10,6 +10,7 @@ const alone = 'its own Sentinel support';
 const short = `${alone}, with short timeouts and retries`;
 const byHand = 'one `WAIT` for the writes of each turn, written by hand';
 const announcement = { switchOn: 'announcement' } as const;
+const replicas = { readReplicas: true };
 
 /** All contestants, in the order of the tables. A new one is a line here. */
 export const contestants: readonly Contestant[] = [
@@ -19,8 +20,10 @@ export const contestants: readonly Contestant[] = [
     peer('ioredis6-tuned', short, ioredisAlone('ioredis6', tunedIoredis)),
   ]),
   ...comparedWith('plain-node-redis6', [
-    // The other two also send a command again that a lost connection has left unanswered.
+    // node-redis' own Sentinel client also sends a command again that a lost connection has left unanswered.
     ours('switchmaster-node-redis6', '@switchmaster/node-redis', nodeRedis({ repeat: true })),
+    ours('switchmaster-node-redis6-default', 'the same without `repeat`', nodeRedis()),
+    ours('switchmaster-node-redis6-replicas', '`readReplicas`', nodeRedis(replicas)),
     peer('node-redis6', alone, nodeRedisAlone()),
     peer('node-redis6-tuned', short, nodeRedisAlone(tunedNodeRedis)),
   ]),
@@ -34,6 +37,7 @@ export const contestants: readonly Contestant[] = [
       startProxy: startOurProxy,
     },
     ours('switchmaster-ioredis6-announcement', "switchOn: 'announcement'", ioredis('ioredis6', announcement)),
+    ours('switchmaster-ioredis6-replicas', '`readReplicas`', ioredis('ioredis6', {}, replicas)),
     ours('switchmaster-ioredis6-minority', "onMinority: 'hold'", ioredis('ioredis6', { onMinority: 'hold' })),
   ]),
   ...comparedWith('switchmaster-ioredis6-wait', [

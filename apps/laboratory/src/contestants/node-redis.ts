@@ -4,7 +4,7 @@ import type { FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisSentinelOptions } from 'redis';
 import type { Client, Contestant } from './contestant.ts';
 
-type More = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat'>;
+type More = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat' | 'readReplicas'>;
 
 /** Led by switchmaster. */
 export function nodeRedis(more: More = {}): Contestant['connect'] {

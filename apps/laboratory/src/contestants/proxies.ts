@@ -58,10 +58,11 @@ async function expectMaster(address: Address): Promise<void> {
   if (role !== 'master') throw new Error(`HAProxy leads to a ${String(role)}`);
 }
 
-/** The usual configuration, with shorter intervals. A node that stops being the master loses its sessions. */
+/** The usual configuration, with shorter intervals, and one thread as our proxy has. A node that stops being the master loses its sessions. */
 function configuration({ host, port }: Address, nodes: readonly Address[]): string {
   return `global
   maxconn 1000
+  nbthread 1
 defaults
   mode tcp
   timeout connect 1s

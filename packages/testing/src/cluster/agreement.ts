@@ -45,7 +45,7 @@ async function calmMaster(questions: Questions, roster: Roster, name: string): P
 }
 
 /**
- * The same, once all other nodes replicate it, and the sentinels know.
+ * The agreed master, once all other nodes replicate it and the sentinels know them as replicas.
  *
  * @throws while there is none
  */

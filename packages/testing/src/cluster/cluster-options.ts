@@ -39,8 +39,8 @@ export interface ClusterOptions {
   /** The address that everything listens at with `ports`, such as `::1`. Default: `127.0.0.1`. */
   readonly host?: string | undefined;
   /**
-   * What everything announces in place of {@link host}: a name that leads there, such as `localhost`. The sentinels
-   * then resolve and announce names. Default: the address itself.
+   * A name for {@link host} that all servers announce, such as `localhost`. The sentinels then resolve and announce
+   * names. Default: the address itself.
    */
   readonly hostname?: string | undefined;
   /** Puts a proxy in front of every server, which `isolate()` needs. Default: false. */

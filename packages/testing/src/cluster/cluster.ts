@@ -104,8 +104,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * The master once it is another node than `old`: the end of a failover. One that `failover()` has begun and the sentinels have
-   * called off begins again.
+   * Waits for the end of a failover: a master other than `old`. If the sentinels call off a failover that `failover()`
+   * began, it is ordered again.
    *
    * @param options `timeoutMs` is enough by default for an election that has to be repeated.
    *
@@ -283,8 +283,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * `SENTINEL RESET *` on every running sentinel: they forget the members that are gone. Resolves when they know
-   * those that run again.
+   * Sends `SENTINEL RESET *` to every running sentinel, so that it forgets the members that are gone. Resolves when the
+   * sentinels have found the running members again.
    */
   async resetSentinels(): Promise<void> {
     const reachable = this.#roster.reachableSentinels();

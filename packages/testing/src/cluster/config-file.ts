@@ -32,7 +32,6 @@ interface ServerConfig {
   readonly extra: Directives;
 }
 
-/** A node to be. */
 export interface NodeConfig extends ServerConfig {
   /** Undefined: it starts as a master. */
   readonly replicaOf: Address | undefined;
@@ -40,7 +39,6 @@ export interface NodeConfig extends ServerConfig {
   readonly replication: Credentials | undefined;
 }
 
-/** A sentinel to be. */
 export interface SentinelConfig extends ServerConfig {
   /** 40 hexadecimal digits. */
   readonly id: string;

@@ -5,7 +5,7 @@ import { toList, toText } from '../wire/resp.ts';
 export class Hurry {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Does one work after the other. A second one at the same time would restore the short period in the end. */
+  /** Runs one task at a time. An overlapping task would take the short period for the original, and restore it. */
   during<T>(sentinels: readonly ClusterSentinel[], work: () => Promise<T>): Promise<T> {
     const result = this.#last.then(() => hurried(sentinels, work));
     this.#last = result.catch(() => {});

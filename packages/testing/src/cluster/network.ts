@@ -20,7 +20,7 @@ interface Partition {
 const manyLoopbacks: boolean = process.platform === 'linux';
 const privateHosts = 128;
 
-/** What of the options of a cluster is about addresses. */
+/** The options of a cluster that concern addresses. */
 export interface NetworkOptions {
   readonly addressing: Addressing;
   readonly host: string;

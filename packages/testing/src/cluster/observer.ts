@@ -22,7 +22,7 @@ export interface SentinelEvent extends Moment {
   readonly payload: string;
 }
 
-/** A node is something else than it was. */
+/** A node's role has changed. */
 export interface RoleChange extends Moment {
   readonly kind: 'role';
   /** The node's `host:port`. */
@@ -52,7 +52,7 @@ interface Waiter extends AfterOption {
   readonly resolve: (seen: Observation) => void;
 }
 
-/** For a server that takes no connection. */
+/** The pause before an unreachable server is dialled again. */
 const retryMs = 10;
 
 /**
@@ -84,12 +84,12 @@ export class Observer implements AsyncDisposable {
     return this.#events;
   }
 
-  /** What the nodes were at first, and each change since then. */
+  /** The first role of each node, and each change since then. */
   get roleChanges(): readonly RoleChange[] {
     return this.#roleChanges;
   }
 
-  /** What a node is now. */
+  /** The current role of a node. */
   role(address: string): ObservedRole | undefined {
     return this.#roles.get(address);
   }

@@ -43,8 +43,8 @@ export async function currentGroup(
 }
 
 /**
- * Makes `sentinel` known to `other`. It sends `other` what `sentinel` publishes on the nodes every two seconds: a sentinel
- * accepts it directly, too.
+ * Makes `sentinel` known to `other` by sending its hello directly. On the nodes, a hello is published only every two
+ * seconds.
  */
 export async function introduce(
   sentinel: ClusterSentinel,

@@ -64,8 +64,8 @@ export const planned: readonly Scenario[] = [
       const late = t.write(client, { prefix: 'late:' });
       await late.more(200);
       t.assertFlawless(await t.finish(late, third, 'what came after it'));
-      // The replicas had not yet found the second master, so the third may lack what the second took. And the first leader
-      // may demote the second master, which breaks the connections with what is under way.
+      // The replicas had not yet found the second master, so the third master may lack its writes. And the first leader
+      // may demote the second master, which breaks connections with commands in flight.
       const { failed, hung } = await t.finish(writer, third);
       assert.equal(hung, 0);
       assert.ok(failed <= t.mayFail, `${failed} writes failed`);

@@ -170,7 +170,7 @@ export class Trial {
   assertRecovered({ lost, failed, hung, errors }: WriterFigures): void {
     assert.equal(hung, 0);
     assert.ok(failed <= this.mayFail, `${failed} writes failed: ${errors.join('; ')}`);
-    // A master that is killed takes along what no replica has yet.
+    // A killed master loses the writes that no replica has yet.
     if (lost > underWay) throw new LostWrites(lost);
   }
 
@@ -201,7 +201,7 @@ export class Trial {
     return sentinel;
   }
 
-  /** The connections to all servers that are not the servers' own. */
+  /** The connections of clients to all servers. */
   async connections(): Promise<string[]> {
     const members = [...this.cluster.nodes, ...this.cluster.sentinelHandles];
     const running = members.filter((member) => member.state === 'running');

@@ -23,7 +23,7 @@ export interface ConformanceResolver {
   close(): Promise<void>;
 }
 
-/** The part that is used of a set of sentinels that resolvers share. */
+/** The members of a shared sentinel set that the suite uses. */
 export interface ConformanceSentinelSet {
   close(): Promise<void>;
 }

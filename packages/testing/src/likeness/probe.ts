@@ -57,7 +57,7 @@ export class Probe {
     this.#client.destroy();
   }
 
-  /** @param master who has to have what was acknowledged; undefined where there is none */
+  /** @param master The node that must have all acknowledged writes; `undefined` if there is no master. */
   async course(master: RedisClient | undefined): Promise<Course> {
     const acknowledged = this.#writes.filter(({ endedAt, error }) => endedAt !== undefined && !error);
     const failures = this.#writes.filter(({ error, endedAt = Infinity }) => error && endedAt < this.#endAt);

@@ -1,4 +1,4 @@
-/** What a program would do that has to go on after an error. */
+/** Repeats a call that fails, as a program would that has to go on. */
 export async function again<T>(run: () => Promise<T>): Promise<T> {
   for (let triesLeft = 100; ; triesLeft--) {
     try {

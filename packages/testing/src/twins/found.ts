@@ -1,6 +1,6 @@
 import type { Program } from './program.ts';
 
-/** Programs that once got a wrong answer, each cut down to what it takes. All clients play them. */
+/** Programs that once got a wrong answer, each cut down to the steps that cause it. All clients play them. */
 export const found: Readonly<Record<string, Program>> = {
   'a watched key that has changed is not overwritten': {
     steps: [

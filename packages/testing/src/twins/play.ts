@@ -11,6 +11,8 @@ export interface PlayOptions {
   readonly client: TwinHarness;
   /** How many programs. Default: 60, which one failover meets. */
   readonly programs?: number | undefined;
+  /** How many programs meet one fault. More need fewer failovers, and keep the process busier. Default: 60. */
+  readonly atOnce?: number | undefined;
   /** The seed of the first program. Each further one has the next. Default: 1. */
   readonly seed?: number | undefined;
   /** Default: `planned`. */
@@ -64,13 +66,22 @@ const tries = 12;
  * deployment fails in the middle. The programs that once got a wrong answer are played with the first fault.
  */
 export async function playTwins(options: PlayOptions): Promise<TwinVerdict> {
-  const { client, programs = perFault, seed = 1, fault = 'planned', without = [] } = options;
+  const {
+    client,
+    programs = perFault,
+    atOnce = perFault,
+    seed = 1,
+    fault = 'planned',
+    without = [],
+  } = options;
+  if (!Number.isInteger(atOnce) || atOnce < 1)
+    throw new RangeError(`\`atOnce\` has to be a whole number, 1 or more, and is ${atOnce}`);
   await using theatre = await Theatre.open(client);
   const kinds = kindsFor(theatre.client, without);
   const entries = [...foundEntries(kinds), ...randomEntries(kinds, seed, programs)];
   const findings: Finding[] = [];
-  for (let rest = entries; rest.length > 0; rest = rest.slice(perFault)) {
-    findings.push(...(await playEntries(theatre, rest.slice(0, perFault), fault)));
+  for (let rest = entries; rest.length > 0; rest = rest.slice(atOnce)) {
+    findings.push(...(await playEntries(theatre, rest.slice(0, atOnce), fault)));
   }
   for (const [i, finding] of findings.slice(0, options.shrink ?? 1).entries()) {
     findings[i] = await cutDown(theatre, finding, fault);

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { RedisClient } from '../wire/redis-client.ts';
-import { compare, refusal, type Outcome } from './outcome.ts';
+import { compare, outcomeOf, refusal, type Outcome } from './outcome.ts';
+import type { Pauses } from './pauses.ts';
 import { isWatching, type Program } from './program.ts';
 import { type Random, randomOf } from './random.ts';
-import { explain, type Run, stateOf } from './reference.ts';
+import { explain, type LatestRun, type Run, stateOf } from './reference.ts';
 import { again } from './again.ts';
 import { type Place, Session } from './session.ts';
 import { familyOf, type Step } from './steps/index.ts';
@@ -20,13 +21,14 @@ export interface Complaint {
 export interface Stage {
   readonly plain: Place;
   readonly tried: Place;
+  readonly pauses: Pauses;
   /** Whether what the master acknowledged last may be lost. */
   readonly mayLose: boolean;
   /** The server that never fails. */
   readonly steady: RedisClient;
   /** Resolves when the fault has begun, which waits for all programs. */
   fault(): Promise<void>;
-  /** The master, as soon as the fault is over where it has begun. */
+  /** The master. Once the fault has begun, this waits for the new master. */
   truth(): Promise<RedisClient>;
   /** Told of each error that is no wrong answer. */
   onError(message: string): void;
@@ -53,7 +55,8 @@ export class Player {
 
   async play(): Promise<Complaint | undefined> {
     const { steps, faultAt } = this.#program;
-    const pause = (): Promise<void> => sleep(this.#pace.below(12));
+    const pause = (): Promise<void> => this.#stage.pauses.take(this.#pace.below(12));
+    await this.#stage.pauses.take(0);
     const [plain, tried] = await Promise.all([
       Session.start(this.#stage.plain, this.#prefix, pause),
       Session.start(this.#stage.tried, this.#prefix, pause),
@@ -67,7 +70,7 @@ export class Player {
           got: String(error),
         }));
         if (complaint) return complaint;
-        await sleep(this.#pace.below(25));
+        await this.#stage.pauses.take(this.#pace.below(25));
       }
       return await this.#compareStates();
     } finally {
@@ -78,7 +81,7 @@ export class Player {
 
   async #meetFault(): Promise<void> {
     await this.#stage.fault();
-    await sleep(this.#pace.below(400));
+    await this.#stage.pauses.take(this.#pace.below(400));
   }
 
   async #compare(at: number, step: Step, plain: Session, tried: Session): Promise<Complaint | undefined> {
@@ -90,9 +93,11 @@ export class Player {
     const mayRefuse = !this.#isUnwatched && isWatching(this.#program, at);
     if (step.kind === 'watch') this.#isUnwatched = false;
     const verdicts = expected.map((one, i) => compare(one, got[i] ?? got[0] ?? { answer: null }, mayRefuse));
-    if (verdicts.includes('wrong')) return { at, expected, got };
+    const followsDoubt = (i: number): boolean => verdicts.slice(0, i).includes('doubt');
+    if (verdicts.some((verdict, i) => verdict === 'wrong' && !followsDoubt(i))) return { at, expected, got };
     const latest = (units?.(step) ?? []).map((unit, i) => ({
       ...{ db, unit, inDoubt: verdicts[i] === 'doubt' },
+      answersAlike: verdicts[i] === 'wrong' ? () => answersAlike(plain, unit, got[i]) : undefined,
       isRefused: [expected[i], got[i]].some((one) => isRefusal(one)),
     }));
     const runs = latest.filter(({ isRefused }) => !isRefused);
@@ -100,15 +105,15 @@ export class Player {
       this.#past.push(...runs);
       return undefined;
     }
-    // Who leaves gets no answers.
+    // A client that leaves expects errors, so they are not counted.
     for (const one of step.kind === 'leave' ? [] : got) if ('error' in one) this.#stage.onError(one.error);
     return await this.#clearDoubts(at, runs, plain, tried);
   }
 
-  /** Brings the steady server to where the other one is, if one of the ways in which an honest error can end leads there. */
+  /** Gives the steady server the state of the tried one. Complains if the commands in doubt cannot explain that state. */
   async #clearDoubts(
     at: number,
-    latest: readonly (Run & { readonly inDoubt: boolean })[],
+    latest: readonly LatestRun[],
     plain: Session,
     tried: Session,
   ): Promise<Complaint | undefined> {
@@ -118,8 +123,8 @@ export class Player {
       await again(() => session.client.command('UNWATCH'));
       await again(() => session.select(session.db));
     }
-    // The client is answered again. What a client that has left had sent comes to the server by another connection.
-    await sleep(100);
+    // The commands of a client that has left may still be on their way, on its old connection.
+    await this.#stage.pauses.take(100);
     const state = await stateOf(await this.#stage.truth(), this.#prefix);
     const { steady, mayLose } = this.#stage;
     const known = await explain(steady, this.#prefix, this.#past, latest, state, mayLose);
@@ -136,6 +141,15 @@ export class Player {
   }
 }
 
+/** In a step with several outcomes, each unit is one command. */
+async function answersAlike(
+  plain: Session,
+  [words = []]: Run['unit'],
+  got: Outcome | undefined,
+): Promise<boolean> {
+  return isDeepStrictEqual(await outcomeOf(plain.client.command(...plain.named(words))), got);
+}
+
 async function inTime(outcomes: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<readonly Outcome[]>((resolve) => {
@@ -150,8 +164,4 @@ async function inTime(outcomes: Promise<readonly Outcome[]>): Promise<readonly O
 
 function isRefusal(outcome: Outcome | undefined): boolean {
   return outcome !== undefined && 'error' in outcome && outcome.error === refusal;
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -10,6 +10,13 @@ export interface Run {
   readonly unit: Unit;
 }
 
+/** A run of the step that got an error. */
+export interface LatestRun extends Run {
+  readonly inDoubt: boolean;
+  /** Set if the answer depends on a command in doubt. Runs the unit on the steady server, and says whether that answers the same. */
+  readonly answersAlike?: (() => Promise<boolean>) | undefined;
+}
+
 const databases = [0, 1];
 
 /** Everything that the shared keys hold, in an order that does not depend on the server. Ids of streams are left out. */
@@ -42,12 +49,12 @@ export async function stateOf(server: RedisClient, prefix: string): Promise<unkn
   );
 }
 
-/** What a master has acknowledged just before it crashes may have reached no replica. */
+/** The last writes before a crash may have reached no replica. */
 const mostLost = 3;
 
 /**
  * After an honest error, nobody knows what was run. Each unit in doubt was run once or not at all: this looks for the choice that
- * explains `state`, and leaves the steady server there.
+ * explains `state` and the later answers, and leaves the steady server there.
  *
  * @param mayLose whether the master has crashed
  * @returns what was run, or undefined where no choice explains it
@@ -56,21 +63,37 @@ export async function explain(
   server: RedisClient,
   prefix: string,
   past: readonly Run[],
-  latest: readonly (Run & { readonly inDoubt: boolean })[],
+  latest: readonly LatestRun[],
   state: unknown,
   mayLose: boolean,
 ): Promise<readonly Run[] | undefined> {
   for (let lost = 0; lost <= (mayLose ? mostLost : 0); lost++) {
     const kept = past.slice(0, Math.max(0, past.length - lost));
-    const isOpen = (run: (typeof latest)[number]): boolean => run.inDoubt || lost > 0;
+    const isOpen = (run: LatestRun): boolean => run.inDoubt || (lost > 0 && !run.answersAlike);
     for (let choice = 0; choice < 2 ** latest.filter(isOpen).length; choice++) {
       let bit = 0;
-      const runs = [...kept, ...latest.filter((run) => !isOpen(run) || (choice & (1 << bit++)) !== 0)];
+      const chosen = latest.filter((run) => !isOpen(run) || (choice & (1 << bit++)) !== 0);
+      if (!(await explainsAnswers(server, prefix, kept, chosen))) continue;
+      const runs = [...kept, ...chosen];
       await replay(server, prefix, runs);
       if (isDeepStrictEqual(await stateOf(server, prefix), state)) return runs;
     }
   }
   return undefined;
+}
+
+async function explainsAnswers(
+  server: RedisClient,
+  prefix: string,
+  past: readonly Run[],
+  chosen: readonly LatestRun[],
+): Promise<boolean> {
+  for (const [i, { answersAlike }] of chosen.entries()) {
+    if (!answersAlike) continue;
+    await replay(server, prefix, [...past, ...chosen.slice(0, i)]);
+    if (!(await answersAlike())) return false;
+  }
+  return true;
 }
 
 async function replay(server: RedisClient, prefix: string, runs: readonly Run[]): Promise<void> {

@@ -12,7 +12,7 @@ export function reportOf({ programs, findings, errors }: TwinVerdict): string {
   ].join('\n');
 }
 
-function describeFinding({ name, program, complaint, repeats }: Finding): string {
+function describeFinding({ name, program, complaint, repeats, stoodStillMs }: Finding): string {
   const lines = linesOf(program);
   const { at, expected, got } = complaint;
   const what = at < program.steps.length ? 'the last answer' : 'what is stored in the end';
@@ -21,6 +21,7 @@ function describeFinding({ name, program, complaint, repeats }: Finding): string
     ...lines.map((line) => `  ${line}`),
     `  // ${what}: ${shown(expected)}`,
     `  // with the fault: ${shown(got)}`,
+    `  // this process stood still for ${Math.round(stoodStillMs)} ms at most`,
   ].join('\n');
 }
 

@@ -3,6 +3,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterNode } from '../cluster/member.ts';
 import { startCluster } from '../cluster/start-cluster.ts';
 import type { RedisClient } from '../wire/redis-client.ts';
+import { Pauses } from './pauses.ts';
 import { type Complaint, Player, type Stage } from './player.ts';
 import type { Program } from './program.ts';
 import type { Place } from './session.ts';
@@ -16,7 +17,7 @@ export interface Performance {
 
 /** What came of a round of performances. */
 export interface Evening {
-  /** In their order. */
+  /** One entry for each performance. */
   readonly complaints: readonly (Complaint | undefined)[];
   /** For how long this process stood still at most, from the beginning of the fault. */
   readonly stoodStillMs: number;
@@ -36,6 +37,8 @@ export class Theatre implements AsyncDisposable {
   readonly #tried: Side;
   readonly #steady: RedisClient;
   #played = 0;
+  /** Repairs the deployment before the next round. The last round needs no repair. */
+  #mendLast: (() => Promise<void>) | undefined;
 
   private constructor(plain: Side, tried: Side, steady: RedisClient) {
     this.#plain = plain;
@@ -53,7 +56,7 @@ export class Theatre implements AsyncDisposable {
     return new Theatre(plain, tried, await (await single.master()).client());
   }
 
-  /** A client of each side: they have the same abilities. */
+  /** A client that shows the abilities of both sides. */
   get client(): TwinClient {
     return this.#plain.place.other;
   }
@@ -61,10 +64,11 @@ export class Theatre implements AsyncDisposable {
   /** Plays all side by side. One fault meets all of them, each at its own step. */
   async play(performances: readonly Performance[], fault: TwinFault): Promise<Evening> {
     const { cluster } = this.#tried;
+    await this.#mendLast?.();
     const old = await cluster.master();
     let watch: StillWatch | undefined;
     let loss: Promise<void> | undefined;
-    // It comes when all programs have gone on: between two steps, or in the middle of one.
+    // The fault strikes when all programs have gone on: between two steps, or in the middle of one.
     const meeting = new Meeting(() => {
       watch = new StillWatch();
       loss = sleep(100).then(() => strike(fault, cluster, old));
@@ -74,6 +78,7 @@ export class Theatre implements AsyncDisposable {
     const stage: Omit<Stage, 'fault'> = {
       plain: this.#plain.place,
       tried: this.#tried.place,
+      pauses: new Pauses(),
       steady: this.#steady,
       mayLose: fault !== 'planned',
       truth: async () => {
@@ -97,7 +102,7 @@ export class Theatre implements AsyncDisposable {
       await loss;
       before.close();
       (await after)?.close();
-      await this.#mend(fault, old);
+      this.#mendLast = () => this.#mend(fault, old);
     }
   }
 
@@ -157,7 +162,7 @@ class Meeting {
     });
   }
 
-  /** @returns what somebody calls on arrival; it resolves when the fault has begun */
+  /** @returns the function to call on arrival, which resolves when the fault has begun */
   expect(): () => Promise<void> {
     const arrive = (): Promise<void> => {
       if (this.#missing.delete(arrive) && this.#missing.size === 0) this.#start();

@@ -25,9 +25,9 @@ export interface TwinClient {
   /** Resolves when the subscription is up. */
   readonly subscribe?: ((channel: string, onMessage: (message: string) => void) => Promise<void>) | undefined;
   readonly duplicate?: (() => Promise<TwinClient>) | undefined;
-  /** Ends it as soon as the answers that it waits for have come. */
+  /** Ends the client when all its commands are answered. */
   close(): Promise<void>;
-  /** Ends it now. */
+  /** Ends the client now. */
   destroy(): void;
 }
 

@@ -118,8 +118,8 @@ export class TcpProxy implements AsyncDisposable {
   }
 
   /**
-   * Leaves those who are connected on a dead line, as when a firewall forgets a connection: it stays open, and no byte
-   * passes any more, until one end gives it up. New connections are not affected.
+   * Silences open connections, as a firewall does that forgets them. A connection stays open and passes no bytes until
+   * one end gives up. New connections are not affected.
    *
    * @param which By the address that a connection comes from. Default: all.
    */
@@ -127,7 +127,7 @@ export class TcpProxy implements AsyncDisposable {
     for (const link of this.#links) if (which(link.source)) link.strand();
   }
 
-  /** Applies the mode. It is asked anew for each connection where it depends on who connects. */
+  /** Applies the mode to each connection, since the mode may depend on the connection's source. */
   async refresh(): Promise<void> {
     for (const link of this.#links) link.apply(this.modeOf(link.source));
     if (this.#mode === 'refuse') await this.#stopListening();

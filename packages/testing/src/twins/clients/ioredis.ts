@@ -7,7 +7,7 @@ interface Chain {
   exec(): Promise<Replies>;
 }
 
-/** What is used of ioredis 5 and 6 and of iovalkey. */
+/** The methods of ioredis 5 and 6 and of iovalkey that the twins call. */
 export interface IoredisLike {
   call(name: string, ...args: string[]): Promise<unknown>;
   pipeline(): unknown;
@@ -28,7 +28,7 @@ export interface IoredisLike {
 export async function ofIoredis(redis: IoredisLike): Promise<TwinClient> {
   redis.on('error', () => {});
   await redis.call('ping');
-  // Only by their lower-case names does ioredis know the commands that change a session.
+  // ioredis recognises commands such as `SELECT` only in lower case.
   const call = ([name = '', ...args]: Words): Promise<unknown> => redis.call(name.toLowerCase(), ...args);
   const run = async (chain: unknown, commands: readonly Words[]): Promise<readonly unknown[] | null> => {
     for (const words of commands) (chain as Chain).call(...words);

@@ -7,7 +7,7 @@ interface Chain {
   execAsPipeline(): Promise<readonly unknown[]>;
 }
 
-/** What is used of node-redis 5 and 6. */
+/** The parts of node-redis 5 and 6 that the twins use. */
 export interface NodeRedisLike {
   readonly isOpen: boolean;
   connect(): Promise<unknown>;
@@ -32,7 +32,7 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<TwinClient> {
     for (const words of commands) multi.addCommand([...words]);
     return multi;
   };
-  // Only by its methods does node-redis know what changes a session.
+  // node-redis tracks `WATCH` and `SELECT` only if their methods are called.
   const command = async ([name, ...args]: Words): Promise<unknown> => {
     const [first = ''] = args;
     if (name === 'WATCH') return await client.watch(first);

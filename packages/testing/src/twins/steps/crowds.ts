@@ -39,7 +39,7 @@ async function count({ clients, each }: Crowd, session: Session): Promise<unknow
   const [acknowledged, given] = [numbers.length, clients * each];
   for (const guest of all.slice(1)) session.dismiss(guest);
   const isRight = twice === 0 && end >= acknowledged && end <= acknowledged + errors;
-  // The program has to know of it, since its own client is one of them.
+  // The program's own client is in the crowd, and may have lost its `WATCH` or its database.
   if (isRight && errors > 0) throw new Error('some of the crowd got an error');
   return { twice, end: isRight ? 'as it should be' : `${end}, not ${acknowledged} of ${given}` };
 }

@@ -44,7 +44,7 @@ async function listen({ count }: Messages, session: Session): Promise<unknown> {
   );
   session.dismiss(subscriber);
   const isInOrder = heard.every((number, i) => i === 0 || number > (heard[i - 1] ?? 0));
-  // The program has to know of it, since its own client publishes.
+  // The program's own client got the error, and may have lost its `WATCH` or its database.
   if (isInOrder && goesOn && failed > 0) throw new Error('some messages could not be sent');
   return { isInOrder, goesOn };
 }

@@ -11,7 +11,7 @@ export interface Family<Step> {
   /** The ability that a client needs for it. */
   readonly needs?: keyof TwinClient | undefined;
   readonly make: (random: Random) => Step;
-  /** Plays the step, as a test would. `client` and `other` are two clients. */
+  /** The step as a line of a test. `client` and `other` are two clients. */
   readonly code: (step: Step) => string;
   /** One outcome for each unit, or a single one. Values that differ by nature are left out. */
   readonly play: (step: Step, session: Session) => Promise<readonly Outcome[]>;

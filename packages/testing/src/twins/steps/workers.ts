@@ -73,7 +73,7 @@ async function work({ take, items, oneLeaves }: Workers, session: Session): Prom
     await eventually(done, { timeoutMs: 10_000 }).catch(() => {});
     const twice = taken().filter((item, i, all) => all.indexOf(item) < i);
     const isRight = done() && twice.length === 0;
-    // The program has to know of it, since its own client gives the items.
+    // The program's own client got the error, and may have lost its `WATCH` or its database.
     if (isRight && given.length < items) throw new Error('some items could not be given');
     return { lost: done() ? [] : lost(), twice };
   } finally {
