@@ -22,17 +22,16 @@ export const bundlers: Readonly<Record<string, Bundle>> = {
       bundle: true,
       platform: 'node',
       format: 'cjs',
+      minify: true,
     }),
   'esbuild.mjs': (folder, entry, outfile) =>
     build({
-      ...{
-        absWorkingDir: folder,
-        entryPoints: [entry],
-        outfile,
-        bundle: true,
-        platform: 'node',
-        format: 'esm',
-      },
+      absWorkingDir: folder,
+      entryPoints: [entry],
+      outfile,
+      bundle: true,
+      platform: 'node',
+      format: 'esm',
       // ioredis is CommonJS and calls `require()` for modules of Node.js.
       banner: {
         js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
@@ -42,8 +41,18 @@ export const bundlers: Readonly<Record<string, Bundle>> = {
     await new Promise((resolve, reject) => {
       const output = { path: folder, filename: outfile };
       const plugins = [new webpack.optimize.LimitChunkCountPlugin({ maxChunks: 1 })];
+      // The first bundle covers minified code, in a fraction of the time.
+      const optimization = { minimize: false };
       webpack(
-        { context: folder, entry: `./${entry}`, output, plugins, target: 'node', mode: 'production' },
+        {
+          context: folder,
+          entry: `./${entry}`,
+          output,
+          plugins,
+          optimization,
+          target: 'node',
+          mode: 'production',
+        },
         (error, stats) => {
           if (error ?? stats?.hasErrors()) reject(error ?? new Error(stats?.toString()));
           else resolve(stats);

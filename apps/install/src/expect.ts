@@ -1,17 +1,26 @@
 import type { Cluster } from '@switchmaster/testing';
-import { withSentinels, type Example } from '../../../test/examples.ts';
+import { transform } from 'esbuild';
+import { withSentinels } from '../../../test/examples.ts';
 import type { Folder } from './folder.ts';
+import type { Guide } from './pages.ts';
 
-/** Runs an example of a README in a folder, and compares its output with the output that the README states. */
-export async function expectExample(
-  folder: Folder,
-  { code, promised }: Example,
-  cluster: Cluster,
-): Promise<void> {
+/** Runs each example of a guide as its first line says, and expects the output that its comments state. */
+export async function expectExamples(folder: Folder, { examples }: Guide, cluster: Cluster): Promise<void> {
   const master = await cluster.master();
-  await master.command('FLUSHALL');
-  const output = await folder.play('example.ts', withSentinels(code, cluster.sentinels));
-  for (const line of promised) expectLine(output, line);
+  for (const { code, promised } of examples) {
+    await master.command('FLUSHALL');
+    const here = withSentinels(code, cluster.sentinels).replace('listen: 6379', 'listen: 0');
+    const output = code.includes('@nestjs/')
+      ? await folder.play('main.js', await asClassicNest(here))
+      : await folder.play(/^\/\/ Run: node (\S+)/.exec(code)?.[1] ?? 'app.mjs', here);
+    for (const line of promised) expectLine(output, line);
+  }
+}
+
+/** Nest's classic setting is CommonJS, which has no top-level `await`. */
+async function asClassicNest(source: string): Promise<string> {
+  const tsconfigRaw = { compilerOptions: { experimentalDecorators: true } };
+  return (await transform(source, { loader: 'ts', format: 'cjs', tsconfigRaw })).code;
 }
 
 export function expectLine(output: string, text: string): void {

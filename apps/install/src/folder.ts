@@ -1,17 +1,19 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { root } from './pages.ts';
 import { run } from './run.ts';
 
-const installing = {
-  npm: ['npm', 'install', '--no-audit', '--no-fund', '--prefer-offline'],
-  pnpm: ['npx', '--yes', 'pnpm@12', 'add', '--prefer-offline'],
-} as const;
+/** `SWITCHMASTER` is set as the README says. The other variables only save requests to the registry. */
+const environment = {
+  SWITCHMASTER: root,
+  npm_config_audit: 'false',
+  npm_config_fund: 'false',
+  npm_config_prefer_offline: 'true',
+  pnpm_config_prefer_offline: 'true',
+};
 
-export type Manager = keyof typeof installing;
-export const managers: readonly Manager[] = ['npm', 'pnpm'];
-
-/** An empty folder outside this repository, as a new user has it. */
+/** A new project outside this repository. Its `.js` files are CommonJS, as after `npm init`. */
 export class Folder {
   readonly path: string;
 
@@ -19,11 +21,11 @@ export class Folder {
     this.path = path;
   }
 
-  static async make(): Promise<Folder> {
+  /** The first install line also installs `packages`. */
+  static async make(packages: readonly string[] = []): Promise<Folder> {
     const folder = new Folder(await mkdtemp(join(tmpdir(), 'switchmaster-install-')));
-    await folder.write('package.json', '{ "private": true, "type": "module" }');
-    // Nest needs these for its decorators.
-    await folder.write('tsconfig.json', '{ "compilerOptions": { "experimentalDecorators": true } }');
+    const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+    await folder.write('package.json', JSON.stringify({ private: true, dependencies }));
     return folder;
   }
 
@@ -31,20 +33,15 @@ export class Folder {
     await writeFile(join(this.path, name), text);
   }
 
-  async install(manager: Manager, packages: readonly string[]): Promise<void> {
-    const [command, ...args] = installing[manager];
-    await run(command, [...args, ...packages], this.path);
+  /** Types lines into a shell, and returns their output. */
+  async type(lines: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
+    return await run('bash', ['-ec', lines], this.path, { ...environment, ...env });
   }
 
-  /** Runs TypeScript or JavaScript in the folder. Returns its output. */
+  /** Saves a program, runs it with plain Node.js, and returns its output. */
   async play(name: string, code: string): Promise<string> {
     await this.write(name, code);
-    return await run(process.execPath, ['--import', import.meta.resolve('tsx'), name], this.path);
-  }
-
-  /** Runs the command of an installed package. */
-  async command(name: string, ...args: readonly string[]): Promise<string> {
-    return await run(join(this.path, 'node_modules/.bin', name), args, this.path);
+    return await this.type(`node ${name}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -9,8 +9,7 @@ export interface Release {
 }
 
 /**
- * A page whose commands install the packages from the registry or, until they are published, from the tarballs of `pnpm
- * pack:all`.
+ * Rewrites the install lines of a page. They name the registry's packages after the release, and tarballs before it.
  */
 export function withInstallLines(page: string, { published, version }: Release): string {
   return (published ? page.replaceAll(note, '') : page).replaceAll(command, (line) => {
@@ -19,7 +18,7 @@ export function withInstallLines(page: string, { published, version }: Release):
   });
 }
 
-/** What a command installs, by the names that the registry has, and its flags. */
+/** The flags and packages of an install line. A tarball becomes the name of its package. */
 export function installedBy(line: string): string[] {
   const words = line.split(' ').slice(2);
   return words.flatMap((word) => {

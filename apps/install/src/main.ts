@@ -1,141 +1,109 @@
-// pnpm check:install [text]: what a new user does, in fresh folders and with npm and pnpm. Needs `pnpm pack:all`.
-// With a text, only the attempts whose names contain it.
+// pnpm check:install [text]: types the lines of the pages into a shell, in fresh folders. Needs `pnpm pack:all`.
+// With a text, only the attempts whose names contain the text are made.
 
+import { equal } from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
+import { withSentinels } from '../../../test/examples.ts';
 import { bundlers } from './bundles.ts';
-import { expectExample, expectLine } from './expect.ts';
-import { Folder, managers } from './folder.ts';
-import { fromGit, guides, packed } from './packages.ts';
+import {
+  buildOf,
+  commandOfContainer,
+  commandOfSidecar,
+  commandOfUnit,
+  expectRights,
+  expectService,
+  installGlobally,
+  onThisHost,
+} from './command-line.ts';
+import { expectExamples, expectLine } from './expect.ts';
+import { Folder } from './folder.ts';
+import { fromTarballs, guides, quote, read } from './pages.ts';
+import { expectPods } from './pods.ts';
+import { caching, following, pinging, unchanged, withoutPeers } from './programs.ts';
 
-await using cluster = await startCluster({ replicas: 1 });
-const sentinels = JSON.stringify(cluster.sentinels);
-const [sentinel = { host: '', port: 0 }] = cluster.sentinels;
+// Installations keep the machine busy, and the sentinels must not take a slow master for dead.
+await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
+const here = (code: string): string => withSentinels(code, cluster.sentinels);
 
-const following = `
-  import { createResolver } from 'switchmaster/core';
-  import { createRedis } from 'switchmaster/ioredis';
-  import { Redis } from 'ioredis';
-
-  const resolver = createResolver({ name: '${cluster.name}', sentinels: ${sentinels} });
-  const redis = createRedis(resolver);
-  await redis.set('key', 'value');
-  const moved = new Promise((resolve) => resolver.on('switch', resolve));
-  const sentinel = new Redis(${sentinel.port}, '${sentinel.host}');
-  await sentinel.call('SENTINEL', 'FAILOVER', '${cluster.name}');
-  await moved;
-  console.log('moved:', await redis.get('key'));
-  sentinel.disconnect();
-  await redis.quit();
-  await resolver.close();
-`;
-
-const program = `
-  import { createRedis } from '@switchmaster/ioredis';
-  import { register } from '@switchmaster/ioredis/register';
-  import { Redis } from 'ioredis';
-
-  // A bundled program has no flag.
-  register(Redis);
-  const redis = createRedis({ name: '${cluster.name}', sentinels: ${sentinels} });
-  redis.ping().then((answer) => {
-    console.log('bundled:', answer);
-    return redis.quit();
-  });
-`;
-
-const caching = `
-  import { createStore } from '@switchmaster/cache-manager';
-
-  const cache = createStore({ resolver: { name: '${cluster.name}', sentinels: ${sentinels} } });
-  cache.store.ready().then(async () => {
-    await cache.set('key', 'PONG');
-    console.log('bundled:', await cache.get('key'));
-    await cache.disconnect();
-  });
-`;
-
-/** Programs that are bundled where their package was installed as its README says. */
-const bundled: Readonly<Record<string, string>> = { ioredis: program, 'cache-manager': caching };
-
-/** What pnpm asks about, since a client brings packages with build scripts. */
-const builds: Readonly<Record<string, readonly string[]>> = {
-  'valkey-glide': ['--allow-build=protobufjs'],
+const bundled: Readonly<Record<string, string>> = {
+  'packages/ioredis/README.md': pinging,
+  'packages/cache-manager/README.md': caching,
 };
 
-/**
- * An adapter loads its client library when the first client is made, and names it if it is missing. Node.js reports
- * other missing imports.
- */
-const withoutPeers = `
-  import { createStore } from '@switchmaster/cache-manager';
-  import { createRedis } from '@switchmaster/ioredis';
+// The pods mostly wait for their replicas, so they run beside the next attempts. Only Linux has their addresses.
+const pods = process.platform === 'linux' ? attempt('the Kubernetes manifest', expectPods) : undefined;
 
-  const deployment = { name: '${cluster.name}', sentinels: ${sentinels} };
-  const attempts = [
-    () => createRedis(deployment),
-    () => createStore({ resolver: deployment }),
-    () => import('@switchmaster/node-redis'),
-    () => import('@switchmaster/telemetry/prometheus'),
-    () => import('@switchmaster/telemetry/opentelemetry'),
-    () => import('@switchmaster/nestjs/terminus'),
-    () => import('@switchmaster/nestjs/microservices'),
-  ];
-  for (const attempt of attempts) {
-    try {
-      await attempt();
-    } catch (error) {
-      console.log(error.message);
-    }
+await attempt('the command line: the proxy, the systemd units, and rights', async () => {
+  await using folder = await Folder.make();
+  await installGlobally(folder, quote('packages/cli/README.md', /^npm install .*/m));
+  await expectService(folder, quote('docs/proxy.md', /^switchmaster proxy .*/m), cluster);
+  for (const name of ['proxy', 'guard']) {
+    await expectService(folder, commandOfUnit(`docs/${name}/switchmaster-${name}.service`), cluster);
   }
-  process.exit();
-`;
+  await expectRights(folder, cluster);
+});
 
-for (const manager of managers) {
-  for (const guide of await guides()) {
-    await attempt(`${manager}, from tarballs: ${guide.package} as its README says`, async () => {
-      await using folder = await Folder.make();
-      const allowed = manager === 'pnpm' ? (builds[guide.package] ?? []) : [];
-      await folder.install(manager, [...allowed, ...guide.packages.map(packed)]);
-      await expectExample(folder, guide.example, cluster);
-      const entry = bundled[guide.package];
-      if (manager === 'npm' && entry) await expectBundles(folder, entry);
+await attempt('the container files, and the sidecar', async () => {
+  await using folder = await Folder.make();
+  const [proxy, guard] = ['docs/proxy/Containerfile', 'docs/guard/Containerfile'];
+  equal(buildOf(guard), buildOf(proxy), 'one installation stands for both images');
+  await installGlobally(folder, buildOf(proxy));
+  for (const file of [proxy, guard]) await expectService(folder, commandOfContainer(file), cluster);
+  await expectService(folder, commandOfSidecar('docs/kubernetes.md', proxy), cluster);
+});
+await pods;
+
+for (const install of ['npm install', 'pnpm add']) {
+  for (const { adapter, library, code } of unchanged) {
+    await attempt(`${install}: the flag for ${adapter}`, async () => {
+      await using folder = await Folder.make([library]);
+      await folder.write('app.js', here(code));
+      const lines = quote('README.md', /^npm install .*\nnode --require .*/m);
+      const output = await folder.type(lines.replace('npm install', install).replaceAll('ioredis', adapter));
+      for (const text of ["follows the master 'mymaster'", 'PONG']) expectLine(output, text);
     });
   }
-  await attempt(`${manager}, from a tarball: the doctor`, async () => {
+  for (const guide of guides()) {
+    await attempt(`${install}: ${guide.page}`, async () => {
+      await using folder = await Folder.make(guide.dependencies);
+      const flags = install === 'pnpm add' ? (read(guide.page).match(/--allow-build=\w+/g) ?? []) : [];
+      await folder.type([guide.install.replace('npm install', install), ...flags].join(' '));
+      await expectExamples(folder, guide, cluster);
+      const entry = bundled[guide.page];
+      if (install === 'npm install' && entry) await expectBundles(folder, entry);
+    });
+  }
+  await attempt(`${install}, from git: a client that follows a failover, and the doctor`, async () => {
     await using folder = await Folder.make();
-    await folder.install(manager, [packed('switchmaster')]);
+    await folder.type(quote('docs/versions.md', new RegExp(`^${install}.* switchmaster@git.*`, 'm')));
     await expectDoctor(folder);
-  });
-  await attempt(`${manager}, from git: a client that follows a failover, and the doctor`, async () => {
-    await using folder = await Folder.make();
-    // pnpm builds a package from git only if the user allows it by the repository's name and address.
-    const allowed = manager === 'pnpm' ? [`--allow-build=switchmaster-monorepo@${fromGit}`] : [];
-    await folder.install(manager, [...allowed, `switchmaster@${fromGit}`, 'ioredis']);
-    await expectDoctor(folder);
-    expectLine(await folder.play('follow.ts', following), 'moved: value');
-    if (manager === 'npm') await expectBundles(folder, program.replaceAll('@switchmaster/', 'switchmaster/'));
+    expectLine(await folder.play('follow.mjs', here(following)), 'moved: value');
+    if (install === 'npm install')
+      await expectBundles(folder, pinging.replaceAll('@switchmaster/', 'switchmaster/'));
   });
 }
 
-await attempt('pnpm, from git: packages by their paths', async () => {
+await attempt('pnpm add, from git: packages by their paths', async () => {
   await using folder = await Folder.make();
-  const names = ['core', 'ioredis'];
-  const allowed = names.map((name) => `--allow-build=@switchmaster/${name}@${fromGit}`);
-  await folder.install('pnpm', [
-    ...allowed,
-    ...names.map((name) => `${fromGit}#path:/packages/${name}`),
-    'ioredis',
-  ]);
-  expectLine(await folder.play('ping.ts', program), 'PONG');
+  await folder.type(quote('docs/versions.md', /^pnpm add .*#path:.*/m));
+  expectLine(await folder.play('ping.mjs', here(pinging)), 'PONG');
 });
 
-await attempt('npm, without a client: messages name the package to install', async () => {
+await attempt('pnpm add: the doctor', async () => {
+  await using folder = await Folder.make();
+  await folder.type(fromTarballs('npm install switchmaster').replace('npm install', 'pnpm add'));
+  await expectDoctor(folder);
+});
+
+await attempt('npm install, without a client: messages name the package to install', async () => {
   await using folder = await Folder.make();
   const names = ['core', 'ioredis', 'node-redis', 'cache-manager', 'telemetry', 'nestjs'];
-  await folder.install('npm', [...names.map((name) => packed(`@switchmaster/${name}`)), 'keyv@5']);
-  const output = await folder.play('missing.ts', withoutPeers);
+  await folder.type(
+    fromTarballs(`npm install ${names.map((name) => `@switchmaster/${name}`).join(' ')} keyv@5`),
+  );
+  const output = await folder.play('missing.mjs', here(withoutPeers));
   for (const name of ['ioredis', '@switchmaster/node-redis redis']) expectLine(output, `npm install ${name}`);
   for (const name of [
     'redis',
@@ -148,18 +116,18 @@ await attempt('npm, without a client: messages name the package to install', asy
 });
 
 async function expectDoctor(folder: Folder): Promise<void> {
-  const where = ['--sentinel', `${sentinel.host}:${sentinel.port}`, '--name', cluster.name];
+  const doctor = onThisHost('node_modules/.bin/switchmaster doctor --sentinel s1:26379', cluster);
   await cluster.settled();
   // The doctor warns because all servers are on one machine.
-  const report = await folder.command('switchmaster', 'doctor', ...where, '--fail-on', 'problem');
+  const report = await folder.type(`${doctor} --name mymaster --fail-on problem`);
   expectLine(report, cluster.name);
 }
 
-/** The same program bundled into one file, without `node_modules`, as in a cloud function. */
+/** Bundles a program into one file, and runs the file without `node_modules`, as a cloud function does. */
 async function expectBundles(folder: Folder, entry: string): Promise<void> {
-  await folder.write('entry.js', entry);
+  await folder.write('entry.mjs', here(entry));
   for (const [name, bundle] of Object.entries(bundlers)) {
-    await bundle(folder.path, 'entry.js', name);
+    await bundle(folder.path, 'entry.mjs', name);
     await using alone = await Folder.make();
     expectLine(await alone.play(name, await readFile(join(folder.path, name), 'utf8')), 'bundled: PONG');
   }

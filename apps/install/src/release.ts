@@ -4,9 +4,10 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
-import { expectExample, expectLine } from './expect.ts';
+import { expectExamples, expectLine } from './expect.ts';
 import { Folder } from './folder.ts';
-import { guides, root } from './packages.ts';
+import { withInstallLines } from './install-lines.ts';
+import { guides, root } from './pages.ts';
 import { Registry } from './registry.ts';
 import { run } from './run.ts';
 
@@ -27,16 +28,16 @@ const { version } = JSON.parse(await readFile(join(copy, 'packages/core/package.
 console.log(`published: ${version}`);
 
 await using cluster = await startCluster({ replicas: 1 });
-for (const guide of await guides()) {
-  await using folder = await Folder.make();
+for (const guide of guides()) {
+  await using folder = await Folder.make(guide.dependencies);
   await registry.useIn(folder.path);
-  await folder.install('npm', guide.packages);
-  await expectExample(folder, guide.example, cluster);
-  console.log(`ok: ${guide.package}, installed as its README says`);
+  await folder.type(withInstallLines(guide.install, { published: true, version }));
+  await expectExamples(folder, guide, cluster);
+  console.log(`ok: ${guide.page}`);
 }
 
 await using folder = await Folder.make();
 await registry.useIn(folder.path);
-await folder.install('npm', ['switchmaster']);
-expectLine(await folder.command('switchmaster', '--version'), version);
+await folder.type('npm install switchmaster');
+expectLine(await folder.type('node_modules/.bin/switchmaster --version'), version);
 console.log('ok: the command line');

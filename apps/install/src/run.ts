@@ -1,4 +1,7 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
+import { until } from '@switchmaster/testing';
 
 /**
  * Runs a program and returns its output. Throws an error with that output if the program fails or takes three minutes.
@@ -10,7 +13,7 @@ export async function run(
   env: NodeJS.ProcessEnv = {},
 ): Promise<string> {
   return await new Promise((resolve, reject) => {
-    // The folder is that of a user, without our settings.
+    // A user does not have our settings for tsx.
     const own = { ...process.env, TSX_TSCONFIG_PATH: undefined, ...env };
     const options = { cwd, env: own, timeout: 180_000, maxBuffer: 2 ** 26 };
     execFile(command, args, options, (error, stdout, stderr) => {
@@ -18,4 +21,43 @@ export async function run(
       else resolve(stdout + stderr);
     });
   });
+}
+
+export interface Server extends AsyncDisposable {
+  /** Waits for a line of the server's output. */
+  line(pattern: RegExp): Promise<string>;
+  /** Sends `SIGTERM`, and resolves with the exit code. */
+  end(): Promise<number | null>;
+}
+
+/** Starts a shell script whose last command is the `exec` of a server. The server is killed after three minutes. */
+export function start(script: string, cwd: string, env: NodeJS.ProcessEnv = {}): Server {
+  const child = spawn('sh', ['-c', script], {
+    cwd,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    timeout: 180_000,
+    killSignal: 'SIGKILL',
+  });
+  const ended = once(child, 'exit');
+  let output = '';
+  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
+  const endBy = async (signal: NodeJS.Signals): Promise<number | null> => {
+    child.kill(signal);
+    await ended;
+    return child.exitCode;
+  };
+  return {
+    line: (pattern) => until(() => pattern.exec(output)?.[0], { what: script, timeoutMs: 60_000 }),
+    end: () => endBy('SIGTERM'),
+    [Symbol.asyncDispose]: async () => void (await endBy('SIGKILL')),
+  };
+}
+
+export async function freePort(): Promise<number> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  server.close();
+  return port;
 }
