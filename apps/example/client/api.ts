@@ -8,7 +8,7 @@ export async function setLane(lane: LaneName, change: LaneRequest): Promise<void
   await post(`/api/lanes/${lane}`, change);
 }
 
-/** Rejects with a sentence for people. The events tell the outcome. */
+/** Rejects with a message that the page can show. The outcome arrives as an event. */
 async function post(path: string, body: object): Promise<void> {
   const headers = { 'content-type': 'application/json' };
   const response = await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) }).catch(

@@ -27,7 +27,7 @@ export function byId(id: string): HTMLElement {
   return element;
 }
 
-/** Sets a text. The document changes only if the text is another one. */
+/** Sets a text. The document changes only if the text differs. */
 export function setText(element: Element, text: string) {
   if (element.textContent !== text) element.textContent = text;
 }

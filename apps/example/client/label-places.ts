@@ -6,7 +6,7 @@ export interface Mark {
 }
 
 /**
- * On which side of its line each label is read, from left to right. A label is left out where it would cover another
+ * Puts each label to the right or the left of its line. A label is left out where it would cover another
  * one of its row.
  */
 export function placeLabels(marks: readonly Mark[], right: number): ('left' | 'right' | undefined)[] {

@@ -3,7 +3,7 @@ import type { Model } from './model.ts';
 import { html, setText } from './dom.ts';
 import { clock, short } from './format.ts';
 
-/** The events of the sentinels and the pressed buttons, the latest first. While paused, it only counts new ones. */
+/** The events of the sentinels and the pressed buttons, the latest first. A paused log only counts new events. */
 export function logView(host: HTMLElement, pause: HTMLElement): { render(model: Model): void } {
   const list = html('ol');
   host.append(list);
@@ -64,7 +64,7 @@ function line(
   return html('li', {}, time, who, html('code', {}, entry.channel), ' ', brief(entry.message));
 }
 
-/** Shortens a message: the host, if all servers are on this machine, and run ids, whose beginning is enough. */
+/** Leaves the local host out of a message, and shortens run ids. */
 function brief(message: string): string {
   return message
     .replaceAll(/\b([0-9a-f]{8})[0-9a-f]{32}\b/g, '$1…')

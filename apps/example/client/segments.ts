@@ -34,6 +34,6 @@ function remember(name: string, value: string) {
   try {
     localStorage.setItem(name, value);
   } catch {
-    // As above.
+    // The browser refuses access to its storage.
   }
 }

@@ -6,10 +6,10 @@ import type { Model } from './model.ts';
  * What became of the latest fault.
  *
  * - `idle`: nothing was broken yet.
- * - `failing-over`: it has begun, and the cluster has not settled. The clients may have moved already.
- * - `checking`: it has, and what was acknowledged until then is being looked up.
- * - `final`: all of it was; what the lanes lost is known.
- * - `refused`: it could not be done.
+ * - `failing-over`: the fault has begun, and the cluster has not settled. The clients may have moved already.
+ * - `checking`: the cluster has settled, and the acknowledged writes are being looked up.
+ * - `final`: every write was looked up, so the losses are known.
+ * - `refused`: the fault was not possible.
  */
 export type Verdict =
   | { state: 'idle' }
@@ -119,7 +119,7 @@ export function inWords(verdict: Verdict): Words {
   }
 }
 
-/** The words at once. The numbers need a settled cluster, which takes ten seconds and more. */
+/** The verdict before the numbers are known. The numbers need a settled cluster, which takes ten seconds and more. */
 function earlyWords({ title, moves, movedMs }: Fault): Words {
   const details = [`${title}: the numbers follow when every node replicates the master.`];
   if (!moves) return { tone: 'busy', headline: 'Clients write on; checking every write', details };

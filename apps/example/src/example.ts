@@ -11,10 +11,9 @@ import { type Cluster, startCluster } from '@switchmaster/testing';
 import { AppModule } from './app.module.ts';
 import { Load } from './load/load.ts';
 
-/** Options of the example. */
 export interface ExampleOptions {
   readonly host: string;
-  /** 0: any that is free. */
+  /** 0 takes a free port. */
   readonly port: number;
   /** The number of replicas at the start. */
   readonly replicas: number;
@@ -26,7 +25,6 @@ export interface ExampleOptions {
   readonly downAfterMs?: number;
 }
 
-/** An example that runs. */
 export interface Example extends AsyncDisposable {
   readonly url: string;
   readonly app: NestExpressApplication;

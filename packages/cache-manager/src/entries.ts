@@ -28,7 +28,7 @@ export interface Write {
 const fewValues = 32;
 
 /**
- * Reads and writes entries in memory, in Redis, and in the journal if Redis cannot be trusted. `read()` and
+ * Reads and writes entries in memory, in Redis, and in the journal if Redis cannot be trusted. `read()`, `write()` and
  * `deleteOne()` are not `async`, which takes more memory while they wait: cache-manager calls them for each of many
  * keys.
  */
@@ -46,9 +46,10 @@ export class Entries {
     const kept = this.#kept(name);
     if (kept !== undefined || journal.fences(name)) return Promise.resolve(this.#serve(name, kept));
     const fill = memory?.beginFill(name);
+    const serve = (text: unknown): string | undefined => this.#serve(name, this.#take(name, text, fill));
+    if (!layout.values) return guard.requestFor(['GET', name], readTimeoutMs, serve);
     const reply = guard.request(['GET', name], readTimeoutMs);
-    const value = layout.values ? reply.then((one) => this.#unpack(name, one)) : reply;
-    return value.then((text) => this.#serve(name, this.#take(name, text, fill)));
+    return reply.then((stored) => this.#unpack(name, stored)).then(serve);
   }
 
   async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
@@ -77,11 +78,13 @@ export class Entries {
    * Whether Redis has the value now. If nobody knows, the key will be deleted. If the write was not executed, the old
    * value stays.
    */
-  async write(write: Write): Promise<boolean> {
+  write(write: Write): Promise<boolean> {
     const { journal, memory, guard, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now());
     const { mark } = journal;
-    return this.#written(write.name, mark, await guard.request(this.#toSet(write), writeTimeoutMs));
+    return guard.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
+      this.#written(write.name, mark, reply),
+    );
   }
 
   async writeMany(writes: readonly Write[]): Promise<boolean[]> {
@@ -104,8 +107,11 @@ export class Entries {
   deleteOne(name: string, prefix: string): Promise<boolean> {
     const { memory, guard, writeTimeoutMs } = this.#options;
     memory?.deleted(name);
-    const reply = guard.request(['UNLINK', name], writeTimeoutMs);
-    return reply.then((one) => this.#unlinked([name], prefix, one) > 0);
+    return guard.requestFor(
+      ['UNLINK', name],
+      writeTimeoutMs,
+      (reply) => this.#unlinked([name], prefix, reply) > 0,
+    );
   }
 
   /** How many of the entries there were. If too many deletes fail, the namespace with this `prefix` is cleared. */

@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 
 /**
- * What `promise` gives, unless `signal` fires first.
+ * Settles as `promise` does, unless `signal` aborts first.
  *
  * @throws SwitchmasterError `TIMED_OUT` with `diagnosis` at a timeout; the signal's own reason at any other abort.
  */

@@ -67,7 +67,7 @@ function startProgram(command: string, columns: number): Running {
   return running;
 }
 
-/** Such addresses as a reader knows, in place of those of this machine. */
+/** Example addresses, in place of this machine's. */
 function familiarAddresses({ nodes, sentinels }: Cluster): Map<string, string> {
   return new Map([
     // It stands in a column with them.
@@ -78,7 +78,7 @@ function familiarAddresses({ nodes, sentinels }: Cluster): Map<string, string> {
 }
 
 async function draw(command: string, output: string): Promise<void> {
-  // What is drawn again and again begins with the name each time: only the last picture stays on a terminal.
+  // Each redrawn picture begins with the name. Only the last picture stays on a terminal.
   const shown = output.slice(output.lastIndexOf(`\u001B[1m${cluster.name}`));
   await writeFile(
     new URL(`${command}.svg`, folder),

@@ -1,6 +1,6 @@
 /**
- * `-h host` is a host, as in redis-cli: a check that ended with help and 0 would look healthy. Alone, `-h` asks for help, as everywhere
- * else.
+ * `-h host` names a host, as in redis-cli. Otherwise a health check would print help and exit with 0. A lone `-h` asks
+ * for help.
  */
 export function asInRedisCli(argv: readonly string[]): string[] {
   if (argv[0] === 'complete') return [...argv];

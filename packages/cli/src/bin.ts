@@ -8,7 +8,7 @@ import { printable } from './quote.ts';
 
 const interrupt = new AbortController();
 const unread = new AbortController();
-// Each connection listens to them.
+// Each connection listens to these signals.
 setMaxListeners(0, interrupt.signal, unread.signal);
 const context = processContext(interrupt.signal, unread.signal);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -18,12 +18,12 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     interrupt.abort();
   });
 }
-/** What has to run goes on without its log. */
+/** A service goes on when its log cannot be written. */
 const isService = ['guard', 'proxy'].includes(process.argv[2] ?? '');
 let isTold = false;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   unread.abort();
-  // A pipe that is closed or a terminal that is gone has seen enough; a disk that is full has not.
+  // A closed pipe or terminal is no error. A full disk is one.
   if (error.code === 'EPIPE' || error.code === 'EIO' || isTold) return;
   isTold = true;
   process.stderr.write(`error: the result cannot be written: ${error.message}\n`);

@@ -7,7 +7,7 @@ interface Consent {
   readonly yes?: boolean | undefined;
 }
 
-/** Scripts say `--yes`: told at once, before anything is dialled. */
+/** Refuses a script without `--yes`, before anything is dialled. */
 export function requireConsent({ stdin }: Context, { yes }: Consent): void {
   if (yes !== true && stdin.isTTY !== true)
     throw new UsageError('expected --yes, since there is no terminal to ask on');

@@ -1,11 +1,8 @@
-import type { ConnectionOptions as TlsOptions } from 'node:tls';
 import {
-  addressKey,
   createServers,
   formatAddress,
   isSwitchmasterError,
-  parseAddress,
-  type NodeAddress,
+  setting,
   type ServerOptions,
 } from '@switchmaster/core';
 import type { Command } from 'commander';
@@ -17,16 +14,15 @@ import {
 import { fileName, settingsFromFile } from './connection/file.ts';
 import { addConnectionFlags, defaultTimeoutMs, flagOf, settingsFromFlags } from './connection/flags.ts';
 import { Origins, type Path } from './connection/origin.ts';
-import { below, beneath, nameIn } from './connection/home.ts';
+import { below, commonBelow, nameIn } from './connection/home.ts';
 import { asSentinelUrl, findNames, isPlainUrl, leadsToSentinel } from './connection/names.ts';
 import type { ConnectionOptions, Reach } from './connection/reach.ts';
 import { Secrets } from './connection/secret.ts';
 import { mergeSettings, type Kind, type Settings } from './connection/settings.ts';
 import type { Context } from './context.ts';
-import { UsageError } from './errors.ts';
+import { asUsage, UsageError } from './errors.ts';
 import { quote } from './quote.ts';
 import { explainRefusal } from './refusal.ts';
-import { readText } from './text-file.ts';
 
 export type { ConnectionOptions } from './connection/reach.ts';
 
@@ -36,10 +32,7 @@ export function addConnectionOptions(command: Command): Command {
   return command;
 }
 
-/**
- * Flags before environment before file. All is checked here, before anything is dialled but the sentinels, which are asked for the
- * name where none is given.
- */
+/** Reads the options for one master. Flags go before the environment, and the environment before the file. */
 export async function readConnectionOptions(command: Command, context: Context): Promise<ConnectionOptions> {
   const [first, ...others] = await readEveryConnection(command, context);
   if (first && others.length === 0) return first;
@@ -47,7 +40,7 @@ export async function readConnectionOptions(command: Command, context: Context):
   throw new UsageError(`say which master, with --name: ${names}`);
 }
 
-/** The same for every master that the sentinels watch, where no name is given. */
+/** Reads the options for the named master. Without a name, it asks the sentinels for all their masters. */
 export async function readEveryConnection(
   command: Command,
   context: Context,
@@ -56,7 +49,7 @@ export async function readEveryConnection(
   const secrets = new Secrets(context);
   const timeoutMs = settings.timeoutMs ?? defaultTimeoutMs;
   const reach = {
-    sentinels: whereabouts(settings),
+    sentinels: locationOf(settings),
     // One after the other: both may ask stdin for a password.
     sentinel: await serverOptions('sentinel', settings, secrets, origins),
     node: await serverOptions('node', settings, secrets, origins),
@@ -99,7 +92,7 @@ interface Read {
 }
 
 async function readSettings(command: Command, context: Context): Promise<Read> {
-  const { config: flagged, ...flags } = settingsFromFlags(command);
+  const { config: flagged, ...flags } = asUsage(() => settingsFromFlags(command));
   const { config, ...environment } = settingsFromEnvironment(context.env);
   const above = mergeSettings([environment, flags]);
   const file = await settingsFromFile(flagged ?? config, above);
@@ -107,7 +100,7 @@ async function readSettings(command: Command, context: Context): Promise<Read> {
   const note = (line: string): void => void context.stderr.write(`${line}\n`);
   const own = [below(above, file, note), below(flags, variables, note), { settings: flags, nameOf: flagOf }];
   const common = { ...variables, settings: settingsFromCommonVariables(context.env) };
-  const sources = [beneath(mergeSettings(own.map(({ settings }) => settings)), common), ...own];
+  const sources = [commonBelow(mergeSettings(own.map(({ settings }) => settings)), common), ...own];
   const origins = new Origins(sources);
   context.translate = (message) => explainRefusal(origins.translate(message));
   const auth = context.env['REDISCLI_AUTH'];
@@ -117,7 +110,7 @@ async function readSettings(command: Command, context: Context): Promise<Read> {
   };
 }
 
-function whereabouts({ url, sentinels }: Settings): NonNullable<Settings['sentinels']> {
+function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentinels']> {
   if (url !== undefined && sentinels !== undefined)
     throw new UsageError('expected a URL or a list of sentinels, got both');
   if (url === undefined && sentinels === undefined) {
@@ -133,41 +126,22 @@ async function serverOptions(
   secrets: Secrets,
   origins: Origins,
 ): Promise<ServerOptions> {
-  const { username, passwordFile, tls, ca, cert, key, servername } = settings;
-  // A URL has its own.
+  const { username, passwordFile } = settings;
+  // The password of a URL goes before `auth`.
   const password = settings.password ?? (url?.includes('@') ? undefined : auth);
   const where = (path: Path): string => origins.of(path) ?? path;
-  const pem = async (file: string | undefined, name: 'ca' | 'cert' | 'key'): Promise<string | undefined> =>
-    file === undefined ? undefined : await readText(file, where(`${kind}.${name}`));
-  const given: TlsOptions = {
-    ca: await pem(ca, 'ca'),
-    cert: await pem(cert, 'cert'),
-    key: await pem(key, 'key'),
-    servername,
-  };
-  const options = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
+  const tls = asUsage(() => setting.tls(settings, (key) => where(`${kind}.${key}`)));
   return {
     username,
     password:
       passwordFile === undefined ? password : await secrets.read(passwordFile, where(`${kind}.passwordFile`)),
-    tls: (tls ?? Object.keys(options).length > 0) ? options : false,
+    tls,
   };
 }
 
-function addressMap(
-  mappings: Readonly<Record<string, string>>,
-  origins: Origins,
-): (address: NodeAddress) => NodeAddress {
-  const parse = (text: string, from: string): NodeAddress => {
-    try {
-      return parseAddress(text, 6379);
-    } catch (cause) {
-      const names = (value: unknown): boolean => value instanceof Object && Object.hasOwn(value, from);
-      throw new UsageError(`${origins.of('mapAddress', names)}: ${(cause as Error).message}`, { cause });
-    }
-  };
-  const map = new Map(
-    Object.entries(mappings).map(([from, to]) => [addressKey(parse(from, from)), parse(to, from)]),
-  );
-  return (address) => map.get(addressKey(address)) ?? address;
+function addressMap(mappings: Readonly<Record<string, string>>, origins: Origins): Reach['mapAddress'] {
+  const where = (from: string): string =>
+    origins.of('mapAddress', (value) => value instanceof Object && Object.hasOwn(value, from)) ??
+    'mapAddress';
+  return asUsage(() => setting.addressMap(mappings, where));
 }

@@ -9,7 +9,7 @@ export interface Stream {
   write(text: string): unknown;
 }
 
-/** The world around one run of the program. Commands touch nothing of `process` but through this. */
+/** The surroundings of one run. Commands use this in place of `process`. */
 export interface Context {
   readonly stdin: Readable & { readonly isTTY?: boolean | undefined };
   readonly stdout: Stream;
@@ -34,7 +34,7 @@ export function processContext(signal: AbortSignal, unread: AbortSignal): Contex
   return { stdin, stdout, stderr, env, signal, unread, ...beginning };
 }
 
-/** What commands set, before any of them has run. */
+/** The initial values of the fields that commands set. */
 export const beginning: Pick<Context, 'exitCode' | 'mustFinish' | 'hasSharedPassword' | 'translate'> = {
   exitCode: exitCodes.ok,
   mustFinish: false,

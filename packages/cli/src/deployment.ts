@@ -16,13 +16,13 @@ import { parseInfo, toAddress, toRow, toRows, toTexts } from './replies.ts';
 /** A sentinel or node, and the connection to it or why there is none. */
 export interface Member {
   readonly kind: ServerKind;
-  /** What it is known by: as it was configured here, or as it is announced. */
+  /** The configured or announced address. */
   readonly address: NodeAddress;
   readonly connection: ServerConnection | undefined;
   readonly error: Error | undefined;
 }
 
-/** Everybody who belongs to a master name, with an open connection to all who can be reached. */
+/** All servers of a master name, with an open connection to each one in reach. */
 export interface Deployment extends Disposable {
   readonly name: string;
   readonly servers: Servers;
@@ -31,7 +31,7 @@ export interface Deployment extends Disposable {
   readonly nodes: readonly Member[];
 }
 
-/** No deployment has more; what sentinels say is not believed without end. */
+/** A limit for sentinels that name servers without end. No real deployment has more. */
 const maxMembers = 256;
 
 /** @throws SwitchmasterError `INVALID_OPTION` where the options name nodes without Sentinel. */
@@ -80,7 +80,7 @@ export async function ask(
 
 type Open = (kind: ServerKind, addresses: readonly NodeAddress[]) => Promise<Member[]>;
 
-/** Round after round: those who were named in the last one are asked in the next. */
+/** Each round asks the sentinels that were named in the round before. */
 async function findSentinels(
   servers: Servers,
   open: Open,
@@ -127,7 +127,7 @@ async function findSentinels(
   return { sentinels, nodeAddresses: [...nodes.values()] };
 }
 
-/** A server that answers, and does not tell. */
+/** A server that answers with an error. */
 interface Refusal {
   readonly address: NodeAddress;
   readonly reply: ReplyError;
@@ -150,7 +150,7 @@ const silent: Neighbours = {
   ...{ masters: [], replicas: [], peers: [] },
 };
 
-/** What a sentinel says of others; nothing where it cannot be asked, or may not be. */
+/** The servers that a sentinel names. Empty if the sentinel is unreachable or refuses. */
 async function askAround({ connection }: Member, name: string): Promise<Neighbours> {
   if (!connection) return silent;
   const replies = await Promise.all([
@@ -179,7 +179,7 @@ async function askAround({ connection }: Member, name: string): Promise<Neighbou
   };
 }
 
-/** Connects to a server. Whoever lets nobody in says so in answer to the first question. */
+/** Connects to a server. A server that accepts no client shows that only in its first reply. */
 export async function openMember(
   servers: Servers,
   kind: ServerKind,

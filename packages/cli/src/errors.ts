@@ -3,12 +3,21 @@ import { CommanderError } from 'commander';
 import type { Context } from './context.ts';
 import { exitCodes, type ExitCode } from './exit-code.ts';
 
-/** Something that the user gave is wrong: one line says where it was given, what was expected and what came. */
+/** Wrong input. The message is one line: where the value was given, what was expected and what came. */
 export class UsageError extends Error {
   override readonly name: string = 'UsageError';
 }
 
-/** The exit code that an error stands for. */
+/** Runs one of core's readers of settings. Its error names a flag or a variable, which needs no backticks here. */
+export function asUsage<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (cause) {
+    if (!isSwitchmasterError(cause)) throw cause;
+    throw new UsageError(cause.message.replace(/^`(.*?)`: /s, '$1: '), { cause });
+  }
+}
+
 export function exitCodeOf(error: unknown, interrupt: AbortSignal): ExitCode {
   // Help and the version end a run in this way, too.
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
@@ -18,7 +27,7 @@ export function exitCodeOf(error: unknown, interrupt: AbortSignal): ExitCode {
   return error.code === 'INVALID_OPTION' ? exitCodes.usage : exitCodes.unreachable;
 }
 
-/** Core names its own options; ours are told in the words of the user already. */
+/** Messages of core name options, which are translated into flags and variables. */
 export function messageOf(error: unknown, { translate }: Pick<Context, 'translate'>): string {
   if (isSwitchmasterError(error)) return translate(error.message);
   return error instanceof Error ? error.message : String(error);

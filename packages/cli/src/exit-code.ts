@@ -1,8 +1,7 @@
 /** How a command ends. Scripts depend on these numbers: they never change their meaning. */
 export const exitCodes = {
-  /** Everything is fine. */
   ok: 0,
-  /** It ran, and what it found or did is not as it should be. */
+  /** The command found a problem, or failed. */
   failed: 1,
   /** The command line, the environment or the config file is wrong; nothing was done. */
   usage: 2,

@@ -8,7 +8,7 @@ import {
   type Servers,
 } from '@switchmaster/core';
 
-/** A server that is asked again and again. A connection that was lost, as a promotion ends all, is made anew. */
+/** A connection to one server that dials again when needed, since a promotion ends all connections. */
 export class Line implements Disposable {
   readonly address: NodeAddress;
   /** `host:port`, for messages. */

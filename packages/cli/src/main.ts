@@ -65,7 +65,7 @@ export async function run(argv: readonly string[], context: Context): Promise<Ex
     const exitCode = exitCodeOf(error, context.signal);
     if (exitCode === exitCodes.ok) return exitCode;
     const message = messageOf(error, context);
-    // Commander has said it already.
+    // Commander has printed its own error already.
     if (!(error instanceof CommanderError) && exitCode !== exitCodes.interrupted)
       context.stderr.write(`error: ${printable(message)}\n`);
     if (argv.includes('--json'))

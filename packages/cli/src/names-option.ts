@@ -1,6 +1,6 @@
 import { Option } from 'commander';
 
-/** What can be named: `quorum`, and what it stands for. */
+/** A name such as `quorum`, and its description. */
 export interface Named {
   readonly name: string;
   readonly summary: string;
@@ -16,7 +16,7 @@ export class NamesOption extends Option {
   }
 }
 
-/** What a word that is being typed may become: the names before its last comma, and one more. The shell filters. */
+/** The completions of a word: the names before its last comma, and one more name. The shell filters them. */
 export function continueNames(word: string, known: readonly Named[]): Named[] {
   const typed = word.split(',').slice(0, -1);
   return known

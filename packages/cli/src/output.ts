@@ -8,7 +8,7 @@ export const helpWidth: number = 100;
 /** The colours of a stream, or functions that leave the text as it is. */
 export type Colors = ReturnType<typeof createColors>;
 
-/** What a command says, in the form that was asked for. */
+/** A command's output, as text or as JSON. */
 export interface Output {
   readonly format: 'text' | 'json';
   /** Of stdout. */
@@ -23,7 +23,7 @@ export interface Output {
   text(text: string): void;
   /** The result as one line of JSON, on stdout; silent without `--json`. */
   json(value: unknown): void;
-  /** What is no result: progress, warnings, questions. Always on stderr. */
+  /** Progress, warnings and questions, always on stderr. */
   note(text: string): void;
   /** What is being done, on a terminal only. The next text or note takes its place. */
   progress(text: string): void;

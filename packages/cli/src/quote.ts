@@ -1,9 +1,9 @@
-/** Where a text from outside stands. The prompt of redis-cli and configuration files take words in the same way. */
+/** The destination of an untrusted text. redis-cli and configuration files split words alike. */
 export type Place = 'shell' | 'redis-cli' | 'config' | 'terminal';
 
 /**
- * Writes a text from outside so that it is what it was, and nothing else, in the place where it stands: one word in a shell, in
- * redis-cli and in a configuration file; in a terminal, text that moves nothing and hides nothing.
+ * Escapes an untrusted text. It becomes one word for a shell, redis-cli or a configuration file. In a terminal, it
+ * cannot move or hide other text.
  */
 export function quote(text: string, place: Place): string {
   if (place === 'terminal') return text.replaceAll(unseen, codePoint);
@@ -14,7 +14,7 @@ export function quote(text: string, place: Place): string {
   return `"${escape(text, '"')}"`;
 }
 
-/** Several lines with colours of ours, ready for a terminal. Whatever else moves or hides text is shown as in `quote()`. */
+/** Escapes lines for a terminal as `quote()` does, but keeps our colours. */
 export function printable(text: string): string {
   return text
     .split(ours)
@@ -36,7 +36,7 @@ export function literalPattern(name: string): string {
   return name.replaceAll(/[*?[]/g, '[$&]').replaceAll('\\', String.raw`\\`);
 }
 
-/** What a terminal acts upon or does not show: control characters, line ends, marks of direction, and what has no width. */
+/** Characters that a terminal obeys or hides: controls, line ends, direction marks and zero-width characters. */
 const unseen =
   /[\p{Cc}\p{Zl}\p{Zp}\u{AD}\u{61C}\u{180E}\u{200B}\u{200E}\u{200F}\u{202A}-\u{202E}\u{2060}-\u{206F}\u{FEFF}\u{E0000}-\u{E007F}]/gu;
 
@@ -44,7 +44,7 @@ const unseen =
 const sequence = '\u001B';
 const ours = new RegExp(`(\n|${sequence}\\[(?:[012]|22|3\\d|90)m)`);
 
-/** What is one word as it stands. */
+/** A word that needs no quotes. */
 const plain = { shell: /^[\w.:/@%+,=-]+$/, 'redis-cli': /^[^\s"'\\]+$/, config: /^[^\s"'\\]+$/ };
 
 function codePoint(character: string): string {
@@ -52,7 +52,7 @@ function codePoint(character: string): string {
   return code < 256 ? byte(code) : String.raw`\u{${code.toString(16)}}`;
 }
 
-/** Bytes are the one way to write what is not seen that a shell and a server both read. */
+/** Escaped bytes are the only spelling of invisible characters that both a shell and a server read. */
 function escape(text: string, quotes: string): string {
   return text
     .replaceAll(/["'\\]/g, (one) => (one === quotes || one === '\\' ? `\\${one}` : one))

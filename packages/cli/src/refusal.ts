@@ -12,7 +12,7 @@ export function sayRefusal(code: string): string {
   return meaning === undefined ? code : `${meaning} (${code})`;
 }
 
-/** A message of core's, which gives the code alone. */
+/** Explains the code of a refusal in a message of core. */
 export function explainRefusal(message: string): string {
   return message.replace(/refused us with (\w+)/, (_, code: string) => `refused us: ${sayRefusal(code)}`);
 }

@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { inspect } from 'node:util';
 import { selfSignedCertificate } from '@switchmaster/testing';
 import { Command } from 'commander';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -153,6 +154,12 @@ describe('where the deployment is', () => {
       { SWITCHMASTER_URL: 'redis+sentinel://s9/of-env' },
       'of-env',
     ],
+    [
+      'of a plain node is its address, whatever the environment and the file say',
+      ['-u', 'redis://127.0.0.1:1'],
+      { SWITCHMASTER_NAME: 'm' },
+      '127.0.0.1:1',
+    ],
   ])('a name %s', async (_, flags, env, name) => {
     const SWITCHMASTER_CONFIG = await file('named.json', { name: 'of-file' });
     expect(await read(flags, { ...env, SWITCHMASTER_CONFIG })).toMatchObject({ name });
@@ -216,6 +223,7 @@ describe('a config file of another deployment', () => {
       undefined,
     ],
     ['a flag names one of the same', ours, ['-s', 's2:26379'], {}, 'secret'],
+    ['a URL in --sentinel names others', ours, ['-s', 'redis+sentinel://s9/m'], {}, undefined],
     ['a URL names a node', ours, ['-u', 'redis://s9'], {}, undefined],
     ['it names no deployment', { ...ours, sentinels: undefined }, ['-s', 's9'], {}, 'secret'],
     ['nobody names another', ours, [], {}, 'secret'],
@@ -495,6 +503,20 @@ describe('what is wrong is told at once, and where it was given', () => {
     await expect(read([...least, '-c', config])).rejects.toThrow(
       /^(?!.*hunter2).*`node.password`: expected a text$/,
     );
+  });
+
+  const pem = '-----BEGIN PRIVATE KEY-----\nhunter2\n-----END PRIVATE KEY-----\n';
+  it.each<[string, string[], Record<string, string>, object]>([
+    ['--node-key', ['--node-key', pem], {}, {}],
+    ['--node-password-file', ['--node-password-file', pem], {}, {}],
+    ['the config file', ['--config', pem], {}, {}],
+    ['SWITCHMASTER_SENTINEL_KEY', [], { SWITCHMASTER_SENTINEL_KEY: pem }, {}],
+    ['`node.key`', [], {}, { node: { key: pem } }],
+  ])('a PEM text as %s is not shown', async (where, flags, env, config) => {
+    const SWITCHMASTER_CONFIG = await file('pem.json', config);
+    const printed = await read([...least, ...flags], { ...env, SWITCHMASTER_CONFIG }).catch(inspect);
+    expect(printed).toContain(`${where}: expected the path of a file, got a PEM text`);
+    expect(printed).not.toContain('hunter2');
   });
 
   it('a password from a terminal would be seen', async () => {

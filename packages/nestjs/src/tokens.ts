@@ -1,4 +1,3 @@
-/** The name of a connection without a name. */
 export const defaultConnectionName = 'default';
 
 /** Names a client: the one of a connection, or one that was registered with `forFeature()`. */

@@ -67,14 +67,17 @@ test('the program counts visits', async () => {
 });
 
 test('the cache keeps a value', async () => {
-  await using running = await start([await moduleOf('createStore')]);
+  await using running = await start([
+    await moduleOf(itsStart),
+    await moduleOf('createStore', 'CachingModule'),
+  ]);
   const cache = running.app.get<Cache>('CACHE_MANAGER', anywhere);
   await cache.set('user:1', 'Ada');
   expect(await cache.get('user:1')).toBe('Ada');
 });
 
-test.each(['forRootAsync', 'EventEmitter2'])('the application with %s reaches Redis', async (words) => {
-  await using running = await start([await moduleOf(words)]);
+test('the connection of forRootAsync() reaches Redis', async () => {
+  await using running = await start([await moduleOf('forRootAsync', 'connection')]);
   expect(await running.app.get<Redis>(getRedisToken(), anywhere).ping()).toBe('PONG');
 });
 
@@ -86,7 +89,7 @@ test('clients of one connection share its data', async () => {
 });
 
 test('the queue takes a job', async () => {
-  await using running = await start([await moduleOf('BullModule')]);
+  await using running = await start([await moduleOf(itsStart), await moduleOf('BullModule', 'QueueModule')]);
   const job = await running.app.get<Queue>(getQueueToken('letters'), anywhere).add('letter', { to: 'Ada' });
   expect(await job.getState()).toBe('waiting');
 });

@@ -10,7 +10,7 @@ const stages: readonly (readonly [Stage, from: readonly Moment[], to: Moment])[]
   ['promotion', ['selectedAt'], 'promotedAt'],
   ['move', ['promotedAt'], 'movedAt'],
   ['hold', ['heldAt'], 'movedAt'],
-  // A planned failover begins with the choice.
+  // A planned failover begins when the leader chooses a replica.
   ['all', ['downAt', 'selectedAt'], 'movedAt'],
 ];
 

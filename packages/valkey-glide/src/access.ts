@@ -5,7 +5,7 @@ export type Security = Pick<GlideClientConfiguration, 'credentials' | 'useTLS' |
 type Advanced = NonNullable<GlideClientConfiguration['advancedConfiguration']>;
 type Certificates = NonNullable<Advanced['tlsAdvancedConfiguration']>;
 
-/** What a resolver that is made for this client needs of its options. */
+/** The client's credentials and TLS options, for a resolver that is made for it. */
 export function serverOptionsOf({ credentials, useTLS, advancedConfiguration }: Security): ServerOptions {
   const { insecure = false, rootCertificates } = advancedConfiguration?.tlsAdvancedConfiguration ?? {};
   const ca = rootCertificates === undefined ? {} : { ca: String(rootCertificates) };

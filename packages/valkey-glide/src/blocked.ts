@@ -31,7 +31,7 @@ export class Blocked {
     }
   }
 
-  /** Ends them, when their client is closed. */
+  /** Ends the waiting commands when their client is closed. */
   async end(resolver: Resolver): Promise<void> {
     const connections = [...this.#connections.values()];
     if (connections.length === 0) return;

@@ -9,5 +9,5 @@ export interface Call {
   readonly words?: readonly GlideString[] | undefined;
 }
 
-/** What becomes of a call, so that another server or connection can take over. */
+/** Runs a call in such a way that another server or connection can take over. */
 export type Rule = (following: Following, call: Call) => Promise<unknown>;

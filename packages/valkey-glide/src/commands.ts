@@ -7,7 +7,7 @@ import type { Following } from './following.ts';
 import { invoke } from './invoke.ts';
 import { scan } from './scans.ts';
 
-/** Commands that leave something with their connection, or have it from there. */
+/** Commands that change the state of their connection, or depend on it. */
 const rules: readonly (readonly [commands: RegExp, rule: Rule])[] = [
   [/^[hsz]?scan$/i, scan],
   [

@@ -4,7 +4,7 @@ import { ClosingError, ConnectionError, RequestError, TimeoutError } from '@valk
 /** GLIDE puts the code of a server's error into its own words. */
 const refusals = /(?:^|- )(?:READONLY|(?:BUSY)?LOADING(?:ERROR)?|MASTERDOWN)\b/i;
 
-/** What is wrong with the credentials stays wrong. */
+/** Another attempt does not cure wrong credentials. */
 const lasting = /\b(?:WRONGPASS|NOAUTH|NOPERM|AuthenticationFailed)\b/i;
 
 /** What an error of GLIDE says of the master. */

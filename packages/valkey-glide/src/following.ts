@@ -89,7 +89,7 @@ export class Following {
     );
   }
 
-  /** The next client has to know it, too. */
+  /** The next client needs the new password, too. */
   changePassword(password: string): void {
     this.#options = { ...this.#options, credentials: { ...this.#options.credentials, password } };
   }

@@ -15,7 +15,7 @@ export function clientOf(following: Following): GlideClient {
   return Object.create(methods, { [followingOf]: { value: following } }) as GlideClient;
 }
 
-/** What is done here, and not by the client of one master. */
+/** The methods that are not simply passed on to the current master's client. */
 const own = {
   close(this: Followed, message?: string): void {
     this[followingOf].close(message);

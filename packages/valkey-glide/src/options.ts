@@ -1,6 +1,6 @@
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 
-/** What the resolver decides. */
+/** The options that the resolver replaces. */
 type Decided = 'addresses' | 'addressResolver' | 'nodeDiscoveryMode' | 'readOnly';
 
 /** GLIDE's own options, without those that say where to connect. */

@@ -4,7 +4,7 @@ const { Exact: exact, Pattern: pattern } = GlideClientConfiguration.PubSubChanne
 
 type Channels = NonNullable<GlideClientConfiguration['pubsubSubscriptions']>['channelsAndPatterns'];
 
-/** What a program has told its connection, and what the next one has to be told again. */
+/** The database and the subscriptions of a program, which each new connection is told again. */
 export class Session {
   #database: number | undefined;
   readonly #subscribed: readonly [Set<string>, Set<string>];

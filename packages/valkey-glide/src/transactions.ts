@@ -32,7 +32,7 @@ export class Transactions {
     return this.#run(({ client }) => client.unwatch());
   }
 
-  /** A transaction gives `null` where its keys are watched no more, as where one of them was changed. */
+  /** A transaction gives `null` if its keys are no longer watched, as if a key had changed. */
   exec(...[batch, ...options]: Parameters<Connected['client']['exec']>): Promise<unknown> {
     const watchers = batch.isAtomic ? this.#watchers : [];
     if (batch.isAtomic) this.#watchers = [];

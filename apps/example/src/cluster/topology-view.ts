@@ -49,7 +49,7 @@ function textOf(address: NodeAddress | undefined): string | null {
   return address ? formatAddress(address) : null;
 }
 
-/** Whether the page would show the same. */
+/** Whether two topologies give the same picture. */
 export function isSameView(a: Topology, b: Topology): boolean {
   return JSON.stringify({ ...a, at: 0 }) === JSON.stringify({ ...b, at: 0 });
 }

@@ -62,7 +62,7 @@ export class TopologyWatch implements OnModuleInit, OnModuleDestroy {
     await this.#loops;
   }
 
-  /** A fault begins or ends, so it has to be found out again whether the cluster is settled. */
+  /** A fault begins or ends, so the cluster may no longer be settled. */
   disturb(): void {
     this.#disturbances += 1;
     this.#settled = false;

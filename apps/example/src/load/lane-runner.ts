@@ -14,13 +14,13 @@ const hungAfterMs = 5000;
  */
 const maxUnverified = 200_000;
 
-/** The time from a start to its stop. */
+/** One run of a lane, from its start to its stop. */
 interface Run {
   /** `undefined` while the client connects. */
   work?: Work;
 }
 
-/** Is told the results of a lane. */
+/** Receives the results of a lane. */
 export interface LaneRecorder {
   operation(lane: LaneName, outcome: 'acknowledged' | 'failed', ms: number): void;
   lost(lane: LaneName, count: number): void;
@@ -80,7 +80,7 @@ export class LaneRunner {
     this.#run = undefined;
   }
 
-  /** A fault begins, and the count for it starts anew. */
+  /** Resets the counts since the latest fault. */
   noteFault(): void {
     this.#tally.noteFault();
   }

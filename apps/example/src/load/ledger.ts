@@ -17,7 +17,7 @@ export class Ledger {
     return this.#entries.length;
   }
 
-  /** How many of them were acknowledged. */
+  /** How many writes in the ledger were acknowledged. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
@@ -27,7 +27,7 @@ export class Ledger {
     if (entry.acknowledged) this.#acknowledged += 1;
   }
 
-  /** The oldest writes, up to those that ended at `upTo`. They stay until they are dropped. */
+  /** The oldest writes that had ended by `upTo`. They stay until they are dropped. */
   oldest(count: number, upTo: number): readonly LedgerEntry[] {
     return this.#entries.slice(0, count).filter(({ at }) => at <= upTo);
   }

@@ -1,4 +1,4 @@
-/** Begins an operation, and says how often. */
+/** An operation and its rate. */
 export interface PacerOptions {
   readonly ratePerSecond: () => number;
   /** Returns `false` if there is no room for another operation. */
@@ -6,10 +6,10 @@ export interface PacerOptions {
 }
 
 const tickMs = 5;
-/** After a standstill, the operations of this time are made up for. */
+/** After the process stood still, the pacer catches up on this much time at most. */
 const catchUpMs = 50;
 
-/** Begins operations at a steady rate, as long as there is room. Those without room are left out for good. */
+/** Begins operations at a steady rate, and skips an operation if too many are pending. */
 export class Pacer {
   readonly #options: PacerOptions;
   #timer: NodeJS.Timeout | undefined;

@@ -13,7 +13,7 @@ export interface TwoTotals {
   readonly sinceFault: Totals;
 }
 
-/** A fault may also lose the writes that were acknowledged in this time before it. */
+/** A lost write counts for a fault even if it was acknowledged this long before the fault. */
 const replicationMs = 1000;
 
 /** Counts the outcomes of a lane's operations, since the start and since the latest fault. */
@@ -45,7 +45,7 @@ export class Tally {
     this.#sinceFault.lost += acknowledgedAt.filter((at) => at > this.#faultAt - replicationMs).length;
   }
 
-  /** A fault begins, and the count for it starts anew. */
+  /** Resets the counts since the latest fault. */
   noteFault(): void {
     this.#faultAt = Date.now();
     this.#sinceFault = nothing();

@@ -50,7 +50,7 @@ export interface LaneState {
   readonly name: LaneName;
   /** For headings: `@switchmaster/ioredis`. */
   readonly title: string;
-  /** One sentence: what it does, in the words of a user. */
+  /** One sentence that describes the client. */
   readonly description: string;
   /** `false`: a client's own Sentinel support, for contrast. */
   readonly ours: boolean;
@@ -59,7 +59,7 @@ export interface LaneState {
   readonly enabled: boolean;
   /** How many operations begin in a second, as long as fewer than `maxPending` are unanswered. */
   readonly ratePerSecond: number;
-  /** Operations with no answer yet, beyond which none begins. */
+  /** No operation begins while this many are unanswered. */
   readonly maxPending: number;
   /** Since the application started. */
   readonly totals: Totals;
@@ -152,7 +152,7 @@ export interface Topology {
   readonly at: number;
   /** The master's name, as the sentinels call it. */
   readonly name: string;
-  /** The resolver's: `holding` traffic, or moved and `provisional` until the sentinels agree. */
+  /** The resolver's phase: `holding` traffic, or moved and `provisional` until the sentinels agree. */
   readonly phase: 'discovering' | 'following' | 'holding' | 'provisional' | 'closed';
   /** The node that the resolver's clients are on. */
   readonly master: string | null;
@@ -165,13 +165,13 @@ export interface Topology {
   readonly settled: boolean;
   /** Why a fault is not possible now. */
   readonly obstacles: Readonly<Partial<Record<FaultName, string>>>;
-  /** Always the same ones in the same order. */
+  /** The members and their order never change. */
   readonly nodes: readonly NodeView[];
-  /** Always the same ones in the same order. */
+  /** The members and their order never change. */
   readonly sentinels: readonly SentinelView[];
 }
 
-/** Of a process: `dead` was killed, `frozen` was stopped by SIGSTOP. */
+/** A `dead` process was killed, and a `frozen` process was stopped by SIGSTOP. */
 export type ProcessState = 'running' | 'frozen' | 'dead';
 
 export interface NodeView {
@@ -230,7 +230,7 @@ export interface PhaseMessage {
 export interface SentinelEventMessage {
   readonly type: 'sentinel-event';
   readonly at: number;
-  /** Its address. */
+  /** The sentinel's address. */
   readonly sentinel: string;
   /** `+sdown`, `+switch-master`, … */
   readonly channel: string;
@@ -267,11 +267,11 @@ export interface FaultReport {
   readonly id: number;
   readonly at: number;
   readonly fault: FaultName;
-  /** Which nodes or sentinels; of `failover` the old master. */
+  /** The affected nodes or sentinels. The target of a `failover` is the old master. */
   readonly targets: readonly string[];
-  /** `done`: it has happened, such as the process is gone; of `failover`: there is another master. */
+  /** `done`: the fault has taken effect. A `failover` is done when there is another master. */
   readonly state: 'begun' | 'done' | 'failed';
-  /** Of `failed`: why, in one sentence. */
+  /** Why the fault has failed, in one sentence. */
   readonly reason?: string;
 }
 

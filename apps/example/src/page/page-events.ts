@@ -23,7 +23,7 @@ export class PageEvents {
     for (const listener of this.#listeners) listener(news);
   }
 
-  /** Returns its own undo. */
+  /** Returns a function that removes the listener. */
   subscribe(listener: (news: News) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

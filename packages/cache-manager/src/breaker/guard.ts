@@ -98,19 +98,25 @@ export class Guard {
 
   /** The reply to one command, {@link undone} or {@link unknown}; never rejects. */
   request(command: readonly string[], limitMs: number): Promise<unknown> {
-    if (this.#isBypassed(limitMs)) return Promise.resolve(this.#bypass());
+    return this.requestFor(command, limitMs, (reply) => reply);
+  }
+
+  /** Resolves with what `use` makes of that reply, and takes a promise less than `request().then(use)`. */
+  requestFor<T>(command: readonly string[], limitMs: number, use: (reply: unknown) => T): Promise<T> {
+    if (this.#isBypassed(limitMs)) return Promise.resolve(this.#bypass()).then(use);
     this.#underWay++;
     // Not `async`, which takes more memory while it waits: there may be 100,000 at once.
     return this.link.request(command, limitMs).then(
       (reply) => {
         this.#succeeded();
         this.#ended();
-        return reply;
+        return use(reply);
       },
       (error: unknown) => {
         const reply = this.#failed(error, command);
         this.#ended();
-        return reply;
+        // All failures of this turn reach the breaker first.
+        return Promise.resolve(reply).then(use);
       },
     );
   }

@@ -4,8 +4,8 @@ interface Delete {
 }
 
 /**
- * The last deleted names, and whether each was written again. The oldest are forgotten all at once: a Map that loses
- * its oldest keys one by one takes longer and longer to find the next.
+ * The recently deleted names, and whether each was written again. Old names are dropped a whole Map at a time, since a
+ * Map gets slow if its oldest keys are deleted one by one.
  */
 export class Deleted {
   readonly #max: number;
@@ -28,18 +28,20 @@ export class Deleted {
   }
 
   written(name: string): void {
+    if (this.#younger.size === 0) return;
     const one = this.#younger.get(name) ?? this.#older.get(name);
     if (one) one.isRewritten = true;
   }
 
   /** Notes a write for each name that `key` begins with. */
   writtenWithin(key: string): void {
+    if (this.#younger.size === 0) return;
     for (const names of [this.#older, this.#younger]) {
       for (const [name, one] of names) if (key.startsWith(name)) one.isRewritten = true;
     }
   }
 
-  /** Forgets all names. Returns the youngest of the names that were deleted at `from` or later. */
+  /** Returns the names that were deleted at `from` or later, at most the newest `max`. Then forgets all names. */
   takeSince(from: number): { readonly name: string; readonly isRewritten: boolean }[] {
     const all = [...this.#all()].slice(-this.#max);
     this.#younger = new Map();

@@ -72,7 +72,7 @@ export class Journal {
 
   /** The write that began at `mark` has succeeded, so `key` has its value. */
   written(key: string, mark: number): void {
-    for (const keys of [this.#deletes, this.#writes]) forgive(keys, key, mark);
+    if (this.size > 0) for (const keys of [this.#deletes, this.#writes]) forgive(keys, key, mark);
     this.#deleted.written(key);
     this.#cleared.writtenWithin(key);
   }

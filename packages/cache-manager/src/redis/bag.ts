@@ -1,6 +1,6 @@
-/** What lies in a {@link Bag}. */
+/** An item of a {@link Bag}. */
 export interface Bagged {
-  /** Where it lies. */
+  /** Its index in the bag. */
   place: number;
 }
 

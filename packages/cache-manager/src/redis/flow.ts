@@ -1,4 +1,4 @@
-/** As many commands keep any server busy. The others are not sent yet if the connection is lost. */
+/** This many commands keep any server busy. Further commands stay unsent, and so outlive a lost connection. */
 const mostValues = 1000;
 /** How many characters may be on their way: all answers behind a long one wait for it. */
 const mostLength = 4 * 1024 * 1024;
@@ -19,6 +19,9 @@ export class Flow {
 }
 
 function lengthOf(reply: unknown): number {
-  if (typeof reply === 'string' || Buffer.isBuffer(reply)) return reply.length;
-  return Array.isArray(reply) ? reply.reduce<number>((sum, one) => sum + lengthOf(one), 0) : 0;
+  if (typeof reply === 'string') return reply.length;
+  if (!Array.isArray(reply)) return Buffer.isBuffer(reply) ? reply.length : 0;
+  let length = 0;
+  for (const one of reply) length += lengthOf(one);
+  return length;
 }

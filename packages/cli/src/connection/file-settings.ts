@@ -1,19 +1,12 @@
 import { dirname, resolve } from 'node:path';
+import { setting } from '@switchmaster/core';
 import { UsageError } from '../errors.ts';
-import {
-  kinds,
-  parseMilliseconds,
-  parseSwitch,
-  serverTexts,
-  tidy,
-  type ServerSettings,
-  type Settings,
-} from './settings.ts';
+import { kinds, type ServerSettings, type Settings } from './settings.ts';
 
-/** Editors put the last one there. */
+/** Editors add `$schema`. */
 const known = ['name', 'url', 'sentinels', ...kinds, 'mapAddress', 'timeoutMs', '$schema'];
 
-/** Checks what a config file holds, and makes its paths absolute. The rest is core's to check. */
+/** Checks the keys and types of a config file, and makes its paths absolute. Core checks the addresses. */
 export function checkSettings(value: unknown, file: string): Settings {
   const { $schema: _, ...given } = expectKeys(value, undefined, known, file);
   const { mapAddress, timeoutMs } = given;
@@ -22,7 +15,7 @@ export function checkSettings(value: unknown, file: string): Settings {
     ...(given as Settings),
     ...Object.fromEntries(texts.map((key) => [key, expectText(given[key], key, file)])),
     ...(mapAddress !== undefined && { mapAddress: checkMappings(mapAddress, file) }),
-    ...(timeoutMs !== undefined && { timeoutMs: parseMilliseconds(timeoutMs, `${file}: \`timeoutMs\``) }),
+    ...(timeoutMs !== undefined && { timeoutMs: setting.milliseconds(timeoutMs, `${file}: \`timeoutMs\``) }),
     ...Object.fromEntries(
       kinds.filter((kind) => kind in given).map((kind) => [kind, checkServer(given[kind], kind, file)]),
     ),
@@ -30,10 +23,10 @@ export function checkSettings(value: unknown, file: string): Settings {
 }
 
 function checkServer(server: unknown, kind: string, file: string): ServerSettings {
-  const given = expectKeys(server, kind, [...serverTexts, 'tls'], file);
-  const tls = given['tls'] === undefined ? undefined : parseSwitch(given['tls']);
+  const given = expectKeys(server, kind, [...setting.serverTexts, 'tls'], file);
+  const tls = given['tls'] === undefined ? undefined : setting.onOrOff(given['tls']);
   if ('tls' in given && tls === undefined) throw wrong(`${kind}.tls`, 'true or false', file);
-  const texts = serverTexts
+  const texts = setting.serverTexts
     .filter((key) => key in given)
     .map((key): [string, string] => [key, expectText(given[key], `${kind}.${key}`, file)]);
   return {
@@ -65,18 +58,19 @@ function expectKeys(
   throw wrong([where, unknown].filter(Boolean).join('.'), `one of ${keys.join(', ')}`, file);
 }
 
-/** To some, `null` is how to leave a key out. */
+/** A key with `null` counts as left out. */
 function expectObject(value: unknown, where: string, file: string): Record<string, unknown> {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     throw wrong(where, 'an object', file);
   return Object.fromEntries(Object.entries(value).filter(([, one]) => one !== null));
 }
 
-/** What came is never shown: it may be a password. */
+/** The error does not show the value, which may be a password. */
 function expectText(value: unknown, where: string, file: string): string {
   if (typeof value === 'number') throw wrong(where, 'a text, in quotes', file);
   if (typeof value !== 'string' || value.trim() === '') throw wrong(where, 'a text', file);
-  return tidy(value, where.replace(/^.*\./, ''));
+  // A password may have blanks of its own.
+  return where.endsWith('.password') ? value.replace(/[\r\n]+$/, '') : value.trim();
 }
 
 function wrong(where: string, expected: string, file: string): UsageError {

@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { setting } from '@switchmaster/core';
 import { parseJSON5 } from 'confbox/json5';
 import { parseYAML } from 'confbox/yaml';
 import { lilconfig } from 'lilconfig';
-import { UsageError } from '../errors.ts';
-import { decodeText, expectDecoded } from '../text-file.ts';
+import { asUsage, UsageError } from '../errors.ts';
+import { expectDecoded } from '../text-file.ts';
 import { checkSettings } from './file-settings.ts';
 import type { Source } from './origin.ts';
 import type { Settings } from './settings.ts';
@@ -20,13 +21,13 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
  * @param above What flags and the environment say.
  */
 export async function settingsFromFile(path: string | undefined, above: Settings): Promise<Source> {
-  const file = path ?? (await findFile());
+  const file = path === undefined ? await findFile() : asUsage(() => setting.path(path, 'the config file'));
   if (file === undefined) return { settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` };
   const text = await withIncludes(await readConfig(file), file);
   const isConf = isSentinelConf(text);
   const settings = isConf
     ? settingsFromSentinelConf(text, file, above)
-    : checkSettings(parse(text, file), file);
+    : asUsage(() => checkSettings(parse(text, file), file));
   expectDecoded(JSON.stringify(settings), file);
   return { settings, nameOf: (key) => `${file}: \`${isConf ? directiveOf(key) : key}\`` };
 }
@@ -34,7 +35,7 @@ export async function settingsFromFile(path: string | undefined, above: Settings
 async function findFile(): Promise<string | undefined> {
   const found = await lilconfig('switchmaster', {
     searchPlaces: extensions.map((extension) => `switchmaster${extension}`),
-    // It may be in another encoding than the library reads.
+    // Only the path is needed: lilconfig cannot read UTF-16.
     loaders: Object.fromEntries(extensions.map((extension) => [extension, () => ({})])),
   }).search();
   return found?.filepath;
@@ -42,7 +43,7 @@ async function findFile(): Promise<string | undefined> {
 
 async function readConfig(file: string): Promise<string> {
   try {
-    return decodeText(await readFile(file));
+    return setting.decode(await readFile(file));
   } catch (cause) {
     throw new UsageError(`${file}: ${(cause as Error).message}`, { cause });
   }

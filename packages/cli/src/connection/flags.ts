@@ -1,14 +1,8 @@
+import { setting } from '@switchmaster/core';
 import { type Command, Option } from 'commander';
 import { asSentinelUrl } from './names.ts';
 import type { Path } from './origin.ts';
-import {
-  kinds,
-  parseMappings,
-  parseMilliseconds,
-  type Kind,
-  type ServerSettings,
-  type Settings,
-} from './settings.ts';
+import { kinds, type Kind, type ServerSettings, type Settings } from './settings.ts';
 
 export const defaultTimeoutMs = 2000;
 
@@ -22,9 +16,12 @@ export function addConnectionFlags(command: Command): void {
   addList('-s, --sentinel <host:port>', 'a sentinel; repeat it, or use commas');
   add('-n, --name <name>', "the master's name in the sentinels' configuration");
   add('-h, --host <host>', 'a sentinel, as in redis-cli; -h alone prints help');
-  add('-p, --port <port>', 'its port (default: 26379)');
-  add('-a, --pass <password>', 'for sentinels and nodes; REDISCLI_AUTH and files keep it from other users');
-  add('-u, --url <url>', 'in place of both: redis+sentinel://s1:26379,s2:26379/mymaster');
+  add('-p, --port <port>', 'the port of --host (default: 26379)');
+  add(
+    '-a, --pass <password>',
+    'for sentinels and nodes; other users can see it, so prefer REDISCLI_AUTH or a file',
+  );
+  add('-u, --url <url>', 'sentinels and name: redis+sentinel://s1:26379,s2:26379/mymaster');
   for (const kind of kinds) {
     add(`--${kind}-username <name>`, `ACL user at the ${kind}s`);
     add(`--${kind}-password-file <file>`, 'file with the password, - for stdin');
@@ -43,7 +40,6 @@ function append(text: string, before: string[] = []): string[] {
   return [...before, text];
 }
 
-/** What the flags of a command say. */
 export function settingsFromFlags(command: Command): Settings & { readonly config?: string } {
   const {
     host,
@@ -73,8 +69,8 @@ export function settingsFromFlags(command: Command): Settings & { readonly confi
     ...(url !== undefined && { url }),
     ...(sentinels.length > 0 && { sentinels: sentinels.map(asSentinelUrl) }),
     ...(pass !== undefined && { auth: pass }),
-    ...(mapAddress !== undefined && { mapAddress: parseMappings(mapAddress.join(','), '--map-address') }),
-    ...(timeoutMs !== undefined && { timeoutMs: parseMilliseconds(timeoutMs, '--timeout-ms') }),
+    ...(mapAddress !== undefined && { mapAddress: setting.mappings(mapAddress.join(','), '--map-address') }),
+    ...(timeoutMs !== undefined && { timeoutMs: setting.milliseconds(timeoutMs, '--timeout-ms') }),
     ...(config !== undefined && { config }),
     sentinel: serverFromFlags(command, 'sentinel'),
     node: serverFromFlags(command, 'node'),

@@ -2,10 +2,7 @@ import { addressKey, createServers } from '@switchmaster/core';
 import type { Source } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 
-/**
- * What a source has left to say where `above`, which is nearer to the user, has spoken. `note` is told of passwords that
- * somebody may miss.
- */
+/** Removes the settings of a source that conflict with `above`, which goes first. `note` reports dropped passwords. */
 export function below(above: Settings, { settings, nameOf }: Source, note: (line: string) => void): Source {
   const home = withoutForeignCredentials(settings, above);
   if (home !== settings) {
@@ -15,7 +12,7 @@ export function below(above: Settings, { settings, nameOf }: Source, note: (line
   return { settings: yieldTo(above, home), nameOf };
 }
 
-/** The parts of a URL count, too: its name, and its user and password, which are those of the nodes. */
+/** The name in a URL competes with `name`, and its user and password compete with those of `node`. */
 function yieldTo(above: Settings, own: Settings): Settings {
   const { name, url, ...rest } = own;
   const isNamed = nameIn(above.url) !== undefined;
@@ -29,23 +26,20 @@ function yieldTo(above: Settings, own: Settings): Settings {
   };
 }
 
-/**
- * The settings of a source without those for getting in, where `above` names another deployment: its passwords, and the
- * addresses to dial, are for the deployment that they stand beside.
- */
+/** Drops the credentials and mappings of a source if `above` names another deployment. */
 function withoutForeignCredentials(own: Settings, above: Settings): Settings {
-  const named = sentinelsOf(above);
-  const home = sentinelsOf(own);
+  const named = addressKeysOf(above);
+  const home = addressKeysOf(own);
   const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = own;
   const hasAny = Object.keys({ ...sentinel, ...node, ...mapAddress }).length > 0;
   if (!hasAny || !named || !home || [...named].every((one) => home.has(one))) return own;
   return rest;
 }
 
-/** What the variables of other programs have left to say. Their passwords are for the servers that they name. */
-export function beneath(above: Settings, { settings, nameOf }: Source): Source {
-  const named = sentinelsOf(above);
-  const home = sentinelsOf(settings);
+/** Drops the variables of other programs unless they name the servers in use. */
+export function commonBelow(above: Settings, { settings, nameOf }: Source): Source {
+  const named = addressKeysOf(above);
+  const home = addressKeysOf(settings);
   const isElsewhere = named && !(home && [...named].every((one) => home.has(one)));
   return { settings: isElsewhere ? {} : yieldTo(above, settings), nameOf };
 }
@@ -61,7 +55,7 @@ function partsOf(url = ''): [scheme: string, login: string, hosts: string] {
   return [scheme, login, hosts];
 }
 
-/** `undefined` where it has none, or is wrong, which is told later. */
+/** The master's name, or the address of a plain node. `undefined` for a URL without a name, or a wrong URL. */
 export function nameIn(url: string | undefined): string | undefined {
   try {
     return url === undefined ? undefined : createServers({ url }).name;
@@ -70,10 +64,12 @@ export function nameIn(url: string | undefined): string | undefined {
   }
 }
 
-/** `undefined` where none are given; what is wrong with them is told later. */
-function sentinelsOf({ url, sentinels }: Settings): ReadonlySet<string> | undefined {
-  const [scheme, , hosts] = partsOf(url);
-  const given = url === undefined ? sentinels : `${scheme}${hosts}`;
+/** The keys of the addresses, if any are given. Wrong addresses are reported later. */
+function addressKeysOf({ url, sentinels }: Settings): ReadonlySet<string> | undefined {
+  // `sentinels` may be a URL as well.
+  const texts = [url ?? sentinels].flat().filter((one) => typeof one === 'string');
+  const [scheme, , hosts] = partsOf(texts.join(','));
+  const given = url === undefined && scheme === '' ? sentinels : `${scheme}${hosts}`;
   if (given === undefined) return undefined;
   try {
     const { sentinels: found, nodes } = createServers({ name: 'any', sentinels: given });

@@ -20,12 +20,12 @@ export async function findNames(options: Reach, signal: AbortSignal): Promise<st
   return [...new Set(names)].toSorted();
 }
 
-/** Whether a URL does not say that it leads to sentinels. */
+/** Whether the scheme of a URL lacks `+sentinel`. */
 export function isPlainUrl(url: string | undefined): url is string {
   return url !== undefined && /^(redis|valkey)s?:/i.test(url);
 }
 
-/** Whether a URL without "sentinel" in it leads to one all the same. */
+/** Whether the server at a plain URL is a sentinel. */
 export async function leadsToSentinel(options: Reach, signal: AbortSignal): Promise<boolean> {
   const servers = serversOf(options);
   const [node] = servers.nodes;
@@ -39,12 +39,12 @@ export function asSentinelUrl(text: string): string {
   return isPlainUrl(text) ? text.replace(/^(\w+):(\/\/(?:.*@)?[^/?#@]*).*$/s, '$1+sentinel:$2') : text;
 }
 
-/** No name is given yet, and only the addresses are asked for. */
+/** Core needs a name, though only the addresses are used here. */
 function serversOf(options: Reach): Servers {
   return createServers({ ...options, name: 'any' });
 }
 
-/** A sentinel gives the names in answer to ROLE; `undefined` for whoever is none. */
+/** A sentinel answers ROLE with the names of its masters. `undefined` for another server. */
 async function namesAt(
   servers: Servers,
   kind: ServerKind,

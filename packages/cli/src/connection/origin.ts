@@ -3,7 +3,7 @@ import type { Kind, ServerSettings, Settings } from './settings.ts';
 /** A setting, as the config file calls it. */
 export type Path = Exclude<keyof Settings, Kind> | `${Kind}.${keyof ServerSettings}`;
 
-/** Settings, and what whoever gave them calls each of them: a flag, a variable, a key of a file. */
+/** Settings, and the name that the user knows each by: a flag, a variable, a key of a file. */
 export interface Source {
   readonly settings: Settings;
   readonly nameOf: (path: Path) => string;
@@ -18,12 +18,12 @@ export class Origins {
     this.#sources = sources;
   }
 
-  /** `undefined` where nobody has given it. `isMeant` tells apart those who gave a part of it. */
+  /** Where a setting was given, if anywhere. `isMeant` chooses the source if several gave a part. */
   of(path: Path, isMeant: (value: unknown) => boolean = (value) => value !== undefined): string | undefined {
     return this.#sources.findLast(({ settings }) => isMeant(valueAt(settings, path)))?.nameOf(path);
   }
 
-  /** A message of core's, which names the options of `createServers()`. On a command line, nothing is `undefined`. */
+  /** Replaces the options in a message of core with flags, variables and keys, and drops "got undefined". */
   translate(message: string): string {
     return message
       .replace(/, got undefined(, as from .*)?$/, '')
@@ -51,7 +51,7 @@ function pathsOf(option: string): readonly Path[] {
   return key === 'tls' ? [`${name}.tls`, `${name}.ca`, `${name}.cert`, `${name}.key`] : [];
 }
 
-/** What is missing was typed nowhere. */
+/** The flag to suggest for a missing option. */
 function waysToGive(option: string): string | undefined {
   const [, kind, key] = /^(sentinel|node)\.(username|password|tls)$/.exec(option) ?? [];
   if (key === 'username') return `--${kind}-username`;

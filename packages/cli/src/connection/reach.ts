@@ -13,7 +13,7 @@ export interface ConnectionOptions {
   readonly commandTimeoutMs: number;
 }
 
-/** The same before the name is known. */
+/** The connection options before the name is known. */
 export interface Reach extends Omit<ConnectionOptions, 'name' | 'sentinels'> {
   readonly sentinels: NonNullable<Settings['sentinels']>;
 }

@@ -11,7 +11,7 @@ export class Secrets {
     this.#context = context;
   }
 
-  /** `where` is the flag that names the file. Several that ask for `-` get a line each. */
+  /** `where` is the flag that names the file. Each `-` takes the next line of stdin. */
   async read(file: string, where: string): Promise<string> {
     const [line = ''] = file === '-' ? await this.#take() : (await readText(file, where)).split(/\r?\n/);
     if (line === '') throw new UsageError(`${where}: expected a password, got an empty line`);

@@ -50,7 +50,7 @@ export function settingsFromSentinelConf(text: string, file: string, above: Sett
   const [, , sentinelPassword] = lines.findLast((line) => isOf(line, 'sentinel-pass')) ?? [];
   return {
     name,
-    // The others know it, too. Its own file may not say where it is reached.
+    // The file may not have this sentinel's own address. The other sentinels name it then.
     sentinels: own.isTold || known.length === 0 ? [own.text, ...known] : known,
     sentinel: {
       ...tls,

@@ -16,25 +16,25 @@ export interface Command {
   readonly afterMs?: number;
 }
 
-/** `undefined` if the survey shows that it is so. Otherwise a sentence that says what is in the way. */
+/** A precondition of an advice. Returns a sentence about the obstacle, or `undefined` if there is none. */
 export type Need = (survey: Survey) => string | undefined;
 
-/** What to do: commands, for whom, and what must be true before. */
+/** Commands, their servers and their preconditions. */
 export interface Advice {
-  /** What the commands do, or what to do where there are none: whole sentences. */
+  /** Whole sentences that explain the commands, or that say what to do without any. */
   readonly say: string;
   readonly commands: readonly Command[];
-  /** What nobody can see from here. The commands are for whoever can say yes. */
+  /** A question that the survey cannot answer. The commands apply only if the user's answer is yes. */
   readonly ask?: string | undefined;
   /** What the survey must show before the commands are given. Default: {@link writesGoOn}. */
   readonly needs?: readonly Need[];
 }
 
-/** An advice for which the survey has shown what it could. */
+/** An advice whose preconditions were checked against the survey. */
 export interface Given {
-  /** All of it, in words. */
+  /** The advice in words, with its commands. */
   readonly todo: string;
-  /** The same without the commands. */
+  /** The advice without its commands. */
   readonly say: string;
   readonly commands: readonly Command[];
   readonly ask: string | undefined;
@@ -86,7 +86,7 @@ export interface Step {
   readonly commands: readonly Command[];
 }
 
-/** Commands in their order, with servers together that are told the same. */
+/** Keeps the order of commands, and groups servers that get the same ones. */
 export function stepsOf(commands: readonly Command[]): Step[] {
   const turns: { at: NodeAddress[]; commands: Command[] }[] = [];
   for (const command of commands) {

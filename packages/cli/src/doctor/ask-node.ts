@@ -70,7 +70,7 @@ function roleOf(role: Reply, info: Row): Pick<NodeFacts, 'role' | 'replicates'> 
   return { role: kind === 'slave' ? 'replica' : undefined, replicates: toAddress(host, port) };
 }
 
-/** Whether there is one; what it is stays out of the survey. */
+/** The survey records only that a password is set. */
 function hasPassword(reply: Reply): boolean | undefined {
   const value = toRow(reply).get('masterauth');
   return value === undefined ? undefined : value !== '';

@@ -40,7 +40,7 @@ export async function askSentinel(member: Member, name: string): Promise<Sentine
   };
 }
 
-/** It says `-NOQUORUM …` where it fails; other errors say nothing about the quorum. */
+/** Only `-NOQUORUM …` is about the quorum. */
 function quorumTrouble(reply: Reply | undefined): string | undefined {
   return reply instanceof ReplyError && reply.code === 'NOQUORUM' ? reply.message : undefined;
 }

@@ -2,7 +2,7 @@ import { checkServerIdentity } from 'node:tls';
 import type { Member } from '../deployment.ts';
 import type { Certificate } from './survey.ts';
 
-/** What clients see who dial the announced address, whatever name we were told to expect. */
+/** Checks a certificate against the announced address, as clients do, whatever server name was given here. */
 export function certificateOf({ address, connection }: Member): Certificate | undefined {
   const certificate = connection?.certificate;
   if (!certificate?.valid_to) return undefined;

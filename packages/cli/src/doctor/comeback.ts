@@ -4,9 +4,9 @@ import { isReached, type NodeFacts, type Survey } from './survey.ts';
 import { list } from './words.ts';
 
 /**
- * What to know before sentinels are told of another master, or a node becomes one by hand. Sentinels demote only nodes that they
- * know, so an old master that they do not know comes back as a second one. A sentinel that is away comes back with the old master,
- * and the others believe it, since its config epoch is higher than that of a master that they were told.
+ * The warnings for a change of the master by hand. Sentinels demote only nodes that they know, so an unknown old master
+ * returns as a second master. An absent sentinel returns with the old master and a higher config epoch, so the other
+ * sentinels believe it.
  *
  * @param isTold Whether the sentinels are told. They forget all nodes that do not follow the new master.
  */

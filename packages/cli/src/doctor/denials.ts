@@ -8,7 +8,7 @@ type Trial = readonly [name: string, ...rest: string[]];
 
 const hello = '__sentinel__:hello';
 
-/** What each of them runs: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
+/** The commands of sentinels and replicas: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
 const trials: Readonly<Record<Denial['purpose'], readonly Trial[]>> = {
   sentinels: [
     ['PING'],
@@ -32,8 +32,8 @@ const trials: Readonly<Record<Denial['purpose'], readonly Trial[]>> = {
 };
 
 /**
- * Lets the node say what the users of the sentinels and of its replicas may not do there (`ACL DRYRUN`, since
- * Redis 7.0). Any node may be the master of tomorrow, so each is asked for both.
+ * Asks a node which rights the users of sentinels and replicas lack (`ACL DRYRUN`, since Redis 7.0). Any node may
+ * become the master, so each node is asked about both.
  */
 export async function denialsAtNode(questions: Questions, clients: Reply, config: Row): Promise<Denial[]> {
   const replica = config.get('masteruser') || 'default';
@@ -44,7 +44,7 @@ export async function denialsAtNode(questions: Questions, clients: Reply, config
   return (await Promise.all(found)).flat();
 }
 
-/** What the other sentinels may not do at this one. */
+/** The rights that the other sentinels lack at this sentinel. */
 export async function denialsAtSentinel(questions: Questions, clients: Reply): Promise<Denial[]> {
   const found = sentinelUsers(clients).map((user) => denialsOf(questions, user, 'peers'));
   return (await Promise.all(found)).flat();
@@ -87,7 +87,7 @@ function hearsSentinels(description: Reply): boolean {
   return channels.split(' ').some((one) => one === '&*' || one === '*' || one === `&${hello}`);
 }
 
-/** Sentinels name their connections, and `CLIENT LIST` tells whose user each is. */
+/** Sentinels name their connections, and `CLIENT LIST` shows the user of each. */
 export function sentinelUsers(clients: Reply): string[] {
   const own = clientRows(clients).filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? ''));
   return [...new Set(own.flatMap((row) => row.get('user') ?? []))];

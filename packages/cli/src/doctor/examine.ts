@@ -4,7 +4,7 @@ import { severities, type Finding, type Rule, type Severity } from './rule.ts';
 import { rules } from './rules/index.ts';
 import type { Survey } from './survey.ts';
 
-/** A finding, and the rule that it is of. */
+/** A finding with its rule. */
 export interface Diagnosis extends Omit<Finding, 'todo'> {
   readonly rule: string;
   readonly todo: string;
@@ -12,7 +12,7 @@ export interface Diagnosis extends Omit<Finding, 'todo'> {
   readonly say?: string;
   /** What `todo` says to type, in this order. */
   readonly commands?: readonly Command[];
-  /** The question that whoever types them has to answer with yes. */
+  /** The user has to answer this question with yes before typing the commands. */
   readonly ask?: string | undefined;
 }
 

@@ -7,7 +7,7 @@ import { watching } from './survey.ts';
 /** In this time a sentinel learns of the others and of the replicas again. */
 const apartMs = 30_000;
 
-/** Has the sentinels forget who was removed for good: one after the other, since each needs the others meanwhile. */
+/** Has the sentinels forget removed servers. They are reset one by one, since each needs the others meanwhile. */
 export function forget(say: string, survey: Survey, ask: string, gone: readonly NodeFacts[] = []): Advice {
   const resets = runAt(watching(survey), ['SENTINEL', 'RESET', literalPattern(survey.name)]);
   return {

@@ -9,7 +9,7 @@ import { isReached, masterOf, type Survey } from './survey.ts';
 import { credentialsToCheck } from './trouble.ts';
 import { sentence } from './words.ts';
 
-/** The one sentence for whoever was woken up, and the finding that it is about. */
+/** The first sentence of a report, and its finding. */
 export interface Headline {
   readonly text: string;
   /** Why nobody can write; `undefined` while writes go on. */

@@ -19,7 +19,7 @@ export interface MemberLine {
 
 const roles: readonly MemberLine['role'][] = ['master', 'replica', 'sentinel'];
 
-/** Everybody: the master, replicas, sentinels. */
+/** The master, the replicas and the sentinels. */
 export function membersOf(survey: Survey): MemberLine[] {
   const master = masterOf(survey);
   return [

@@ -6,8 +6,8 @@ import { type SentinelFacts, type Survey, watching } from './survey.ts';
 const settings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
 
 /**
- * Has sentinels watch a node as the master, with the settings that the others have. All of them forget the old one first:
- * who still knows it would tell the others.
+ * Has sentinels watch a node as the master, with the settings of the other sentinels. All forget the old master first,
+ * since one that remembers it would tell the rest.
  */
 export function monitorCommands(
   survey: Survey,

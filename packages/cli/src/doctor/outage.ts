@@ -72,7 +72,7 @@ export function isFailingOver(survey: Survey): boolean {
   return watching(survey).some(({ master }) => hasFlag(master, 'failover_in_progress'));
 }
 
-/** What almost every advice needs: whatever is changed during an outage may keep it from ending. */
+/** The precondition of most advice: a change during an outage may prolong the outage. */
 export const writesGoOn: Need = (survey) => {
   if (isFailingOver(survey)) return 'Wait until the failover is over, and run this again.';
   const state = stateOfMaster(survey);
@@ -103,12 +103,12 @@ export function keysOf({ info }: NodeFacts): number | undefined {
   return databases.reduce((sum, [, text]) => sum + (toNumber(/keys=(\d+)/.exec(text)?.[1]) ?? 0), 0);
 }
 
-/** Whether a master has its data from another one. A node that was started without its configuration has not. */
+/** Whether a master got its data from an earlier master. False for a node that started without its configuration. */
 export function wasReplica({ info }: NodeFacts): boolean {
   return /[1-9a-f]/.test(info.get('master_replid2') ?? '');
 }
 
-/** Whether two nodes have the same past, which a replica takes over from its master, and a new master keeps as its second one. */
+/** Whether two nodes share a replication id. A replica takes its master's id, and keeps it as a second id when promoted. */
 export function isKin(one: NodeFacts, other: NodeFacts): boolean {
   const [own, its] = [one, other].map(({ info }) =>
     ['master_replid', 'master_replid2']

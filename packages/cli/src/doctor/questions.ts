@@ -5,10 +5,10 @@ import { troubleOf } from './trouble.ts';
 
 type Command = readonly [string, ...(string | number)[]];
 
-/** Replies to any question that say that there will be no answer to the others. */
+/** After one of these replies, a server answers no other question either. */
 const barred = new Set(['NOAUTH', 'DENIED', 'BUSY']);
 
-/** Asks one server, and keeps what goes wrong while it does. */
+/** Asks one server, and records the failures. */
 export class Questions {
   /** Why there are no answers. */
   trouble: Trouble | undefined;
@@ -21,7 +21,7 @@ export class Questions {
     if (!member.connection) this.trouble = troubleOf(member.error);
   }
 
-  /** The replies, all asked at once; none of them where the connection breaks or is not let in. */
+  /** Asks all questions at once. Returns no replies if the connection breaks or is refused. */
   async ask(commands: readonly Command[]): Promise<Reply[]> {
     const { connection } = this.#member;
     if (!connection || this.trouble) return [];

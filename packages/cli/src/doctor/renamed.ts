@@ -5,7 +5,7 @@ const needed = ['SLAVEOF', 'CONFIG', 'CLIENT', 'MULTI', 'EXEC', 'PUBLISH', 'SUBS
 
 export const questionOfNames: readonly [string, ...string[]] = ['COMMAND', 'INFO', ...needed];
 
-/** Those that the server does not know by their names (`rename-command`). */
+/** The needed commands that `rename-command` has hidden. */
 export function renamedOf(reply: Reply): string[] {
   return Array.isArray(reply) && reply.length === needed.length
     ? needed.filter((_, i) => reply[i] === null)

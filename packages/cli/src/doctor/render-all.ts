@@ -12,7 +12,7 @@ export interface Examined {
   readonly findings: readonly Diagnosis[];
 }
 
-/** A paragraph for each master, those first to whom nobody can write. */
+/** A paragraph for each master. Masters that take no writes come first. */
 export function renderAll(all: readonly Examined[], { colors, width }: Output): string {
   const lines = all.map(({ survey, findings }) => {
     const { text, outage } = headlineOf(survey);

@@ -18,7 +18,7 @@ export interface Sheet extends Output {
   readonly lines: (commands: readonly Command[]) => readonly string[];
 }
 
-/** The whole report. What can wait until an outage is over is only named during it: the worst stays in sight. */
+/** The whole report. During an outage, findings that can wait are only named, so that the worst stays in sight. */
 export function renderReport(survey: Survey, findings: readonly Diagnosis[], sheet: Sheet): string {
   const { colors, width, height } = sheet;
   const { text, outage } = headlineOf(survey);
@@ -52,7 +52,7 @@ export function renderMembers(members: readonly MemberLine[], colors: Colors): s
   return table.toString().replaceAll(/ +$/gm, '');
 }
 
-/** What differs in nothing but the server is told once. */
+/** Merges findings that differ only in the server. */
 function alike(findings: readonly Diagnosis[]): Diagnosis[][] {
   return [
     ...groupBy(findings, ({ rule, severity, why, todo }) => [severity, rule, why, todo].join('\n')).values(),

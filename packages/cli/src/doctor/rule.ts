@@ -23,7 +23,7 @@ export interface Finding {
   readonly about: readonly string[];
 }
 
-/** Looks for one kind of trouble, in what was asked before: a rule asks nobody. */
+/** Looks for one kind of trouble in the survey. A rule sends no command. */
 export interface Rule {
   /** In kebab case; `--rule` and `--ignore` take it. */
   readonly name: string;

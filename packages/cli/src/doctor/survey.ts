@@ -9,17 +9,17 @@ export interface Trouble {
 
 export interface Certificate {
   readonly validUntil: number;
-  /** Why it is not one for the announced host; `undefined` if it is. */
+  /** Why the certificate does not fit the announced host. `undefined` if it fits. */
   readonly mismatch: string | undefined;
 }
 
-/** A command that somebody else's ACL user may not run on a server, though it has to. */
+/** A command that the ACL user of a sentinel or replica needs, and may not run. */
 export interface Denial {
   readonly user: string;
   /** Sentinels at a node, replicas at their master, or sentinels at each other. */
   readonly purpose: 'sentinels' | 'replication' | 'peers';
   readonly command: string;
-  /** What it lacks, as `ACL SETUSER` takes it. */
+  /** The missing right, as `ACL SETUSER` takes it. */
   readonly rights: readonly string[];
 }
 
@@ -28,7 +28,7 @@ interface Addressed {
 }
 
 interface ServerFacts extends Addressed {
-  /** Where this is given, nothing else is known but the address. */
+  /** If set, only the address is known. */
   readonly trouble: Trouble | undefined;
   /** Fields of `INFO`. */
   readonly info: Row;
@@ -41,7 +41,7 @@ interface ServerFacts extends Addressed {
 export interface SentinelFacts extends ServerFacts {
   readonly kind: 'sentinel';
   readonly id: string | undefined;
-  /** How the other sentinels know it. */
+  /** Its address as the other sentinels name it. */
   readonly announced: NodeAddress | undefined;
   /** Why it cannot be reached under that address. */
   readonly announcedTrouble: Trouble | undefined;
@@ -58,9 +58,9 @@ export interface SentinelFacts extends ServerFacts {
 export interface NodeFacts extends ServerFacts {
   readonly kind: 'node';
   readonly role: 'master' | 'replica' | undefined;
-  /** Whom it replicates. */
+  /** Its master. */
   readonly replicates: NodeAddress | undefined;
-  /** Those that replicate it: `slave0` and so on, of `INFO`. */
+  /** Its replicas: `slave0` and so on, of `INFO`. */
   readonly replicas: readonly Row[];
   /** `CONFIG GET`, without secrets. */
   readonly config: Row;
@@ -70,11 +70,11 @@ export interface NodeFacts extends ServerFacts {
   readonly open: boolean | undefined;
   /** Commands that sentinels need, and that were renamed there. */
   readonly renamed: readonly string[];
-  /** As whom the sentinels come in. */
+  /** The ACL users of connected sentinels. */
   readonly sentinelUsers: readonly string[];
-  /** Whose users are connected. */
+  /** The ACL users of connected clients. */
   readonly clientUsers: readonly string[];
-  /** Of the users that are connected to any node: a fingerprint of what this one knows of each. */
+  /** A fingerprint of this node's entry for each user that is connected to any node. */
   readonly users: Row;
 }
 
@@ -94,7 +94,7 @@ export function isReached({ trouble }: { readonly trouble: Trouble | undefined }
   return trouble === undefined;
 }
 
-/** Whether there is no answer at all; who refuses us is there. */
+/** Whether the server gives no answer at all. A refusal is an answer. */
 export function isSilent({ trouble }: { readonly trouble: Trouble | undefined }): boolean {
   return trouble?.reason === 'unreachable' || trouble?.reason === 'silent';
 }
@@ -115,7 +115,7 @@ export function masterOf(survey: Survey): NodeFacts | undefined {
   return survey.nodes.find(({ address }) => addressKey(address) === winner);
 }
 
-/** The nodes that are no master to the sentinels. */
+/** The nodes that the sentinels do not name as the master. */
 export function replicasOf(survey: Survey): NodeFacts[] {
   const master = masterOf(survey);
   return survey.nodes.filter((node) => node !== master);
@@ -130,14 +130,14 @@ export function priorityOf(survey: Survey, node: NodeFacts): string | undefined 
   );
 }
 
-/** How the sentinels see a node: its rows, of those who know it. */
+/** A node's row from each sentinel that knows the node. */
 export function viewsOf(survey: Survey, { address }: NodeFacts): Row[] {
   return watching(survey).flatMap(({ master, replicas }) =>
     [master, ...replicas].filter((row) => isRowOf(row, address)),
   );
 }
 
-/** Whether the master hears of a replica under this address, which says nothing of whether others reach it there. */
+/** Whether the master lists a replica under this address. Other servers may still not reach it there. */
 export function isConnected(survey: Survey, { address }: NodeFacts): boolean {
   const rows = masterOf(survey)?.replicas ?? [];
   return rows.some(
@@ -151,7 +151,7 @@ export function isDown(survey: Survey, node: NodeFacts): boolean {
   return viewsOf(survey, node).every((row) => hasFlag(row, 's_down', 'o_down', 'disconnected'));
 }
 
-/** How the other sentinels see one. */
+/** A sentinel's row from each of the other sentinels. */
 export function viewsOfSentinel(survey: Survey, { id, address }: SentinelFacts): Row[] {
   return watching(survey).flatMap(({ peers }) =>
     peers.filter((row) => (id !== undefined && row.get('runid') === id) || isRowOf(row, address)),
@@ -173,7 +173,7 @@ export function nameOf({ kind, address }: SentinelFacts | NodeFacts): string {
   return `${kind} ${formatAddress(address)}`;
 }
 
-/** The same, in the order in which people look for an address. */
+/** Sorted by address, as people expect it. */
 export function sorted(survey: Survey): Survey {
   const { sentinels, nodes, others } = survey;
   return {

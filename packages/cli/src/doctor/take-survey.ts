@@ -8,7 +8,7 @@ import { troubleOf } from './trouble.ts';
 import { askForUsers } from './users.ts';
 
 /**
- * Asks everybody at once. Whoever does not answer is a fact, too.
+ * Asks all servers at once, and records which do not answer.
  *
  * @param given Nodes that belong to it, and that the sentinels may have forgotten.
  */

@@ -5,7 +5,7 @@ import type { NodeFacts, Trouble } from './survey.ts';
 /** What an error that ended a connection says of the server. */
 export function troubleOf(error: unknown): Trouble {
   const message = error instanceof Error ? error.message : String(error);
-  // Whoever tells it names the server and the cure.
+  // The finding names the server and the cure itself.
   const short = message.replace(/^.* refused us with (\w+): check .*$/s, (_, code: string) =>
     sayRefusal(code),
   );

@@ -5,12 +5,12 @@ import type { Row } from '../replies.ts';
 import { clientRows } from './client-list.ts';
 import { Questions } from './questions.ts';
 
-/** Whose users are connected, of `CLIENT LIST`. */
+/** The ACL users in `CLIENT LIST`. */
 export function usersOf(clients: Reply): string[] {
   return [...new Set(clientRows(clients).flatMap((row) => row.get('user') ?? []))];
 }
 
-/** What a node knows of these users. One that it does not know is not in the answer; nor is any where we may not ask. */
+/** A node's entries for these users, without unknown users. Empty if we may not ask. */
 export async function askForUsers(member: Member, names: readonly string[]): Promise<Row> {
   const replies = await new Questions(member).ask(names.map((name) => ['ACL', 'GETUSER', name] as const));
   return new Map(
@@ -22,8 +22,8 @@ export async function askForUsers(member: Member, names: readonly string[]): Pro
 }
 
 /**
- * The same for all descriptions of a user that come to the same. Servers list rights and passwords in any order, and some of
- * them say that payloads are checked, which is the default.
+ * Equivalent descriptions of a user get the same fingerprint. Servers list rights and passwords in any order, and some
+ * list the default check of payloads.
  */
 export function fingerprint(reply: Reply): string {
   const fields = Array.isArray(reply) ? reply : [reply];

@@ -18,12 +18,12 @@ import {
 } from './survey.ts';
 import { list } from './words.ts';
 
-/** Whoever is at a keyboard is not faster than this. */
+/** An operator would not end the outage sooner than this. */
 const soonMs = 8000;
-/** A failover that the sentinels owe, and that has not begun, has been tried in vain. */
+/** A failover that is overdue by this time counts as failed. */
 const lateMs = 10_000;
 
-/** What ends an outage: patience, one order, or all that a failover does, by hand. */
+/** The advice that ends an outage: wait, order a failover, or fail over by hand. */
 export function wayOut(survey: Survey): Advice | string {
   if (isFailingOver(survey) && !isStalled(survey))
     return 'A failover is under way and takes seconds. Run this again then.';
@@ -47,7 +47,7 @@ export function wayOut(survey: Survey): Advice | string {
 export function copiesOf(survey: Survey): NodeFacts[] {
   const master = masterOf(survey);
   const leaders = [...survey.nodes, ...survey.others].filter((node) => node !== master && isReached(node));
-  // One that follows a node that is there has no newer data than that.
+  // A replica of a reachable node has no newer data than that node.
   const given = survey.others.filter(
     ({ replicates }) => replicates && !leaders.some(({ address }) => sameAddress(replicates, address)),
   );
@@ -129,7 +129,7 @@ function actingMaster(survey: Survey, newest: NodeFacts | undefined): NodeFacts 
   return acting && (!newest || offsetOf(acting) >= offsetOf(newest)) ? acting : undefined;
 }
 
-/** Where the sentinels do not know who has the data, or may not reconfigure the nodes. */
+/** For sentinels that do not know which node has the data, or may not reconfigure the nodes. */
 function byHand(survey: Survey, best: NodeFacts, replicas: readonly NodeFacts[]): Advice {
   const { host, port } = best.address;
   const where = formatAddress(best.address);
@@ -150,7 +150,7 @@ function byHand(survey: Survey, best: NodeFacts, replicas: readonly NodeFacts[])
   };
 }
 
-/** Whoever looks has named the others, and may have named one of another deployment. */
+/** A node that the user has named may belong to another deployment. */
 function isOurs(survey: Survey, node: NodeFacts): boolean {
   const master = masterOf(survey);
   const follows = master && node.replicates && sameAddress(node.replicates, master.address);
@@ -175,7 +175,7 @@ function untilThen(survey: Survey): string {
   return `Do not start ${where} again before that: without its last writes it would be the master, and the replicas would drop theirs.`;
 }
 
-/** Whoever is cut off from the sentinels and from us may still be the master of others. */
+/** A node that is cut off from the sentinels and from us may still serve other clients as their master. */
 function doubt(survey: Survey): string | undefined {
   const state = stateOfMaster(survey);
   const master = masterOf(survey);
@@ -213,7 +213,7 @@ function dueIn(survey: Survey): number {
   return due.length === 0 ? Infinity : Math.max(...due);
 }
 
-/** Whether the sentinels may not do at the nodes what a failover takes. */
+/** Whether the sentinels lack rights for a failover at the nodes. */
 function isBarred({ nodes }: Survey): boolean {
   return nodes.some(
     ({ denials, renamed }) => renamed.length > 0 || denials.some(({ purpose }) => purpose === 'sentinels'),

@@ -21,7 +21,7 @@ export function reasonOf(trouble: { readonly message: string } | undefined): str
     .replace(/ \S+:\d+$/, '');
 }
 
-/** A text that may be part of one, as a whole sentence. */
+/** Turns a phrase into a sentence. */
 export function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}${text.endsWith('.') ? '' : '.'}`;
 }
@@ -44,7 +44,6 @@ function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** What has the same key, together. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
   const groups = new Map<string, T[]>();
   for (const item of items) {

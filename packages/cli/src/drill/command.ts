@@ -16,8 +16,8 @@ import { clientNames, loadClient, type ClientName } from './clients/index.ts';
 import { drill } from './drill.ts';
 import { faultNames, faults, type FaultName } from './faults.ts';
 import { Keys, ttlSeconds } from './keys.ts';
-import { intention, render, reportOf, type Report } from './report.ts';
-import { openScene, type Scene } from './scene.ts';
+import { intention, render, drillReport, type DrillReport } from './report.ts';
+import { openTarget, type DrillTarget } from './target.ts';
 
 interface Options {
   readonly fault: FaultName;
@@ -38,14 +38,16 @@ Examples:
 
 The clients: core (ours, of a few lines), ioredis and node-redis with their own Sentinel support, and both led by
 switchmaster. A client's package is taken from the working folder if it is installed there.
-The exit code is 1 where acknowledged writes were lost or writes were never answered.`;
+The exit code is 1 if acknowledged writes were lost or writes were never answered.`;
 
 export function registerDrill(program: Command, context: Context): void {
   const command = program
     .command('drill')
     .description('measure what a failover costs a client, on your own deployment')
-    .addOption(new Option('-f, --fault <fault>', 'what to do').choices(faultNames).default('failover'))
-    .addOption(new Option('--client <client>', 'what to write with').choices(clientNames).default('core'))
+    .addOption(
+      new Option('-f, --fault <fault>', 'the fault to cause').choices(faultNames).default('failover'),
+    )
+    .addOption(new Option('--client <client>', 'the client that writes').choices(clientNames).default('core'))
     .option('--client-options <json>', 'options of that client, beside the connection', toObject, {})
     .option('--rate <writes>', 'writes per second', toNumberBetween(1, 5000), 200)
     .option(
@@ -79,43 +81,43 @@ async function runDrill(
   const run = randomBytes(6).toString('hex');
   const prefix = `${options.prefix}${run}:`;
   const connectionName = `switchmaster-drill-${run}`;
-  await using scene = await openScene(deployment, createServers(deployment), { connectionName, pauseMs });
-  const pause = pauseIn(scene.downAfterMs);
+  await using target = await openTarget(deployment, createServers(deployment), { connectionName, pauseMs });
+  const pause = pauseIn(target.downAfterMs);
   if (pause) throw new UsageError(sayPause(pause));
-  if (fault === 'pause') checkPause(scene);
-  output.note(intention(scene, { fault, client, rate, prefix }, output.width));
+  if (fault === 'pause') checkPause(target);
+  output.note(intention(target, { fault, client, rate, prefix }, output.width));
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
   const keys = new Keys(prefix);
   const connected = await connect({ deployment, connectionName, options: options.clientOptions });
   const say = (line: string): void => output.note(line);
-  let report: Report;
+  let report: DrillReport;
   let loss: LossEvent | undefined;
-  scene.resolver.on('loss', (event) => (loss = event));
+  target.resolver.on('loss', (event) => (loss = event));
   try {
     const figures = await drill({
-      ...{ scene, keys, say, client: connected, fault: faults[fault] },
+      ...{ target, keys, say, client: connected, fault: faults[fault] },
       ...{ perSecond: rate, signal: context.signal },
     });
-    report = reportOf(fault, client, figures, loss);
+    report = drillReport(fault, client, figures, loss);
   } finally {
     await connected.close();
-    await cleanUp(keys, scene, output);
+    await cleanUp(keys, target, output);
   }
   output.json(report);
   output.text(render(report, output));
   return report.lost > 0 || report.hung > 0 ? exitCodes.failed : exitCodes.ok;
 }
 
-/** Sentinels greet each other by `PUBLISH`, which waits like a write, and their `PING` behind it. */
-function checkPause({ pauseMs, downAfterMs }: Scene): void {
+/** A pause also blocks the sentinels' `PUBLISH`, and their `PING` behind it. */
+function checkPause({ pauseMs, downAfterMs }: DrillTarget): void {
   if (pauseMs < downAfterMs) return;
   const expected = `less than down-after-milliseconds (${downAfterMs}), or the sentinels would fail over`;
   throw new UsageError(`--pause-ms: expected ${expected}, got ${pauseMs}`);
 }
 
-async function cleanUp(keys: Keys, scene: Scene, output: Output): Promise<void> {
+async function cleanUp(keys: Keys, target: DrillTarget, output: Output): Promise<void> {
   const { count, prefix } = keys;
-  const { left, error } = await keys.remove(scene);
+  const { left, error } = await keys.remove(target);
   if (left === 0) return output.note(`deleted all keys that begin with ${prefix} (${count})\n`);
   output.note(
     `${left} of ${count} keys that begin with ${prefix} are left (${error?.message ?? 'no error'}); ` +

@@ -3,17 +3,17 @@ import { Writer, type WriterFigures } from '@switchmaster/testing';
 import type { Client } from './clients/client.ts';
 import type { Fault } from './faults.ts';
 import { type Keys, readMany, ttlSeconds } from './keys.ts';
-import type { Scene } from './scene.ts';
+import type { DrillTarget } from './target.ts';
 
 /** Writing goes on for this long before the fault, and after all is over. */
 const calmMs = 1000;
-/** For a fault and all that follows from it. */
+/** The deadline for a fault and its consequences. */
 const longestMs = 60_000;
-/** For the last answers. */
+/** The deadline for the last answers. */
 const patienceMs = 5000;
 
 export interface DrillOptions {
-  readonly scene: Scene;
+  readonly target: DrillTarget;
   readonly client: Client;
   readonly fault: Fault;
   readonly keys: Keys;
@@ -22,24 +22,24 @@ export interface DrillOptions {
   readonly say: (line: string) => void;
 }
 
-/** Writes, breaks, and looks every acknowledged key up on the master of the end. */
+/** Writes, causes the fault, and looks up every acknowledged key on the final master. */
 export async function drill(options: DrillOptions): Promise<WriterFigures> {
-  const { scene, fault, say } = options;
+  const { target, fault, say } = options;
   const writer = createWriter(options);
   try {
     say('writing');
     writer.start();
     await calm(writer, options);
     say(fault.title);
-    await fault.inject(scene);
+    await fault.inject(target);
     await isOver(options);
     await calm(writer, options);
   } finally {
     await writer.stop({ patienceMs: options.signal.aborted ? 0 : patienceMs });
   }
   say(`looking ${writer.acked} acknowledged keys up`);
-  const address = await scene.resolver.master({ signal: AbortSignal.timeout(longestMs) });
-  using master = await scene.servers.connect('node', address);
+  const address = await target.resolver.master({ signal: AbortSignal.timeout(longestMs) });
+  using master = await target.servers.connect('node', address);
   return await writer.check((keys) => readMany(master, keys));
 }
 
@@ -54,7 +54,7 @@ function createWriter({ client, keys, perSecond }: DrillOptions): Writer {
   });
 }
 
-/** Some time in which writes are acknowledged; where none are, the patience ends. */
+/** Waits until some writes are acknowledged, or until the deadline. */
 async function calm(writer: Writer, { perSecond, signal, say }: DrillOptions): Promise<void> {
   const acked = writer.acked;
   const enough = acked + Math.max(1, Math.round((perSecond * calmMs) / 2000));
@@ -65,10 +65,10 @@ async function calm(writer: Writer, { perSecond, signal, say }: DrillOptions): P
   }
 }
 
-async function isOver({ scene, fault, signal, say }: DrillOptions): Promise<void> {
+async function isOver({ target, fault, signal, say }: DrillOptions): Promise<void> {
   const deadline = performance.now() + longestMs;
   // A node that is being demoted refuses connections for a moment.
-  while (!(await fault.isOver(scene).catch(() => false))) {
+  while (!(await fault.isOver(target).catch(() => false))) {
     if (performance.now() > deadline) return say('the old master was not demoted in time');
     await sleep(100, undefined, { signal });
   }

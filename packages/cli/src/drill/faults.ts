@@ -1,17 +1,16 @@
 import { formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
 import { parseFields, toAddress, toTexts } from '../replies.ts';
-import type { Scene } from './scene.ts';
+import type { DrillTarget } from './target.ts';
 
-/** A way to disturb a client that a deployment in use survives. */
+/** A disturbance of clients that is safe for a deployment in use. */
 export interface Fault {
-  /** What is said when it begins. */
+  /** The message at the start of the fault. */
   readonly title: string;
-  /** What is done, for whoever has to agree. */
-  describe(scene: Scene): string;
-  /** Resolves when it is done. */
-  inject(scene: Scene): Promise<void>;
-  /** Whether all that follows from it is over. */
-  isOver(scene: Scene): Promise<boolean>;
+  /** Describes the fault for the confirmation. */
+  describe(target: DrillTarget): string;
+  inject(target: DrillTarget): Promise<void>;
+  /** Whether the consequences of the fault are over. */
+  isOver(target: DrillTarget): Promise<boolean>;
 }
 
 export const faultNames = ['failover', 'kill-connection', 'pause'] as const;
@@ -43,7 +42,7 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
   },
 };
 
-async function askForFailover({ servers, resolver, name }: Scene): Promise<void> {
+async function askForFailover({ servers, resolver, name }: DrillTarget): Promise<void> {
   let failure: unknown = new Error('no sentinel is connected');
   for (const address of resolver.topology.sentinels.filter(({ state }) => state === 'connected')) {
     try {
@@ -57,20 +56,23 @@ async function askForFailover({ servers, resolver, name }: Scene): Promise<void>
   throw failure;
 }
 
-async function isOldMasterDemoted({ servers, resolver, master }: Scene): Promise<boolean> {
+async function isOldMasterDemoted({ servers, resolver, master }: DrillTarget): Promise<boolean> {
   const { phase, master: current } = resolver.topology;
   if (phase !== 'following' || !current || sameAddress(current, master)) return false;
   const of = await masterOf(servers, master);
   return of !== undefined && sameAddress(of, current);
 }
 
-async function masterOf(servers: Scene['servers'], address: NodeAddress): Promise<NodeAddress | undefined> {
+async function masterOf(
+  servers: DrillTarget['servers'],
+  address: NodeAddress,
+): Promise<NodeAddress | undefined> {
   using node = await servers.connect('node', address);
   const [, host, port] = toTexts(await node.request('ROLE'));
   return toAddress(host, port);
 }
 
-async function killOwnConnections({ servers, master, connectionName }: Scene): Promise<void> {
+async function killOwnConnections({ servers, master, connectionName }: DrillTarget): Promise<void> {
   using node = await servers.connect('node', master);
   const [list = ''] = toTexts([await node.request('CLIENT', 'LIST', 'TYPE', 'normal')]);
   const rows = list.split('\n').map((line) => parseFields(line.trim().replaceAll(' ', ',')));
@@ -80,7 +82,7 @@ async function killOwnConnections({ servers, master, connectionName }: Scene): P
   for (const id of own) await node.request('CLIENT', 'KILL', 'ID', id);
 }
 
-async function pauseWrites({ servers, master, pauseMs }: Scene): Promise<void> {
+async function pauseWrites({ servers, master, pauseMs }: DrillTarget): Promise<void> {
   using node = await servers.connect('node', master);
   await node.request('CLIENT', 'PAUSE', pauseMs, 'WRITE');
 }

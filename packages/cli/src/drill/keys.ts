@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServerConnection } from '@switchmaster/core';
-import type { Scene } from './scene.ts';
+import type { DrillTarget } from './target.ts';
 
 /** Keys that are not deleted disappear by themselves after this. */
 export const ttlSeconds = 900;
@@ -27,19 +27,19 @@ export class Keys {
     this.#written.add(key);
   }
 
-  /** Deletes them on the master. Resolves with the number of those that could not be. */
-  async remove(scene: Scene): Promise<{ readonly left: number; readonly error: Error | undefined }> {
+  /** Deletes the keys on the master. Resolves with the number of keys that are left. */
+  async remove(target: DrillTarget): Promise<{ readonly left: number; readonly error: Error | undefined }> {
     let error: Error | undefined;
     for (let tries = 0; tries < 5 && this.#written.size > 0; tries++) {
       if (tries > 0) await sleep(1000);
-      error = await this.#removeOnce(scene).catch((cause: unknown) => cause as Error);
+      error = await this.#removeOnce(target).catch((cause: unknown) => cause as Error);
     }
     return { left: this.#written.size, error };
   }
 
-  async #removeOnce(scene: Scene): Promise<undefined> {
-    const address = await scene.resolver.master({ signal: AbortSignal.timeout(5000) });
-    using master = await scene.servers.connect('node', address);
+  async #removeOnce(target: DrillTarget): Promise<undefined> {
+    const address = await target.resolver.master({ signal: AbortSignal.timeout(5000) });
+    using master = await target.servers.connect('node', address);
     for (let keys = this.#take(); keys.length > 0; keys = this.#take()) {
       await master.request('UNLINK', ...keys);
       for (const key of keys) this.#written.delete(key);

@@ -5,10 +5,10 @@ import { listLines } from '../wrap.ts';
 import type { ClientName } from './clients/index.ts';
 import { type FaultName, faults } from './faults.ts';
 import { ttlSeconds } from './keys.ts';
-import type { Scene } from './scene.ts';
+import type { DrillTarget } from './target.ts';
 
 /** What `--json` writes. Durations are in milliseconds. */
-export interface Report {
+export interface DrillReport {
   readonly fault: FaultName;
   readonly client: ClientName;
   readonly acknowledged: number;
@@ -17,41 +17,41 @@ export interface Report {
   readonly hung: number;
   readonly longestGapMs: number;
   readonly errors: readonly string[];
-  /** Of writes that only the old master has, other clients' too; `null` if nobody can say. Absent without a failover. */
+  /** The size of the writes that only the old master has, from any client. `null` if unknown, absent without a failover. */
   readonly leftBehindBytes?: number | null;
 }
 
-export function reportOf(
+export function drillReport(
   fault: FaultName,
   client: ClientName,
   figures: WriterFigures,
   loss: LossEvent | undefined,
-): Report {
+): DrillReport {
   const { acked, lost, failed, hung, longestGapMs, errors } = figures;
   const leftBehind = loss && { leftBehindBytes: loss.bytes ?? null };
   return { fault, client, acknowledged: acked, lost, failed, hung, longestGapMs, errors, ...leftBehind };
 }
 
-/** What is going to happen, for whoever has to agree. */
+/** Describes the drill for the confirmation. */
 export function intention(
-  scene: Scene,
+  target: DrillTarget,
   { fault, client, rate, prefix }: { fault: FaultName; client: ClientName; rate: number; prefix: string },
   width: number,
 ): string {
   const parts = [
     `writes ${rate} keys a second with ${client}, all of which begin with ${prefix}`,
-    faults[fault].describe(scene),
+    faults[fault].describe(target),
     `looks every acknowledged key up on the master, and deletes them all (else they expire after ${ttlSeconds / 60} minutes)`,
   ];
   return [
-    `Drill on ${scene.name}, whose master is ${formatAddress(scene.master)}:`,
+    `Drill on ${target.name}, whose master is ${formatAddress(target.master)}:`,
     '',
     ...listLines(parts, width),
     '',
   ].join('\n');
 }
 
-export function render(report: Report, { colors }: Output): string {
+export function render(report: DrillReport, { colors }: Output): string {
   const { acknowledged, lost, failed, hung, longestGapMs, errors, leftBehindBytes } = report;
   const count = (value: number): string => value.toLocaleString('en-US').padStart(9);
   const bad = (value: number): string => (value > 0 ? colors.red(count(value)) : colors.green(count(value)));

@@ -38,8 +38,8 @@ Examples:
   $ switchmaster guard --dry-run --json
   $ switchmaster guard --status 9122
 
-Run one beside each sentinel: they agree with each other. It ends with 0 at Ctrl-C and SIGTERM. When to use it, and
-when not: docs/guard.md.`;
+Run one guard beside each sentinel: the guards agree with each other. A guard exits with 0 at Ctrl-C and SIGTERM.
+When to use a guard: docs/guard.md.`;
 
 export function registerGuard(program: Command, context: Context): void {
   const command = program
@@ -51,7 +51,7 @@ export function registerGuard(program: Command, context: Context): void {
     .option('--grace <ms>', 'how long a crashed master has to come back', toMs, 200)
     .option(
       '--silence <ms>',
-      'how long a master that hangs may answer nobody, or "off": that is left to the sentinels',
+      'how long a master may hang; "off" leaves a hanging master to the sentinels',
       toSilence,
       15_000,
     )
@@ -73,7 +73,7 @@ async function standGuard(
   { signal }: Context,
 ): Promise<void> {
   const guard: GuardOptions = { graceMs: grace, silentMs: silence, dryRun };
-  // They take a while to load, and most runs have no use for them.
+  // The metrics take a while to load, and most runs do not need them.
   const metrics = status === undefined ? undefined : await import('./metrics.ts');
   await using resolver = createResolver({ ...deployment, guard, hold: false });
   const rounds = new Rounds(createServers(deployment), resolver, new Journal(resolver, output), dryRun);
@@ -81,13 +81,13 @@ async function standGuard(
   const served = status && registry && (await serve(status, resolver, registry, output));
   try {
     await resolver.master({ signal });
-    // It goes on where nobody reads its log, or the disk is full.
+    // The guard goes on if nobody reads its log, or the disk is full.
     while (!signal.aborted) {
       await rounds.go();
       await sleep(roundMs, undefined, { signal });
     }
   } catch (error) {
-    // To be ended is how it ends.
+    // A signal is the normal end of a guard.
     if (!signal.aborted) throw error;
   } finally {
     if (served) served.close();
@@ -113,7 +113,7 @@ async function serve(
   return served;
 }
 
-/** The guard is ready while it sees what it needs for an order: the sentinels. */
+/** The guard is ready while it reaches the sentinels. */
 function whyBlind({ name, topology }: Resolver): string | undefined {
   if (topology.master === undefined) return `no master of '${name}' is known`;
   return topology.minority ? 'a majority of the sentinels is out of sight' : undefined;

@@ -1,7 +1,7 @@
 import { formatAddress, leastDownAfterMs, type Resolver } from '@switchmaster/core';
 import { bytes, duration } from '../doctor/words.ts';
 import type { Output } from '../output.ts';
-import type { Settings } from './settings.ts';
+import type { SentinelSettings } from './settings.ts';
 import { sayGuard } from './words.ts';
 
 /** Says what becomes of the master and what the guard does, a line each. */
@@ -32,7 +32,7 @@ export class Journal {
   }
 
   /** Tells of settings only where they have changed. */
-  settings(settings: Settings): void {
+  settings(settings: SentinelSettings): void {
     const { quorum, known, downAfterMs, isPaused } = settings;
     const text = JSON.stringify(settings);
     if (text === this.#settings) return;

@@ -1,14 +1,14 @@
 import { formatAddress, type Resolver } from '@switchmaster/core';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import { Counter, Gauge, Registry } from 'prom-client';
-import type { Settings } from './settings.ts';
+import type { SentinelSettings } from './settings.ts';
 
 /** Metrics of the deployment and of the guard, beside those that every resolver has. */
-export function collectMetrics(resolver: Resolver, settings: () => Settings | undefined): Registry {
+export function collectMetrics(resolver: Resolver, settings: () => SentinelSettings | undefined): Registry {
   const registry = new Registry();
   const { name } = resolver;
   registerMetrics(resolver, registry);
-  const gauge = (metric: string, help: string, value: (settings: Settings) => number): void => {
+  const gauge = (metric: string, help: string, value: (settings: SentinelSettings) => number): void => {
     const collect = function (this: Gauge): void {
       const now = settings();
       if (now) this.set({ master_name: name }, value(now));

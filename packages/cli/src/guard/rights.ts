@@ -6,7 +6,7 @@ import { list } from '../doctor/words.ts';
 
 type Trial = readonly [right: string, ...command: (string | number)[]];
 
-/** They need the rights that a failover does, and do nothing: no master has such a name or address. */
+/** These commands need the rights of a failover, but do nothing: no master has such a name or address. */
 const trials = (kind: Member['kind']): readonly Trial[] =>
   kind === 'node'
     ? [['+info', 'INFO', 'replication']]

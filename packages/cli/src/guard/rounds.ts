@@ -1,11 +1,11 @@
 import type { Resolver, Servers } from '@switchmaster/core';
 import { end } from '../pause/apply.ts';
 import type { Journal } from './journal.ts';
-import { askForSettings, type Settings, type Watched, watchPause } from './settings.ts';
+import { askForSettings, type SentinelSettings, type Watched, watchPause } from './settings.ts';
 
-/** Keeps an eye on the settings of the sentinels, and ends a pause that is over: whoever began it may be gone. */
+/** Polls the settings of the sentinels. It ends an expired pause, since the process that began the pause may be gone. */
 export class Rounds {
-  settings: Settings | undefined;
+  settings: SentinelSettings | undefined;
   readonly #servers: Servers;
   readonly #resolver: Resolver;
   readonly #journal: Journal;

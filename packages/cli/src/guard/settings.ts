@@ -3,7 +3,7 @@ import { Line } from '../line.ts';
 import type { Change } from '../pause/state.ts';
 import { toNumber, toRow } from '../replies.ts';
 
-/** What one sentinel is set to. */
+/** The settings of one sentinel. */
 interface Seen {
   readonly at: NodeAddress;
   readonly quorum: number;
@@ -11,28 +11,28 @@ interface Seen {
   readonly downAfterMs: number;
 }
 
-/** What the sentinels are set to. */
-export interface Settings {
-  /** How many of them have to agree before one fails over. */
+/** The settings of all sentinels together. */
+export interface SentinelSettings {
+  /** How many sentinels have to agree on a failover. */
   readonly quorum: number;
-  /** How many there are, as far as any of them knows. */
+  /** The highest number of sentinels that any sentinel knows. */
   readonly known: number;
   /** The shortest `down-after-milliseconds`. */
   readonly downAfterMs: number;
   readonly isPaused: boolean;
 }
 
-/** A pause, and since when it has been seen. Nobody else knows when it began. */
+/** A pause, and when the guard first saw it. Sentinels do not record its start. */
 export interface Watched {
   readonly lengthMs: number;
   readonly since: number;
 }
 
-/** Asks every sentinel in sight; `undefined` where none tells. The resolver reports who cannot be reached. */
+/** Asks every sentinel in sight. `undefined` if none answers, which the resolver reports. */
 export async function askForSettings(
   servers: Servers,
   { name, topology }: Resolver,
-): Promise<{ readonly settings: Settings; readonly paused: readonly Change[] } | undefined> {
+): Promise<{ readonly settings: SentinelSettings; readonly paused: readonly Change[] } | undefined> {
   const asked = topology.sentinels.map(({ host, port }) =>
     ask(servers, { host, port }, name).catch(() => undefined),
   );

@@ -4,12 +4,12 @@ import { toNumber, toRow } from '../replies.ts';
 import { until } from '../switchover/until.ts';
 import type { Change } from './state.ts';
 
-/** Returns what went wrong. */
+/** Returns the failures. */
 export async function begin(servers: Servers, name: string, changes: readonly Change[]): Promise<string[]> {
   return await atEach(servers, changes, (line, { to }) => setDownAfter(line, name, to));
 }
 
-/** Returns what went wrong. `isThere`: the master answers, so that no sentinel may replace it now. */
+/** Returns the failures. `isThere`: the master answers, so no sentinel may replace it now. */
 export async function end(
   servers: Servers,
   name: string,
@@ -47,10 +47,9 @@ async function atEach(
 }
 
 /**
- * A sentinel whose host of the master has restarted may still wait for a `PONG` on the old connection, and would take the master
- * for dead as soon as the pause is over. It makes a connection anew when a `PING` has waited for more than half of
- * `down-after-milliseconds`: `sentinelCheckSubjectivelyDown` of
- * https://github.com/redis/redis/blob/7.0/src/sentinel.c.
+ * After the master's host has restarted, a sentinel may still wait for a `PONG` on the old connection. It would take
+ * the master for dead when the pause ends. A sentinel dials again when a `PING` has waited for half of
+ * `down-after-milliseconds`: `sentinelCheckSubjectivelyDown` of https://github.com/redis/redis/blob/7.0/src/sentinel.c.
  */
 async function awaitPong(line: Line, name: string, downAfterMs: number): Promise<void> {
   const isHeard = async (): Promise<true | undefined> => {

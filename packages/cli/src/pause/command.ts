@@ -34,15 +34,16 @@ Examples:
   switchmaster pause --sentinel s1:26379 --name mymaster
   switchmaster pause --for 2h && reboot-the-master && switchmaster resume
 
-"switchmaster guard" ends the pause when it is over. Where no guard runs, --wait does, or "switchmaster resume". Until then a
-master that is gone is replaced after the length of the pause. You can fail over by hand at any time.`;
+"switchmaster guard" ends the pause when it is over. Without a guard, use --wait or "switchmaster resume". During a pause,
+the sentinels replace only a master that has been gone for the length of the pause.
+You can fail over by hand at any time.`;
 
 export function registerPause(program: Command, context: Context): void {
   const command = program
     .command('pause')
     .description('keep the sentinels from replacing the master, for maintenance')
-    .option('--for <duration>', 'how long, such as 45m or 2h; 10 minutes at least', toMinutes, 30)
-    .option('--wait', 'stay, and resume when it is over or at Ctrl-C')
+    .option('--for <duration>', 'minutes, or a time such as 45m or 2h; from 10m to 24h', toMinutes, 30)
+    .option('--wait', 'keep running, and resume at the end of the pause or at Ctrl-C')
     .option('--json', 'one object on stdout')
     .addHelpText('after', pauseEpilogue);
   addConnectionOptions(command).action(async (options: PauseOptions) => {
@@ -51,7 +52,7 @@ export function registerPause(program: Command, context: Context): void {
     context.exitCode = await pause(connection, options, context.signal, output);
     if (options.wait !== true || context.exitCode !== exitCodes.ok) return;
     await sleep(options.for * 60_000, undefined, { signal: context.signal }).catch(() => {});
-    // However the waiting ended, the sentinels go on.
+    // The pause ends even if the wait was interrupted.
     context.mustFinish = true;
     const never = new AbortController().signal;
     using deployment = await openDeployment(connection, never);
@@ -145,7 +146,6 @@ function changeJson({ at, ...values }: Change): object {
   return { at: formatAddress(at), ...values };
 }
 
-/** A day is the most: whoever needs more has another plan. */
 function toMinutes(text: string): number {
   const [, number, unit] = /^(\d+)(m|h)?$/.exec(text) ?? [];
   const minutes = Number(number) * (unit === 'h' ? 60 : 1);

@@ -23,7 +23,7 @@ export interface Change {
 /** A pause that is in force, at some sentinels at least. */
 export interface Pause {
   readonly lengthMs: number;
-  /** What ends it. */
+  /** The changes that end the pause. */
   readonly changes: readonly Change[];
 }
 
@@ -41,7 +41,7 @@ export function pauseOf(survey: Survey): Pause | undefined {
   };
 }
 
-/** For every command to say. */
+/** Every command prints this note during a pause. */
 export function sayPause({ lengthMs }: Pick<Pause, 'lengthMs'>): string {
   return `The sentinels are paused: they wait ${duration(lengthMs)} before they replace a master. "switchmaster resume" ends that.`;
 }
@@ -50,19 +50,19 @@ export type PausePlan =
   | {
       readonly kind: 'go';
       readonly changes: readonly Change[];
-      /** What to know before the master is restarted. */
+      /** The warnings for a restart of the master. */
       readonly warning: string | undefined;
     }
   | { readonly kind: 'stop'; readonly reasons: readonly string[] };
 
-/** What has to be set for a pause of whole minutes. A pause that is in force gets the new length. */
+/** The changes for a pause of whole minutes. A pause in force gets the new length. */
 export function planPause(survey: Survey, minutes: number): PausePlan {
   const heard = watching(survey);
   const changes = heard.map((sentinel) => {
     const from = downAfterAt(sentinel);
     const before = originalDownAfter(from);
     const to = withPause(before, minutes);
-    // A guard ends a pause by its length. So one of the same length again is a minute longer.
+    // A guard recognises a pause by its length. So a renewed pause of the same length gets a minute more.
     return { at: sentinel.address, from, to: to === from ? withPause(before, minutes + 1) : to };
   });
   const reasons = [
@@ -98,7 +98,7 @@ function unfit(at: NodeAddress, from: number): string {
     : `${where}, and a pause can only keep a multiple of 10 that is less than 100000`;
 }
 
-/** Who is not told of the pause, and could fail over in spite of it. */
+/** The sentinels that miss the pause, and could still fail over. */
 function aboutOthers(survey: Survey): string[] {
   const unheard = survey.sentinels.filter((sentinel) => !isReached(sentinel));
   const quorum = Math.min(...watching(survey).map(({ master }) => toNumber(master.get('quorum')) ?? 1));

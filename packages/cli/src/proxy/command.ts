@@ -35,15 +35,15 @@ Examples:
   switchmaster proxy --replicas 6380 --status 9121
   switchmaster proxy --listen /run/switchmaster/redis.sock --lend-credentials
 
-SIGTERM and Ctrl-C end it: nobody is let in any more, and each client is closed as soon as it has its answers.`;
+At SIGTERM or Ctrl-C the proxy accepts no new client, and closes each client as soon as it has its answers.`;
 
 export function registerProxy(program: Command, context: Context): void {
   const command = program
     .command('proxy')
     .description('one address that always leads to the master, for clients of every language')
     .option('--listen <address>', 'port, host:port or unix socket for clients', '127.0.0.1:6379')
-    .option('--replicas <address>', 'the same for clients that only read')
-    .option('--status <address>', 'the same for /livez, /readyz and /metrics')
+    .option('--replicas <address>', 'address for clients that only read')
+    .option('--status <address>', 'address for /livez, /readyz and /metrics')
     .option('--listen-cert <file>', 'certificate to show to clients, who then speak TLS')
     .option('--listen-key <file>', 'its private key')
     .option('--listen-ca <file>', 'clients must show a certificate of this authority')

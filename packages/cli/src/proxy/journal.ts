@@ -21,7 +21,7 @@ export function keepJournal(proxy: Proxy, output: Output): void {
   const complain = ({ code, message }: SwitchmasterError): void =>
     tell({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', complain);
-  // No event says so, as the name may still appear; clients are told, and whoever runs the proxy has to know.
+  // No event reports an unknown name, since the name may still appear. The operator needs to know all the same.
   resolver.master().catch((error: unknown) => {
     if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') complain(error);
   });

@@ -3,7 +3,7 @@ import { Line } from '../line.ts';
 import { followInstead, rewriteConfig } from '../switchover/node-commands.ts';
 import type { Remedy } from './remedies.ts';
 
-/** What a remedy does, for those who have to agree. */
+/** Describes a remedy for the confirmation. */
 export function describeRemedy(remedy: Remedy): string {
   const at = formatAddress(remedy.at);
   switch (remedy.kind) {
@@ -18,7 +18,6 @@ export function describeRemedy(remedy: Remedy): string {
   }
 }
 
-/** Puts one thing right. */
 export async function applyRemedy(servers: Servers, name: string, remedy: Remedy): Promise<void> {
   using line = new Line(servers, remedy.kind === 'down-after' ? 'sentinel' : 'node', remedy.at);
   switch (remedy.kind) {

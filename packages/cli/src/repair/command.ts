@@ -34,14 +34,14 @@ Examples:
   switchmaster repair --sentinel s1:26379 --name mymaster
   switchmaster repair --dry-run
 
-A switchover that ends in any other way has put all of this right itself. Nothing is changed that a switchover has not
-changed, but pauses of writes: servers do not say who has asked for them.
-The exit code is 1 where something could not be put right.`;
+A switchover that was not killed cleans up by itself. This command also ends pauses of writes that other programs began,
+since servers do not say who asked for a pause.
+The exit code is 1 if something could not be put right.`;
 
 export function registerRepair(program: Command, context: Context): void {
   const command = program
     .command('repair')
-    .description('put right what a switchover has left that was killed')
+    .description('clean up after a switchover that was killed')
     .option('--dry-run', 'say what would be done, and do nothing')
     .option('-y, --yes', 'do not ask')
     .option('--json', 'one object on stdout')
@@ -81,7 +81,7 @@ async function repair(connection: ConnectionOptions, options: Options, context: 
   return failures.length === 0 ? exitCodes.ok : exitCodes.failed;
 }
 
-/** A failover that the dead process has begun comes to its end first. What is in the way at the deadline is the answer. */
+/** Waits for a failover that the dead process began. Returns the obstacle that is left at the deadline. */
 async function surveyInCalm(
   connection: ConnectionOptions,
   { signal }: Context,
@@ -95,7 +95,7 @@ async function surveyInCalm(
     const master = masterOf(survey);
     const obstacle = obstacleTo(survey) ?? (master && (await switchoverAt(deployment.servers, master)));
     if (obstacle === undefined) return survey;
-    // Who is not let in now will not be in a minute.
+    // Waiting does not cure a refusal.
     if (master && !isReached(master) && !isSilent(master)) return problemOfMaster(master) ?? obstacle;
     if (performance.now() > deadline) return obstacle;
     if (obstacle !== told) output.note(`Waiting: ${obstacle}.`);
@@ -111,14 +111,14 @@ async function switchoverAt(servers: Servers, { address }: NodeFacts): Promise<s
   return holder && `a switchover runs, from ${holder}`;
 }
 
-/** The second master first, while writes wait there. Returns what went wrong. */
+/** Demotes the second master first, while its writes are paused. Returns the failures. */
 async function carryOut(
   { servers, name }: Deployment,
   remedies: readonly Remedy[],
   { nodes }: Survey,
 ): Promise<string[]> {
   const failures: string[] = [];
-  // Writes at a master that is none to the sentinels would be lost, so they go on waiting there.
+  // A stale master stays paused, since its writes would be lost.
   const kept = new Set<string>();
   for (const remedy of remedies) {
     await applyRemedy(servers, name, remedy).catch((error: unknown) => {

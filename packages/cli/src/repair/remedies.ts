@@ -12,7 +12,7 @@ import {
 import { toNumber } from '../replies.ts';
 import { originalDownAfter, originalPriority, patientMs } from '../switchover/leftovers.ts';
 
-/** One thing that a switchover has left, and what puts it right. */
+/** A leftover of a switchover, and its cure. */
 export type Remedy =
   | { readonly kind: 'demote'; readonly at: NodeAddress; readonly master: NodeAddress }
   | SettingRemedy;
@@ -27,7 +27,10 @@ type SettingRemedy =
       readonly right: number | undefined;
     };
 
-/** What there is to put right, a pause of the sentinels included. Nobody can ask a server whether it makes writes wait, so pauses are not among them. */
+/**
+ * All remedies, including the end of a pause of the sentinels. Paused writes are not listed: servers do not report
+ * them.
+ */
 export function remediesFor(survey: Survey): Remedy[] {
   const master = masterOf(survey);
   const stale = replicasOf(survey).filter(({ role }) => role === 'master');
@@ -63,7 +66,7 @@ function priorityOf({ address, config, info }: NodeFacts): SettingRemedy[] {
   return right === now ? [] : [{ kind: 'priority', at: address, now, right }];
 }
 
-/** The others have kept what is right. */
+/** The other sentinels still have the original value. */
 function patienceOf(sentinel: SentinelFacts, survey: Survey): SettingRemedy[] {
   if (downAfterAt(sentinel) !== patientMs) return [];
   const others = watching(survey).map(downAfterAt);

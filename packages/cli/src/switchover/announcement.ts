@@ -6,8 +6,8 @@ import type { Scene } from './scene.ts';
 import { until } from './until.ts';
 
 /**
- * The sentinels name the new master: all that answer, or at the deadline most of them. Clients that are cut off
- * from the old one earlier would be sent back to it.
+ * Waits until all sentinels that answer name the new master; at the deadline, most are enough. Clients that were cut
+ * off earlier would be sent back to the old master.
  */
 export async function awaitAnnouncement(scene: Scene): Promise<string> {
   const { sentinels, candidate, limits } = scene;
@@ -27,7 +27,7 @@ export async function awaitAnnouncement(scene: Scene): Promise<string> {
   } catch (error) {
     const news = (await views()).filter((view) => view === 'new').length;
     if (news === 0) throw error;
-    // A config epoch only grows: what one sentinel knows, all will.
+    // A config epoch only grows, so all sentinels will adopt the highest one.
     return `${news} of ${sentinels.length} sentinels name ${candidate.where} so far`;
   }
 }

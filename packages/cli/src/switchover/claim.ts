@@ -4,8 +4,8 @@ import { askRole } from './role.ts';
 import type { Scene } from './scene.ts';
 
 /**
- * The name of the connection to the master while a switchover runs. Nobody can ask a server whose pause of writes it is. So the
- * one who comes second leaves the master alone. The name ends with the connection, and so with the process.
+ * A running switchover gives this name to its connection to the master, and a second switchover then leaves the master
+ * alone. A server does not say who paused its writes. The name ends with the connection, and so with the process.
  */
 const claimName = 'switchmaster-switchover';
 
@@ -16,7 +16,7 @@ export async function claim({ master, plan }: Scene): Promise<string> {
   throw new Error(`${master.where} is no master of ${plan.name} any more`);
 }
 
-/** Asks and answers in one step, so that of two at the same moment one is the first. */
+/** Checks and claims in one transaction, so that one of two simultaneous switchovers wins. */
 export async function takeHold(master: Line): Promise<void> {
   try {
     if ((await master.request('CLIENT', 'GETNAME')) === claimName) return;
@@ -26,7 +26,7 @@ export async function takeHold(master: Line): Promise<void> {
     await master.request('CLIENT', 'SETNAME', '');
     throw new Error(`another switchover is under way, from ${holder}`);
   } catch (error) {
-    // Who may not ask is not told, as before Redis had users.
+    // A user without the right to ask goes on without a claim.
     if (!(error instanceof ReplyError)) throw error;
   }
 }

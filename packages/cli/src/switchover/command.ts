@@ -38,8 +38,8 @@ Examples:
   switchmaster switchover --to 10.0.0.2:6379 --dry-run
   switchmaster switchover --yes --json > switchover.json
 
-Clients need nothing but Sentinel support of any kind. Whatever goes wrong before the promotion, it is undone.
-The exit code is 1 where it was not safe, was undone or was not finished, and 130 where Ctrl-C undid it.`;
+Clients need nothing but Sentinel support of any kind. A failure before the promotion undoes the switchover.
+The exit code is 1 if the switchover was not safe, was undone or was not finished, and 130 if Ctrl-C undid it.`;
 
 export function registerSwitchover(program: Command, context: Context): void {
   const command = program
@@ -82,7 +82,7 @@ async function switchOver(command: Command, options: Options, context: Context):
   return await carryOut(deployment, plan, maxPauseMs, context, output);
 }
 
-/** What speaks against it stops it; other problems are said before the question. */
+/** Objections stop the switchover. Other problems are printed before the confirmation. */
 async function survey(
   deployment: Deployment,
   options: Options,

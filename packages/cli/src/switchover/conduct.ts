@@ -10,8 +10,8 @@ import type { Scene } from './scene.ts';
 import { verify } from './verification.ts';
 
 /** An action that was tried. */
-export interface Step extends Attempt {
-  /** What came of it, in words. */
+export interface TriedAction extends Attempt {
+  /** The result, in words. */
   readonly detail: string;
   readonly tookMs: number;
 }
@@ -35,7 +35,7 @@ const actions: Readonly<Record<Action, Perform>> = {
   'take-back': takeBack,
 };
 
-/** What Ctrl-C stops. All that comes later is finished or undone, which is over in seconds. */
+/** The actions that Ctrl-C stops. Later actions are finished or undone, within seconds. */
 const interruptible: ReadonlySet<Action> = new Set([
   'claim',
   'prefer',
@@ -45,14 +45,14 @@ const interruptible: ReadonlySet<Action> = new Set([
   'fail-over',
 ]);
 
-/** Does one action after the other, as the course of things demands, and tells when each begins and how it ended. */
+/** Runs the actions that `course.ts` chooses, and reports the start and the end of each. */
 export async function conduct(
   scene: Scene,
   signal: AbortSignal,
   begin: (action: Action) => void,
-  tell: (step: Step) => void,
-): Promise<readonly Step[]> {
-  const steps: Step[] = [];
+  tell: (step: TriedAction) => void,
+): Promise<readonly TriedAction[]> {
+  const steps: TriedAction[] = [];
   for (let action = nextAction(steps); action; action = nextAction(steps)) {
     begin(action);
     const step = await attempt(action, scene, signal);
@@ -62,9 +62,9 @@ export async function conduct(
   return steps;
 }
 
-async function attempt(action: Action, scene: Scene, signal: AbortSignal): Promise<Step> {
+async function attempt(action: Action, scene: Scene, signal: AbortSignal): Promise<TriedAction> {
   const startedAt = performance.now();
-  const ended = (outcome: Outcome, detail: string): Step => {
+  const ended = (outcome: Outcome, detail: string): TriedAction => {
     return { action, outcome, detail, tookMs: Math.round(performance.now() - startedAt) };
   };
   try {

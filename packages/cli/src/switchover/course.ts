@@ -31,7 +31,7 @@ export type Action =
   | 'call-off'
   | 'take-back';
 
-/** How an action ended. `promoted`: what was to be called off has happened. */
+/** How an action ended. `promoted`: the promotion happened before it could be called off. */
 export type Outcome = 'done' | 'failed' | 'promoted';
 
 export interface Attempt {
@@ -57,7 +57,7 @@ const forward: readonly Action[] = [
   'verify',
 ];
 
-/** What is to be done next; `undefined`: it is over. */
+/** The next action, or `undefined` at the end. */
 export function nextAction(course: Course): Action | undefined {
   return wayFrom(course).find((action) => !course.some((attempt) => attempt.action === action));
 }
@@ -76,7 +76,7 @@ export function verdictOf(course: Course): Verdict {
 
 const remedies: ReadonlySet<Action> = new Set(['call-off', 'take-back', 'resume', 'restore']);
 
-/** Up to the promotion the way out leads back; from then on it leads forward, whatever fails. */
+/** A failure before the promotion undoes the switchover. After the promotion, the switchover goes on. */
 function wayFrom(course: Course): readonly Action[] {
   if (!course.some(({ outcome }) => outcome === 'failed')) return forward;
   if (isPromoted(course)) return wayForward(course);
@@ -85,9 +85,9 @@ function wayFrom(course: Course): readonly Action[] {
 }
 
 function wayForward(course: Course): readonly Action[] {
-  // No sentinel has taken it up: the promoted replica follows the old master again, which has every write.
+  // No sentinel names the promoted replica. It follows the old master again, which has every write.
   if (ended(course, 'await-announcement', 'failed')) return ['call-off', 'take-back', 'resume', 'restore'];
-  // The pause must outlive the old master's last moment as a master.
+  // Writes stay paused until the old master is demoted.
   if (ended(course, 'demote', 'failed')) return ['restore', 'verify'];
   return ['await-announcement', 'demote', 'resume', 'restore', 'verify'];
 }

@@ -1,8 +1,8 @@
 import { patienceIn, pauseIn } from '@switchmaster/core';
 
 /**
- * What a switchover changes for the time being tells by itself what it was before: a process that is killed leaves no
- * note, and `repair` may run on another machine.
+ * The original value of each temporary setting can be told from the servers alone: a killed process leaves no note, and
+ * `repair` may run on another machine.
  */
 
 /** Added to the `replica-priority` of each rival: sentinels choose the lowest number. */
@@ -12,14 +12,14 @@ export function withHandicap(priority: number): number {
   return originalPriority(priority) + handicap;
 }
 
-/** The same number where nothing was added. */
+/** A priority that was not raised stays as it is. */
 export function originalPriority(priority: number): number {
   return priority % handicap;
 }
 
 /**
- * The `down-after-milliseconds` of a patient sentinel. One sentinel has it for the time being, and the others keep what
- * is right. Nobody would choose this number.
+ * The temporary `down-after-milliseconds` of one sentinel, recognisable by its odd value. The other sentinels keep the
+ * original.
  */
 export const patientMs = 20_001;
 

@@ -5,10 +5,9 @@ import type { Scene } from './scene.ts';
 import { until } from './until.ts';
 
 /**
- * While a sentinel fails over it asks its candidate for `INFO` one second after the last time, and learns of the
- * promotion by that. The promotion comes within 300 ms of `SENTINEL FAILOVER`. So who asks for it this long after the
- * last `INFO` has the sentinels announce the new master half a second after the pause, and not 1.2 s. Asked for later
- * than `latest`, the `INFO` may come before the promotion, and the next one is a second away.
+ * During a failover, a sentinel learns of the promotion from the candidate's `INFO`, one second after the last `INFO`.
+ * The promotion comes within 300 ms of `SENTINEL FAILOVER`. A failover that is ordered this long after an `INFO` is
+ * announced after half a second instead of 1.2 s. After `latest`, the next `INFO` may miss the promotion.
  */
 const ordinary = {
   bestAgeMs: 650,
@@ -23,8 +22,8 @@ const coordinated = {
 };
 
 /**
- * Waits for the moment that makes the pause short. One that does not come is no harm, unless the promotion would be turned
- * back.
+ * Waits for the moment that makes the pause short. Missing the moment is an error only if the promotion would be
+ * undone.
  */
 export async function awaitMoment(scene: Scene, signal: AbortSignal): Promise<string> {
   const deadline = performance.now() + scene.limits.momentMs;

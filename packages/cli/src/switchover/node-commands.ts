@@ -15,7 +15,7 @@ export async function followInstead(line: Line, { host, port }: NodeAddress): Pr
   await rewriteConfig(line);
 }
 
-/** As sentinels do; a server that was started without a file, or a user who may not, cannot. */
+/** Saves the role, as sentinels do. That fails without a configuration file, or without the right. */
 export async function rewriteConfig(line: Line): Promise<void> {
   await line.request('CONFIG', 'REWRITE').catch((error: unknown) => {
     if (!(error instanceof ReplyError)) throw error;

@@ -7,9 +7,9 @@ import { canCoordinate, canLead, downAfterOf, isAt } from './abilities.ts';
 import { otherNames } from './other-names.ts';
 
 /**
- * How long a coordinated failover may make the sentinels' own questions wait: they greet each other at a master that
- * takes no writes for a second or two, and lose their connections to the new one. A master that looks down to them
- * then is failed over once more, and what it has acknowledged by then is lost.
+ * How long a coordinated failover may block the sentinels' questions: the old master pauses their `PUBLISH` for a
+ * second or two, and the new master ends their connections. If a master looks down meanwhile, they fail over again, and
+ * its acknowledged writes are lost.
  */
 const coordinatedMs = 3000;
 
@@ -44,7 +44,7 @@ function aboutSentinels(survey: Survey, master: NodeFacts): string[] {
   return reasons;
 }
 
-/** Two at a time would undo each other's settings. */
+/** Two switchovers at a time would undo each other's settings. */
 function aboutAnother(survey: Survey): string[] {
   const left = leftSettings(survey).map(({ at }) => formatAddress(at));
   if (left.length === 0) return [];

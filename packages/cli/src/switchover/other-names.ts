@@ -2,8 +2,8 @@ import { addressKey, type WatchedMaster, watchedMaster } from '@switchmaster/cor
 import type { Survey } from '../doctor/survey.ts';
 
 /**
- * Masters of other names that are nodes of this one: somebody has given the deployment a second name. After a failover the
- * sentinels fail over by the other name as well, and the two masters fight.
+ * Finds other names under which the sentinels watch these nodes. They would fail over under each name, which leaves two
+ * masters.
  */
 export function otherNames({ name, sentinels, nodes }: Survey): WatchedMaster[] {
   const ours = new Set(nodes.map(({ address }) => addressKey(address)));

@@ -2,7 +2,7 @@ import { ReplyError } from '@switchmaster/core';
 import type { Scene } from './scene.ts';
 import { Hopeless } from './until.ts';
 
-/** Has the one sentinel be patient that would demote the old master if this process died, or as it was before. */
+/** Sets `down-after-milliseconds` at the sentinel that would demote the old master if this process died. */
 export async function setPatience({ patient, plan }: Scene, downAfterMs: number): Promise<void> {
   try {
     await patient?.line.request('SENTINEL', 'SET', plan.name, 'down-after-milliseconds', downAfterMs);

@@ -4,10 +4,10 @@ import { askRole } from './role.ts';
 import type { Scene } from './scene.ts';
 import { until } from './until.ts';
 
-/** Of the time for the pause, what a failover needs. */
+/** The part of the pause that is reserved for the failover. */
 export const failoverMs = 1000;
 
-/** Less than this cannot hold a failover. */
+/** A shorter pause is too short for a failover. */
 export const shortestPauseMs = 1500;
 
 /**
@@ -81,7 +81,7 @@ export function demotionDeadline({ facts }: Scene): number {
 }
 
 export async function resume({ master, facts }: Scene): Promise<string> {
-  // A pause that is not ours stays.
+  // Another client's pause stays.
   if (facts.pausedAt === undefined) return `nobody was made to wait at ${master.where}`;
   await master.request('CLIENT', 'UNPAUSE');
   facts.resumedAt = performance.now();

@@ -19,20 +19,20 @@ import { objections } from './objections.ts';
 export interface Wish {
   /** The replica that is to be promoted. Default: the one that Sentinel would choose. */
   readonly to: NodeAddress | undefined;
-  /** How far behind it may be before writes are paused. */
+  /** How far the replica may lag before writes are paused. */
   readonly maxLagBytes: number;
-  /** The master hands over itself, asked to by the sentinel that leads. */
+  /** The leader asks the master to hand over by itself. */
   readonly coordinated: boolean;
 }
 
-/** A `replica-priority` for the time being. */
+/** A temporary `replica-priority`. */
 export interface Preference {
   readonly address: NodeAddress;
   readonly priority: number;
   readonly before: number;
 }
 
-/** The `down-after-milliseconds` of one sentinel for the time being. */
+/** A temporary `down-after-milliseconds` of one sentinel. */
 export interface Patience {
   readonly sentinel: NodeAddress;
   readonly downAfterMs: number;
@@ -51,11 +51,11 @@ export interface Plan {
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
   readonly coordinated: boolean;
-  /** Run without a configuration file, where they could keep their role. */
+  /** Nodes without a configuration file, which forget their role at a restart. */
   readonly forgetful: readonly NodeAddress[];
 }
 
-/** It is not safe. */
+/** The switchover is not safe. */
 export interface Stop {
   readonly kind: 'stop';
   readonly reasons: readonly string[];
@@ -134,14 +134,14 @@ function problemOf(replica: NodeFacts, survey: Survey, master: NodeFacts, wish: 
   return undefined;
 }
 
-/** The one that Sentinel would choose, too: the lowest priority, then the furthest. */
+/** Chooses as Sentinel does: the lowest priority, then the highest offset. */
 function bestOf(replicas: readonly NodeFacts[]): NodeFacts | undefined {
   return replicas.toSorted((a, b) => priorityOf(a) - priorityOf(b) || offsetOf(b) - offsetOf(a))[0];
 }
 
 /**
- * The lowest number is chosen, and 0 never. Rivals get a high number and not 0: if this process dies on the way, what is
- * left is a preference, and no replica that is never promoted again.
+ * Sentinel chooses the lowest priority, but never 0. Rivals get a high number instead of 0, so that they can still be
+ * promoted if this process dies.
  */
 function preferencesFor(candidate: NodeFacts, replicas: readonly NodeFacts[]): Preference[] {
   const rivals = replicas.filter(
@@ -177,7 +177,7 @@ function seesWell({ replicas }: SentinelFacts, { address }: NodeFacts): boolean 
   return row !== undefined && !hasFlag(row, 's_down', 'o_down', 'disconnected');
 }
 
-/** In `INFO`, where sentinels read it. A master's is not shown there. */
+/** Sentinels read the priority in `INFO`, where only replicas show it. */
 function priorityOf({ info }: NodeFacts): number {
   return toNumber(info.get('slave_priority')) ?? 100;
 }

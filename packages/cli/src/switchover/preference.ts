@@ -32,7 +32,7 @@ export async function prefer(scene: Scene, signal: AbortSignal): Promise<string>
     .join('; ');
 }
 
-/** Sets all back. Sentinels have made promoted and moved replicas write theirs to the file, so that is done again. */
+/** Restores the priorities. Sentinels had the replicas save the temporary ones, so the files are written again. */
 export async function restore(scene: Scene): Promise<string> {
   const { preferred, patient, facts } = scene;
   const failures: string[] = [];

@@ -9,8 +9,8 @@ import type { Scene } from './scene.ts';
 import { Hopeless, until } from './until.ts';
 
 /**
- * Asks the leader for the failover. The pause becomes long at the same moment: a process that dies between the two would
- * leave a master that is promoted away from while writes go on, or one that is paused for nothing.
+ * Asks the leader for the failover, and lengthens the pause at the same moment. A process that died between the two
+ * would leave a failover without a pause, or a pause without a failover.
  */
 export async function failOver(scene: Scene, signal: AbortSignal): Promise<string> {
   await catchUp(scene, signal);
@@ -37,7 +37,7 @@ export async function askForFailover(
     await leader.request('SENTINEL', 'FAILOVER', plan.name, ...(coordinated ? ['COORDINATED'] : []));
     return `sentinel ${leader.where} leads${coordinated ? ', and the master is to hand over' : ''}`;
   } catch (error) {
-    // It has said no: what is under way there is not ours to call off.
+    // The sentinel has refused. A failover that runs there is somebody else's, and must not be called off.
     if (error instanceof ReplyError) facts.leaders.pop();
     throw error;
   }
@@ -51,7 +51,7 @@ export async function awaitPromotion(scene: Scene): Promise<string> {
     if ((await askRole(candidate)).kind === 'master') return true;
     if (performance.now() - asked < 200) return undefined;
     asked = performance.now();
-    if (await isFailingOver(leader, plan.name)) return undefined;
+    if (await leadsFailover(leader, plan.name)) return undefined;
     throw new Hopeless(`sentinel ${leader.where} has called the failover off`);
   };
   await until(isPromoted, { deadline: pauseDeadline, intervalMs: 5, what: 'the promotion' });
@@ -59,7 +59,7 @@ export async function awaitPromotion(scene: Scene): Promise<string> {
   return `${candidate.where} says master`;
 }
 
-/** What was to be called off has happened. */
+/** The promotion happened before it could be called off. */
 export interface Promoted {
   readonly outcome: 'promoted';
   readonly detail: string;
@@ -70,7 +70,7 @@ export async function callOff(scene: Scene): Promise<string | Promoted> {
   const { candidate, plan, facts } = scene;
   if (facts.promotedAt === undefined && (await isMaster(candidate))) return atLast(scene);
   for (const leader of facts.leaders) {
-    if (!(await isFailingOver(leader, plan.name))) continue;
+    if (!(await leadsFailover(leader, plan.name))) continue;
     await leader.request('SENTINEL', 'RESET', literalPattern(plan.name));
   }
   if (plan.coordinated && facts.leaders.length > 0) {
@@ -89,7 +89,7 @@ function atLast({ candidate, facts }: Scene): Promoted {
 /** A master that has been asked to hand over goes on trying, whatever becomes of the sentinel. */
 async function keepMaster({ master }: Scene): Promise<void> {
   await master.request('FAILOVER', 'ABORT').catch((error: unknown) => {
-    // It is not handing over, or not any more.
+    // The master is not handing over.
     if (!(error instanceof ReplyError && /no failover/i.test(error.message))) throw error;
   });
 }
@@ -110,6 +110,6 @@ async function isMaster(line: Line): Promise<boolean> {
   }
 }
 
-export async function isFailingOver(sentinel: Line, name: string): Promise<boolean> {
+export async function leadsFailover(sentinel: Line, name: string): Promise<boolean> {
   return hasFlag(toRow(await sentinel.request('SENTINEL', 'MASTER', name)), 'failover_in_progress');
 }

@@ -27,7 +27,7 @@ async function unknownAt(line: Line, commands: readonly string[]): Promise<reado
     const known = await line.request('COMMAND', 'INFO', ...commands);
     return Array.isArray(known) ? commands.filter((_, i) => known[i] === null) : [];
   } catch (error) {
-    // Who may not ask finds out on the way, and undoes it.
+    // Without the right to ask, a missing command shows later, and the switchover is undone.
     if (error instanceof ReplyError) return [];
     throw error;
   }

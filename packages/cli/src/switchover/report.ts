@@ -2,7 +2,7 @@ import { formatAddress, parseAddress } from '@switchmaster/core';
 import type { Output } from '../output.ts';
 import { quote } from '../quote.ts';
 import { listLines } from '../wrap.ts';
-import type { Step } from './conduct.ts';
+import type { TriedAction } from './conduct.ts';
 import { type Action, type Verdict, verdictOf } from './course.ts';
 import type { Plan } from './plan.ts';
 import type { Facts } from './scene.ts';
@@ -14,10 +14,10 @@ export interface Report {
   readonly to: string;
   /** How long writes waited at the old master. */
   readonly pausedMs: number | undefined;
-  readonly steps: readonly Step[];
+  readonly steps: readonly TriedAction[];
 }
 
-export function reportOf({ master, candidate }: Plan, facts: Facts, steps: readonly Step[]): Report {
+export function reportOf({ master, candidate }: Plan, facts: Facts, steps: readonly TriedAction[]): Report {
   const { pausedAt, demotedAt, resumedAt } = facts;
   const endedAt = demotedAt ?? resumedAt;
   return {
@@ -29,7 +29,7 @@ export function reportOf({ master, candidate }: Plan, facts: Facts, steps: reado
   };
 }
 
-/** What is going to happen, for whoever has to agree. */
+/** Describes the switchover for the confirmation. */
 export function planLines(
   { name, master, candidate, sentinels, preferences, patience, coordinated, forgetful }: Plan,
   maxPauseMs: number,
@@ -85,18 +85,18 @@ const titles: Readonly<Record<Action, string>> = {
 
 const titleWidth: number = Math.max(...Object.values(titles).map(({ length }) => length));
 
-/** While it is being done. */
+/** The progress messages. */
 export function progressLine(action: Action): string {
   return `… ${titles[action]}`;
 }
 
-export function stepLine({ action, outcome, detail, tookMs }: Step, { colors }: Output): string {
+export function stepLine({ action, outcome, detail, tookMs }: TriedAction, { colors }: Output): string {
   const sign = outcome === 'failed' ? colors.red('✗') : colors.green('✓');
   const title = titles[action].padEnd(titleWidth);
   return `${sign} ${title} ${colors.dim(`${tookMs}`.padStart(6))} ${colors.dim('ms')}  ${detail}`;
 }
 
-/** The end of it, and the state that is left. */
+/** Describes the result, and the state that is left. */
 export function conclusion({ verdict, from, to, pausedMs, steps }: Report, { colors }: Output): string {
   const waited = pausedMs === undefined ? '' : ` Writes waited ${pausedMs} ms.`;
   const left = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => leftBehind[action]);

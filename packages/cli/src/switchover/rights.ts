@@ -16,10 +16,10 @@ const ofMaster: readonly Command[] = [
 ];
 const ofPreferred: readonly Command[] = [['CONFIG', 'SET', 'replica-priority', '1']];
 
-/** So that a master which is to hand over keeps what it has. */
+/** Needed to call a hand-over off. */
 const ofCoordination: readonly Command[] = [['FAILOVER', 'ABORT']];
 
-/** What sentinels run at a master that is to hand over, beside what they always do. */
+/** The further commands that sentinels run at a master which hands over. */
 const ofCoordinatingSentinels: readonly Command[] = [
   ['MULTI'],
   ['CLIENT', 'PAUSE', '1', 'WRITE'],
@@ -29,9 +29,8 @@ const ofCoordinatingSentinels: readonly Command[] = [
 ];
 
 /**
- * What our user may not do, as the servers themselves tell by `ACL DRYRUN`, nor the sentinels' where they need more
- * than usual. Where that may not be asked either, or is not known (before Redis 7.0), nothing is: an action that is
- * refused is undone then.
+ * The rights that our user and the sentinels' user lack, by `ACL DRYRUN`. Empty if that command is refused or unknown
+ * (before Redis 7.0): a refused action is then undone.
  */
 export async function findForbidden(
   servers: Servers,

@@ -2,7 +2,7 @@ import type { NodeAddress, Reply } from '@switchmaster/core';
 import { toAddress, toTexts } from '../replies.ts';
 import type { Line } from '../line.ts';
 
-/** What a node says of itself, with how far it is in the replication stream. */
+/** A node's role and replication offset. */
 export type Role =
   | { readonly kind: 'master'; readonly offset: bigint }
   | {
@@ -29,7 +29,7 @@ export function readRole(reply: Reply, where: string): Role {
   };
 }
 
-/** -1 while a replica has none. */
+/** -1 while a replica has no offset. */
 function toOffset(text: string | undefined): bigint {
   return text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : -1n;
 }

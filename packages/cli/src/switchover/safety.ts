@@ -24,11 +24,11 @@ const obstructive: ReadonlySet<string> = new Set([
 export interface Problems {
   /** A switchover is not done while these last, unless it is forced. */
   readonly obstacles: readonly Diagnosis[];
-  /** Worth knowing before the question. */
+  /** Printed before the confirmation. */
   readonly others: readonly Diagnosis[];
 }
 
-/** What the doctor finds, as far as it is a problem. */
+/** The doctor's findings of severity `problem`. */
 export function problemsOf(survey: Survey): Problems {
   const problems = examine(survey).filter(({ severity }) => severity === 'problem');
   const isObstacle = ({ rule }: Diagnosis): boolean => obstructive.has(rule);

@@ -20,10 +20,10 @@ export const defaultLimits: Omit<Limits, 'maxPauseMs'> = {
   verifyMs: 10_000,
 };
 
-/** What came out on the way. Moments are those of `performance.now()`. */
+/** Facts that the actions record. Times are from `performance.now()`. */
 export interface Facts {
   pausedAt?: number;
-  /** When the pause was asked for that is in force now. */
+  /** When the present pause was requested. */
   renewedAt?: number;
   /** The end of the replication stream while writes wait. */
   offset?: bigint;
@@ -34,7 +34,7 @@ export interface Facts {
   resumedAt?: number;
 }
 
-/** Everybody who takes part, for the actions. */
+/** The servers that the actions work on. */
 export class Scene implements Disposable {
   readonly plan: Plan;
   readonly limits: Limits;
@@ -59,14 +59,13 @@ export class Scene implements Disposable {
     this.patient = patience && { patience, line: new Line(servers, 'sentinel', patience.sentinel) };
   }
 
-  /** The sentinel that leads. */
   get leader(): Line {
     const [leader] = this.sentinels;
     if (!leader) throw new Error('no sentinel answers');
     return leader;
   }
 
-  /** When writes must have been promoted, or they go on at the old master. */
+  /** The deadline of the promotion. After it, writes go on at the old master. */
   get pauseDeadline(): number {
     return (this.facts.pausedAt ?? performance.now()) + this.limits.maxPauseMs;
   }

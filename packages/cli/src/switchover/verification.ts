@@ -1,6 +1,6 @@
 import { sameAddress } from '@switchmaster/core';
 import type { Line } from '../line.ts';
-import { isFailingOver } from './promotion.ts';
+import { leadsFailover } from './promotion.ts';
 import { askRole } from './role.ts';
 import type { Scene } from './scene.ts';
 import { until } from './until.ts';
@@ -29,7 +29,7 @@ export async function verify(scene: Scene): Promise<string> {
 
 async function isReady(sentinel: Line, name: string): Promise<'ready' | 'busy' | 'silent'> {
   try {
-    if (await isFailingOver(sentinel, name)) return 'busy';
+    if (await leadsFailover(sentinel, name)) return 'busy';
     await sentinel.request('SENTINEL', 'CKQUORUM', name);
     return 'ready';
   } catch {

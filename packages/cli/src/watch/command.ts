@@ -28,7 +28,7 @@ Examples:
   switchmaster watch --once
   switchmaster watch --for 60 --json | grep '"type":"failover"'
 
-Of a failover it tells when the master was down, a leader elected and a replica selected, when switchmaster would hold
+For each failover it shows when the master was down, a leader elected and a replica selected, when switchmaster would hold
 and move clients, when the replica was promoted and announced, and when the old master was demoted.`;
 
 export function registerWatch(program: Command, context: Context): void {
@@ -83,7 +83,7 @@ async function follow(
   const display = createDisplay(context, output, connections.length > 1);
   const over = new AbortController();
   const ended = AbortSignal.any([context.signal, context.unread, over.signal]);
-  // Each question listens to it.
+  // Each question listens to this signal.
   setMaxListeners(0, ended);
   const states = new Map<string, WatchState>();
   const feeds: Feed[] = [];

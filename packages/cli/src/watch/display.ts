@@ -13,9 +13,8 @@ import type { Pulse } from './pulse.ts';
 import type { WatchState } from './state.ts';
 import { phaseTimes, sayFailover, sayHappening } from './words.ts';
 
-/** Where it is shown. */
 export interface Display {
-  /** `state` is that of the master to whom it happened, one of `all`. */
+  /** `state` belongs to the master of the happening, and is one of `all`. */
   show(all: readonly WatchState[], state: WatchState, happening: Happening): void;
   /** Leaves the terminal as it was found, with the last picture. */
   close(): void;
@@ -44,7 +43,7 @@ function jsonDisplay(output: Output): Display {
   };
 }
 
-/** A headline is news when something else is wrong, and not when the same takes a second less. */
+/** A headline is news if the problem has changed, and not just a duration in it. */
 function isOld(happening: Happening, name: string, told: Map<string, string>): boolean {
   if (happening.type !== 'headline') return false;
   const key = `headline of ${name}`;
@@ -69,7 +68,7 @@ function plainDisplay(output: Output, areSeveral: boolean): Display {
       if (isOld(happening, name, told)) return;
       const { who, what } = sayHappening(happening);
       const time = `${new Date(happening.at).toISOString()}${areSeveral ? ` ${quote(name, 'terminal')}:` : ''}`;
-      // Most of what changes in a topology is in no line.
+      // The lines leave most changes of a topology out.
       if (happening.type !== 'topology' || what !== told.get(name))
         output.text(`${time} ${who} ${quote(what, 'terminal')}`);
       if (happening.type === 'topology') told.set(name, what);
@@ -83,7 +82,7 @@ function plainDisplay(output: Output, areSeveral: boolean): Display {
   };
 }
 
-/** The clock in it ticks, and lags of replicas change without an event. */
+/** The picture has a clock, and the lags of replicas change without an event. */
 const redrawMs = 250;
 
 /** A terminal: one picture that is drawn anew, at each change of its size too. */
@@ -96,7 +95,7 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
     if (first) log(others.length > 0 ? drawAll(last, canvas) : draw(first, clockMs(), canvas));
   };
   const resized = (): void => {
-    // What the terminal has wrapped is not where it was drawn.
+    // A resized terminal has wrapped and moved the old lines.
     stream.write('\u001B[2J\u001B[H');
     log.clear();
     redraw();
@@ -117,7 +116,7 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
   };
 }
 
-/** For `--once`: the topology, or who is there where the resolver has found no master. */
+/** For `--once`: the topology, or a list of servers if the resolver has found no master. */
 export function showOnce(topology: TopologySnapshot, pulse: Pulse | undefined, output: Output): void {
   const { headline, survey } = pulse ?? {};
   output.json({

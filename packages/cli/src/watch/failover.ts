@@ -71,7 +71,7 @@ function followEvent(
   switch (channel) {
     case '+sdown':
     case '+odown':
-      // Others notice it later than the one who has given up already.
+      // Other sentinels may report the master down after the leader has given up.
       if (failover?.state === 'called-off' && failover.from === master && failover.reason) return failover;
       return isMaster ? mark(failover, at, { down: at }, master) : failover;
     case '-sdown':
@@ -90,7 +90,7 @@ function followEvent(
   }
 }
 
-/** Why a master is held that is about to be left. For any other reason the one that stays is held. */
+/** The reasons for a hold that lead to another master. */
 const leaving: ReadonlySet<HoldReason> = new Set<HoldReason>(['failover', 'announced', 'demoted']);
 
 function followHold(
@@ -113,7 +113,7 @@ function followSwitch(
   return mark(failover, at, times, formatAddress(from), formatAddress(to));
 }
 
-/** Adds to the failover under way from this master, or begins one. The first time counts, whoever tells of it again. */
+/** Adds phases to this master's failover, or begins one. The first report of each phase counts. */
 function mark(
   failover: Failover | undefined,
   at: number,
@@ -151,7 +151,7 @@ function callOff(failover: Failover | undefined, reason?: string): Failover | un
 }
 
 interface Instance {
-  /** The master that it is about; `undefined` where that has another name. */
+  /** The master that a message is about. `undefined` for a master of another name. */
   readonly master: string | undefined;
   readonly isMaster: boolean;
   readonly node: string;

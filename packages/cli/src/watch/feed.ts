@@ -29,7 +29,7 @@ export class Feed implements AsyncDisposable {
   readonly #heard = new Set<string>();
 
   constructor(options: ConnectionOptions, tell: (happening: Happening) => void) {
-    // Each connection listens to it.
+    // Each connection listens to this signal.
     setMaxListeners(0, this.#closing.signal);
     this.#servers = createServers(options);
     this.#resolver = createResolver(options);

@@ -13,7 +13,7 @@ export type Happening =
   | {
       readonly type: 'event';
       readonly at: number;
-      /** Who published it. */
+      /** The sentinel that published it. */
       readonly sentinel: NodeAddress;
       readonly channel: string;
       readonly payload: string;
@@ -34,7 +34,7 @@ export type Happening =
     }
   | { readonly type: 'trouble'; readonly at: number; readonly code: string; readonly message: string };
 
-/** What sentinels publish and people want to know; names are exact. */
+/** The sentinels' channels that are shown. */
 export const channels: readonly string[] = [
   '+sdown',
   '-sdown',

@@ -26,7 +26,7 @@ export function draw(state: WatchState, now: number, canvas: Canvas): string {
   return fit(lines, canvas);
 }
 
-/** Several masters: a paragraph for each, those first to whom nobody can write. */
+/** A paragraph for each master. Masters that take no writes come first. */
 export function drawAll(states: readonly WatchState[], canvas: Canvas): string {
   const sorted = states.toSorted((a, b) => Number(b.headline?.outage ?? 0) - Number(a.headline?.outage ?? 0));
   const lines = sorted.flatMap((state) => {
@@ -45,7 +45,7 @@ function fit(lines: readonly string[], { height, width }: Canvas): string {
     .join('\n');
 }
 
-/** What the doctor's report begins with. */
+/** The headline of the doctor's report. */
 function headlineLines({ headline, topology }: WatchState, { width, colors }: Canvas): string[] {
   if (!headline) return [];
   const paint = headline.outage ? colors.red : colors.bold;
@@ -105,7 +105,7 @@ function failoverLines({ failover }: WatchState, colors: Colors): string[] {
   const times = phaseTimes(failover).map(({ phase, ms }) => `${phase} ${colors.bold(`+${ms}`)}`);
   return [
     `failover  ${from} → ${to ?? '?'}  ${sign[state]}  ${colors.dim(clockTime(startedAt))}`,
-    // Four fit into 80 columns.
+    // Four phases fit into 80 columns.
     ...[times.slice(0, 4), times.slice(4)].map(
       (some) => `  ${some.join('  ')}${some.length > 0 ? ' ms' : ''}`,
     ),

@@ -15,14 +15,14 @@ export interface Pulse {
   readonly survey: Survey;
 }
 
-/** Asks everybody, as the doctor does, and gives the sentence that its report begins with. */
+/** Takes a survey, and returns the doctor's headline. */
 export async function feelPulse(options: ConnectionOptions, signal: AbortSignal): Promise<Pulse> {
   using deployment = await openDeployment(options, signal);
   const survey = sorted(await takeSurvey(deployment, signal));
   return { headline: headlineOf(survey), survey };
 }
 
-/** Does so again and again until `signal` fires, and more often while something is wrong. */
+/** Repeats the survey until `signal` fires, more often while something is wrong. */
 export async function keepPulse(
   options: ConnectionOptions,
   isCalm: () => boolean,
@@ -30,7 +30,7 @@ export async function keepPulse(
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
-    // Whoever cannot be asked now may answer later, and the feed reports the error.
+    // The servers may answer later, and the feed reports the error.
     const pulse = await feelPulse(options, signal).catch(() => undefined);
     if (signal.aborted) return;
     const { text = '', outage } = pulse?.headline ?? {};

@@ -9,9 +9,9 @@ export interface WatchState {
   readonly topology: TopologySnapshot;
   /** `undefined` before the first answer. */
   readonly headline?: HeadlineNews | undefined;
-  /** The last one, over or not. */
+  /** The last failover, finished or not. */
   readonly failover: Failover | undefined;
-  /** The last ones, the latest at the end. */
+  /** The recent happenings, the latest last. */
   readonly recent: readonly Happening[];
 }
 

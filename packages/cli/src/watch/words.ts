@@ -48,7 +48,7 @@ export function sayHappening(happening: Happening): { readonly who: string; read
   }
 }
 
-/** What only the old master has. */
+/** Describes the writes that only the old master has. */
 export function sayLoss({ from, bytes, final }: LossEvent): string {
   const old = formatAddress(from);
   const soFar = final ? '' : ' so far';

@@ -81,7 +81,7 @@ export class Connection implements ClientSource {
     }
   }
 
-  /** Ends the resolver and the clients that were made here, and none that a test has put in their place. */
+  /** Ends the resolver and the clients that were made here. A test's replacements stay open. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

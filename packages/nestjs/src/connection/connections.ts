@@ -35,7 +35,7 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
 
   add(name: string, options: SwitchmasterOptionsAnywhere): Connection {
     const where = `SwitchmasterModule, connection ${check.show(name)}`;
-    // If one of them fails, Nest still makes the others.
+    // If one connection fails, Nest still makes the others.
     if (this.#isClosed) throw new SwitchmasterError('CLOSED', `${where}: the application is closed`);
     const checked = explain(where, () => {
       checkName(name, 'connectionName');

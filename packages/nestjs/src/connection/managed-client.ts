@@ -26,7 +26,7 @@ export class ManagedClient {
       });
     });
     this.connected = Promise.race([recipe.connect(this.instance), refused]);
-    // Callers that wait for the client get the error. Without any, its listeners have heard of it.
+    // Callers that wait for the client get the error. If nobody waits, the client's listeners have the error already.
     this.connected.catch(() => {});
   }
 

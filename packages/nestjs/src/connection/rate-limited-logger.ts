@@ -7,10 +7,7 @@ interface Line {
   readonly left: number;
 }
 
-/**
- * Writes the first line of a kind at once. After that it writes at most one in ten seconds, with the number of lines
- * that it stands for.
- */
+/** Writes the first line of a kind at once, then at most one line in ten seconds, with a count of the skipped lines. */
 export class RateLimitedLogger {
   readonly #logger: Pick<LoggerService, Level> | undefined;
   readonly #intervalMs: number;

@@ -30,7 +30,7 @@ const lasting: ReadonlySet<string> = new Set([
   'PROTOCOL_ERROR',
 ]);
 
-/** Whether the error needs other options, and does not pass when servers come back. */
+/** Whether only a change of the options can end the error. */
 export function isLasting(error: unknown): boolean {
   return isSwitchmasterError(error) && lasting.has(error.code);
 }

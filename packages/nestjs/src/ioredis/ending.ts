@@ -38,7 +38,7 @@ async function disconnect(client: Endable): Promise<void> {
   client.disconnect();
 }
 
-/** Or the client's end. */
+/** The client's end also ends the wait. */
 function reached(client: Endable, status: 'connecting' | 'ready' | 'end'): Promise<void> {
   return new Promise((resolve) => {
     if (client.status === status || client.status === 'end') return resolve();

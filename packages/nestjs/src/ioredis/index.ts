@@ -37,7 +37,7 @@ export function ioredis(options: FollowingOptions = {}): ClientRecipe<never> {
   return recipe as unknown as ClientRecipe<never>;
 }
 
-/** What {@link Client} leaves out, as its adapter has no need of it. */
+/** The members that {@link Client} leaves out, since the adapter does not use them. */
 interface Failing {
   on(event: 'error', listener: (error: unknown) => void): unknown;
 }

@@ -21,9 +21,9 @@ export class SentinelClient extends ClientRedis {
   }
 
   /**
-   * Keeps the channel of replies, one for each pattern. Nest leaves it after the last request. If that request was
-   * given up without a connection, ioredis leaves the channel only after the next connection, when another request
-   * may have subscribed. That request would get no reply.
+   * Stays subscribed to each pattern's reply channel. Nest would unsubscribe after the last request. Without a
+   * connection, ioredis sends that `UNSUBSCRIBE` only after reconnecting, when another request may need the channel.
+   * That request would get no reply.
    */
   protected override unsubscribeFromChannel(channel: string): void {
     const count = this.subscriptionsCount.get(channel) ?? 0;
@@ -62,7 +62,7 @@ function tamed<Made>(made: Made): Made {
   return made;
 }
 
-/** ioredis waits for sentinels that learn the name later. In an application, the name is misspelt. */
+/** ioredis would wait for the sentinels to learn the name. In an application, an unknown name is usually misspelt. */
 function unknownName(client: Tameable): Promise<never> {
   return new Promise((_, reject) => {
     client.on('error', (error) => {

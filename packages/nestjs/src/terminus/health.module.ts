@@ -4,8 +4,8 @@ import { HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { SwitchmasterHealthIndicator } from './health-indicator.ts';
 
 /**
- * Terminus, and the indicator for it. Where `TerminusModule` is imported already, the indicator may as well be one of
- * the module's `providers`.
+ * Provides Terminus and the indicator. A module that already imports `TerminusModule` can list the indicator in its
+ * `providers` instead.
  *
  * @example
  * @Module({ imports: [SwitchmasterHealthModule], controllers: [HealthController] })

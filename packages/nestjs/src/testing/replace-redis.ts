@@ -14,7 +14,7 @@ import { FakeResolver } from './fake-resolver.ts';
 
 type MakeClient = (redis: RedisReference) => object;
 
-/** The replacement for an application's Redis: one of the two. */
+/** The replacement for an application's Redis: either `client` or `master`. */
 export type Replacement =
   | {
       /** The object to inject for each client, or a function that makes it. */
@@ -28,7 +28,7 @@ export type Replacement =
       readonly master: NodeAddress | string;
     };
 
-/** The part that is used of the builder that `Test.createTestingModule()` returns. */
+/** The members that `replaceRedis()` uses of the builder from `Test.createTestingModule()`. */
 interface Builder {
   overrideProvider(token: unknown): {
     useFactory(options: {

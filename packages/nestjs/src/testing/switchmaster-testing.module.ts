@@ -8,7 +8,7 @@ import { FakeResolver } from './fake-resolver.ts';
 export interface SwitchmasterTestingOptions {
   /** What {@link InjectRedis} injects. */
   readonly client?: object | undefined;
-  /** What it injects for the clients of `forFeature()`, by name. */
+  /** The replacements for the clients of `forFeature()`, by name. */
   readonly clients?: Readonly<Record<string, object>> | undefined;
   /** What {@link InjectResolver} injects. Default: a {@link FakeResolver}. */
   readonly resolver?: Resolver | undefined;

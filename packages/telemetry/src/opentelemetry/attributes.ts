@@ -1,7 +1,7 @@
 import type { Attributes } from '@opentelemetry/api';
 import type { NodeAddress } from '@switchmaster/core';
 
-/** The attributes of a metric that goes on through a failover. */
+/** The attributes of a metric whose series must outlast a failover. */
 export function lastingAttributes(name: string): Attributes {
   return { 'db.system.name': 'redis', 'switchmaster.master.name': name };
 }

@@ -66,8 +66,8 @@ function valuesOf(
 }
 
 /**
- * These metrics go on through a failover. With the address of the master as an attribute, each count would begin
- * again at 1, and its increase would be missed.
+ * These series must outlast a failover. With the master's address as an attribute, each count would begin again at 1,
+ * and its increase would be missed.
  */
 function countEvents(resolver: Resolver, meter: Meter): () => void {
   const { failovers, stages, holds, lost, commands, size } = instrumentsOf(meter);

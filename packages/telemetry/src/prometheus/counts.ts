@@ -3,7 +3,7 @@ import type { Histogram, Registry } from 'prom-client';
 import { bucketsInSeconds, secondsOf, stageNames } from '../stages.ts';
 import { counter, histogram } from './known.ts';
 
-/** Counts events. The counters go on through a failover, so no address is among their labels. */
+/** Counts events. The counters must outlast a failover, so no address is among their labels. */
 export function countEvents(resolver: Resolver, registry: Registry): () => void {
   const name = { master_name: resolver.name };
   const { switches, releases, errors, held, stages } = metricsIn(registry);

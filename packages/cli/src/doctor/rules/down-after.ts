@@ -6,7 +6,7 @@ import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelFacts, watching } from '../survey.ts';
 import { duration } from '../words.ts';
 
-/** Below it a sentinel takes a new master for dead, which it dials once a second. */
+/** A sentinel dials a new master once a second. With a shorter time, it takes that master for dead. */
 const hastyMs = 1000;
 const leisurelyMs = 30_000;
 const endlessMs = 60_000;

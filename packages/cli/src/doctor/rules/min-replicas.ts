@@ -22,7 +22,7 @@ export const minReplicas: Rule = {
   },
 };
 
-/** Redis 7 calls it off with a `min-replicas-max-lag` of 0, too. */
+/** In Redis 7, a `min-replicas-max-lag` of 0 turns the check off as well. */
 function minimumOf({ config }: NodeFacts): number {
   if (config.get('min-replicas-max-lag') === '0') return 0;
   return toNumber(config.get('min-replicas-to-write')) ?? 0;

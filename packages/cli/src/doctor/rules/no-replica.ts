@@ -7,7 +7,7 @@ export const noReplica: Rule = {
   name: 'no-replica',
   summary: 'A master without replicas.',
   check(survey) {
-    // In an outage, what ends it says more.
+    // During an outage, the advice that ends the outage is more useful.
     if (replicasOf(survey).length > 0 || stateOfMaster(survey) !== 'well') return [];
     const connected = masterOf(survey)?.replicas ?? [];
     return [

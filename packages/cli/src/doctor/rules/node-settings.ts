@@ -5,7 +5,7 @@ import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, type NodeFacts, replicasOf } from '../survey.ts';
 import { list } from '../words.ts';
 
-/** What clients feel, and no other rule is about. */
+/** Settings that affect clients, and that no other rule checks. */
 const parameters = [
   'databases',
   'maxclients',

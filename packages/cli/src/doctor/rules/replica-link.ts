@@ -16,9 +16,9 @@ export const replicaLink: Rule = {
   name: 'replica-link',
   summary: 'Replicas that have lost their master.',
   check(survey) {
-    // In an outage all have lost it, and can be promoted.
+    // In an outage every replica has lost its link, and can still be promoted.
     if (stateOfMaster(survey) !== 'well') return [];
-    // Those that are down are the matter of another rule.
+    // Another rule reports replicas that are down.
     const replicas = replicasOf(survey).filter((node) => !isDown(survey, node));
     const cut = replicas.filter((node) => isCut(survey, node));
     if (cut.length === 0) return [];

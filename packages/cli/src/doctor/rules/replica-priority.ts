@@ -5,7 +5,7 @@ import { groupBy, list, verb } from '../words.ts';
 
 export const replicaPriority: Rule = {
   name: 'replica-priority',
-  summary: 'Replicas that are never promoted, or before those with newer data.',
+  summary: 'Replicas that are never promoted, or are preferred to replicas with newer data.',
   check(survey) {
     return [...neverPromoted(survey), ...unequal(survey)];
   },
@@ -34,7 +34,7 @@ function neverPromoted(survey: Survey): Finding[] {
   ];
 }
 
-/** Sentinel looks at the priority first, and at who has the newest data only then. */
+/** Sentinel compares priorities first, and offsets second. */
 function unequal(survey: Survey): Finding[] {
   const replicas = replicasOf(survey).filter((node) => Number(priorityOf(survey, node)) > 0);
   const byPriority = groupBy(replicas, (node) => priorityOf(survey, node) ?? '');

@@ -40,7 +40,7 @@ function differentLists(survey: Survey): Finding[] {
   ];
 }
 
-/** They answer us, and take each other for down: PING without the right password is refused. */
+/** Sentinels with different passwords answer us, but refuse each other's PING and take each other for down. */
 function estranged(survey: Survey): Finding[] {
   const shunned = watching(survey).filter((one) =>
     viewsOfSentinel(survey, one).some((row) => hasFlag(row, 's_down')),
@@ -57,7 +57,7 @@ function estranged(survey: Survey): Finding[] {
   ];
 }
 
-/** Each ignores what the other says, as if it were its own words. */
+/** A sentinel ignores messages that carry its own id. */
 function sharedIds({ sentinels }: Survey): Finding[] {
   const known = sentinels.filter(({ id }) => id !== undefined);
   const groups = [...groupBy(known, ({ id }) => id ?? '').values()];

@@ -13,7 +13,7 @@ export const sentinelSettings: Rule = {
     'Sentinels with different settings for the same master: quorum, down-after, failover-timeout, parallel-syncs.',
   check: (survey) =>
     settings
-      // What a pause or a guard has set is told by a rule of its own.
+      // Another rule reports values that a pause or a guard has set.
       .filter((setting) => setting !== 'down-after-milliseconds' || !watching(survey).some(isRaised))
       .flatMap((setting) => differences(setting, watching(survey), survey.name)),
 };

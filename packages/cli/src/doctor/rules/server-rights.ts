@@ -25,7 +25,7 @@ const texts = {
 
 export const serverRights: Rule = {
   name: 'server-rights',
-  summary: 'ACL users of sentinels and replicas that may not do what they have to (Redis 7).',
+  summary: 'ACL users of sentinels and replicas that lack a right they need (Redis 7).',
   check({ nodes, sentinels }) {
     const denials = [...nodes, ...sentinels].flatMap((server) =>
       server.denials.map((denial): Denied => ({ ...denial, server })),
@@ -59,7 +59,7 @@ function describe(denials: readonly Denied[]): Finding[] {
   ];
 }
 
-/** And keeps them: in the ACL file, if there is one, or in the configuration. */
+/** The rights are saved in the ACL file, or else in the configuration. */
 function grant(server: NodeFacts | SentinelFacts, user: string, rights: readonly string[]): Command[] {
   const given = ['ACL', 'SETUSER', user, ...rights];
   if (server.kind === 'sentinel') return runAt([server], given, ['SENTINEL', 'FLUSHCONFIG']);

@@ -12,7 +12,7 @@ export const staleMaster: Rule = {
     'Nodes that say `master` though the sentinels name another one, and a master that does not say it.',
   check(survey) {
     const isWell = stateOfMaster(survey) === 'well';
-    // In an outage one of them may be the master in truth.
+    // In an outage, one of these nodes may be the real master.
     const stale = [...replicasOf(survey), ...(isWell ? survey.others : [])].filter(
       ({ role }) => role === 'master',
     );
@@ -49,7 +49,7 @@ function aboutSecond(node: NodeFacts, survey: Survey): Finding {
   };
 }
 
-/** Whoever becomes a replica drops its own data. That is meant for an old master, and not for that of somebody else. */
+/** A demoted node drops its data. That is right for an old master, but not for the master of another deployment. */
 function follow(node: NodeFacts, master: NodeFacts): Advice {
   const { host, port } = master.address;
   const keys = keysOf(node);

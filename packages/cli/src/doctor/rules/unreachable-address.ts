@@ -17,7 +17,7 @@ import { reasonOf } from '../words.ts';
 
 export const unreachableAddress: Rule = {
   name: 'unreachable-address',
-  summary: 'Announced addresses that nobody reaches, or the sentinels and not we (NAT, containers).',
+  summary: 'Announced addresses that nobody reaches, or only the sentinels (NAT, containers).',
   check(survey) {
     const sentinels = survey.sentinels.flatMap((sentinel) => {
       const { announced, announcedTrouble, trouble, address } = sentinel;
@@ -40,7 +40,7 @@ function nodes(survey: Survey): Finding[] {
   });
 }
 
-/** It runs, since the master hears of it. */
+/** The replica runs, since it is connected to the master. */
 function reachedByNobody({ address }: NodeFacts, trouble: Trouble): Finding {
   return {
     severity: 'warning',

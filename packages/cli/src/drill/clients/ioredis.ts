@@ -28,7 +28,7 @@ export const connect: Connect = async ({ deployment, connectionName, options }) 
 };
 
 export function asClient(redis: Redis): Client {
-  // It goes on after an error. Without a listener it would print each one.
+  // ioredis goes on after an error, but prints each error that has no listener.
   redis.on('error', () => {});
   return {
     set: (key, value, ttlSeconds) => redis.set(key, value, 'EX', ttlSeconds),

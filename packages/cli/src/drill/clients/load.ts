@@ -3,10 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../errors.ts';
 
-/**
- * Loads a package that the user may have installed: the one of the working folder, else one beside this program.
- * `own` is the import of the latter, for the types.
- */
+/** Loads an optional package from the working folder, or else with `own` from beside this program. */
 export async function load<T>(
   name: string,
   own: () => Promise<T>,

@@ -4,14 +4,13 @@ import { toNumber, toRow } from '../replies.ts';
 
 const longestPauseMs = 1000;
 
-/** What a fault is done to. */
-export interface Scene extends AsyncDisposable {
+/** The deployment that a fault acts on. */
+export interface DrillTarget extends AsyncDisposable {
   readonly name: string;
   readonly servers: Servers;
   readonly resolver: Resolver;
   /** The master when the drill began. */
   readonly master: NodeAddress;
-  /** What each connection of the drill is named. */
   readonly connectionName: string;
   /** For `pause`. */
   readonly pauseMs: number;
@@ -19,11 +18,11 @@ export interface Scene extends AsyncDisposable {
   readonly downAfterMs: number;
 }
 
-export async function openScene(
+export async function openTarget(
   deployment: ConnectionOptions,
   servers: Servers,
-  given: Pick<Scene, 'connectionName'> & { readonly pauseMs: number | undefined },
-): Promise<Scene> {
+  given: Pick<DrillTarget, 'connectionName'> & { readonly pauseMs: number | undefined },
+): Promise<DrillTarget> {
   const resolver = createResolver(deployment);
   const close = (): Promise<void> => resolver.close();
   try {
