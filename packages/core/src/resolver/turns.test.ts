@@ -2,7 +2,15 @@ import { stat } from 'node:fs';
 import { expect, test } from 'vitest';
 import { now } from '../clock.ts';
 import { planHold } from './due-holds.ts';
-import { expectPromotion, isBehind, joinLateWriters, mustWait, watchTurns } from './turns.ts';
+import {
+  afterNews,
+  expectPromotion,
+  isBehind,
+  joinLateWriters,
+  mustWait,
+  unreadMs,
+  watchTurns,
+} from './turns.ts';
 
 function standStill(ms: number): void {
   const end = now() + ms;
@@ -23,8 +31,10 @@ async function untilCalm(): Promise<void> {
   } while (isBehind());
 }
 
-test('a process that stands still until a hold is due begins it before the writes of its next immediates', async () => {
+test('a process that stands still until a hold is due begins it before a late writer writes', async () => {
   const unwatch = watchTurns();
+  await untilRead();
+  const leave = joinLateWriters({ pause() {}, resume() {} });
   const order: string[] = [];
   planHold(() => void order.push('held'), now() + 20);
   const written = new Promise<void>((resolve) => {
@@ -35,8 +45,20 @@ test('a process that stands still until a hold is due begins it before the write
   });
   standStill(30);
   await written;
+  leave();
   unwatch();
   expect(order).toEqual(['held', 'written']);
+});
+
+test('a long turn after many short ones is noticed, and so is its end', async () => {
+  const unwatch = watchTurns();
+  for (let turn = 0; turn < 1000; turn++) await untilRead();
+  standStill(90);
+  expect(isBehind()).toBe(true);
+  await new Promise<void>((resolve) => afterNews(resolve));
+  await untilRead();
+  expect(unreadMs()).toBeLessThan(90);
+  unwatch();
 });
 
 test('a client may write for 90 ms without reading, and for 25 ms when a promotion may follow', async () => {

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { setImmediate, setTimeout } from 'node:timers';
+import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
 import { shared } from '../shared.ts';
 import { holdWhatIsDue } from './due-holds.ts';
 
@@ -59,6 +59,9 @@ const turns = shared('news', (): Turns => {
   };
 });
 
+/** `end` is set during a {@link rest}. It is not in `turns`, which an older copy of core may have made and sealed. */
+const resting = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
+
 /** Keeps an eye on how long each turn takes, until the returned function is called. An idle process is not woken. */
 export function watchTurns(): () => void {
   turns.watchers++;
@@ -71,13 +74,15 @@ export function watchTurns(): () => void {
   };
 }
 
-/** Runs at the end of a turn, after the process has read, and before all others: it was the first to register. */
+/** Runs at the end of a turn, after the process has read, and before the late writers: it was the first to register. */
 function look(): void {
   turns.isWatching = turns.watchers > 0;
   if (!turns.isWatching) return;
+  const isFresh = turns.late === 'write' && performance.now() - turns.readUntil.at < freshMs;
+  if (isFresh && turns.lateWriters.size === 0 && !isAlert()) return rest();
   setImmediate(look).unref();
   holdWhatIsDue();
-  if (turns.late === 'write' && performance.now() - turns.readUntil.at < freshMs) return;
+  if (isFresh) return;
   turns.readUntil = turns.beforeRead;
   turns.beforeRead = thisMoment();
   // Timers run just before the process reads. In a long turn, that is much later than now.
@@ -87,6 +92,23 @@ function look(): void {
   else turns.late = 'write';
 }
 
+/**
+ * Skips the looks of the next milliseconds: a look in each turn makes a command that is alone a sixth more costly. Only late
+ * writers need each look, since all others check for news before they write.
+ */
+function rest(): void {
+  const end = (): void => {
+    resting.end = undefined;
+    clearTimeout(timer);
+    setImmediate(look).unref();
+  };
+  const timer = setTimeout(() => {
+    aboutToRead();
+    end();
+  }, freshMs).unref();
+  resting.end = end;
+}
+
 function aboutToRead(): void {
   turns.beforeRead = thisMoment();
 }
@@ -94,6 +116,7 @@ function aboutToRead(): void {
 /** To be called at the news of a failover: the promotion may follow within a few turns. */
 export function expectPromotion(): void {
   turns.alertUntil = performance.now() + alertLastsMs;
+  resting.end?.();
 }
 
 function isAlert(): boolean {
@@ -138,6 +161,7 @@ export function afterNews(run: () => void, patience: number = 1): void {
 /** Tells a late writer when to wait, until the returned function is called. */
 export function joinLateWriters(writer: LateWriter): () => void {
   turns.lateWriters.add(writer);
+  resting.end?.();
   return () => void turns.lateWriters.delete(writer);
 }
 
