@@ -87,7 +87,8 @@ function run(command, args, cwd) {
   const { status, stdout, stderr, error } = spawnSync(command, args, {
     cwd,
     encoding: 'utf8',
-    timeout: 120_000,
+    // Only against a hang: with a low priority on a busy machine, a check of five seconds has taken minutes.
+    timeout: 900_000,
   });
   return { ok: status === 0, output: `${error ? `${error.message}\n` : ''}${stdout ?? ''}${stderr ?? ''}` };
 }
