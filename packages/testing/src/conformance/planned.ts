@@ -53,22 +53,25 @@ export const planned: readonly Scenario[] = [
     title: 'a second failover right after the first ends on the last master',
     cluster: { replicas: 3 },
     run: async (t) => {
-      const { client } = await t.start();
+      const { client, resolver } = await t.start();
       const writer = t.write(client);
       await writer.more(200);
       const first = await t.cluster.master();
       await t.cluster.failover();
       const second = await t.cluster.masterAfter(first);
+      let switches = 0;
+      resolver.on('switch', () => switches++);
       // The leader of the first failover needs another second to finish it.
       const third = await t.failOver(second, 1);
       const late = t.write(client, { prefix: 'late:' });
       await late.more(200);
       t.assertFlawless(await t.finish(late, third, 'what came after it'));
       // The replicas had not yet found the second master, so the third master may lack its writes. And the first leader
-      // may demote the second master, which breaks connections with commands in flight.
-      const { failed, hung } = await t.finish(writer, third);
+      // may demote the third master. Each of these switches ends a connection on which a `WAIT` may be in flight.
+      const { failed, hung, errors } = await t.finish(writer, third);
       assert.equal(hung, 0);
-      assert.ok(failed <= t.mayFail, `${failed} writes failed`);
+      const story = `${failed} writes failed in ${switches} switches: ${errors.join('; ')}`;
+      assert.ok(failed <= t.mayFail * switches, story);
     },
   },
   {
