@@ -66,7 +66,7 @@ export async function playEpisode(players: Players, number: number, plan: Plan):
   }
   delay.disable();
   const stoodStillMs = Math.round(delay.max / 1e6);
-  const masteryChangesMs = masteryChanges(observer);
+  const masteryChangesMs = [...masteryChanges(observer), ...choices(observer)];
   found.push(...violations({ plan, beganMs: firstFaultMs, masteryChangesMs, accounts, stoodStillMs }));
   const tookMs = performance.now() - beganMs;
   return { number, plan, accounts, refused, violations: found, stoodStillMs, tookMs };
@@ -89,4 +89,9 @@ function masteryChanges(observer: Observer): number[] {
     else masters.delete(node);
     return was === (role === 'master') ? [] : [atMs];
   });
+}
+
+/** The sentinels may choose an old master that nobody has demoted yet. It becomes the master without a change of its role. */
+function choices({ events }: Observer): number[] {
+  return events.filter(({ channel }) => channel === '+selected-slave').map(({ atMs }) => atMs);
 }

@@ -12,7 +12,7 @@ export interface Evidence {
   readonly plan: Plan;
   /** When the first fault began, by `performance.now()`. */
   readonly beganMs: number;
-  /** When a node became a master, or was one no longer. */
+  /** When a node was chosen as the master, became one, or was one no longer. */
   readonly masteryChangesMs: readonly number[];
   readonly accounts: readonly Account[];
   /** The longest time for which this process stood still. Its proxies carry the replication. */
