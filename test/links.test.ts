@@ -34,6 +34,14 @@ function brokenIn(page: string): string[] {
   });
 }
 
+test('the manuals of all clients have the same headings, in the same order', () => {
+  const [first = [], ...others] = ['ioredis', 'node-redis', 'valkey-glide'].map(
+    (name) => proseOf(join(root, 'packages', name, 'README.md')).match(/^## .*/gm) ?? [],
+  );
+  expect(first).toContain('## Options');
+  expect(others).toEqual([first, first]);
+});
+
 test('every link between the pages leads somewhere', () => {
   expect(pages.length).toBeGreaterThan(20);
   const broken = pages.flatMap((page) => brokenIn(page).map((link) => `${relative('', page)}: ${link}`));
