@@ -1,6 +1,6 @@
 import type { Latency } from '../page/messages.ts';
 
-/** The latencies of an interval as three of the measured values. `null`: there were none. */
+/** The median, 99th percentile and maximum of an interval. `null` if nothing was measured. */
 export function summarise(latenciesMs: readonly number[]): Latency | null {
   const sorted = latenciesMs.toSorted((a, b) => a - b);
   const at = (share: number): number => sorted[Math.ceil(share * sorted.length) - 1] ?? 0;

@@ -28,9 +28,9 @@ interface Scene {
 
 interface Alarm {
   readonly title: string;
-  /** Resolves with how long the master was gone, in milliseconds. Nothing: it was not. */
+  /** Resolves with how long the master was gone, in milliseconds, if it was gone. */
   readonly give: (scene: Scene) => Promise<number | void>;
-  /** The guard's `--grace`. Default: that of the guard, which is shorter than a restart on a busy machine. */
+  /** The guard's `--grace`. Default: 200, which a restart on a busy machine exceeds. */
   readonly graceMs?: number;
 }
 
@@ -115,7 +115,7 @@ async function playUntilFailover(
   }
 }
 
-/** Resolves when both replicas are connected, so that a failover is possible again, or when there was one. */
+/** Resolves when both replicas are connected, so that a failover is possible again, or when the master was replaced. */
 async function isWell(master: ClusterNode): Promise<void> {
   await eventually(async () => {
     const [role, , replicas] = (await master.command('ROLE')) as readonly unknown[];

@@ -23,7 +23,7 @@ export class PacedWrites {
   readonly #outlet: Outlet;
   readonly #batch: Batch;
   readonly #kept: Chunk[] = [];
-  /** The first chunk that is kept is the rest of a pipeline, whose beginning was sent. */
+  /** Whether the first kept chunk is the rest of a half-sent pipeline. */
   #isBegun = false;
   #isHeld = false;
   #isListening = false;

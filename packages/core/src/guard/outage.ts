@@ -61,14 +61,15 @@ export type Sight =
 
 export function startOutage(master: NodeAddress, now: number): Outage {
   return {
-    ...{ master, since: now, isProbed: false, isOver: false },
-    ...{
-      refused: undefined,
-      ballot: undefined,
-      sentinels: new Map(),
-      replicas: new Map(),
-      orders: new Map(),
-    },
+    master,
+    since: now,
+    isProbed: false,
+    isOver: false,
+    refused: undefined,
+    ballot: undefined,
+    sentinels: new Map(),
+    replicas: new Map(),
+    orders: new Map(),
   };
 }
 
@@ -106,8 +107,8 @@ export function withSight(outage: Outage, seen: Sight, now: number): Outage {
 }
 
 /**
- * A sentinel dials a lost master each second, and takes itself for connected until that fails. So it counts as cut off
- * until the master has answered it again.
+ * A sentinel dials a lost master each second, and reports a link until the attempt fails. So a sentinel counts as cut
+ * off until the master has answered it again.
  */
 function hear(before: Testimony | undefined, answer: SentinelAnswer): Testimony {
   const since = before?.cut?.since;

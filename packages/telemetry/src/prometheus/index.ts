@@ -4,8 +4,8 @@ import { countEvents } from './counts.ts';
 import { show } from './show.ts';
 
 /**
- * Registers what a resolver knows and does as metrics that begin with `switchmaster_`. Resolvers of several masters may
- * share a registry. Ends with the resolver, or when the returned function is called.
+ * Registers a resolver's state and events as metrics that begin with `switchmaster_`. Resolvers of several masters may
+ * share a registry. The reporting ends when the resolver is closed, or when the returned function is called.
  *
  * @example
  * registerMetrics(resolver); // in prom-client's own registry

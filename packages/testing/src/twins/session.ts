@@ -54,7 +54,7 @@ export class Session {
     return `${this.#prefix}${name}${this.#groups++}`;
   }
 
-  /** One more client of the same database, which ends with the program at the latest. */
+  /** One more client, in the same database. It is ended with the program. */
   async guest(): Promise<TwinClient> {
     const client = await this.#place.connect();
     this.#guests.add(client);
