@@ -33,6 +33,9 @@ const queues: Readonly<Record<Workers['take'], Queue>> = {
   },
 };
 
+/** When hundreds of programs connect again after a crash, a worker may wait many seconds for its turn. */
+const patienceMs = 30_000;
+
 /** Two workers wait for items. Each item is taken once, and never by a worker that has left. */
 export const workers: Family<Workers> = {
   make: (random) => ({
@@ -70,7 +73,7 @@ async function work({ take, items, oneLeaves }: Workers, session: Session): Prom
     const lost = (): string[] => given.filter((item) => !taken().includes(item));
     const excused = (): number => takers.reduce((sum, taker) => sum + taker.errors, 0);
     const done = (): boolean => lost().length <= excused();
-    await eventually(done, { timeoutMs: 10_000 }).catch(() => {});
+    await eventually(done, { timeoutMs: patienceMs }).catch(() => {});
     const twice = taken().filter((item, i, all) => all.indexOf(item) < i);
     const isRight = done() && twice.length === 0;
     // The program's own client got the error, and may have lost its `WATCH` or its database.
