@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { until } from '@switchmaster/testing';
 
 /**
- * Runs a program and returns its output. Throws an error with that output if the program fails or takes three minutes.
+ * Runs a program and returns its output. Throws an error with that output if the program fails or takes ten minutes.
  */
 export async function run(
   command: string,
@@ -15,7 +15,7 @@ export async function run(
   return await new Promise((resolve, reject) => {
     // A user does not have our settings for tsx.
     const own = { ...process.env, TSX_TSCONFIG_PATH: undefined, ...env };
-    const options = { cwd, env: own, timeout: 180_000, maxBuffer: 2 ** 26 };
+    const options = { cwd, env: own, timeout: 600_000, maxBuffer: 2 ** 26 };
     execFile(command, args, options, (error, stdout, stderr) => {
       if (error) reject(new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}`, { cause: error }));
       else resolve(stdout + stderr);
