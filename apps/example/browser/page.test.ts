@@ -79,6 +79,18 @@ test('a stopped sentinel is shown, and starts again', async () => {
   expect(await page.locator('[data-link].lost').count()).toBe(0);
 });
 
+test('a grey button gives its reason for as long as the reason holds', async () => {
+  const { page } = seen;
+  const note = page.locator('.note:has(+ .buttons)');
+  await page.locator('[data-fault=start-sentinel][aria-disabled=true]').dispatchEvent('click');
+  const reason = await note.innerText();
+  await page.request.post(new URL('/api/faults/stop-sentinel', example.url).href);
+  await note.filter({ hasText: 'A grey button' }).waitFor();
+  expect(await note.innerText()).not.toBe(reason);
+  await board.press('start-sentinel');
+  await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
+});
+
 test('a lane is switched off and on', async () => {
   const { page } = seen;
   const toggle = page.locator('[data-lane=ioredis-sentinel] [role=switch]');

@@ -10,6 +10,8 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
   const note = html('p', { class: 'note', role: 'status' }, hint);
   const buttons: Map<FaultName, HTMLButtonElement> = new Map();
   const obstacles: Map<FaultName, string | undefined> = new Map();
+  /** The grey button whose reason the note shows. */
+  let explained: FaultName | undefined;
 
   const say = (text: string) => {
     setText(note, text);
@@ -18,6 +20,7 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
 
   const press = async ({ name, title }: FaultOffer) => {
     const obstacle = obstacles.get(name);
+    explained = obstacle === undefined ? undefined : name;
     if (obstacle !== undefined) return say(obstacle);
     setText(note, hint);
     try {
@@ -54,6 +57,10 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
         button.setAttribute('aria-disabled', String(obstacle !== undefined));
         button.setAttribute('aria-busy', String(underWay?.name === name));
       }
+      if (explained === undefined) return;
+      const reason = obstacles.get(explained);
+      setText(note, reason ?? hint);
+      if (reason === undefined) explained = undefined;
     },
   };
 }
