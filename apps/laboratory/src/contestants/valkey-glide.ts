@@ -24,12 +24,15 @@ export const plainGlide: Contestant['connect'] = async ({ address: { host, port 
   return await connected(await Library.createClient({ addresses: [{ host, port }], ...options }));
 };
 
+let socketFile: string | undefined;
+
 async function connected(client: GlideClient): Promise<Client> {
   const { Logger, StartSocketConnection } = await import('@valkey/valkey-glide');
-  // It prints each connection that is lost, and leaves a file.
+  // GLIDE prints each lost connection, and leaves one file for each process.
   Logger.init('off');
   const file = await StartSocketConnection();
-  process.once('exit', () => rmSync(file, { force: true }));
+  if (file !== socketFile) process.once('exit', () => rmSync(file, { force: true }));
+  socketFile = file;
   await client.ping();
   return {
     set: (key, value) => client.set(key, value),
