@@ -96,23 +96,22 @@ test('writers of the end of a turn wait for one more where there may be news, an
   const order: string[] = [];
   const leave = joinLateWriters({
     pause: () => void order.push('pause'),
-    resume: () => void order.push('resume'),
+    resume() {
+      order.push('resume');
+      // As node-redis does.
+      setImmediate(() => order.push('written'));
+    },
   });
   // This is called in the phase in which the process also reads, so that the news may be as old at the end of the turn.
   const longTurn = (): Promise<void> =>
     new Promise((resolve) => {
       stat('.', () => {
         standStill(100);
-        setImmediate(() => {
-          order.push('end');
-          resolve();
-        });
+        setImmediate(resolve);
       });
     });
-  while (!order.includes('resume')) await longTurn();
-  await longTurn();
-  const resumed = order.indexOf('resume');
-  expect([order[0], ...order.slice(resumed, resumed + 2)]).toEqual(['pause', 'resume', 'end']);
+  while (!order.includes('written')) await longTurn();
+  expect(order.slice(0, 3)).toEqual(['pause', 'resume', 'written']);
   leave();
   unwatch();
 });
