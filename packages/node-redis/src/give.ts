@@ -1,7 +1,7 @@
 import { isWrite } from '@switchmaster/core';
 import { durableOf, type Durable } from './durable.ts';
 import { gateOf, type Gate } from './gate.ts';
-import { nameOf } from './names.ts';
+import { nameOf, readName } from './names.ts';
 import { ownOf } from './own.ts';
 import type { Chunk } from './socket.ts';
 
@@ -26,17 +26,14 @@ export interface Commanding {
 
 type Give<What> = (this: Commanding, what: What, ...more: readonly unknown[]) => Promise<unknown>;
 
-/** These may be answered a minute later. */
-const blocking = /^(?:b[lrz]|xreadgroup)/;
-
 /** Gives node-redis a command, and resolves with its reply. With {@link Durable}, a write is confirmed first. */
 export function giveCommand(client: Commanding, args: readonly Chunk[], options?: object): Promise<unknown> {
   const { sendCommand: send } = ownOf(client);
   client[gateOf]?.given(args);
   const durable = client[durableOf];
   if (!durable) return send.call(client, args, options);
-  const name = nameOf(args);
-  if (blocking.test(name)) return durable.afterwards(name, send.call(client, args, options));
+  const { small: name, isSlowWrite } = readName(args[0]);
+  if (isSlowWrite) return durable.afterwards(name, send.call(client, args, options));
   const turn = durable.begin(name);
   const reply = send.call(client, args, options);
   return turn ? turn.confirmed(name, reply) : reply;

@@ -72,13 +72,20 @@ interface Answered {
   readonly reject: (error: Error) => void;
 }
 
+/** How many replicas a `WAIT` has counted, and on which connection. */
+interface Outcome {
+  readonly connection: unknown;
+  readonly confirmed: number;
+  readonly cause: unknown;
+}
+
 /** The writes of one turn of the event loop. */
 export class WritingTurn {
   readonly #client: DurableClient;
   readonly #durability: Durability;
   readonly #answered: Answered[] = [];
   /** Set when `WAIT` is answered. */
-  #settle: ((write: Answered) => void) | undefined;
+  #outcome: Outcome | undefined;
 
   constructor(client: DurableClient, durability: Durability) {
     this.#client = client;
@@ -93,7 +100,7 @@ export class WritingTurn {
     reject: (error: Error) => void,
   ): void {
     const write: Answered = { connection: this.#client.connection, name, reply, resolve, reject };
-    if (this.#settle) this.#settle(write);
+    if (this.#outcome) this.#settle(write, this.#outcome);
     else this.#answered.push(write);
   }
 
@@ -111,18 +118,20 @@ export class WritingTurn {
       (count) => [Number(count)] as const,
       (error: unknown) => [0, error] as const,
     );
-    const { connection: asked } = this.#client;
-    this.#settle = ({ connection, name, reply: given, resolve, reject }) => {
-      // Another connection may lead to another master, which was not asked about this write.
-      if (connection !== asked)
-        reject(doubt(name, 'the connection was lost before a replica confirmed it', cause));
-      else if (confirmed >= replicas) resolve(given as never);
-      else
-        reject(
-          doubt(name, `${confirmed} of ${replicas} replicas confirmed it within ${timeoutMs} ms`, cause),
-        );
-    };
-    this.#answered.forEach(this.#settle);
+    const outcome = { connection: this.#client.connection, confirmed, cause };
+    this.#outcome = outcome;
+    for (const write of this.#answered) this.#settle(write, outcome);
+  }
+
+  #settle(write: Answered, { connection, confirmed, cause }: Outcome): void {
+    const { replicas, timeoutMs } = this.#durability;
+    // Another connection may lead to another master, which was not asked about this write.
+    const isAsked = write.connection === connection;
+    if (isAsked && confirmed >= replicas) return write.resolve(write.reply as never);
+    const why = isAsked
+      ? `${confirmed} of ${replicas} replicas confirmed it within ${timeoutMs} ms`
+      : 'the connection was lost before a replica confirmed it';
+    write.reject(doubt(write.name, why, cause));
   }
 }
 
