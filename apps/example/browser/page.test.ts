@@ -1,4 +1,4 @@
-import { whileAwake } from '@switchmaster/testing';
+import { until, whileAwake } from '@switchmaster/testing';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startExample, type Example, type ExampleOptions } from '../src/example.ts';
@@ -84,7 +84,9 @@ test('a grey button gives its reason for as long as the reason holds', async () 
   const note = page.locator('.note:has(+ .buttons)');
   await page.locator('[data-fault=start-sentinel][aria-disabled=true]').dispatchEvent('click');
   const reason = await note.innerText();
-  await page.request.post(new URL('/api/faults/stop-sentinel', example.url).href);
+  // A press would clear the note. The request is refused while the last repair is under way.
+  const stop = new URL('/api/faults/stop-sentinel', example.url).href;
+  await until(async () => (await page.request.post(stop)).ok(), { intervalMs: 100 });
   await note.filter({ hasText: 'A grey button' }).waitFor();
   expect(await note.innerText()).not.toBe(reason);
   await board.press('start-sentinel');
