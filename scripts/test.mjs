@@ -19,16 +19,20 @@ function takes(option) {
 // Vitest ends its processes by a signal, so they cannot do it.
 process.on('exit', removeGlideLeftovers);
 
+// Node reads this file at each start, which can take 0.2 s. The tests start hundreds of programs, all on this machine.
+const local = { NODE_EXTRA_CA_CERTS: undefined };
+
 const mode = takes('--watch') || takes('-w') ? 'watch' : 'run';
 const vitest = ['node_modules/vitest/vitest.mjs', mode];
 if (takes('--browser')) {
   const screenshots = takes('--screenshots') ? { SCREENSHOTS: '1' } : {};
   await runNode([...vitest, '--root=apps/example/browser', ...args], {
     CHROMIUM_PATH: ensureChromium(),
+    ...local,
     ...screenshots,
   });
 } else {
   const extent = takes('--all') ? { SWITCHMASTER_TESTS: 'all' } : {};
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
-  await runNode([...vitest, '--reporter=./test/excuses-reporter.ts', ...args], extent);
+  await runNode([...vitest, '--reporter=./test/excuses-reporter.ts', ...args], { ...local, ...extent });
 }
