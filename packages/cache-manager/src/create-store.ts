@@ -1,5 +1,6 @@
-import { Keyv } from 'keyv';
+import { Keyv, type Deserialize } from 'keyv';
 import { expectKeyv5 } from './keyv-version.ts';
+import { readEntry } from './layout/keyv-text.ts';
 import type { StoreOptions } from './options.ts';
 import { SwitchmasterStore } from './store.ts';
 
@@ -18,8 +19,9 @@ import { SwitchmasterStore } from './store.ts';
 export function createStore(options: StoreOptions): Keyv {
   expectKeyv5();
   const store = new SwitchmasterStore(options);
+  const deserialize = readEntry as Deserialize;
   // The store puts the namespace before keys. If Keyv did so as well, the layout would not be that of @keyv/redis.
-  return new Keyv({ store, namespace: store.namespace, useKeyPrefix: false, ...ttlOf(options) });
+  return new Keyv({ store, namespace: store.namespace, useKeyPrefix: false, deserialize, ...ttlOf(options) });
 }
 
 function ttlOf({ ttlMs }: StoreOptions): { ttl?: number } {

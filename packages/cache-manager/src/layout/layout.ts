@@ -1,5 +1,5 @@
-import { Keyv } from 'keyv';
 import { prefixOf } from './keys.ts';
+import { readEntry, writeEntry } from './keyv-text.ts';
 import { revive } from './telejson.ts';
 
 /** How keys and values look in Redis. The store itself only handles Keyv's texts. */
@@ -27,17 +27,14 @@ export const layouts: Readonly<Record<LayoutName, Layout>> = {
   json: { prefixOf: () => '', owns: () => true, values: { pack, unpack } },
 };
 
-/** Used for its way to write values: buffers and some texts differ from JSON. */
-const keyv = new Keyv();
-
 function pack(text: string): string {
-  const entry = keyv.deserialize?.(text) as { readonly value?: unknown } | undefined;
+  const entry = readEntry(text) as { readonly value?: unknown } | undefined;
   return JSON.stringify(entry?.value ?? null);
 }
 
 function unpack(stored: string, expires: number | undefined): string | undefined {
   try {
-    return keyv.serialize?.({ value: revive(JSON.parse(stored)), expires }) as string | undefined;
+    return writeEntry(revive(JSON.parse(stored)), expires);
   } catch {
     return undefined;
   }
