@@ -9,19 +9,21 @@ import type { Chunk } from './socket.ts';
 /** The members of a client that this file uses. */
 interface Sending extends Connecting {
   readonly _self: Sending;
+  readonly _commandOptions?: object | undefined;
   readonly sendCommand: (this: Sending, args: readonly Chunk[], options: object) => Promise<unknown>;
 }
 
 /** The key of this part in a client. */
 export const durableOf: unique symbol = Symbol('switchmaster.durable');
 
-/** A `WAIT` stays behind its writes for as long as these stay in the queue. */
-const patient = {
-  timeout: undefined,
-  abortSignal: undefined,
-  rejectInFlight: undefined,
-  typeMapping: undefined,
-};
+/**
+ * A `WAIT` stays behind its writes for as long as these stay in the queue. Its options have the shape of the client's own:
+ * node-redis merges them, and a second shape makes that slower for every command.
+ */
+function patientOptions({ _commandOptions: own = {} }: Sending): object {
+  const undone = ['abortSignal', 'rejectInFlight', 'typeMapping'].filter((name) => name in own);
+  return { timeout: 0, ...Object.fromEntries(undone.map((name) => [name, undefined])) };
+}
 
 /**
  * Acknowledges the writes of a client when replicas have them. While a `WAIT` is on the wire, the {@link Gate} keeps all
@@ -33,11 +35,13 @@ export class Durable implements DurableClient {
   readonly #client: Sending;
   readonly #gate: Gate;
   readonly #writes: DurableWrites;
+  readonly #patient: object;
 
   /** A client with unconfirmed writes joins `open`. Call {@link confirm} of each member before the next batch leaves. */
   constructor(client: Sending, gate: Gate, open: Set<Durable>, durability: Durability) {
     this.#client = client;
     this.#gate = gate;
+    this.#patient = patientOptions(client);
     this.#writes = new DurableWrites(this, durability, () => open.add(this));
     client.on('connect', () => this.connection++);
   }
@@ -82,7 +86,7 @@ export class Durable implements DurableClient {
     const { sendCommand: send } = ownOf(this.#client);
     for (;;) {
       try {
-        return await send.call(this.#client, command, patient);
+        return await send.call(this.#client, command, this.#patient);
       } catch (error) {
         if (!(error instanceof Error) || error.message !== 'The queue is full') throw error;
         await sleep(1);
