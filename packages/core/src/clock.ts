@@ -62,5 +62,8 @@ export function deadline(delayMs: number, expired: () => void): () => void {
   };
 }
 
+/** A timer for routine questions. The replies that the application waits for are read first. */
+export const afterReplies: typeof after = deadline;
+
 /** The longest delay that timers take. */
 export const longestMs: number = 2 ** 31 - 1;

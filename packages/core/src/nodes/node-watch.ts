@@ -1,4 +1,4 @@
-import { after } from '../clock.ts';
+import { after, afterReplies } from '../clock.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import { pauseBeforeNext, type Pace } from '../judgement/pace.ts';
 import { nodeHistory } from '../judgement/questions.ts';
@@ -75,8 +75,9 @@ export class NodeWatch {
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
     this.#report(role, this.#connection?.place);
     // The report may have changed the pace, or closed this watch.
-    if (!this.#closing.signal.aborted && !this.#asking)
-      this.#cancel = after(this.#delayMs(), () => void this.#ask());
+    if (this.#closing.signal.aborted || this.#asking) return;
+    const wait = this.#pace === 'steady' ? afterReplies : after;
+    this.#cancel = wait(this.#delayMs(), () => void this.#ask());
   }
 
   async #role(): Promise<NodeRole | Unreachable> {

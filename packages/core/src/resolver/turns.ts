@@ -26,6 +26,9 @@ export interface LateWriter {
 /** News that was read this long ago is fresh. The clocks are read so rarely, since a short command feels each reading. */
 const freshMs = 5;
 
+/** Reads are timed for this long after a client has had to wait. */
+const timingLastsMs = 500;
+
 interface Moment {
   readonly at: number;
   /** For how long the process had slept by then. */
@@ -62,6 +65,9 @@ const turns = shared('news', (): Turns => {
 /** `end` is set during a {@link rest}. It is not in `turns`, which an older copy of core may have made and sealed. */
 const resting = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
 
+/** Until when reads are timed, see {@link timeNextRead}. */
+const timing = shared('timed-reads', () => ({ until: -Infinity }));
+
 /** Keeps an eye on how long each turn takes, until the returned function is called. An idle process is not woken. */
 export function watchTurns(): () => void {
   turns.watchers++;
@@ -85,8 +91,7 @@ function look(): void {
   if (isFresh) return;
   turns.readUntil = turns.beforeRead;
   turns.beforeRead = thisMoment();
-  // Timers run just before the process reads. In a long turn, that is much later than now.
-  if (unreadMs() >= alertMs) setTimeout(aboutToRead, 1).unref();
+  timeNextRead(unreadMs());
   if (turns.late === 'wait') return;
   if (turns.lateWriters.size > 0 && mustWait(turns.late === 'excused')) pauseLateWriters();
   else turns.late = 'write';
@@ -107,6 +112,18 @@ function rest(): void {
     end();
   }, freshMs).unref();
   resting.end = end;
+}
+
+/**
+ * Timers run just before the process reads. In a long turn, that is much later than now. But with a timer due, Node.js may run
+ * the program's timers twice without reading. So there is one only if clients would wait otherwise.
+ */
+function timeNextRead(turnMs: number): void {
+  const { at } = turns.beforeRead;
+  if (turnMs < alertMs || (at > timing.until && !isAlert())) return;
+  // Untimed, news counts as unread for up to two turns.
+  if (2 * turnMs >= calmMs) timing.until = at + timingLastsMs;
+  setTimeout(aboutToRead, 1).unref();
 }
 
 function aboutToRead(): void {
@@ -135,7 +152,9 @@ export function unreadMs(): number {
 export function isBehind(): boolean {
   // The time is checked first, since `unreadMs()` is far slower.
   if (performance.now() - turns.readUntil.at < alertMs) return false;
-  return unreadMs() >= (isAlert() ? alertMs : calmMs);
+  if (unreadMs() < (isAlert() ? alertMs : calmMs)) return false;
+  timing.until = performance.now() + timingLastsMs;
+  return true;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { after, now } from '../clock.ts';
+import { after, afterReplies, now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { questionsAbout, sentinelLives } from '../judgement/questions.ts';
 import { parseReport, type Report } from '../judgement/sentinel-messages.ts';
@@ -155,7 +155,7 @@ export class Link {
     const look = (): void => {
       const leftMs = line.lastByteAt + pingIntervalMs - now();
       if (leftMs <= 0 && !asked) void ping();
-      cancel = after(leftMs > 0 ? Math.ceil(leftMs) : pingIntervalMs, look);
+      cancel = afterReplies(leftMs > 0 ? Math.ceil(leftMs) : pingIntervalMs, look);
     };
     look();
     return () => cancel();

@@ -1,6 +1,6 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import { sentinelSetBrand } from '../brand.ts';
-import { after, now } from '../clock.ts';
+import { afterReplies, now } from '../clock.ts';
 import { publish } from '../diagnostics.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
@@ -197,7 +197,7 @@ export class SentinelLinks implements SentinelSet {
     const isTold = entry.link.hearsEvents && entry.isWhole;
     const intervalMs = isTold ? refreshIntervalMs : Math.min(refreshIntervalMs, withoutEventsMs);
     const delayMs = intervalMs * (0.8 + Math.random() * 0.4);
-    entry.cancelRefresh = after(delayMs, () => {
+    entry.cancelRefresh = afterReplies(delayMs, () => {
       for (const { name } of this.#watchers) this.#ask(entry, name);
       this.#refreshLater(entry);
     });
