@@ -86,6 +86,7 @@ export {
   type MasterOptions,
   type Resolver,
 } from './resolver/resolver.ts';
+export { DirectWriter } from './wire/direct-writer.ts';
 export { deliver } from './wire/read-buffer.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { ReplyError, type Reply } from './wire/resp/reply.ts';

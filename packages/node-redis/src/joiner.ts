@@ -1,4 +1,5 @@
 import type { Writable } from 'node:stream';
+import { DirectWriter } from '@switchmaster/core';
 import type { Chunk } from './socket.ts';
 
 /** A text of this length leaves at once, so that the server works while the next commands are encoded. */
@@ -7,11 +8,13 @@ const fullLength = 8192;
 /** Joins the parts that node-redis writes: one long text is written far faster than many short ones. */
 export class Joiner {
   readonly #stream: Writable;
+  readonly #writer: DirectWriter;
   #text = '';
   #isCorked = false;
 
   constructor(stream: Writable) {
     this.#stream = stream;
+    this.#writer = new DirectWriter(stream);
   }
 
   /** Whether the stream takes more, before it has drained. */
@@ -42,6 +45,6 @@ export class Joiner {
   #passText(): void {
     const text = this.#text;
     this.#text = '';
-    if (text !== '') this.#stream.write(text);
+    if (text !== '') this.#writer.write(text);
   }
 }

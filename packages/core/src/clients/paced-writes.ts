@@ -2,6 +2,7 @@ import { Socket } from 'node:net';
 import type { Waiting } from '../judgement/follower.ts';
 import { holdWhatIsDue } from '../resolver/due-holds.ts';
 import { afterNews } from '../resolver/turns.ts';
+import { DirectWriter } from '../wire/direct-writer.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { Batch } from './batch.ts';
 import { Outlet } from './outlet.ts';
@@ -22,6 +23,7 @@ export class PacedWrites {
   readonly socket: Socket;
   readonly #outlet: Outlet;
   readonly #batch: Batch;
+  readonly #writer: DirectWriter;
   readonly #kept: Chunk[] = [];
   /** Whether the first kept chunk is the rest of a half-sent pipeline. */
   #isBegun = false;
@@ -37,7 +39,14 @@ export class PacedWrites {
     const sendMore = (): void => this.#sendMore();
     this.#outlet = new Outlet(sendMore);
     this.#batch = new Batch(sendMore);
+    this.#writer = new DirectWriter(socket);
     this.socket = Object.assign(socket, { [writesOf]: this, write, end });
+    Object.defineProperty(socket, 'bytesWritten', { get: bytesWritten });
+  }
+
+  /** How many bytes were sent. */
+  get bytesWritten(): number {
+    return Reflect.get(Socket.prototype, 'bytesWritten', this.socket) + this.#writer.bytesWritten;
   }
 
   /** The commands that were not sent. The rest of a pipeline whose beginning was sent does not count. */
@@ -133,7 +142,7 @@ export class PacedWrites {
   #sendOnly(command: string): void {
     this.#kept.pop();
     this.#outlet.sentCommand(command);
-    pass(this.socket, command);
+    this.#writer.write(command);
   }
 
   get #mayLeave(): boolean {
@@ -179,6 +188,10 @@ interface PacedSocket extends Socket {
 function write(this: PacedSocket, chunk: Chunk): boolean {
   this[writesOf].write(chunk);
   return true;
+}
+
+function bytesWritten(this: PacedSocket): number {
+  return this[writesOf].bytesWritten;
 }
 
 function end(this: PacedSocket, ...args: Parameters<Socket['end']>): PacedSocket {

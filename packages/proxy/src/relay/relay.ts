@@ -1,8 +1,7 @@
 import type { Socket } from 'node:net';
-import { holdWhatIsDue } from '@switchmaster/core';
+import { DirectWriter, holdWhatIsDue } from '@switchmaster/core';
 import { Session } from '../session/session.ts';
 import { dismiss } from '../sockets/dismiss.ts';
-import { Writer } from '../sockets/writer.ts';
 import type { Door } from './door.ts';
 import { Inbox } from './inbox.ts';
 import { Wire, type WireOwner } from './wire.ts';
@@ -22,7 +21,7 @@ type State = 'open' | 'finishing' | 'left';
 /** One client, and its connections to servers, one after the other. */
 export class Relay implements WireOwner {
   readonly #client: Socket;
-  readonly #writer: Writer;
+  readonly #writer: DirectWriter;
   readonly #door: Door;
   readonly #session: Session;
   readonly #inbox = new Inbox();
@@ -36,7 +35,7 @@ export class Relay implements WireOwner {
 
   constructor(client: Socket, door: Door) {
     this.#client = client;
-    this.#writer = new Writer(client);
+    this.#writer = new DirectWriter(client);
     this.#door = door;
     this.#session = new Session(door.lendCredentials, door.scripts);
     client.on('drain', () => this.#wire?.resume());

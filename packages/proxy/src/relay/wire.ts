@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import {
+  DirectWriter,
   FollowingConnection,
   holdWhatIsDue,
   Outlet,
@@ -7,7 +8,6 @@ import {
   type ConnectionOwner,
 } from '@switchmaster/core';
 import type { Session } from '../session/session.ts';
-import { Writer } from '../sockets/writer.ts';
 import { Answers } from './answers.ts';
 import type { Door } from './door.ts';
 import type { Batch } from './inbox.ts';
@@ -49,7 +49,7 @@ export class Wire implements ConnectionOwner {
   readonly #outlet: Outlet;
   readonly #answers: Answers;
   #socket: Socket | undefined;
-  #writer: Writer | undefined;
+  #writer: DirectWriter | undefined;
   #state: State = 'dialling';
   /** The server does not read as fast as it is sent commands. */
   #isFull = false;
@@ -158,7 +158,7 @@ export class Wire implements ConnectionOwner {
   #begin(socket: Socket): void {
     this.#state = 'introducing';
     this.#socket = socket;
-    this.#writer = new Writer(socket);
+    this.#writer = new DirectWriter(socket);
     socket.on('data', (chunk: Buffer) => this.#hear(chunk));
     socket.resume();
     socket.on('drain', () => {

@@ -2,16 +2,19 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { Writer } from './writer.ts';
+import { DirectWriter } from './direct-writer.ts';
 
-it('keeps the order of the bytes when the connection is full', async () => {
+it.each([
+  ['bytes', (part: string) => Buffer.from(part)],
+  ['texts', (part: string) => part],
+])('keeps the order of %s when the connection is full, and counts them', async (_, chunkOf) => {
   const { near, far } = await connectPair();
-  const writer = new Writer(near);
+  const writer = new DirectWriter(near);
   const sent: Buffer[] = [];
   const write = (): boolean => {
-    const bytes = Buffer.alloc(100_000, `${sent.length},`);
-    sent.push(bytes);
-    return writer.write(bytes);
+    const part = `${sent.length}ü€`.repeat(15_001);
+    sent.push(Buffer.from(part));
+    return writer.write(chunkOf(part));
   };
   let hasRoom = true;
   while (near.writableLength < 200_000 && sent.length < 1000) hasRoom = write();
@@ -21,11 +24,12 @@ it('keeps the order of the bytes when the connection is full', async () => {
   write();
   near.end();
   expect((await received).equals(Buffer.concat(sent))).toBe(true);
+  expect(writer.bytesWritten + near.bytesWritten).toBe(Buffer.concat(sent).length);
 });
 
 it('writes nothing to the connection that has got the descriptor of a closed one', async () => {
   const old = await connectPair();
-  const writers = [new Writer(old.near), new Writer(old.far)];
+  const writers = [new DirectWriter(old.near), new DirectWriter(old.far)];
   await Promise.all([once(old.near.destroy(), 'close'), once(old.far.destroy(), 'close')]);
   const { near, far } = await connectPair();
   for (const writer of writers) expect(writer.write(Buffer.from('late'))).toBe(false);
