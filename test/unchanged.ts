@@ -16,7 +16,7 @@ export class Unchanged {
     this.#child = fork(path, {
       cwd: dirname(path),
       stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
-      execArgv: ['--conditions=@switchmaster/source', '--require', 'tsx/cjs', '--import', 'tsx', ...flags],
+      execArgv: [...flags],
       env: { ...process.env, REDIS_OPTIONS: JSON.stringify(options), ...env },
     });
     const { stderr } = this.#child;

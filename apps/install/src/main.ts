@@ -1,5 +1,5 @@
-// pnpm check:install [text]: types the lines of the pages into a shell, in fresh folders. Needs `pnpm pack:all`.
-// With a text, only the attempts whose names contain the text are made.
+// pnpm check:install [text…]: types the lines of the pages into a shell, in fresh folders. Needs `pnpm pack:all`.
+// With texts, only the attempts whose names contain one of them are made.
 
 import { equal } from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -134,7 +134,8 @@ async function expectBundles(folder: Folder, entry: string): Promise<void> {
 }
 
 async function attempt(name: string, work: () => Promise<void>): Promise<void> {
-  if (!name.includes(process.argv[2] ?? '')) return;
+  const wanted = process.argv.slice(2);
+  if (wanted.length > 0 && !wanted.some((text) => name.includes(text))) return;
   const startedAt = performance.now();
   try {
     await work();

@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { bundled } from '../../../test/bundled.ts';
 import { all, outages } from '../../../test/extent.ts';
 import { Unchanged } from '../../../test/unchanged.ts';
 
-const register = '@switchmaster/ioredis/register';
+const register = await bundled('packages/ioredis/src/register/index.ts');
+const registerNodeRedis = await bundled('packages/node-redis/src/register/index.ts');
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -34,7 +36,7 @@ describe('a program that is not changed follows with one flag', () => {
     ['writer-once.mjs', 'iovalkey', ['--import', register, '--import', register]],
   ] as const;
   test.each(ways.filter(([, library]) => all || library === 'ioredis'))(
-    '%s with %s: %j',
+    '%s with %s, way %#',
     async (file, LIBRARY, flags) => {
       const program = play(file, flags, { LIBRARY });
       expect(await program.message()).toBe('OK');
@@ -68,7 +70,7 @@ test('programs for ioredis, node-redis and BullMQ go on after a planned failover
   const byNodeRedis = new Unchanged(
     new URL('../../node-redis/test/programs/writer.mjs', import.meta.url),
     { name: cluster.name, sentinelRootNodes: sentinels() },
-    ['--import', '@switchmaster/node-redis/register'],
+    ['--import', registerNodeRedis],
   );
   const writers = { ioredis: play('writer.mjs', flags), 'node-redis': byNodeRedis };
   const worker = play('worker.cjs', flags, {}, { db: 1 });

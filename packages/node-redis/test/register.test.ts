@@ -2,9 +2,12 @@ import { startCluster, startFakeSentinel, type Cluster } from '@switchmaster/tes
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { bundled } from '../../../test/bundled.ts';
 import { representatives } from '../../../test/extent.ts';
 import { Unchanged } from '../../../test/unchanged.ts';
 import { register } from '../src/register/index.ts';
+
+const registering = await bundled('packages/node-redis/src/register/index.ts');
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -22,7 +25,7 @@ test.each(representatives(['redis', 'redis5']))(
       sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
       masterPoolSize: 2,
     };
-    const flags = ['--import', '@switchmaster/node-redis/register'];
+    const flags = ['--import', registering];
     const program = new Unchanged(new URL('programs/features.mjs', import.meta.url), options, flags, {
       LIBRARY,
     });
