@@ -141,8 +141,9 @@ export class PacedWrites {
   /** The usual case, which needs no list. */
   #sendOnly(command: string): void {
     this.#kept.pop();
-    this.#outlet.sentCommand(command);
     this.#writer.write(command);
+    // The server works meanwhile.
+    this.#outlet.sentCommand(command);
   }
 
   get #mayLeave(): boolean {

@@ -26,6 +26,9 @@ export interface LateWriter {
 /** News that was read this long ago is fresh. The clocks are read so rarely, since a short command feels each reading. */
 const freshMs = 5;
 
+/** A {@link rest} is shorter than `alertMs`, so that it makes no client wait. With 5 ms, its timer slowed lone commands. */
+const restMs = 20;
+
 /** Reads are timed for this long after a client has had to wait. */
 const timingLastsMs = 500;
 
@@ -110,7 +113,7 @@ function rest(): void {
   const timer = setTimeout(() => {
     aboutToRead();
     end();
-  }, freshMs).unref();
+  }, restMs).unref();
   resting.end = end;
 }
 
