@@ -29,9 +29,6 @@ const freshMs = 5;
 /** A {@link rest} is shorter than `alertMs`, so that it makes no client wait. With 5 ms, its timer slowed lone commands. */
 const restMs = 20;
 
-/** Reads are timed for this long after a client has had to wait. */
-const timingLastsMs = 500;
-
 interface Moment {
   readonly at: number;
   /** For how long the process had slept by then. */
@@ -67,9 +64,6 @@ const turns = shared('news', (): Turns => {
 
 /** `end` is set during a {@link rest}. It is not in `turns`, which an older copy of core may have made and sealed. */
 const resting = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
-
-/** Until when reads are timed, see {@link timeNextRead}. */
-const timing = shared('timed-reads', () => ({ until: -Infinity }));
 
 /** Keeps an eye on how long each turn takes, until the returned function is called. An idle process is not woken. */
 export function watchTurns(): () => void {
@@ -122,11 +116,8 @@ function rest(): void {
  * the program's timers twice without reading. So there is one only if clients would wait otherwise.
  */
 function timeNextRead(turnMs: number): void {
-  const { at } = turns.beforeRead;
-  if (turnMs < alertMs || (at > timing.until && !isAlert())) return;
   // Untimed, news counts as unread for up to two turns.
-  if (2 * turnMs >= calmMs) timing.until = at + timingLastsMs;
-  setTimeout(aboutToRead, 1).unref();
+  if (turnMs >= (isAlert() ? alertMs : calmMs / 2)) setTimeout(aboutToRead, 1).unref();
 }
 
 function aboutToRead(): void {
@@ -155,9 +146,7 @@ export function unreadMs(): number {
 export function isBehind(): boolean {
   // The time is checked first, since `unreadMs()` is far slower.
   if (performance.now() - turns.readUntil.at < alertMs) return false;
-  if (unreadMs() < (isAlert() ? alertMs : calmMs)) return false;
-  timing.until = performance.now() + timingLastsMs;
-  return true;
+  return unreadMs() >= (isAlert() ? alertMs : calmMs);
 }
 
 /**
