@@ -1,7 +1,7 @@
 // pnpm check:install [text…]: types the lines of the pages into a shell, in fresh folders. Needs `pnpm pack:all`.
 // With texts, only the attempts whose names contain one of them are made.
 
-import { equal } from 'node:assert/strict';
+import { equal, ok } from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
@@ -22,6 +22,9 @@ import { Folder } from './folder.ts';
 import { fromTarballs, guides, quote, read } from './pages.ts';
 import { expectPods } from './pods.ts';
 import { caching, following, pinging, unchanged, withoutPeers } from './programs.ts';
+
+const wanted = process.argv.slice(2);
+const allNames: string[] = [];
 
 // Installations keep the machine busy, and the sentinels must not take a slow master for dead.
 await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
@@ -115,6 +118,13 @@ await attempt('npm install, without a client: messages name the package to insta
     expectLine(output, `Cannot find package '${name}'`);
 });
 
+for (const text of wanted) {
+  ok(
+    allNames.some((name) => name.includes(text)),
+    `no attempt has '${text}' in its name`,
+  );
+}
+
 async function expectDoctor(folder: Folder): Promise<void> {
   const doctor = onThisHost('node_modules/.bin/switchmaster doctor --sentinel s1:26379', cluster);
   await cluster.settled();
@@ -134,7 +144,7 @@ async function expectBundles(folder: Folder, entry: string): Promise<void> {
 }
 
 async function attempt(name: string, work: () => Promise<void>): Promise<void> {
-  const wanted = process.argv.slice(2);
+  allNames.push(name);
   if (wanted.length > 0 && !wanted.some((text) => name.includes(text))) return;
   const startedAt = performance.now();
   try {

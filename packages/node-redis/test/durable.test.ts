@@ -56,6 +56,15 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     expect(await waits()).toBe(before + 1);
   });
 
+  it("the client's own abort signal does not end the WAIT of a write that has another one", async () => {
+    const own = new AbortController();
+    const client = await connect(10_000, { commandOptions: { abortSignal: own.signal } });
+    own.abort();
+    const before = await waits();
+    expect(await client.withAbortSignal(new AbortController().signal).set('a', 1)).toBe('OK');
+    expect(await waits()).toBe(before + 1);
+  });
+
   it('writes that are given while a WAIT is under way share the next one', async () => {
     const client = await connect();
     const before = await waits();

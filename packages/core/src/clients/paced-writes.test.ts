@@ -1,7 +1,9 @@
-import { Socket } from 'node:net';
+import { once } from 'node:events';
+import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import type { DuplexOptions } from 'node:stream';
+import { text as textOf } from 'node:stream/consumers';
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { encodePipeline } from '../wire/resp/encoder.ts';
 import { PacedWrites } from './paced-writes.ts';
 
@@ -206,4 +208,19 @@ describe('what is written', () => {
       }),
     );
   });
+});
+
+it('the socket counts every byte that has left, of a lone command and of a batch', async () => {
+  const server = createServer().listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const near = connect((server.address() as AddressInfo).port, '127.0.0.1');
+  onTestFinished(() => void near.destroy());
+  const [accepted] = await Promise.all([once(server, 'connection'), once(near, 'connect')]);
+  const { socket } = new PacedWrites(near);
+  const command = '*2\r\n$3\r\nGET\r\n$2\r\nü\r\n';
+  for (let i = 0; i < 3; i++) socket.write(command);
+  socket.end();
+  expect(await textOf(accepted[0] as Socket)).toBe(command.repeat(3));
+  expect(socket.bytesWritten).toBe(3 * Buffer.byteLength(command));
 });

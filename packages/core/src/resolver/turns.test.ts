@@ -8,6 +8,7 @@ import {
   isBehind,
   joinLateWriters,
   mustWait,
+  needsTimedRead,
   unreadMs,
   watchTurns,
 } from './turns.ts';
@@ -82,6 +83,18 @@ test('who has waited in vain writes, unless a promotion may follow', async () =>
   expect([mustWait(false), mustWait(true)]).toEqual([true, true]);
   unwatch();
 });
+
+test.each([
+  [44, false, false],
+  [45, false, true],
+  [24, true, false],
+  [25, true, true],
+])(
+  'a turn of %d ms, a promotion may follow: %s. The next read is timed: %s',
+  (turnMs, mayPromote, isTimed) => {
+    expect(needsTimedRead(turnMs, mayPromote)).toBe(isTimed);
+  },
+);
 
 test('a process that has slept has nothing to read', async () => {
   const unwatch = watchTurns();

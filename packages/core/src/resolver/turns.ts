@@ -26,7 +26,7 @@ export interface LateWriter {
 /** News that was read this long ago is fresh. The clocks are read so rarely, since a short command feels each reading. */
 const freshMs = 5;
 
-/** A {@link rest} is shorter than `alertMs`, so that it makes no client wait. With 5 ms, its timer slowed lone commands. */
+/** The length of a {@link rest}: under `alertMs`, and no shorter than needed, since each timer slows the commands. */
 const restMs = 20;
 
 interface Moment {
@@ -88,7 +88,7 @@ function look(): void {
   if (isFresh) return;
   turns.readUntil = turns.beforeRead;
   turns.beforeRead = thisMoment();
-  timeNextRead(unreadMs());
+  if (needsTimedRead(unreadMs(), isAlert())) setTimeout(aboutToRead, 1).unref();
   if (turns.late === 'wait') return;
   if (turns.lateWriters.size > 0 && mustWait(turns.late === 'excused')) pauseLateWriters();
   else turns.late = 'write';
@@ -112,14 +112,14 @@ function rest(): void {
 }
 
 /**
- * Timers run just before the process reads. In a long turn, that is much later than now. But with a timer due, Node.js may run
- * the program's timers twice without reading. So there is one only if clients would wait otherwise.
+ * Whether a timer is to note when the process next reads. Without one, news counts as unread for up to two turns, and clients may
+ * wait for no reason. With one, Node.js may run the program's timers twice without reading.
  */
-function timeNextRead(turnMs: number): void {
-  // Untimed, news counts as unread for up to two turns.
-  if (turnMs >= (isAlert() ? alertMs : calmMs / 2)) setTimeout(aboutToRead, 1).unref();
+export function needsTimedRead(turnMs: number, mayPromote: boolean): boolean {
+  return turnMs >= (mayPromote ? alertMs : calmMs / 2);
 }
 
+/** For a timer: timers run just before the process reads. */
 function aboutToRead(): void {
   turns.beforeRead = thisMoment();
 }

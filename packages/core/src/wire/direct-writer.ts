@@ -12,7 +12,7 @@ import { TLSSocket } from 'node:tls';
  * if (!writer.write(command)) await once(socket, 'drain');
  */
 export class DirectWriter {
-  /** The bytes that passed the stream by, and are missing from its `bytesWritten`. */
+  /** The bytes that went straight to the descriptor. The stream's `bytesWritten` lacks them. */
   bytesWritten = 0;
   readonly #stream: Writable;
   readonly #fd: number;
@@ -22,7 +22,7 @@ export class DirectWriter {
     this.#fd = descriptorOf(stream);
   }
 
-  /** As the `write()` of the stream's class: after `false`, wait for `drain`. */
+  /** As `socket.write()`: after `false`, wait for `drain`. */
   write(chunk: string | Uint8Array): boolean {
     const written = this.#writeAtOnce(chunk);
     if (written === 0) return this.#pass(chunk);
@@ -42,6 +42,7 @@ export class DirectWriter {
     }
   }
 
+  /** `PacedWrites` has replaced the socket's own `write()`. */
   #pass(chunk: string | Uint8Array): boolean {
     return Socket.prototype.write.call(this.#stream, chunk);
   }
