@@ -5,11 +5,15 @@ import type { Chunk } from './socket.ts';
 /** A text of this length leaves at once, so that the server works while the next commands are encoded. */
 const fullLength = 8192;
 
+/** The first text of a batch leaves sooner: the server has nothing to do until then. */
+const firstLength = 2048;
+
 /** Joins the parts that node-redis writes: one long text is written far faster than many short ones. */
 export class Joiner {
   readonly #stream: Writable;
   readonly #writer: DirectWriter;
   #text = '';
+  #leavesAt = firstLength;
   #isCorked = false;
 
   constructor(stream: Writable) {
@@ -25,10 +29,13 @@ export class Joiner {
   add(part: Chunk): void {
     if (typeof part !== 'string') return this.#addBytes(part);
     this.#text += part;
-    if (this.#text.length >= fullLength) this.flush();
+    if (this.#text.length < this.#leavesAt) return;
+    this.flush();
+    this.#leavesAt = fullLength;
   }
 
   flush(): void {
+    this.#leavesAt = firstLength;
     this.#passText();
     if (!this.#isCorked) return;
     this.#isCorked = false;

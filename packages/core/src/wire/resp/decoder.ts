@@ -45,6 +45,8 @@ const defaultLimits: Limits = {
 
 const LF = 0x0a;
 const CR = 0x0d;
+const DOLLAR = 0x24;
+const ZERO = 0x30;
 
 /**
  * - `line`: reading a line, from its type to its line end. Every value starts with one.
@@ -101,12 +103,30 @@ export class Decoder {
     const state = this.#state;
     switch (state.at) {
       case 'line':
-        return this.#readLine(chunk, from);
+        return this.#readShortBulk(chunk, from) ?? this.#readLine(chunk, from);
       case 'bulk':
         return this.#readBulk(chunk, from, state.type, state.length);
       case 'stopped':
         throw new ProtocolError('nothing more is read after an earlier error', { cause: state.cause });
     }
+  }
+
+  /** A sentinel's report has hundreds of short strings. One that is whole and well-formed is read in a single step. */
+  #readShortBulk(chunk: Buffer, from: number): number | undefined {
+    if (chunk[from] !== DOLLAR || this.#partial.length > 0) return undefined;
+    const first = (chunk[from + 1] ?? 0) - ZERO;
+    const second = (chunk[from + 2] ?? 0) - ZERO;
+    if (first < 0 || first > 9) return undefined;
+    const hasTwoDigits = second >= 0 && second <= 9;
+    const length = hasTwoDigits ? first * 10 + second : first;
+    const start = from + (hasTwoDigits ? 5 : 4);
+    const end = start + length;
+    if (chunk[start - 2] !== CR || chunk[start - 1] !== LF) return undefined;
+    if (chunk[end] !== CR || chunk[end + 1] !== LF) return undefined;
+    if (length > this.#limits.maxBulkBytes || start - from > this.#limits.maxLineBytes) return undefined;
+    this.#countBytes(end + 2 - from);
+    this.#value(chunk.toString(undefined, start, end));
+    return end + 2;
   }
 
   #readLine(chunk: Buffer, from: number): number {

@@ -36,9 +36,9 @@ export class ProtocolError extends Error {
  */
 export function asMap(reply: Reply): Map<string, string> {
   const fields = new Map<string, string>();
-  for (const [field, value] of entries(reply)) {
+  forEachEntry(reply, (value, field) => {
     if (isScalar(value)) fields.set(asString(field), String(value));
-  }
+  });
   return fields;
 }
 
@@ -52,10 +52,10 @@ export function asString(reply: Reply): string {
   throw wrongShape('a string', reply);
 }
 
-function* entries(reply: Reply): Iterable<[Reply, Reply]> {
-  if (reply instanceof Map) return yield* reply;
+function forEachEntry(reply: Reply, take: (value: Reply, field: Reply) => void): void {
+  if (reply instanceof Map) return reply.forEach(take);
   if (!Array.isArray(reply) || reply.length % 2 !== 0) throw wrongShape('a map, or fields and values', reply);
-  for (let i = 0; i < reply.length; i += 2) yield [reply[i] as Reply, reply[i + 1] as Reply];
+  for (let i = 0; i < reply.length; i += 2) take(reply[i + 1] as Reply, reply[i] as Reply);
 }
 
 function isScalar(reply: Reply): reply is string | number | bigint | boolean {
