@@ -73,11 +73,14 @@ async function turns(turnMs: number): Promise<number> {
   await sleep(leadInMs);
   const tookMs: number[] = [];
   const pending: Promise<unknown>[] = [];
-  for (const end = performance.now() + turnsMs; performance.now() < end; await sleep(1)) {
+  const turn = (): void => {
     const at = performance.now();
     pending.push(client.set('key', value).then(() => tookMs.push(performance.now() - at)));
     while (performance.now() < at + turnMs);
-  }
+  };
+  // In the timer itself. After `await sleep(1)`, Node.js 20 may skip a reading as soon as the process has any other timer.
+  for (const end = performance.now() + turnsMs; performance.now() < end;)
+    await new Promise((resolve) => setTimeout(() => resolve(turn()), 1));
   await Promise.all(pending);
   return tookMs.toSorted((a, b) => a - b)[Math.floor(tookMs.length * 0.99)] ?? NaN;
 }
