@@ -1,5 +1,5 @@
 import { eventually } from '@switchmaster/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   createClientFactory,
   type CallTrouble,
@@ -158,6 +158,20 @@ describe('the calls of a client factory', () => {
     };
     const answer = scene.clients.run(call, { repeat }).catch((error: unknown) => (error as Trouble).message);
     expect([await answer, given]).toEqual([outcome, times]);
+  });
+
+  it('that are refused by the dozen bring no warning of a leak', async () => {
+    await using scene = await settle();
+    const warnings: string[] = [];
+    const note = ({ message }: Error): number => warnings.push(message);
+    process.on('warning', note);
+    onTestFinished(() => void process.off('warning', note));
+    let given = 0;
+    const call = async (): Promise<void> => {
+      if (++given <= 24) throw new Trouble('refused');
+    };
+    await Promise.all(Array.from({ length: 24 }, () => scene.clients.run(call)));
+    expect([given, warnings]).toEqual([48, []]);
   });
 
   it('that wait at a master go on at the next one', async () => {

@@ -1,4 +1,5 @@
 import { after, now, pause, stayAwake } from '../clock.ts';
+import { closingController } from '../closing.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { CallTrouble, ClientFactory, ClientFactoryOptions, RunOptions } from './factory-contract.ts';
 import type { Clients, ReadyClient } from './clients.ts';
@@ -37,7 +38,7 @@ export class Calls<Client> {
   readonly #diagnose: NonNullable<ClientFactoryOptions<Client>['diagnose']>;
   readonly #patienceMs: number;
   readonly #waiting = new Set<QueuedCall<Client>>();
-  readonly #closed = new AbortController();
+  readonly #closed = closingController();
   #isGiving = false;
 
   constructor(

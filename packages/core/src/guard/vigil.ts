@@ -1,5 +1,6 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
+import { closingController } from '../closing.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import type { GuardEvent } from '../judgement/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
@@ -33,7 +34,7 @@ export class Vigil {
   readonly #asking = new Set<string>();
   readonly #replicas = new Map<string, Connection>();
   readonly #errors = new Set<string>();
-  readonly #closing = new AbortController();
+  readonly #closing = closingController();
   #cancel: () => void = () => {};
 
   /** `cause` is why the master could not be asked for its role just now. */

@@ -1,7 +1,7 @@
-import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
+import { closingController } from '../closing.ts';
 import { accessBrand, hasBrand, resolverBrand } from '../brand.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
@@ -71,7 +71,7 @@ class MasterResolver implements Resolver {
   readonly #source: Source;
   readonly #watch: MasterWatch;
   readonly #undo: (() => void)[];
-  readonly #closing = new AbortController();
+  readonly #closing = closingController();
   #lastTopology: TopologySnapshot | undefined;
 
   constructor(options: CheckedResolverOptions) {
@@ -82,8 +82,6 @@ class MasterResolver implements Resolver {
     this.#shared = isSentinelSet(options.authority) ? undefined : shareAuthority(options.authority);
     const authority = this.#shared?.authority ?? (options.authority as unknown as Authority);
     this.#followers = new Followers((error) => this.#fail(error));
-    // Every waiting call listens to this signal.
-    allowManyListeners(this.#closing.signal);
     this.#watch = MasterWatch.of(authority, options);
     this.#source = {
       closing: this.#closing.signal,
@@ -248,11 +246,4 @@ class MasterResolver implements Resolver {
 
 function isWantOfReplicas(error: unknown): boolean {
   return error instanceof Error && /\bNOREPLICAS\b/.test(error.message);
-}
-
-/** In a simulated browser (jsdom) the signal is not one of Node.js, which refuses it here. It has no limit anyway. */
-function allowManyListeners(signal: AbortSignal): void {
-  try {
-    setMaxListeners(0, signal);
-  } catch {}
 }

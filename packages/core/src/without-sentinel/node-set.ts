@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { after, now, pause } from '../clock.ts';
+import { closingController } from '../closing.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../judgement/consensus.ts';
 import type { Observation } from '../judgement/topology.ts';
@@ -34,7 +35,7 @@ export class NodeSet {
   readonly outOfSightAfterMs: number = Infinity;
   readonly #options: CheckedNodes;
   readonly #watchers = new Set<Watcher>();
-  readonly #closing = new AbortController();
+  readonly #closing = closingController();
   /** The host name of each address, since certificates are made out to names. */
   readonly #hostNames = new Map<string, string>();
   #known: readonly Observation[] = [];
