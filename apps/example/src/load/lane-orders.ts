@@ -35,7 +35,11 @@ export function laneOrders({ resolver, injected, cluster, baseUrl }: LaneParts):
     [
       ours('valkey-glide', '@switchmaster/valkey-glide', 'A GLIDE client from createGlideClient(resolver).'),
       // GLIDE has no binary for some platforms: there the other lanes go without it.
-      writing('valkey-glide', async () => (await import('../lanes/valkey-glide.ts')).openGlide(resolver)),
+      writing('valkey-glide', async () => {
+        // GLIDE asks for a report when it is loaded, which would look up the name of each open socket, for seconds.
+        Object.assign(process.report, { excludeNetwork: true });
+        return await (await import('../lanes/valkey-glide.ts')).openGlide(resolver);
+      }),
     ],
     [
       ours('nestjs', '@switchmaster/nestjs', 'The client that SwitchmasterModule injects, an ioredis.'),
