@@ -119,7 +119,7 @@ export class Writer {
   start(): void {
     if (this.#timer) return;
     this.#lastAckAt = this.#lastTickAt = performance.now();
-    this.#timer = setInterval(() => this.#tick(), 1);
+    this.#timer = setInterval(() => this.#tick(), tickMs(this.#options.perSecond));
   }
 
   /** Resolves after `count` more acknowledgements: the way to know that writing goes on. */
@@ -221,6 +221,11 @@ export class Writer {
   #key(number: number): string {
     return `${this.#options.prefix ?? 'write:'}${number}`;
   }
+}
+
+/** A slow writer need not wake its process each millisecond. */
+function tickMs(perSecond = 1000): number {
+  return Math.max(1, Math.min(10, Math.floor(1000 / perSecond)));
 }
 
 function runs(acked: readonly Acknowledgement[], lost: ReadonlySet<Acknowledgement>): LostRun[] {

@@ -2,7 +2,7 @@ import { formatAddress } from '../wire/address.ts';
 import type { ResolvedOptions } from './cluster-options.ts';
 import { eventually } from '../eventually.ts';
 import type { ClusterNode, ClusterSentinel } from './member.ts';
-import { Questions } from './questions.ts';
+import { lookMs, Questions } from './questions.ts';
 import { toList, toText } from '../wire/resp.ts';
 import type { Roster } from './roster.ts';
 import { checkView, introduce, masterAddress } from './sentinel-view.ts';
@@ -46,6 +46,7 @@ export class Acquaintance {
     const knowsEverybody = (sentinel: ClusterSentinel, name: string): Promise<void> =>
       eventually(() => this.#checkOne(questions, sentinel, name, healthy), {
         timeoutMs,
+        intervalMs: lookMs,
         what: 'the sentinels to know everybody',
       });
     await Promise.all(sentinels.flatMap((sentinel) => names.map((name) => knowsEverybody(sentinel, name))));

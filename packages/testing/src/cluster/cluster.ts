@@ -8,7 +8,7 @@ import type { ClusterNode, ClusterSentinel } from './member.ts';
 import type { ClientSide } from './network.ts';
 import { Observer, type ObserverOptions } from './observer.ts';
 import { PlannedFailovers } from './planned-failovers.ts';
-import { Questions } from './questions.ts';
+import { lookMs, Questions } from './questions.ts';
 import type { Reply } from '../wire/resp.ts';
 import type { MemberName, Roster } from './roster.ts';
 import { currentGroup } from './sentinel-view.ts';
@@ -99,6 +99,7 @@ export class Cluster implements AsyncDisposable {
     using questions = new Questions();
     return await eventually(() => agreedMaster(questions, this.#roster, name), {
       timeoutMs: options.timeoutMs ?? this.#electionMs,
+      intervalMs: lookMs,
       what: `a master of ${name}`,
     });
   }
@@ -129,6 +130,7 @@ export class Cluster implements AsyncDisposable {
     };
     return await eventually(look, {
       timeoutMs: options.timeoutMs ?? this.#electionMs,
+      intervalMs: lookMs,
       what: `a master of ${name} other than ${address}`,
     });
   }
@@ -144,7 +146,7 @@ export class Cluster implements AsyncDisposable {
   async settled(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
     using questions = new Questions();
     const { timeoutMs = 30_000 } = options;
-    const limits = { timeoutMs, intervalMs: 20, what: `${name} to be settled` };
+    const limits = { timeoutMs, intervalMs: lookMs, what: `${name} to be settled` };
     const look = (): Promise<ClusterNode> => settledMaster(questions, this.#roster, name);
     if (timeoutMs === 0) return await eventually(look, limits);
     const settle = async (): Promise<ClusterNode> => {
@@ -208,7 +210,7 @@ export class Cluster implements AsyncDisposable {
     const timeoutMs = options.timeoutMs ?? 30_000;
     await eventually(() => this.#planned.begin(leader, name), {
       timeoutMs,
-      intervalMs: 20,
+      intervalMs: lookMs,
       what: `${leader.address} to accept a failover of ${name}`,
     });
   }

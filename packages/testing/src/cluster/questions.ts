@@ -2,6 +2,9 @@ import type { Member } from './member.ts';
 import type { RedisClient } from '../wire/redis-client.ts';
 import { type Reply, ReplyError } from '../wire/resp.ts';
 
+/** The pause between two looks at sentinels. They act on their timer, which ticks each 52 to 100 ms. */
+export const lookMs = 50;
+
 /**
  * Asks servers the same questions again and again. It keeps a connection to each, since a new one costs more than a
  * question. It gives a server a second to answer.
