@@ -231,8 +231,9 @@ it('a sentinel that lets us in only to drop us is dialled ever more slowly', asy
   await eventually(() => expect(events.sentinel.length).toBeGreaterThan(12));
   undo();
   const times = events.sentinel.map(({ at: time }) => time);
+  // From connection to connection: the pause begins before the event of the loss.
   const pauses = events.sentinel.flatMap(({ state }, index) =>
-    state === 'connected' && index > 0 ? [at(times, index) - at(times, index - 1)] : [],
+    state === 'connected' && index > 1 ? [at(times, index) - at(times, index - 2)] : [],
   );
   // Half of each pause is random, and timers are never early by more than a millisecond.
   const least = pauses.map((_, index) => 5 * 2 ** index - 1);

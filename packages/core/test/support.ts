@@ -300,26 +300,37 @@ export async function write(resolver: Resolver, key: string): Promise<string | u
  * file ends only when all of them are gone.
  */
 export function leaveNothingBehind(): void {
-  const open = new Map<number, Error>();
+  const made = new Map<Resource, Error>();
+  // With a hook for `destroy`, Node would follow each promise to its end.
   const hook = createHook({
-    init(id, type) {
-      if (!/^(Timeout|TCPWRAP)$/.test(type)) return;
+    init(_, type, __, resource: Resource) {
+      if (type !== 'Timeout' && type !== 'TCPWRAP') return;
       const limit = Error.stackTraceLimit;
       Error.stackTraceLimit = 50;
-      open.set(id, new Error(type));
+      made.set(resource, new Error(type));
       Error.stackTraceLimit = limit;
     },
-    destroy: (id) => void open.delete(id),
   }).enable();
+  const open = (): Error[] => [...made].flatMap(([resource, where]) => (isOpen(resource) ? [where] : []));
   afterEach(async () => {
     try {
-      await eventually(() => expect([...open.values()].flatMap(madeByCore)).toEqual([]));
+      await eventually(() => expect(open().flatMap(madeByCore)).toEqual([]));
     } finally {
       // Only the leaking test should fail.
-      open.clear();
+      made.clear();
     }
   });
   afterAll(() => void hook.disable());
+}
+
+/** A timer, or the handle of a socket. */
+interface Resource {
+  readonly _destroyed?: boolean;
+  readonly fd?: number;
+}
+
+function isOpen({ _destroyed: isOver, fd = -1 }: Resource): boolean {
+  return isOver === false || fd >= 0;
 }
 
 /** Reading a stack takes a hundred times longer than keeping it, and most sockets and timers are gone before. */
