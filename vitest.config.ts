@@ -1,53 +1,66 @@
-import { configDefaults, defineConfig } from 'vitest/config';
+import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { long } from './test/long.ts';
 
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
+/** These count the timers and sockets that are open in their process, so they share it with no other package. */
+const core = ['packages/core/test/**/*.test.ts'];
 /** The testing package starts servers in the tests beside its sources, too. */
 const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
-const conformance = ['packages/*/test/conformance*.test.ts'];
-const core = ['packages/core/test/**/*.test.ts'];
+const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
 
-export default defineConfig({
+function project(name: string, include: string[], except: readonly string[]): TestProjectInlineConfiguration {
+  return { extends: true, test: { name, include, exclude: [...configDefaults.exclude, ...except] } };
+}
+
+const types: TestProjectInlineConfiguration = {
+  extends: true,
+  test: {
+    name: 'types',
+    include: [],
+    typecheck: {
+      enabled: true,
+      only: true,
+      include: ['packages/*/test/**/*.test-d.ts'],
+      ignoreSourceErrors: true,
+      tsconfig: 'test/types.tsconfig.json',
+    },
+  },
+};
+
+/** `mode` is `short` for `pnpm test`, and `long` for `pnpm test --long`. */
+function projectsOf(mode: string): TestProjectInlineConfiguration[] {
+  if (mode === 'long') {
+    const ofCore = long.filter((file) => file.startsWith('packages/core/'));
+    return [project('applications and clients', [...long], ofCore), project('core', ofCore, []), types];
+  }
+  const left = mode === 'short' ? long : [];
+  return [
+    project('core', core, left),
+    project('servers', onServers, [...core, ...left]),
+    project('units', units, [...onServers, ...left]),
+    ...(mode === 'short' ? [] : [types]),
+  ];
+}
+
+/** Vitest takes projects by the alphabet, and the largest files first. A file that calls a suite is small, and takes long. */
+class SuitesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rankOf = ({ moduleId }: TestSpecification): number =>
+      /\/test\/(conformance|twins|likeness)/.test(moduleId) ? 0 : 1;
+    const sorted = await super.sort(files);
+    return sorted.toSorted((a, b) => a.project.name.localeCompare(b.project.name) || rankOf(a) - rankOf(b));
+  }
+}
+
+export default defineConfig(({ mode }) => ({
   // Tests read sibling packages from their sources: nothing has to be built first.
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    // Vitest takes them by the alphabet, which is well: the longest files begin, and the shortest fill the end.
-    projects: [
-      { extends: true, test: { name: 'conformance', include: conformance, isolate: true } },
-      // These count the timers and sockets that are open in their process, so they share it with no other package.
-      { extends: true, test: { name: 'core', include: core } },
-      {
-        extends: true,
-        test: {
-          name: 'servers',
-          include: onServers,
-          exclude: [...configDefaults.exclude, ...conformance, ...core],
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'types',
-          include: [],
-          typecheck: {
-            enabled: true,
-            only: true,
-            include: ['packages/*/test/**/*.test-d.ts'],
-            ignoreSourceErrors: true,
-            tsconfig: 'test/types.tsconfig.json',
-          },
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'units',
-          include: ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'],
-          exclude: [...configDefaults.exclude, ...onServers],
-        },
-      },
-    ],
+    projects: projectsOf(mode),
+    sequence: { sequencer: SuitesFirst },
     setupFiles: ['test/excuses.ts'],
     // A process plays many files: loading clients and Nest again for each takes longer than most of the tests.
     isolate: false,
@@ -59,4 +72,4 @@ export default defineConfig({
     hookTimeout: 60_000,
     teardownTimeout: 20_000,
   },
-});
+}));

@@ -1,5 +1,5 @@
-// pnpm test [--all] [--watch] [vitest's arguments]: every test, or those of the files named. With --all each client meets
-// every scenario, which takes some minutes longer.
+// pnpm test [--long | --all] [--watch] [vitest's arguments]: all tests but the long ones, or those of the files named.
+// With --long, only the long ones. With --all, both, and each client meets every scenario.
 // pnpm test:browser [--screenshots] [vitest's arguments]: the example's page in a real Chromium. With --screenshots the
 // pictures of its README are taken anew.
 
@@ -32,7 +32,11 @@ if (takes('--browser')) {
     ...screenshots,
   });
 } else {
-  const extent = takes('--all') ? { SWITCHMASTER_TESTS: 'all' } : {};
+  const isAll = takes('--all');
+  const extent = isAll ? { SWITCHMASTER_TESTS: 'all' } : {};
+  const part = takes('--long') ? 'long' : 'short';
+  const isNamed = args.some((argument) => !argument.startsWith('-'));
+  if (!isAll && !isNamed) args.push(`--mode=${part}`);
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
   await runNode([...vitest, '--reporter=./test/excuses-reporter.ts', ...args], { ...local, ...extent });
 }

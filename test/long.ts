@@ -1,0 +1,39 @@
+/** The files that `pnpm test` leaves to `pnpm test --long`: few tests, and nearly half of the time. `.ci/run` plays both. */
+export const long: readonly string[] = [
+  // Whole applications and programs.
+  'apps/example/test/crash.test.ts',
+  'apps/example/test/failover.test.ts',
+  'apps/example/test/main.test.ts',
+  'apps/laboratory/test/chaos.test.ts',
+  'apps/laboratory/test/contestants.test.ts',
+  'apps/laboratory/test/demo.test.ts',
+  'apps/laboratory/test/durable.test.ts',
+  'packages/cli/test/completion.test.ts',
+  'packages/cli/test/drill.test.ts',
+  'packages/cli/test/switchover-ended.test.ts',
+  'packages/ioredis/test/register.test.ts',
+  'packages/ioredis/test/tls.test.ts',
+  'packages/node-redis/test/consumers.test.ts',
+  'packages/node-redis/test/register.test.ts',
+  'packages/proxy/test/far-sides.test.ts',
+
+  // The same proof with other versions and options.
+  'packages/core/test/tls-cluster.test.ts',
+  'packages/ioredis/test/conformance-ioredis5.test.ts',
+  'packages/ioredis/test/conformance-iovalkey.test.ts',
+  'packages/ioredis/test/likeness.test.ts',
+  'packages/node-redis/test/conformance-5.test.ts',
+  'packages/node-redis/test/conformance-6-hosts.test.ts',
+  'packages/node-redis/test/conformance-options.test.ts',
+  'packages/node-redis/test/likeness.test.ts',
+
+  // Random searches, and large amounts.
+  'packages/cache-manager/test/bulk.test.ts',
+  'packages/cache-manager/test/failover.test.ts',
+  'packages/cli/test/advice/mended.test.ts',
+  'packages/core/src/wire/resp/decoder.fuzz.test.ts',
+  'packages/core/src/wire/resp/decoder.linear.test.ts',
+  'packages/core/test/model/guard-model.test.ts',
+  'packages/core/test/model/model.test.ts',
+  'packages/node-redis/test/replies.test.ts',
+];
