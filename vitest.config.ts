@@ -29,18 +29,14 @@ const types: TestProjectInlineConfiguration = {
   },
 };
 
-/** `mode` is `short` for `pnpm test`, and `long` for `pnpm test --long`. */
-function projectsOf(mode: string): TestProjectInlineConfiguration[] {
-  if (mode === 'long') {
-    const ofCore = long.filter((file) => file.startsWith('packages/core/'));
-    return [project('applications and clients', [...long], ofCore), project('core', ofCore, []), types];
-  }
-  const left = mode === 'short' ? long : [];
+function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
+  const left = isShort ? long : [];
   return [
     project('core', core, left),
     project('servers', onServers, [...core, ...left]),
     project('units', units, [...onServers, ...left]),
-    ...(mode === 'short' ? [] : [types]),
+    // `pnpm typecheck` checks these files too.
+    ...(isShort ? [] : [types]),
   ];
 }
 
@@ -59,7 +55,7 @@ export default defineConfig(({ mode }) => ({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    projects: projectsOf(mode),
+    projects: projectsOf(mode === 'short'),
     sequence: { sequencer: SuitesFirst },
     setupFiles: ['test/excuses.ts'],
     // A process plays many files: loading clients and Nest again for each takes longer than most of the tests.

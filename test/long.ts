@@ -1,4 +1,4 @@
-/** The files that `pnpm test` leaves to `pnpm test --long`: few tests, and nearly half of the time. `.ci/run` plays both. */
+/** The files that are played only with `pnpm test --long`, as `.ci/run` does: few tests, and half of the time. */
 export const long: readonly string[] = [
   // Whole applications and programs.
   'apps/example/test/crash.test.ts',
@@ -8,6 +8,8 @@ export const long: readonly string[] = [
   'apps/laboratory/test/contestants.test.ts',
   'apps/laboratory/test/demo.test.ts',
   'apps/laboratory/test/durable.test.ts',
+  'packages/cli/test/advice/advice.test.ts',
+  'packages/cli/test/advice/mended.test.ts',
   'packages/cli/test/completion.test.ts',
   'packages/cli/test/drill.test.ts',
   'packages/cli/test/switchover-ended.test.ts',
@@ -30,10 +32,15 @@ export const long: readonly string[] = [
   // Random searches, and large amounts.
   'packages/cache-manager/test/bulk.test.ts',
   'packages/cache-manager/test/failover.test.ts',
-  'packages/cli/test/advice/mended.test.ts',
   'packages/core/src/wire/resp/decoder.fuzz.test.ts',
   'packages/core/src/wire/resp/decoder.linear.test.ts',
   'packages/core/test/model/guard-model.test.ts',
   'packages/core/test/model/model.test.ts',
   'packages/node-redis/test/replies.test.ts',
+  'packages/proxy/test/twins.test.ts',
+  'packages/valkey-glide/test/twins.test.ts',
+
+  // The faults of the test kit itself, which most other files use.
+  'packages/testing/src/cluster/cluster.test.ts',
+  'packages/testing/src/cluster/network.test.ts',
 ];
