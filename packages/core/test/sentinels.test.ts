@@ -74,6 +74,68 @@ const forShared = { roleIntervalMs: quick.roleIntervalMs, discoveryTimeoutMs: qu
 const quickResolverOf = (name: string, sentinels: SentinelSet): Resolver =>
   createResolver({ ...forShared, name, sentinels });
 
+describe('the routine questions', () => {
+  /** The name of each report that a sentinel was asked for, in order. */
+  const asked = ({ received }: FakeSentinel): string[] =>
+    received.flatMap(({ text }) => /^SENTINEL MASTER (.+)$/.exec(text)?.[1] ?? []);
+  const times = (fake: FakeSentinel, name: string): number =>
+    asked(fake).filter((one) => one === name).length;
+
+  it('have their own moment for each name, which its sentinels share', async () => {
+    await using fakes = await startFakes();
+    const names = Array.from({ length: 20 }, (_, index) => `name${index}`);
+    for (const fake of fakes.sentinels) {
+      for (const name of names)
+        fake.monitor(name, { master: addressOnly(fakes.master), others: fake.others });
+    }
+    await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
+    const resolvers = names.map((name) => quickResolverOf(name, sentinels));
+    const lastRound = (fake: FakeSentinel): string[] => [...new Set(asked(fake).toReversed())].toReversed();
+    await eventually(() => {
+      const [first, ...others] = fakes.sentinels.map(lastRound);
+      expect(first).toHaveLength(names.length);
+      expect(names.every((name) => times(at(fakes.sentinels, 0), name) >= 3)).toBe(true);
+      expect(first).not.toEqual(names);
+      expect(others).toEqual([first, first]);
+    });
+    await Promise.all(resolvers.map((resolver) => resolver.close()));
+  });
+
+  it('about a name end with its last resolver', async () => {
+    await using fakes = await startFakes({ sentinels: 1 });
+    const only = at(fakes.sentinels, 0);
+    only.monitor('other', { master: addressOnly(fakes.master) });
+    await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
+    await using stays = quickResolverOf('mymaster', sentinels);
+    await stays.master(within(20_000));
+    const first = quickResolverOf('other', sentinels);
+    const last = createResolver({ name: 'other', sentinels });
+    const askedMore = async (name: string, more: number): Promise<void> => {
+      const goal = times(only, name) + more;
+      await eventually(() => expect(times(only, name)).toBeGreaterThanOrEqual(goal));
+    };
+    await first.close();
+    await askedMore('other', 3);
+    await last.close();
+    await askedMore('mymaster', 2);
+    const before = times(only, 'other');
+    await askedMore('mymaster', 2);
+    expect(times(only, 'other')).toBe(before);
+  });
+
+  it('are frequent only for a name of which a sentinel tells no events', async () => {
+    await using fakes = await startFakes({ sentinels: 1 });
+    const only = at(fakes.sentinels, 0);
+    await using sentinels = createSentinelSet({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
+    await using unknown = quickResolverOf('unknown', sentinels);
+    await using known = quickResolverOf('mymaster', sentinels);
+    await known.master(within(20_000));
+    await eventually(() => expect(times(only, 'unknown')).toBeGreaterThanOrEqual(3));
+    expect(unknown.topology.master).toBeUndefined();
+    expect(times(only, 'mymaster')).toBeLessThan(times(only, 'unknown'));
+  });
+});
+
 describe('a set that is shared', () => {
   const names = ['one', 'two', 'three', 'four', 'five'];
 

@@ -40,7 +40,7 @@ export interface SentinelSetOptions extends ConnectionTimings {
   readonly pingIntervalMs?: number | undefined;
   /**
    * How often each sentinel is asked without an occasion, in milliseconds, ± 20 %. Events come at once, and this
-   * finds a missed one. A sentinel that publishes no events is asked each second. Default 5000.
+   * finds a missed one. If a sentinel publishes no events, all are asked each second. Default 5000.
    */
   readonly refreshIntervalMs?: number | undefined;
   /**

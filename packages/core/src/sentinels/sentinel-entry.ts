@@ -23,11 +23,10 @@ export interface Entry {
   readonly asking: Map<string, 'once' | 'again'>;
   /** Counts events by master name, since each event costs a judgement and a question. */
   readonly notices: Map<string, Quota>;
-  /** Whether its last answer was complete. Only a complete sentinel publishes events. */
-  isWhole: boolean;
+  /** The master names about which its last answer was not complete. Only a complete sentinel publishes events. */
+  readonly incomplete: Set<string>;
   /** When watchers were last told of each wrong answer, by its code. */
   readonly toldAt: Map<string, number>;
-  cancelRefresh: () => void;
 }
 
 export function newEntry(known: Pick<Entry, 'key' | 'address' | 'origin' | 'link' | 'id'>): Entry {
@@ -39,9 +38,8 @@ export function newEntry(known: Pick<Entry, 'key' | 'address' | 'origin' | 'link
     peers: new Map(),
     asking: new Map(),
     notices: new Map(),
-    isWhole: true,
+    incomplete: new Set(),
     toldAt: new Map(),
-    cancelRefresh: () => {},
   };
 }
 
@@ -70,6 +68,11 @@ export function isNews({ toldAt }: Entry, name: string, error: SwitchmasterError
   if (now() - (toldAt.get(kind) ?? -Infinity) < tellAgainAfterMs) return false;
   toldAt.set(kind, now());
   return true;
+}
+
+/** Whether a sentinel is connected, and yet has to be asked for news of this master. */
+export function tellsNoEvents({ state, link, incomplete }: Entry, name: string): boolean {
+  return state === 'connected' && (!link.hearsEvents || incomplete.has(name));
 }
 
 /** Whether this entry has the sentinel. A lost one that came back at another address has a new entry. */

@@ -1,6 +1,6 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import { sentinelSetBrand } from '../brand.ts';
-import { afterReplies, now } from '../clock.ts';
+import { now } from '../clock.ts';
 import { publish } from '../diagnostics.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
@@ -13,9 +13,19 @@ import type { Command } from '../wire/command.ts';
 import type { Reply } from '../wire/resp/reply.ts';
 import type { CheckedSetOptions, SentinelSet, Watcher } from './contract.ts';
 import { Link } from './link.ts';
-import { countNotice, isGone, isNews, isSame, newEntry, viewOf, type Entry } from './sentinel-entry.ts';
+import {
+  countNotice,
+  isGone,
+  isNews,
+  isSame,
+  newEntry,
+  tellsNoEvents,
+  viewOf,
+  type Entry,
+} from './sentinel-entry.ts';
+import { WatchedName } from './watched-name.ts';
 
-/** How often a sentinel that publishes no events is asked. */
+/** How often the sentinels are asked if one of them publishes no events. */
 const withoutEventsMs = 1000;
 
 /** The limit of known sentinels. No real deployment has more, so a sentinel that names more is wrong. */
@@ -28,7 +38,7 @@ export class SentinelLinks implements SentinelSet {
   /** A private field, because a printed set must not show credentials. */
   readonly #options: CheckedSetOptions;
   readonly #entries = new Map<string, Entry>();
-  readonly #watchers = new Set<Watcher>();
+  readonly #names = new Map<string, WatchedName>();
   readonly #emitter = new Emitter<{ sentinel: SentinelEvent }>();
   /** Configured addresses whose sentinel is connected under another address, by its id. */
   readonly #twins = new Map<string, NodeAddress[]>();
@@ -56,13 +66,20 @@ export class SentinelLinks implements SentinelSet {
 
   /** Tells the watcher everything that is known, and from then on all news. */
   join(watcher: Watcher): () => void {
-    this.#watchers.add(watcher);
+    const { name } = watcher;
+    const watched = this.#names.get(name) ?? new WatchedName(() => this.ask(name, undefined));
+    this.#names.set(name, watched);
+    watched.watchers.add(watcher);
     for (const restriction of this.#restrictions) watcher.observe(restriction);
     for (const entry of this.#entries.values()) {
       watcher.observe(viewOf(entry));
-      this.#ask(entry, watcher.name);
+      this.#ask(entry, name);
     }
-    return () => this.#watchers.delete(watcher);
+    return () => {
+      if (!watched.watchers.delete(watcher) || watched.watchers.size > 0) return;
+      watched.close();
+      this.#names.delete(name);
+    };
   }
 
   /** Asks one sentinel for a master name, or all. */
@@ -83,9 +100,10 @@ export class SentinelLinks implements SentinelSet {
 
   close(): Promise<void> {
     this.#closed = true;
-    for (const entry of this.#entries.values()) this.#end(entry);
+    for (const entry of this.#entries.values()) entry.link.close();
     this.#entries.clear();
-    this.#watchers.clear();
+    for (const watched of this.#names.values()) watched.close();
+    this.#names.clear();
     this.#emitter.clear();
     return Promise.resolve();
   }
@@ -120,8 +138,7 @@ export class SentinelLinks implements SentinelSet {
     if (twin?.origin === 'learnt') this.#forget(twin);
     this.#tell(viewOf(entry));
     this.#announce(entry, 'connected');
-    for (const { name } of this.#watchers) this.#ask(entry, name);
-    this.#refreshLater(entry);
+    for (const name of this.#names.keys()) this.#ask(entry, name);
   }
 
   /** A sentinel with two addresses keeps one connection, to its configured address if it has one. */
@@ -138,7 +155,6 @@ export class SentinelLinks implements SentinelSet {
   #lost(entry: Entry, error: Error, lastSeenAt: number): void {
     const news = entry.state !== 'lost';
     Object.assign(entry, { state: 'lost', error, lastSeenAt });
-    entry.cancelRefresh();
     this.#tell(viewOf(entry));
     if (news) this.#announce(entry, 'lost');
     for (const address of this.#twins.get(entry.id ?? '') ?? []) this.#add(address, 'configured', undefined);
@@ -148,11 +164,11 @@ export class SentinelLinks implements SentinelSet {
   #message(entry: Entry, channel: string, payload: string): void {
     entry.lastSeenAt = now();
     const [name, notice] = parseNotice(channel, payload) ?? [];
-    const watchers = this.#watchersOf(name);
-    if (name === undefined || notice === undefined || watchers.length === 0) return;
+    if (name === undefined || notice === undefined || !this.#names.has(name)) return;
     const tooMany = countNotice(entry, name);
     if (tooMany) return entry.link.drop(tooMany);
-    for (const watcher of watchers) watcher.observe({ type: 'notice', sentinel: entry.key, notice });
+    for (const watcher of this.#watchersOf(name))
+      watcher.observe({ type: 'notice', sentinel: entry.key, notice });
   }
 
   #ask(entry: Entry, name: string): void {
@@ -162,6 +178,7 @@ export class SentinelLinks implements SentinelSet {
     void this.#inquire(entry, name).finally(() => {
       const again = entry.asking.get(name) === 'again';
       entry.asking.delete(name);
+      this.#names.get(name)?.askEach(this.#refreshMs(name));
       if (again && !this.#closed) this.#ask(entry, name);
     });
   }
@@ -173,10 +190,8 @@ export class SentinelLinks implements SentinelSet {
       if (this.#entries.get(entry.key) !== entry) return;
       entry.error = undefined;
       entry.peers.set(name, report.peers);
-      if (entry.isWhole !== (report.isWhole === true)) {
-        entry.isWhole = !entry.isWhole;
-        this.#refreshLater(entry);
-      }
+      if (report.isWhole) entry.incomplete.delete(name);
+      else entry.incomplete.add(name);
       this.#learn(report);
       for (const watcher of this.#watchersOf(name)) {
         watcher.observe({ type: 'report', sentinel: entry.key, report, askedAt });
@@ -191,16 +206,10 @@ export class SentinelLinks implements SentinelSet {
     }
   }
 
-  #refreshLater(entry: Entry): void {
-    entry.cancelRefresh();
+  #refreshMs(name: string): number {
     const { refreshIntervalMs } = this.#options;
-    const isTold = entry.link.hearsEvents && entry.isWhole;
-    const intervalMs = isTold ? refreshIntervalMs : Math.min(refreshIntervalMs, withoutEventsMs);
-    const delayMs = intervalMs * (0.8 + Math.random() * 0.4);
-    entry.cancelRefresh = afterReplies(delayMs, () => {
-      for (const { name } of this.#watchers) this.#ask(entry, name);
-      this.#refreshLater(entry);
-    });
+    const isUntold = [...this.#entries.values()].some((entry) => tellsNoEvents(entry, name));
+    return isUntold ? Math.min(refreshIntervalMs, withoutEventsMs) : refreshIntervalMs;
   }
 
   #learn({ peers }: Report): void {
@@ -213,19 +222,14 @@ export class SentinelLinks implements SentinelSet {
   }
 
   #forget(entry: Entry): void {
-    this.#end(entry);
+    entry.link.close();
     this.#entries.delete(entry.key);
     this.#tell({ type: 'forgotten', sentinel: entry.key });
     this.#announce(entry, 'forgotten');
   }
 
-  #end(entry: Entry): void {
-    entry.cancelRefresh();
-    entry.link.close();
-  }
-
-  #watchersOf(name: string | undefined): Watcher[] {
-    return [...this.#watchers].filter((watcher) => watcher.name === name);
+  #watchersOf(name: string): Watcher[] {
+    return [...(this.#names.get(name)?.watchers ?? [])];
   }
 
   #restricted(restriction: Observation): void {
@@ -234,7 +238,8 @@ export class SentinelLinks implements SentinelSet {
   }
 
   #tell(observation: Observation): void {
-    for (const watcher of [...this.#watchers]) watcher.observe(observation);
+    const all = [...this.#names.values()].flatMap(({ watchers }) => [...watchers]);
+    for (const watcher of all) watcher.observe(observation);
   }
 
   #announce(entry: Entry, state: SentinelEvent['state']): void {

@@ -13,7 +13,7 @@ import {
 import type { Deployment } from './deployment.ts';
 import { ModelNodeWatch } from './node-watch.ts';
 import type { Referee } from './referee.ts';
-import { SentinelLink } from './sentinel-link.ts';
+import { linkTimings, SentinelLink } from './sentinel-link.ts';
 
 /** The code under test, or a broken copy of it that the model has to notice. */
 export interface Subject {
@@ -49,6 +49,7 @@ export class ModelResolver {
     this.links = world.sentinels.map(
       (sentinel) => new SentinelLink(world, sentinel, resp3, (seen) => this.observe(seen)),
     );
+    this.#refreshLater();
   }
 
   observe(observation: Observation): void {
@@ -58,6 +59,15 @@ export class ModelResolver {
       this.#judge(next);
       this.#inbox.shift();
     }
+  }
+
+  /** What `watched-name.ts` does. */
+  #refreshLater(): void {
+    const { clock, chance } = this.#world;
+    clock.after(linkTimings.refreshIntervalMs * (0.8 + chance.fraction() * 0.4), () => {
+      for (const link of this.links) link.ask();
+      this.#refreshLater();
+    });
   }
 
   #judge(observation: Observation): void {

@@ -35,7 +35,6 @@ export class SentinelLink {
   #asking: 'no' | 'once' | 'again' = 'no';
   #backoff = backoff(linkTimings.backoff);
   #lastSeenAt: number;
-  #cancelRefresh: () => void = () => {};
 
   constructor(
     world: Deployment,
@@ -105,7 +104,6 @@ export class SentinelLink {
     this.#lastSeenAt = clock.now;
     this.#tell('connected');
     this.ask();
-    this.#refreshLater();
     clock.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
@@ -150,7 +148,6 @@ export class SentinelLink {
     this.#session = undefined;
     this.#asking = 'no';
     this.#lastSeenAt = session.lastByteAt;
-    this.#cancelRefresh();
     this.#retry();
   }
 
@@ -158,15 +155,6 @@ export class SentinelLink {
     this.#tell('lost');
     this.#world.clock.after(this.#backoff.delayMs, () => this.#dial());
     this.#backoff = this.#backoff.next();
-  }
-
-  #refreshLater(): void {
-    const { clock, chance } = this.#world;
-    const delayMs = linkTimings.refreshIntervalMs * (0.8 + chance.fraction() * 0.4);
-    this.#cancelRefresh = clock.after(delayMs, () => {
-      this.ask();
-      this.#refreshLater();
-    });
   }
 
   #tell(state: 'connecting' | 'connected' | 'lost'): void {
