@@ -38,6 +38,8 @@ export interface SharedAuthority {
 }
 
 interface Shared {
+  /** Kept here, so that each user need not keep its own copy. */
+  readonly key: string;
   readonly authority: Authority;
   users: number;
 }
@@ -52,7 +54,7 @@ function authorityBy(options: CheckedSetOptions | CheckedNodes): Authority {
 /** One connection per sentinel and process: resolvers that were given the same addresses and settings share them. */
 export function shareAuthority(options: CheckedSetOptions | CheckedNodes): SharedAuthority {
   const key = setKey(options);
-  const shared: Shared = inUse.get(key) ?? { authority: authorityBy(options), users: 0 };
+  const shared: Shared = inUse.get(key) ?? { key, authority: authorityBy(options), users: 0 };
   inUse.set(key, shared);
   shared.users += 1;
   return {
@@ -60,7 +62,7 @@ export function shareAuthority(options: CheckedSetOptions | CheckedNodes): Share
     release: async () => {
       shared.users -= 1;
       if (shared.users > 0) return;
-      inUse.delete(key);
+      inUse.delete(shared.key);
       await shared.authority.close();
     },
   };

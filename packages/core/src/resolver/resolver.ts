@@ -68,7 +68,6 @@ class MasterResolver implements Resolver {
   readonly #waiting = new WaitingRoom();
   readonly #toldOfFirst = new Set<SwitchmasterError['code']>();
   readonly #sockets = new ClientSockets();
-  readonly #source: Source;
   readonly #watch: MasterWatch;
   readonly #undo: (() => void)[];
   readonly #closing = closingController();
@@ -83,25 +82,6 @@ class MasterResolver implements Resolver {
     const authority = this.#shared?.authority ?? (options.authority as unknown as Authority);
     this.#followers = new Followers((error) => this.#fail(error));
     this.#watch = MasterWatch.of(authority, options);
-    this.#source = {
-      closing: this.#closing.signal,
-      master: (signal) => this.master({ signal }),
-      isOpen: (address) => !this.#isClosed && this.#watch.isOpen(address),
-      openMaster: () => this.#ready(),
-      nodeToTry: () => this.#watch.nodeToTry(),
-      whyNoneNamed: () => this.#watch.whyNoneNamed(),
-      wait: (look, signal) => this.#waiting.wait(look, signal, () => this.#diagnose()),
-      placesToRead: () => this.#watch.placesToRead(),
-      endpoint: (address) => this.#watch.endpoint(address, options),
-      handOut: (socket, role) => {
-        this.#sockets.add(socket);
-        if (role === 'replica') this.#watch.readers.add(socket);
-      },
-      suspect: (address) => this.suspect(address),
-      explain: (address, error) => this.#watch.explain(address, error),
-      learn: (address, role) => this.#learn(address, role),
-      diagnose: () => this.#diagnose(),
-    };
     this.#undo = [
       this.#watch.join({
         command: (call) => this.#command(call),
@@ -150,7 +130,7 @@ class MasterResolver implements Resolver {
   }: ConnectOptions = {}): Promise<Socket> {
     const wanted = { role: connectRole(role), prefer: checkPreference(prefer) ?? this.prefer, attempt };
     if (waitForName) await this.master({ signal, waitForName });
-    return connect(this.#source, wanted, signal);
+    return connect(this.#source(), wanted, signal);
   }
 
   async [accessBrand](): Promise<NodeAccess> {
@@ -195,6 +175,29 @@ class MasterResolver implements Resolver {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** Made for each call of `connect()`, since every client has a resolver and would keep these functions. */
+  #source(): Source {
+    return {
+      closing: this.#closing.signal,
+      master: (signal) => this.master({ signal }),
+      isOpen: (address) => !this.#isClosed && this.#watch.isOpen(address),
+      openMaster: () => this.#ready(),
+      nodeToTry: () => this.#watch.nodeToTry(),
+      whyNoneNamed: () => this.#watch.whyNoneNamed(),
+      wait: (look, signal) => this.#waiting.wait(look, signal, () => this.#diagnose()),
+      placesToRead: () => this.#watch.placesToRead(),
+      endpoint: (address) => this.#watch.endpoint(address, this.#options),
+      handOut: (socket, role) => {
+        this.#sockets.add(socket);
+        if (role === 'replica') this.#watch.readers.add(socket);
+      },
+      suspect: (address) => this.suspect(address),
+      explain: (address, error) => this.#watch.explain(address, error),
+      learn: (address, role) => this.#learn(address, role),
+      diagnose: () => this.#diagnose(),
+    };
   }
 
   #ready(waitForName = false): NodeAddress | undefined {
