@@ -130,9 +130,9 @@ describe('the routine questions', () => {
     await using unknown = quickResolverOf('unknown', sentinels);
     await using known = quickResolverOf('mymaster', sentinels);
     await known.master(within(20_000));
-    await eventually(() => expect(times(only, 'unknown')).toBeGreaterThanOrEqual(3));
+    await eventually(() => expect(times(only, 'unknown')).toBeGreaterThanOrEqual(5));
     expect(unknown.topology.master).toBeUndefined();
-    expect(times(only, 'mymaster')).toBeLessThan(times(only, 'unknown'));
+    expect(times(only, 'mymaster')).toBeLessThan(3);
   });
 });
 
