@@ -24,7 +24,10 @@ export class UnreadNews {
   }
 
   #mustWait(): boolean {
-    if (!isBehind()) return false;
+    if (!isBehind()) {
+      this.#hasWaited = false;
+      return false;
+    }
     const at = now();
     if (at < this.#excusedUntil) return false;
     if (!mustWait(this.#hasWaited)) {
