@@ -68,6 +68,22 @@ describe('a plan', () => {
       { candidate: second, preferences: [] },
     ],
     [
+      'skips a replica that is older than the master, and keeps Sentinel from choosing it',
+      surveyWith([
+        aNode('10.0.0.1'),
+        aReplica('10.0.0.2', { redis_version: '6.2.14', slave_priority: 1 }),
+        aReplica('10.0.0.3', { redis_version: '7.0.2' }),
+      ]),
+      wish,
+      { candidate: second, preferences: [{ address: first, priority: 1_000_001, before: 1 }] },
+    ],
+    [
+      'promotes a newer replica',
+      withFirst({ redis_version: '7.2.4', valkey_version: '9.1.2' }),
+      wish,
+      { candidate: first },
+    ],
+    [
       'moves a rival away from the best priority',
       withFirst({ slave_priority: 1 }),
       { ...wish, to: second },
@@ -135,6 +151,25 @@ describe('a switchover is not safe', () => {
       withFirst({ master_link_status: 'down' }),
       { ...wish, to: first },
       ['10.0.0.2:6379 has no link to the master'],
+    ],
+    [
+      'to a replica that is older than the master',
+      withFirst({ redis_version: '6.2.14' }),
+      { ...wish, to: first },
+      [
+        '10.0.0.2:6379 runs 6.2.14 and may have dropped writes of the master, which runs 7.0.15: upgrade it and let it resynchronize in full',
+      ],
+    ],
+    [
+      'from Valkey 9 to its only replica, Redis 7.0',
+      surveyWith([
+        aNode('10.0.0.1', { info: row({ redis_version: '7.2.4', valkey_version: '9.1.2' }) }),
+        aReplica('10.0.0.2', { redis_version: '7.0.15' }),
+      ]),
+      wish,
+      [
+        '10.0.0.2:6379 runs 7.0.15 and may have dropped writes of the master, which runs Valkey 9.1.2: upgrade it and let it resynchronize in full',
+      ],
     ],
     [
       'to the replica of another master',

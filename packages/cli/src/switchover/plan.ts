@@ -1,4 +1,5 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { canRead, versionOf } from '../doctor/rules/mixed-versions.ts';
 import {
   hasFlag,
   isReached,
@@ -125,6 +126,10 @@ function problemOf(replica: NodeFacts, survey: Survey, master: NodeFacts, wish: 
   }
   if (replica.info.get('master_link_status') !== 'up') return 'has no link to the master';
   if (priorityOf(replica) === 0) return 'has replica-priority 0: it is never promoted';
+  // A replica skips commands that it does not know, and its offset still advances.
+  if (!canRead(replica, master)) {
+    return `runs ${versionOf(replica)} and may have dropped writes of the master, which runs ${versionOf(master)}: upgrade it and let it resynchronize in full`;
+  }
   const lagBytes = offsetOf(master) - offsetOf(replica);
   if (lagBytes > wish.maxLagBytes)
     return `is ${lagBytes} bytes behind, more than --max-lag-bytes ${wish.maxLagBytes}`;

@@ -44,7 +44,7 @@ function cannotRead(older: readonly NodeFacts[], master: NodeFacts): Finding {
 }
 
 /** `7.0.15`, or Valkey's own. */
-function versionOf({ info }: NodeFacts | SentinelFacts): string {
+export function versionOf({ info }: NodeFacts | SentinelFacts): string {
   const valkey = info.get('valkey_version');
   return valkey === undefined ? (info.get('redis_version') ?? '') : `Valkey ${valkey}`;
 }
@@ -53,7 +53,7 @@ function versionOf({ info }: NodeFacts | SentinelFacts): string {
  * By major and minor: patches read each other. Where a version is not known, nothing is wrong. Valkey reads the data of
  * Redis up to 7.2, and Redis from 7.2 on reads that of Valkey before 9.
  */
-function canRead(one: NodeFacts, master: NodeFacts): boolean {
+export function canRead(one: NodeFacts, master: NodeFacts): boolean {
   const own = releaseOf(one);
   const its = releaseOf(master);
   if (own === undefined || its === undefined) return true;
