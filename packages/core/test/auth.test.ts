@@ -269,13 +269,31 @@ describe('a URL with a user and a password', () => {
   it.each([
     ['nodes', user, {}, 3],
     ['nodes, and the sentinels are old', user, {}, 2],
-    ['sentinels', {}, user, 3],
-    ['sentinels that are old', {}, user, 2],
   ] as const)('is for %s alone: the others ask for none', async (_, ofNodes, ofSentinels, protocol) => {
     await using master = await startFakeNode({ host: loopback, ...ofNodes });
     await using fake = await startFakeSentinel({ host: loopback, master, protocol, ...ofSentinels });
     const sentinels = `redis+sentinel://app:secret@${formatAddress(fake)}/mymaster`;
     await using resolver = quickResolver({ sentinels });
     expect(await leadsTo(resolver)).toEqual(addressOnly(master));
+  });
+
+  it.each([3, 2] as const)('may have only the password of RESP%i sentinels', async (protocol) => {
+    await using master = await startFakeNode({ host: loopback });
+    await using fake = await startFakeSentinel({ host: loopback, master, protocol, password: 'secret' });
+    const sentinels = `redis+sentinel://:secret@${formatAddress(fake)}/mymaster`;
+    await using resolver = quickResolver({ sentinels });
+    expect(await leadsTo(resolver)).toEqual(addressOnly(master));
+  });
+
+  it('fails if the node rejects them, even though its default user needs no password', async () => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    const master = await cluster.master();
+    await master.command('ACL', 'SETUSER', 'app', 'on', '>right', '~app:*', '+@all');
+    const hosts = cluster.sentinels.map(formatAddress).join();
+    await using resolver = quickResolver({ sentinels: `redis+sentinel://app:wrong@${hosts}/mymaster` });
+    await expect(resolver.connect(within(20_000))).rejects.toMatchObject({
+      code: 'AUTH_REFUSED',
+      message: expect.stringMatching(/WRONGPASS.*in the URL/) as string,
+    });
   });
 });

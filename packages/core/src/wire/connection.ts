@@ -117,8 +117,9 @@ export class Connection {
     const command = ['AUTH', ...user, password];
     const [reply] = await this.requestAll([command]);
     if (!(reply instanceof ReplyError)) return;
-    // The answer to the next command shows whether the connection is authenticated.
-    if (isShared && (isRefusal(reply) || isUnasked(reply))) return;
+    if (isShared && isUnasked(reply)) return;
+    // The reply to the next command shows whether the sentinel needs other credentials.
+    if (this.#mayRetryWithoutCredentials(this.#credentials) && isRefusal(reply)) return;
     if (!isUnasked(reply)) throw this.refused(reply, command);
     warnOfUnasked(this.#endpoint);
   }
@@ -127,7 +128,7 @@ export class Connection {
    * `HELLO 3`, which authenticates as well. Returns whether the server speaks RESP3. If not, call `authenticate()`.
    */
   async hello(credentials: SharedCredentials = this.#credentials): Promise<boolean> {
-    const { username = 'default', password, isShared } = credentials;
+    const { username = 'default', password } = credentials;
     const auth = password === undefined ? [] : ['AUTH', username, password];
     const command = ['HELLO', 3, ...auth, 'SETNAME', 'switchmaster'];
     const [reply] = await this.requestAll([command]);
@@ -136,8 +137,13 @@ export class Connection {
     if (isUnanswered(error) || isUnasked(reply)) return false;
     // Some servers answer NOAUTH although `HELLO` had the password.
     if (password !== undefined && reply.code === 'NOAUTH') return false;
-    if (isShared && isRefusal(reply)) return this.hello({});
+    if (this.#mayRetryWithoutCredentials(credentials) && isRefusal(reply)) return this.hello({});
     throw this.refused(reply, command);
+  }
+
+  /** Never for a node: the client would run as `default`, with permissions that its own user may not have. */
+  #mayRetryWithoutCredentials({ isShared = false }: SharedCredentials): boolean {
+    return isShared && this.#endpoint.kind === 'sentinel';
   }
 
   /** The error for a command that the peer refused. */

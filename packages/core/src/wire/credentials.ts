@@ -18,8 +18,8 @@ export function asMeant({ username, password }: Credentials): Credentials {
 }
 
 /**
- * The credentials of a Sentinel URL, which does not say whether they are for nodes or for sentinels. A server that
- * refuses them is tried without.
+ * The credentials of a Sentinel URL, which does not say whether they are for nodes or for sentinels. A sentinel that
+ * rejects them is tried again without credentials. A node that rejects them is an error.
  */
 export interface SharedCredentials extends Credentials {
   readonly isShared?: boolean;

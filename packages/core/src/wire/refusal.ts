@@ -51,6 +51,7 @@ export function refused(
 
 function wrongCredentials({ kind, credentials }: Endpoint): string {
   if (credentials instanceof AskedCredentials) return `check what \`${kind}.credentials()\` gives`;
+  if (credentials.isShared && kind === 'node') return 'check the username and password in the URL';
   return `check \`${kind}.username\` and \`${kind}.password\``;
 }
 
