@@ -174,7 +174,8 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   };
 }
 
-const unknownName: Report = {
+/** The report of a sentinel that does not monitor the master name. */
+export const unknownName: Report = {
   master: undefined,
   configEpoch: 0,
   leading: false,

@@ -105,6 +105,7 @@ export class MasterWatch {
     this.#leave = authority.join({
       name,
       observe: (seen) => this.observe(seen.type === 'notice' ? { ...seen, lateMs: unreadMs() } : seen),
+      isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
     });
   }

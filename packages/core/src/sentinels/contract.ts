@@ -26,6 +26,8 @@ export function isSentinelSet(value: unknown): value is SentinelSet {
 export interface Watcher {
   readonly name: string;
   observe(observation: Observation): void;
+  /** Whether the master in use still reports the role `master`. */
+  isMasterUp?(): boolean;
   /** A connected sentinel has given a wrong answer. */
   fail(error: SwitchmasterError): void;
 }

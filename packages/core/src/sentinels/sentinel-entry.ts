@@ -81,14 +81,23 @@ export function isSame(entry: Entry, id: string, address: NodeAddress): boolean 
   return id !== '' && entry.id === id && entry.state !== 'lost';
 }
 
+export function foreignSentinelError({ address }: Entry, name: string): SwitchmasterError {
+  const message = `Sentinel ${formatAddress(address)} belongs to another deployment that also uses the master name '${name}', so it is ignored. Check for stale DNS records or a reused IP address.`;
+  return new SwitchmasterError('SENTINELS_UNREACHABLE', message);
+}
+
 /** Whether to forget a learnt sentinel: it has been lost for long, and no connected sentinel names it. */
 export function isGone(entry: Entry, all: ReadonlyMap<string, Entry>): boolean {
   if (entry.origin === 'configured' || entry.state === 'connected') return false;
-  if (now() - entry.lastSeenAt < forgetAfterMs) return false;
+  return now() - entry.lastSeenAt >= forgetAfterMs && !isListed(entry, all);
+}
+
+/** Whether a connected sentinel lists this one as a peer. */
+export function isListed(entry: Entry, all: ReadonlyMap<string, Entry>): boolean {
   const named = [...all.values()].flatMap((one) =>
     one.state === 'connected' ? [...one.peers.values()].flat() : [],
   );
-  return !named.some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
+  return named.some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
 }
 
 export function viewOf(entry: Entry): Observation {

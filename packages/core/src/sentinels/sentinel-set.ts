@@ -5,7 +5,8 @@ import { publish } from '../diagnostics.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../judgement/events.ts';
-import { parseNotice, type Report } from '../judgement/sentinel-messages.ts';
+import { admit, identityOf, knowsId, withoutSentinel } from '../judgement/membership.ts';
+import { parseNotice, unknownName, type Report } from '../judgement/sentinel-messages.ts';
 import type { Observation } from '../judgement/topology.ts';
 import { Access } from '../wire/access.ts';
 import { endpointAt } from '../wire/dial.ts';
@@ -15,7 +16,9 @@ import type { CheckedSetOptions, SentinelSet, Watcher } from './contract.ts';
 import { Link } from './link.ts';
 import {
   countNotice,
+  foreignSentinelError,
   isGone,
+  isListed,
   isNews,
   isSame,
   newEntry,
@@ -154,6 +157,7 @@ export class SentinelLinks implements SentinelSet {
 
   #lost(entry: Entry, error: Error, lastSeenAt: number): void {
     const news = entry.state !== 'lost';
+    for (const { accepted } of this.#names.values()) accepted.delete(entry.key);
     Object.assign(entry, { state: 'lost', error, lastSeenAt });
     this.#tell(viewOf(entry));
     if (news) this.#announce(entry, 'lost');
@@ -164,9 +168,12 @@ export class SentinelLinks implements SentinelSet {
   #message(entry: Entry, channel: string, payload: string): void {
     entry.lastSeenAt = now();
     const [name, notice] = parseNotice(channel, payload) ?? [];
-    if (name === undefined || notice === undefined || !this.#names.has(name)) return;
+    const watched = name === undefined ? undefined : this.#names.get(name);
+    if (name === undefined || notice === undefined || watched === undefined) return;
     const tooMany = countNotice(entry, name);
     if (tooMany) return entry.link.drop(tooMany);
+    const isTrusted = watched.accepted.has(entry.key) || knowsId(watched.membership, entry.id ?? '');
+    if (!isTrusted) return this.#ask(entry, name);
     for (const watcher of this.#watchersOf(name))
       watcher.observe({ type: 'notice', sentinel: entry.key, notice });
   }
@@ -188,6 +195,7 @@ export class SentinelLinks implements SentinelSet {
     try {
       const report = await entry.link.report(name);
       if (this.#entries.get(entry.key) !== entry) return;
+      if (!this.#admit(entry, name, report)) return this.#reject(entry, name);
       entry.error = undefined;
       entry.peers.set(name, report.peers);
       if (report.isWhole) entry.incomplete.delete(name);
@@ -204,6 +212,40 @@ export class SentinelLinks implements SentinelSet {
       const failure = asSwitchmasterError(error, 'PROTOCOL_ERROR');
       if (isNews(entry, name, failure)) for (const watcher of this.#watchersOf(name)) watcher.fail(failure);
     }
+  }
+
+  /** Whether the report may be used: it must not come from another deployment. */
+  #admit(entry: Entry, name: string, report: Report): boolean {
+    const watched = this.#names.get(name);
+    if (watched === undefined || report.master === undefined) return true;
+    const identity = identityOf(entry.id, report, entry.origin === 'configured');
+    const [membership, verdict] = admit(watched.membership, entry.key, identity, {
+      connected: watched.accepted,
+      isMasterUp: [...watched.watchers].some((watcher) => watcher.isMasterUp?.()),
+      addressCount: this.#options.addresses.length,
+    });
+    watched.membership = membership;
+    if (verdict === 'replacement') {
+      const previous = [...this.#entries.values()].filter(({ key }) => watched.accepted.has(key));
+      watched.accepted.clear();
+      for (const one of previous) one.peers.delete(name);
+      for (const one of previous) this.#reject(one, name);
+    }
+    if (verdict !== 'foreign') watched.accepted.add(entry.key);
+    return verdict !== 'foreign';
+  }
+
+  /** Drops the connection to a foreign sentinel, so that its host name is resolved again. */
+  #reject(entry: Entry, name: string): void {
+    const error = foreignSentinelError(entry, name);
+    entry.peers.delete(name);
+    if (isNews(entry, name, error)) for (const watcher of this.#watchersOf(name)) watcher.fail(error);
+    if ([...this.#names.values()].some(({ accepted }) => accepted.has(entry.key))) {
+      // It is the right sentinel for another master name, so the connection stays.
+      const seen = { type: 'report', sentinel: entry.key, report: unknownName, askedAt: now() } as const;
+      for (const watcher of this.#watchersOf(name)) watcher.observe(seen);
+    } else if (entry.origin === 'learnt' && !isListed(entry, this.#entries)) this.#forget(entry);
+    else entry.link.drop(error);
   }
 
   #refreshMs(name: string): number {
@@ -224,6 +266,12 @@ export class SentinelLinks implements SentinelSet {
   #forget(entry: Entry): void {
     entry.link.close();
     this.#entries.delete(entry.key);
+    for (const watched of this.#names.values()) {
+      watched.accepted.delete(entry.key);
+      // The last member is kept, because it is the only record of which deployment is ours.
+      if (watched.membership.members.size > 1)
+        watched.membership = withoutSentinel(watched.membership, entry.key);
+    }
     this.#tell({ type: 'forgotten', sentinel: entry.key });
     this.#announce(entry, 'forgotten');
   }

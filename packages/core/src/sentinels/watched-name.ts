@@ -1,4 +1,5 @@
 import { afterReplies } from '../clock.ts';
+import { noMembers, type Membership } from '../judgement/membership.ts';
 import type { Watcher } from './contract.ts';
 
 /**
@@ -7,6 +8,9 @@ import type { Watcher } from './contract.ts';
  */
 export class WatchedName {
   readonly watchers: Set<Watcher> = new Set();
+  membership: Membership = noMembers;
+  /** The keys of the sentinels that were accepted on their current connection. */
+  readonly accepted: Set<string> = new Set();
   readonly #ask: () => void;
   #intervalMs: number | undefined;
   #cancel: () => void = () => {};
