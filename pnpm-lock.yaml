@@ -196,6 +196,9 @@ importers:
         specifier: ^1.6.32
         version: 1.6.32
     devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@types/express':
         specifier: ^5.0.6
         version: 5.0.6
@@ -229,6 +232,10 @@ importers:
       webpack:
         specifier: ^5.113.0
         version: 5.113.0(esbuild@0.28.2)(lightningcss@1.33.0)(postcss@8.5.35)
+    devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
 
   apps/laboratory:
     dependencies:
@@ -289,6 +296,10 @@ importers:
       redis:
         specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.10.0)
+    devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
 
   packages/cache-manager:
     dependencies:
@@ -323,6 +334,9 @@ importers:
       '@switchmaster/node-redis':
         specifier: workspace:^
         version: link:../node-redis
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -408,6 +422,9 @@ importers:
       '@switchmaster/telemetry':
         specifier: workspace:^
         version: link:../telemetry
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -426,6 +443,9 @@ importers:
       '@stryker-mutator/vitest-runner':
         specifier: 9.6.1
         version: 9.6.1(@stryker-mutator/core@9.6.1(@types/node@20.19.43)(supports-color@8.1.1))(vitest@4.1.12)
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -454,6 +474,9 @@ importers:
       '@switchmaster/core':
         specifier: workspace:^
         version: link:../core
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -502,6 +525,9 @@ importers:
       '@switchmaster/node-redis':
         specifier: workspace:^
         version: link:../node-redis
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -542,6 +568,9 @@ importers:
       '@switchmaster/ioredis':
         specifier: workspace:^
         version: link:../ioredis
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -575,6 +604,9 @@ importers:
       '@switchmaster/core':
         specifier: workspace:^
         version: link:../core
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -605,6 +637,9 @@ importers:
       '@switchmaster/node-redis':
         specifier: workspace:^
         version: link:../node-redis
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
@@ -625,12 +660,21 @@ importers:
       '@switchmaster/core':
         specifier: workspace:^
         version: link:../core
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
       '@valkey/valkey-glide':
         specifier: 'catalog:'
         version: 2.5.3
+
+  test:
+    dependencies:
+      '@switchmaster/testing':
+        specifier: workspace:^
+        version: link:../packages/testing
 
 packages:
 

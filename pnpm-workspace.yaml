@@ -1,6 +1,7 @@
 packages:
   - packages/*
   - apps/*
+  - test
 
 # `pnpm test` on a fresh clone installs by itself first.
 verifyDepsBeforeRun: install

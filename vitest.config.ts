@@ -1,6 +1,6 @@
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { long } from './test/long.ts';
+import { slowTests } from './test/slow-tests.ts';
 
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
@@ -30,11 +30,11 @@ const types: TestProjectInlineConfiguration = {
 };
 
 function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
-  const left = isShort ? long : [];
+  const skipped = isShort ? slowTests : [];
   return [
-    project('core', core, left),
-    project('servers', onServers, [...core, ...left]),
-    project('units', units, [...onServers, ...left]),
+    project('core', core, skipped),
+    project('servers', onServers, [...core, ...skipped]),
+    project('units', units, [...onServers, ...skipped]),
     // `pnpm typecheck` checks these files too.
     ...(isShort ? [] : [types]),
   ];
@@ -57,7 +57,7 @@ export default defineConfig(({ mode }) => ({
   test: {
     projects: projectsOf(mode === 'short'),
     sequence: { sequencer: SuitesFirst },
-    setupFiles: ['test/excuses.ts'],
+    setupFiles: ['test/stall-retries.ts'],
     // A process plays many files: loading clients and Nest again for each takes longer than most of the tests.
     isolate: false,
     // Sentinels take seconds to elect, in which a core is free for others.

@@ -1,5 +1,5 @@
 // pnpm test [--long | --all] [--watch] [vitest's arguments]: all tests but the long ones, or those of the files named.
-// With --long, the long ones too (test/long.ts). With --all, each client also meets every scenario.
+// With --long, the long ones too (test/slow-tests.ts). With --all, each client also meets every scenario.
 // pnpm test:browser [--screenshots] [vitest's arguments]: the example's page in a real Chromium. With --screenshots the
 // pictures of its README are taken anew.
 
@@ -38,5 +38,5 @@ if (takes('--browser')) {
   const isNamed = args.some((argument) => !argument.startsWith('-'));
   if (!isAll && !isLong && !isNamed) args.push('--mode=short');
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
-  await runNode([...vitest, '--reporter=./test/excuses-reporter.ts', ...args], { ...local, ...extent });
+  await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...extent });
 }

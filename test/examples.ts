@@ -1,26 +1,26 @@
 export interface Example {
-  /** The heading of the section it is in. */
+  /** The heading of its section. */
   readonly heading: string;
   readonly code: string;
-  /** The output that the comments behind its `console.log()` state. */
-  readonly promised: readonly string[];
+  /** The text of the comments that follow its `console.log()` calls. */
+  readonly expectedOutput: readonly string[];
 }
 
-/** All examples of a README, in their order: blocks that open with "```ts". */
-export function examplesOf(readme: string): Example[] {
+/** Extracts the `ts` code blocks of a Markdown page, in order. */
+export function parseExamples(readme: string): Example[] {
   return readme.split(/^#+ /m).flatMap((section) => {
     const [heading = ''] = section.split('\n', 1);
     return [...section.matchAll(/^```ts\n([^]*?)^```$/gm)].map(([, code = '']) => ({
       heading,
       code,
-      promised: [...code.matchAll(/console\.log\(.*\); \/\/ (.*)$/gm)].map(([, text = '']) => text),
+      expectedOutput: [...code.matchAll(/console\.log\(.*\); \/\/ (.*)$/gm)].map(([, text = '']) => text),
     }));
   });
 }
 
 /**
- * The code with the addresses of real sentinels where a page has `['s1:26379', …]` or `[{ host: 's1', port: 26379 },
- * …]`.
+ * Replaces the placeholders `['s1:26379', …]` and `[{ host: 's1', port: 26379 }, …]` with the addresses of real
+ * sentinels.
  */
 export function withSentinels(
   code: string,

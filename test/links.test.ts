@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const listed = ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'];
-const pages = execFileSync('git', listed, { cwd: root, encoding: 'utf8' })
+const gitArgs = ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'];
+const pages = execFileSync('git', gitArgs, { cwd: root, encoding: 'utf8' })
   .split('\n')
   .filter((page) => page !== '' && !page.startsWith('.changeset/') && existsSync(join(root, page)));
 
-/** What GitHub makes of a heading. */
+/** The anchor that GitHub generates for a heading. */
 function anchorOf(heading: string): string {
   const text = heading.replaceAll(/\[([^\]]*)\]\([^)]*\)/g, '$1').toLowerCase();
   return text.replaceAll(/[^\p{L}\p{N}\s_-]/gu, '').replaceAll(' ', '-');
@@ -22,8 +22,8 @@ function anchorsOf(page: string): readonly string[] {
   return [...proseOf(page).matchAll(/^#+ (.*)$/gm)].map(([, heading = '']) => anchorOf(heading));
 }
 
-/** The links of a page to files and headings that are not there. */
-function brokenIn(page: string): string[] {
+/** The links of a page whose target file or heading does not exist. */
+function brokenLinks(page: string): string[] {
   const links = [...proseOf(join(root, page)).matchAll(/\]\(([^)\s]+)\)/g)].map(([, link = '']) => link);
   return links.filter((link) => {
     if (/^\w+:/.test(link)) return false;
@@ -42,8 +42,8 @@ test('the manuals of all clients have the same headings, in the same order', () 
   expect(others).toEqual([first, first]);
 });
 
-test('every link between the pages leads somewhere', () => {
+test('every link between the pages has a target', () => {
   expect(pages.length).toBeGreaterThan(20);
-  const broken = pages.flatMap((page) => brokenIn(page).map((link) => `${relative('', page)}: ${link}`));
+  const broken = pages.flatMap((page) => brokenLinks(page).map((link) => `${relative('', page)}: ${link}`));
   expect(broken).toEqual([]);
 });

@@ -5,13 +5,13 @@ import { onTestFinished } from 'vitest';
 
 const root: string = fileURLToPath(new URL('..', import.meta.url));
 
-export interface Process {
+export interface ProcessInfo {
   readonly pid: number;
   readonly parent: number;
   readonly command: string;
 }
 
-/** A program that `bundled()` has made, run from the root. It is killed after the test. */
+/** A bundle from `bundleProgram()`, run as a child process in the repository root. It is killed after the test. */
 export class Program {
   stdout = '';
   stderr = '';
@@ -33,30 +33,31 @@ export class Program {
     return code ?? signal;
   }
 
-  /** What is waited for. Rejects with what the program said if it ends before. */
-  async during<T>(awaited: Promise<T>): Promise<T> {
-    const ended = this.#closed.then(() => {
-      throw new Error(`the program has ended: ${this.stderr}`);
+  /** Awaits a promise, but rejects with the program's stderr if the program exits first. */
+  async whileRunning<T>(promise: Promise<T>): Promise<T> {
+    const exited = this.#closed.then(() => {
+      throw new Error(`The program exited early: ${this.stderr}`);
     });
-    return await Promise.race([awaited, ended]);
+    return await Promise.race([promise, exited]);
   }
 
-  /** The processes with these names that it has started, directly or indirectly. */
-  family(names: RegExp): readonly Process[] {
-    const all = processes();
-    const below = (pid: number): Process[] =>
-      all.filter(({ parent }) => parent === pid).flatMap((one) => [one, ...below(one.pid)]);
-    return below(this.child.pid ?? 0).filter(({ command }) => names.test(command));
+  /** Its direct and indirect child processes whose command line matches. */
+  descendants(pattern: RegExp): readonly ProcessInfo[] {
+    const all = listProcesses();
+    const childrenOf = (pid: number): ProcessInfo[] =>
+      all.filter(({ parent }) => parent === pid).flatMap((one) => [one, ...childrenOf(one.pid)]);
+    return childrenOf(this.child.pid ?? 0).filter(({ command }) => pattern.test(command));
   }
 }
 
-/** Those that still run. */
-export function survivors(family: readonly Process[]): readonly Process[] {
-  const all = processes();
-  return family.filter(({ pid, command }) => all.some((one) => one.pid === pid && one.command === command));
+export function stillRunning(processes: readonly ProcessInfo[]): readonly ProcessInfo[] {
+  const all = listProcesses();
+  return processes.filter(({ pid, command }) =>
+    all.some((one) => one.pid === pid && one.command === command),
+  );
 }
 
-function processes(): Process[] {
+function listProcesses(): ProcessInfo[] {
   const lines = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,args='], { encoding: 'utf8' }).trim().split('\n');
   return lines.flatMap((line) => {
     const [, pid, parent, command = ''] = /^ *(\d+) +(\d+) (.*)$/.exec(line) ?? [];

@@ -1,13 +1,12 @@
 /*
- * Runs the examples of a package's README against a real deployment, so that they cannot drift. What an example is:
+ * Runs the examples of a README against a real deployment, so that they stay correct.
  *
- * - a block that opens with "```ts": a module of its own, complete with its imports, that ends by itself;
- * - `['s1:26379', 's2:26379', 's3:26379']`, and `'s1'`, … in any list like it, stand for the sentinels' addresses;
- * - `console.log(…); // text` promises that `text` is printed.
- *
- * A package's test is then: startCluster(), examplesOf(readme), and for each one runExample(); and typeErrors() once.
+ * - Each `ts` code block is a complete module that exits by itself.
+ * - `['s1:26379', 's2:26379', 's3:26379']` is replaced with the addresses of the test's sentinels.
+ * - `console.log(…); // text` means that the example must print `text`.
  */
 import { execFile } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -17,61 +16,80 @@ import { inspect } from 'node:util';
 import { vi } from 'vitest';
 import { withSentinels, type Example } from './examples.ts';
 
-export { examplesOf, type Example } from './examples.ts';
+export { parseExamples, type Example } from './examples.ts';
 
 const root: string = fileURLToPath(new URL('..', import.meta.url));
 
+interface Manifest {
+  readonly name: string;
+  readonly exports: Readonly<Record<string, { readonly '@switchmaster/source'?: string }>>;
+}
+
+/** The source file of each entry point of our packages, by import specifier. */
+const sourceEntries: ReadonlyMap<string, string> = new Map(
+  readdirSync(join(root, 'packages')).flatMap((folder) => {
+    const base = join(root, 'packages', folder);
+    const { name, exports } = JSON.parse(readFileSync(join(base, 'package.json'), 'utf8')) as Manifest;
+    return Object.entries(exports).flatMap(([subpath, { '@switchmaster/source': source }]) =>
+      source ? [[name + subpath.slice(1), join(base, source)] as const] : [],
+    );
+  }),
+);
+
 export interface RunOptions {
-  /** `import.meta.url` of the test: packages are resolved from there, */
+  /** `import.meta.url` of the test: imports are resolved from there. */
   readonly from: string;
-  /** and what is not found there, from here: `package.json` of packages that the example goes with. */
+  /** Paths of other `package.json` files from which to resolve the remaining imports. */
   readonly alsoFrom?: readonly string[];
-  /** Where to put the file, if the compiler options of a folder matter. Default: a temporary folder. */
+  /** The folder to run the example in, if its compiler options matter. Default: a temporary folder. */
   readonly inside?: string;
   readonly sentinels: readonly { readonly host: string; readonly port: number }[];
-  /** Code to add at the end, such as an `export` of something to go on with. */
+  /** Code to append, such as an `export` of a client that the test then uses. */
   readonly append?: string;
-  /** Code to leave out, such as the end of the example, if there is something to go on with. */
+  /** Code to remove, such as the `close()` of a client that the test then uses. */
   readonly without?: string;
 }
 
-export interface Run {
-  /** Its output: one line for each `console.log()`. */
-  readonly said: readonly string[];
+export interface ExampleResult {
+  /** One line for each `console.log()`. */
+  readonly output: readonly string[];
   readonly exports: Readonly<Record<string, unknown>>;
 }
 
-/** Runs an example to its end. Throws what the example throws. */
-export async function runExample({ code }: Example, options: RunOptions): Promise<Run> {
+/** Runs an example to completion. Rejects if the example throws. */
+export async function runExample({ code }: Example, options: RunOptions): Promise<ExampleResult> {
   const { from, alsoFrom = [], inside, sentinels, append = '', without = '' } = options;
-  if (!code.includes(without)) throw new Error(`the example has no ${JSON.stringify(without)}`);
+  if (!code.includes(without)) throw new Error(`The example does not contain ${JSON.stringify(without)}`);
   const source = withSentinels(`${code.replace(without, '')}\n${append}`, sentinels).replaceAll(
     /(?<=\bfrom )'(.*)'/g,
-    (_, name: string) => `'${locate(name, [from, ...alsoFrom])}'`,
+    (_, name: string) => `'${resolveImport(name, [from, ...alsoFrom])}'`,
   );
-  return await inFolder(inside, async (folder) => {
+  return await withTempFolder(inside, async (folder) => {
     const file = join(folder, 'example.ts');
     await writeFile(file, source);
     const log = vi.spyOn(console, 'log').mockImplementation(() => {});
     try {
       const exports = (await import(file)) as Record<string, unknown>;
-      return { said: log.mock.calls.map((values: unknown[]) => values.map(printed).join(' ')), exports };
+      return {
+        output: log.mock.calls.map((values: unknown[]) => values.map(formatValue).join(' ')),
+        exports,
+      };
     } finally {
       log.mockRestore();
     }
   });
 }
 
-/** The errors of the compiler for the examples, with the option `strict`. Empty if there are none. */
+/** Type-checks the examples in strict mode and returns the compiler's errors, or an empty string. */
 export async function typeErrors(
   examples: readonly Example[],
   { from }: { readonly from: string },
 ): Promise<string> {
-  return await inFolder(undefined, async (folder) => {
+  return await withTempFolder(undefined, async (folder) => {
     await Promise.all(examples.map(({ code }, index) => writeFile(join(folder, `${index}.ts`), code)));
     await writeFile(join(folder, 'package.json'), '{ "type": "module" }');
     const modules = fileURLToPath(new URL('../node_modules', from));
-    // Packages without `exports` are found in a folder of this name only.
+    // Packages without `exports` resolve only through a folder named `node_modules`.
     await symlink(modules, join(folder, 'node_modules'));
     await writeFile(
       join(folder, 'tsconfig.json'),
@@ -86,8 +104,7 @@ export async function typeErrors(
           },
           typeRoots: [join(root, 'node_modules/@types')],
           paths: {
-            '@switchmaster/telemetry/*': [join(root, 'packages/telemetry/src/*/index.ts')],
-            '@switchmaster/*': [join(root, 'packages/*/src/index.ts')],
+            ...Object.fromEntries([...sourceEntries].map(([name, path]) => [name, [path]])),
             '*': [join(modules, '*'), join(root, 'node_modules/*')],
           },
         },
@@ -105,13 +122,13 @@ export async function typeErrors(
   });
 }
 
-/** Resolves a package for a file in another folder. Our own packages lead to their sources. */
-function locate(name: string, from: readonly string[]): string {
-  const [, ours, subpath = ''] = /^@switchmaster\/([^/]+)\/?(.*)$/.exec(name) ?? [];
-  if (ours) return join(root, 'packages', ours, 'src', subpath, 'index.ts');
-  const found = from.flatMap((home) => {
+/** Resolves an import to an absolute path. Our own packages resolve to their sources. */
+function resolveImport(name: string, from: readonly string[]): string {
+  const source = sourceEntries.get(name);
+  if (source) return source;
+  const found = from.flatMap((base) => {
     try {
-      return [createRequire(home).resolve(name)];
+      return [createRequire(base).resolve(name)];
     } catch {
       return [];
     }
@@ -119,11 +136,14 @@ function locate(name: string, from: readonly string[]): string {
   return found[0] ?? name;
 }
 
-function printed(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : inspect(value);
 }
 
-async function inFolder<T>(parent: string | undefined, use: (folder: string) => Promise<T>): Promise<T> {
+async function withTempFolder<T>(
+  parent: string | undefined,
+  use: (folder: string) => Promise<T>,
+): Promise<T> {
   const folder = await mkdtemp(join(parent ?? tmpdir(), 'switchmaster-readme-'));
   try {
     return await use(folder);

@@ -1,15 +1,15 @@
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { type ProcessInfo, Program, stillRunning } from '@switchmaster/test-support/program';
 import { eventually, until } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
-import { type Process, Program, survivors } from '../../../test/program.ts';
 
 /** The program loads Nest and starts servers, which takes its time on a busy machine. */
 const startTimeoutMs = 100_000;
 
-const main = await bundled('apps/example/src/main.ts');
+const main = await bundleProgram('apps/example/src/main.ts');
 const run = (...args: readonly string[]): Program => new Program(main, args);
 
-const serversOf = (program: Program): readonly Process[] => program.family(/^\S*(redis|valkey)/);
+const serversOf = (program: Program): readonly ProcessInfo[] => program.descendants(/^\S*(redis|valkey)/);
 
 test('says what is wrong with an option, and exits with 2', async () => {
   const program = run('--port', 'http');
@@ -24,7 +24,7 @@ test(
   async () => {
     // On a busy machine, writers at the usual rate leave no time to answer.
     const program = run('--json', '--port', '0', '--rate', '1', '--no-contrasts');
-    const line = await program.during(
+    const line = await program.whileRunning(
       until(() => /^.*\n/.exec(program.stdout)?.[0], { timeoutMs: startTimeoutMs }),
     );
     const { url } = JSON.parse(line) as { url: string };
@@ -40,7 +40,7 @@ test(
     expect(servers).toHaveLength(6);
     program.child.kill('SIGINT');
     expect(await program.end()).toBe('SIGINT');
-    await eventually(() => expect(survivors(servers)).toEqual([]), { intervalMs: 100 });
+    await eventually(() => expect(stillRunning(servers)).toEqual([]), { intervalMs: 100 });
     expect(program.stderr).toBe('');
   },
 );

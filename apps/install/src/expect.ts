@@ -1,19 +1,19 @@
+import { withSentinels } from '@switchmaster/test-support/examples';
 import type { Cluster } from '@switchmaster/testing';
 import { transform } from 'esbuild';
-import { withSentinels } from '../../../test/examples.ts';
 import type { Folder } from './folder.ts';
 import type { Guide } from './pages.ts';
 
 /** Runs each example of a guide as its first line says, and expects the output that its comments state. */
 export async function expectExamples(folder: Folder, { examples }: Guide, cluster: Cluster): Promise<void> {
   const master = await cluster.master();
-  for (const { code, promised } of examples) {
+  for (const { code, expectedOutput } of examples) {
     await master.command('FLUSHALL');
     const here = withSentinels(code, cluster.sentinels).replace('listen: 6379', 'listen: 0');
     const output = code.includes('@nestjs/')
       ? await folder.play('main.js', await asClassicNest(here))
       : await folder.play(/^\/\/ Run: node (\S+)/.exec(code)?.[1] ?? 'app.mjs', here);
-    for (const line of promised) expectLine(output, line);
+    for (const line of expectedOutput) expectLine(output, line);
   }
 }
 

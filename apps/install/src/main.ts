@@ -4,8 +4,8 @@
 import { equal, ok } from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { withSentinels } from '@switchmaster/test-support/examples';
 import { startCluster } from '@switchmaster/testing';
-import { withSentinels } from '../../../test/examples.ts';
 import { bundlers } from './bundles.ts';
 import {
   buildOf,

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { examplesOf, type Example } from '../../../test/examples.ts';
+import { parseExamples, type Example } from '@switchmaster/test-support/examples';
 import { withInstallLines } from './install-lines.ts';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
@@ -43,7 +43,7 @@ export function guides(): Guide[] {
     page,
     dependencies: page.includes('nestjs') ? nest : [],
     install: quote(page, /^(npm install .*)\n```\n(?:(?!```)[^])*```ts/m),
-    examples: examplesOf(read(page).replaceAll('```js\n// Run', '```ts\n// Run')).filter(
+    examples: parseExamples(read(page).replaceAll('```js\n// Run', '```ts\n// Run')).filter(
       ({ heading }, index) => index === 0 || heading === 'CommonJS',
     ),
   }));

@@ -1,17 +1,18 @@
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { type ProcessInfo, Program, stillRunning } from '@switchmaster/test-support/program';
 import { eventually, until } from '@switchmaster/testing';
 import { describe, expect, test, vi } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
-import { type Process, Program, survivors } from '../../../test/program.ts';
 
 // A demo is eleven processes, which take their time to start on a busy machine.
 vi.setConfig({ testTimeout: 180_000 });
 
 const aNumber: unknown = expect.any(Number);
-const main = await bundled('apps/laboratory/src/demo/main.ts');
+const main = await bundleProgram('apps/laboratory/src/demo/main.ts');
 const run = (...args: readonly string[]): Program => new Program(main, args);
 
 /** The servers and the writers of a demo. */
-const offspring = (demo: Program): readonly Process[] => demo.family(/^\S*(redis|valkey)|writer-main/);
+const offspring = (demo: Program): readonly ProcessInfo[] =>
+  demo.descendants(/^\S*(redis|valkey)|writer-main/);
 
 test('prints one object with --json, and everything else on stderr', async () => {
   const demo = run('--json', '--fault', 'kill');
@@ -52,12 +53,12 @@ describe('leaves no process behind', () => {
   ])('%s', async (_, end, code) => {
     const demo = run('--fault', 'failover', '--client', 'switchmaster-ioredis');
     const patience = { timeoutMs: 120_000, intervalMs: 100, what: 'six servers and a writer' };
-    await demo.during(until(() => offspring(demo).length === 7, patience));
+    await demo.whileRunning(until(() => offspring(demo).length === 7, patience));
     const family = offspring(demo);
 
     end(demo);
     expect(await demo.end()).toBe(code);
-    await eventually(() => expect(survivors(family)).toEqual([]), { intervalMs: 100 });
+    await eventually(() => expect(stillRunning(family)).toEqual([]), { intervalMs: 100 });
   });
 });
 

@@ -1,6 +1,6 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { whileAwake } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { contestant } from '../src/contestants/index.ts';
 import { play } from '../src/trial/play.ts';
 import { scenarioNamed } from '../src/trial/scenarios.ts';
@@ -10,7 +10,7 @@ vi.setConfig({ testTimeout: 300_000 });
 const names = ['switchmaster-ioredis6', 'switchmaster-ioredis6-minority', 'switchmaster-ioredis6-durable'];
 
 // Core's tests have the partition, and `durable.test.ts` the replica.
-test.runIf(all)(
+test.runIf(isFullRun)(
   'a client that is cut off with the old master loses what it writes there, unless it is held or waits for a replica',
   () =>
     whileAwake(async () => {

@@ -1,4 +1,5 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   expectNoLeaks,
@@ -10,7 +11,6 @@ import {
 } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { createStore, type SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, patient } from './clients.ts';
 import { Load, type LoadReport } from './load.ts';
@@ -66,7 +66,7 @@ const faults = ['kill', 'freeze', 'failover'] as const;
 const unharmed = { deletedButServed: [], rejected: 0, pending: 0 };
 
 /** A client of each library, one of them the store's own; the other two with `--all`. */
-const representatives = opens.filter((_, i) => all || i % 2 === 0);
+const representatives = opens.filter((_, i) => isFullRun || i % 2 === 0);
 
 /** Every kind of cache that behaves in its own way in a failover. */
 const caches: readonly (readonly [string, Open])[] = [

@@ -1,7 +1,7 @@
 import { createResolver } from '@switchmaster/core';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { eventually, startCluster, until, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, type ClientKind } from './clients.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
@@ -62,7 +62,7 @@ const opens: [string, Open][] = [
 ];
 
 // A client of each library, one of them the store's own; the other two with `--all`.
-describe.each(opens.filter((_, i) => all || i % 2 === 0))('with %s', (...[, open]) => {
+describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[, open]) => {
   it('a write that a frozen master executes when it thaws does not last', async () => {
     const store = await open();
     await store.set('a', 'old');

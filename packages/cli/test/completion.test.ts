@@ -3,10 +3,10 @@ import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
 
-const bin = await bundled('packages/cli/src/bin.ts');
+const bin = await bundleProgram('packages/cli/src/bin.ts');
 const run = promisify(execFile);
 let folder: string;
 let env: NodeJS.ProcessEnv;

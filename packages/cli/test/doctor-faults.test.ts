@@ -1,6 +1,6 @@
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { isSince7 } from '../../../test/server.ts';
 import { findings, leaveNothingBehind, of, titles } from './doctor-support.ts';
 
 leaveNothingBehind();
@@ -36,7 +36,7 @@ describe('replication', () => {
       ]),
     );
     const [denied] = of('server-rights', await findings(cluster));
-    const told = isSince7 ? "The user 'nobody' of its replicas may not run" : '';
+    const told = isRedis7OrLater ? "The user 'nobody' of its replicas may not run" : '';
     expect(denied?.what ?? '').toContain(told);
     await one?.command('CONFIG', 'SET', 'masteruser', '');
     await one?.command('CONFIG', 'SET', 'masterauth', '');
@@ -137,7 +137,7 @@ describe('failovers', () => {
 });
 
 describe('sentinels', () => {
-  it.runIf(isSince7)(
+  it.runIf(isRedis7OrLater)(
     'a sentinel that was not run for a while is in TILT mode, until it has been well for a while',
     async () => {
       const debug = (setting: string, ms: number): Promise<unknown> =>

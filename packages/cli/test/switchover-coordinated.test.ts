@@ -1,4 +1,5 @@
 import { createServers } from '@switchmaster/core';
+import { supportsCoordinatedFailover } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
   expectNoLeaks,
@@ -7,7 +8,6 @@ import {
   startFakeSentinel,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hasCoordination } from '../../../test/server.ts';
 import { askForFailover } from '../src/switchover/promotion.ts';
 import { Scene } from '../src/switchover/scene.ts';
 import { askOften, cli, flagsOf, Load, priorities, switchover } from './switchover-support.ts';
@@ -49,7 +49,7 @@ describe('a sentinel is asked', () => {
   });
 });
 
-describe.skipIf(!hasCoordination)('a coordinated switchover, which needs Valkey 9', () => {
+describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which needs Valkey 9', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ downAfterMs: 3000 });

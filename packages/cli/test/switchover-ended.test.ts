@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import {
   type Cluster,
   type ClusterNode,
@@ -9,11 +11,9 @@ import {
   until,
 } from '@switchmaster/testing';
 import { afterAll, describe, expect, test } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
-import { all } from '../../../test/extent.ts';
 import { askOften, cli, flagsOf, Load, priorities, setPace } from './switchover-support.ts';
 
-const bin = await bundled('packages/cli/src/bin.ts');
+const bin = await bundleProgram('packages/cli/src/bin.ts');
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 
@@ -71,7 +71,7 @@ const whole = usual.map(([downAfterMs], i) => {
 });
 
 describe.concurrent('a switchover that is ended, under writes', () => {
-  test.each(all ? whole : usual)(
+  test.each(isFullRun ? whole : usual)(
     'with down-after-milliseconds %d',
     { timeout: 600_000 },
     async (downAfterMs, cases) => {

@@ -5,8 +5,8 @@
  * node --conditions=@switchmaster/source --import=tsx packages/cli/test/switchover-figures.ts [runs] [clients…]
  */
 import { loadavg } from 'node:os';
+import { supportsCoordinatedFailover } from '@switchmaster/test-support/server-version';
 import { type Cluster, startCluster, type WriterFigures } from '@switchmaster/testing';
-import { hasCoordination } from '../../../test/server.ts';
 import { cli, type ClientName, flagsOf, Load } from './switchover-support.ts';
 
 type Way = (cluster: Cluster) => Promise<void>;
@@ -28,7 +28,7 @@ const switchover =
 const ways: Readonly<Record<string, Way>> = {
   'SENTINEL FAILOVER': sentinelFailover(),
   'switchmaster switchover': switchover(),
-  ...(hasCoordination && {
+  ...(supportsCoordinatedFailover && {
     'SENTINEL FAILOVER … COORDINATED': sentinelFailover('COORDINATED'),
     'switchmaster switchover --coordinated': switchover('--coordinated'),
   }),

@@ -1,8 +1,8 @@
 import { createRedis } from '@switchmaster/ioredis';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, Writer, type WriterFigures } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { createSentinel } from 'redis';
-import { isSince7 } from '../../../test/server.ts';
 import type { Context } from '../src/context.ts';
 import type { ExitCode } from '../src/exit-code.ts';
 import { run } from '../src/main.ts';
@@ -120,7 +120,7 @@ export async function setPace(
   sentinels: readonly Server[],
   ...settings: readonly (string | number)[]
 ): Promise<void> {
-  if (!isSince7) return;
+  if (!isRedis7OrLater) return;
   await Promise.all(sentinels.map((sentinel) => sentinel.command('SENTINEL', 'DEBUG', ...settings)));
 }
 

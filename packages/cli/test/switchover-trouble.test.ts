@@ -1,3 +1,4 @@
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
   type ClusterNode,
@@ -7,7 +8,6 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, describe, expect, test } from 'vitest';
-import { isSince7 } from '../../../test/server.ts';
 import { askOften, cli, flagsOf, Load, priorities, stepsOf, switchover } from './switchover-support.ts';
 
 const before = snapshotHandles();
@@ -133,7 +133,7 @@ describe.concurrent('a switchover in trouble', () => {
     const told = await as('open');
     expect(told.exitCode).toBe(1);
     const foreseen = `the ACL forbids CLIENT PAUSE at ${master.address} to the user open`;
-    expect(told.stdout).toContain(isSince7 ? foreseen : 'Rolled back');
+    expect(told.stdout).toContain(isRedis7OrLater ? foreseen : 'Rolled back');
 
     const met = await as('closed');
     expect(met.exitCode).toBe(1);

@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { createColors } from 'picocolors';
 import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
 import { draw } from '../src/watch/picture.ts';
 import { cli, flagsOf, setPace } from './switchover-support.ts';
 
-const bin = await bundled('packages/cli/src/bin.ts');
+const bin = await bundleProgram('packages/cli/src/bin.ts');
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 

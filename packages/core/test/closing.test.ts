@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { getEventListeners } from 'node:events';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { eventually, startFakeSentinel, startProxy } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
 import { createResolver, type Resolver } from '../src/index.ts';
 import {
   addressOnly,
@@ -18,7 +18,7 @@ import {
   within,
 } from './support.ts';
 
-const core = await bundled('packages/core/src/index.ts');
+const core = await bundleProgram('packages/core/src/index.ts');
 leaveNothingBehind();
 
 const closed = {

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
+import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
 import { eventually, startCluster, whileAwake, Writer, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { examplesOf, runExample, typeErrors, type Example } from '../../../test/readme.ts';
 import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '../src/index.ts';
 import { checkResolverOptions } from '../src/options/deployment.ts';
 import { leaveNothingBehind, Recorder } from './support.ts';
@@ -16,7 +16,7 @@ const pages = await Promise.all(
   ].map((path) => readFile(new URL(path, import.meta.url), 'utf8')),
 );
 const readme = pages.join('\n');
-const examples = examplesOf(readme);
+const examples = parseExamples(readme);
 const from = import.meta.url;
 
 /** The first column of a table, and the others beside it. */
@@ -47,14 +47,14 @@ describe('the examples', () => {
   it('would not, if they drifted', async () => {
     const code =
       "import { createResolver } from '@switchmaster/core';\ncreateResolver({ nam: 'mymaster' });\n";
-    expect(await typeErrors([{ heading: '', code, promised: [] }], { from })).toContain(
+    expect(await typeErrors([{ heading: '', code, expectedOutput: [] }], { from })).toContain(
       "'nam' does not exist",
     );
   });
 
   it.each(examples)('run: $heading', async (example) => {
-    const { said } = await runExample(example, { from, sentinels: cluster.sentinels });
-    expect(said.filter((line) => example.promised.includes(line))).toEqual(example.promised);
+    const { output } = await runExample(example, { from, sentinels: cluster.sentinels });
+    expect(output.filter((line) => example.expectedOutput.includes(line))).toEqual(example.expectedOutput);
   });
 
   it('have a client that loses no write in a planned failover, and fails none', () =>
@@ -116,16 +116,18 @@ describe('the table of options', () => {
       },
     };
     for (const [index, name] of names.entries()) {
-      const [said = ''] = [...rows.values()][index] ?? [];
-      const given = /^('.*'|\d+)$/.test(said) ? JSON.stringify(defaults[name])?.replaceAll('"', "'") : said;
-      expect(`${name}: ${said}`).toBe(`${name}: ${given}`);
+      const [output = ''] = [...rows.values()][index] ?? [];
+      const given = /^('.*'|\d+)$/.test(output)
+        ? JSON.stringify(defaults[name])?.replaceAll('"', "'")
+        : output;
+      expect(`${name}: ${output}`).toBe(`${name}: ${given}`);
     }
   });
 
   it('has the defaults of the guard on its own page', () => {
     const { guard } = checkResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
-    const said = [...table('guard')].map(([name, [, value]]) => [name.replace('guard.', ''), value]);
-    expect(Object.fromEntries(said)).toEqual(
+    const output = [...table('guard')].map(([name, [, value]]) => [name.replace('guard.', ''), value]);
+    expect(Object.fromEntries(output)).toEqual(
       Object.fromEntries(Object.entries(guard ?? {}).map(([name, value]) => [name, String(value)])),
     );
   });

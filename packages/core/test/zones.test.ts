@@ -1,12 +1,12 @@
+import { supportsZones } from '@switchmaster/test-support/server-version';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { hasZones } from '../../../test/server.ts';
 import { addressOf, createResolver, FollowingConnection, sameZone } from '../src/index.ts';
 import { addressOnly, leaveNothingBehind, within } from './support.ts';
 
 leaveNothingBehind();
 
-test.runIf(hasZones)(
+test.runIf(supportsZones)(
   'a reader reads in its zone, elsewhere while that is gone, and there again',
   async () => {
     const cluster = await startCluster({ replicas: 2, sentinels: 1 });

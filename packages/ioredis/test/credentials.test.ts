@@ -1,4 +1,5 @@
 import { createResolver, type Credentials, type Resolver } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   startCluster,
@@ -8,12 +9,11 @@ import {
   type Reply,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { tend } from './support.ts';
 
-describe.each(representatives(libraries))('%s: credentials that change', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, client) => {
   let cluster: Cluster;
   let resolver: Resolver;
   let current: Credentials = { username: 'app', password: 'first' };

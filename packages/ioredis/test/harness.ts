@@ -1,4 +1,5 @@
 import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import {
   adapterConformance,
   type ConformanceHarness,
@@ -8,7 +9,6 @@ import { Redis } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
 import { describe, it } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { createRedis, type Client, type ClientConstructor } from '../src/index.ts';
 import { wrap } from './wrap.ts';
 
@@ -28,7 +28,7 @@ export const libraries: readonly (readonly [name: string, library: Library])[] =
 export function conformance(
   name: string,
   library: ClientConstructor<Client>,
-  scenarios: ConformanceOptions['scenarios'] = all ? 'client' : 'brief',
+  scenarios: ConformanceOptions['scenarios'] = isFullRun ? 'client' : 'brief',
 ): void {
   adapterConformance({ describe, it }, harness(name, library as Library), {
     scenarios,

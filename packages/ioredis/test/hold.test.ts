@@ -1,8 +1,8 @@
 import { ResolverLease } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, expectNoLeaks, snapshotHandles, whileAwake, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import { FollowingConnector } from '../src/connector.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
@@ -17,7 +17,7 @@ function standStill(redis: Redis): void {
   redis.ping().catch(() => {});
 }
 
-describe.each(representatives(libraries))('%s: while traffic is held', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, client) => {
   const policies = [
     { autoResendUnfulfilledCommands: true },
     { autoResendUnfulfilledCommands: false },
@@ -217,7 +217,7 @@ describe.each(representatives(libraries))('%s: while traffic is held', (_, clien
   });
 });
 
-describe.each(representatives(libraries))('%s: a planned failover', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) => {
   const policies = [
     { autoResendUnfulfilledCommands: false },
     { maxRetriesPerRequest: 0 },

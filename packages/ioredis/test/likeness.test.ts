@@ -1,8 +1,13 @@
+import { runsAllOutages, clientsForLevel } from '@switchmaster/test-support/test-level';
 import { adapterLikeness } from '@switchmaster/testing/likeness';
 import { describe, it } from 'vitest';
-import { outages, representatives } from '../../../test/extent.ts';
 import { likeness, optionSets } from './likeness.ts';
 
-for (const harness of representatives(Object.values(likeness), outages)) {
-  adapterLikeness({ describe, it }, harness, optionSets, outages ? undefined : ['planned failover', 'crash']);
+for (const harness of clientsForLevel(Object.values(likeness), runsAllOutages)) {
+  adapterLikeness(
+    { describe, it },
+    harness,
+    optionSets,
+    runsAllOutages ? undefined : ['planned failover', 'crash'],
+  );
 }

@@ -1,5 +1,6 @@
 import diagnostics from 'node:diagnostics_channel';
 import { createResolver } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   expectNoLeaks,
@@ -9,7 +10,6 @@ import {
 } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import { createRedis, sentinelConnection } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { cluster, resolverOf, steer, tend } from './support.ts';
@@ -25,7 +25,7 @@ async function strangers(nodes: Cluster): Promise<string[]> {
     .filter((line) => !/ name=sentinel-| flags=\S*[SM]| cmd=client/.test(line));
 }
 
-describe.each(representatives(libraries))('%s', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s', (_, client) => {
   test("the user's own hooks are asked, and are not nested by duplicates", async () => {
     const steered = steer(resolverOf(await cluster(lone)));
     const asked: string[] = [];
@@ -217,7 +217,7 @@ describe.each(representatives(libraries))('%s', (_, client) => {
   });
 });
 
-describe.each(representatives(libraries))('%s: a resolver made from options', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: a resolver made from options', (_, client) => {
   test('is closed with the client and its duplicates', async () => {
     const nodes = await cluster(lone);
     const { name, sentinels } = nodes;

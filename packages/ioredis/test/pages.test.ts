@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { parseExamples, runExample } from '@switchmaster/test-support/readme';
 import {
   startCluster,
   startFakeNode,
@@ -7,7 +8,6 @@ import {
   type Cluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { examplesOf, runExample } from '../../../test/readme.ts';
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -21,11 +21,11 @@ const read = (page: string): Promise<string> =>
 /** Runs the examples of a page, and returns the promised lines that they did not print. */
 async function missingOutput(page: string, sentinels: readonly Address[]): Promise<string[]> {
   const missing: string[] = [];
-  const examples = examplesOf(page);
+  const examples = parseExamples(page);
   expect(examples.length).toBeGreaterThan(0);
   for (const example of examples) {
-    const { said } = await runExample(example, { from: import.meta.url, sentinels });
-    missing.push(...example.promised.filter((line) => !said.includes(line)));
+    const { output } = await runExample(example, { from: import.meta.url, sentinels });
+    missing.push(...example.expectedOutput.filter((line) => !output.includes(line)));
   }
   return missing;
 }

@@ -1,3 +1,4 @@
+import { parseExamples, runExample } from '@switchmaster/test-support/readme';
 import { connectRedis, eventually, serverBinary, until, type RedisClient } from '@switchmaster/testing';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,12 +7,11 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { examplesOf, runExample } from '../../../test/readme.ts';
 
 const page = await readFile(new URL('../../../docs/tls.md', import.meta.url), 'utf8');
 const [certificates = ''] = /(?<=^```sh\n)[^]*?(?=^```$)/m.exec(page) ?? [];
 const [replica = '', sentinel = ''] = page.match(/^bind [^`]*/gm) ?? [];
-const [example] = examplesOf(page);
+const [example] = parseExamples(page);
 
 test('the certificates, configurations and client of tls.md work together, and fail over', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-tls-'));
@@ -40,11 +40,11 @@ test('the certificates, configurations and client of tls.md work together, and f
     await one.command('SENTINEL', question, 'mymaster');
   await eventually(async () => expect(await ask('CKQUORUM')).toMatch(/^OK 3/));
 
-  const { said } = await runExample(
-    { heading: '', promised: [], code: (example?.code ?? '').replace('/etc/redis/tls', folder) },
+  const { output } = await runExample(
+    { heading: '', expectedOutput: [], code: (example?.code ?? '').replace('/etc/redis/tls', folder) },
     { from: import.meta.url, sentinels: sentinels.map((port) => ({ host: 'localhost', port })) },
   );
-  expect(said).toEqual(example?.promised);
+  expect(output).toEqual(example?.expectedOutput);
 
   await eventually(async () => expect(await ask('FAILOVER')).toBe('OK'));
   const next = await until(async () => {

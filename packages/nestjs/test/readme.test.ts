@@ -6,19 +6,24 @@ import { NestFactory } from '@nestjs/core';
 import type { ClientProxy } from '@nestjs/microservices';
 import type { TestingModule } from '@nestjs/testing';
 import type { Resolver } from '@switchmaster/core';
+import {
+  parseExamples,
+  runExample,
+  type Example,
+  type ExampleResult,
+} from '@switchmaster/test-support/readme';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { firstValueFrom, timeout } from 'rxjs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { examplesOf, runExample, type Example, type Run } from '../../../test/readme.ts';
 import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { sentinelTransport } from '../src/microservices/index.ts';
 import { SwitchmasterHealthIndicator } from '../src/terminus/index.ts';
 import { start } from './applications.ts';
 
-const examples = examplesOf(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const anywhere = { strict: false };
 /** The first example is a program, and all others are parts of one. */
@@ -38,7 +43,7 @@ afterAll(() => cluster.stop());
 const played = new Set<Example>();
 
 /** Runs the example that has `words` in it, with `append` behind it. */
-async function play(words: string, append: string, before = ''): Promise<Run> {
+async function play(words: string, append: string, before = ''): Promise<ExampleResult> {
   const example = examples.find(({ code }) => code.includes(words));
   if (!example) throw new Error(`no example has ${words}`);
   played.add(example);
@@ -63,7 +68,7 @@ async function moduleOf(words: string, name = 'AppModule'): Promise<Type> {
 }
 
 test('the program counts visits', async () => {
-  expect((await play(itsStart, 'await bootstrap();')).said).toEqual(examples[0]?.promised);
+  expect((await play(itsStart, 'await bootstrap();')).output).toEqual(examples[0]?.expectedOutput);
 });
 
 test('the cache keeps a value', async () => {
@@ -113,12 +118,12 @@ test('the microservice adds', async () => {
 });
 
 test('the application is tested without Redis', async () => {
-  const { said } = await play(
+  const { output } = await play(
     'replaceRedis',
     'console.log(await testing.get(Visits, { strict: false }).count()); await testing.close();',
     examples[0]?.code,
   );
-  expect(said).toEqual(['42']);
+  expect(output).toEqual(['42']);
 });
 
 test('a test plays a failover', async () => {

@@ -1,10 +1,10 @@
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { adapterConformance } from '@switchmaster/testing/conformance';
 import * as library from 'redis5';
 import { describe, it } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import { harness, options } from './harness.ts';
 
-for (const addressing of representatives(['ports', 'hosts'] as const)) {
+for (const addressing of clientsForLevel(['ports', 'hosts'] as const)) {
   adapterConformance({ describe, it }, harness(`node-redis 5, ${addressing}`, library), {
     ...options,
     cluster: { addressing },

@@ -1,11 +1,11 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { adapterConformance } from '@switchmaster/testing/conformance';
 import * as library from 'redis';
 import { describe, it } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { harness, options } from './harness.ts';
 
 adapterConformance({ describe, it }, harness('node-redis 6, ports', library), {
   ...options,
-  scenarios: all ? 'all' : 'client',
+  scenarios: isFullRun ? 'all' : 'client',
   cluster: { addressing: 'ports' },
 });

@@ -1,8 +1,8 @@
+import { runsAllOutages } from '@switchmaster/test-support/test-level';
 import { adapterConformance, type ConformanceCapabilities } from '@switchmaster/testing/conformance';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { describe, it } from 'vitest';
-import { outages } from '../../../test/extent.ts';
 import type { MoreOptions } from '../src/start.ts';
 import { harness, options } from './harness.ts';
 
@@ -22,8 +22,10 @@ function capabilitiesOf({ repeat, durable: waits }: Set): ConformanceCapabilitie
 }
 
 /** Each option on its own is played with the outages, and otherwise all of them at once. */
-const sets: readonly Set[] = outages ? each : [Object.assign({}, ...each) as Set];
-const libraries = outages ? { 'node-redis 6': redis, 'node-redis 5': redis5 } : { 'node-redis 6': redis };
+const sets: readonly Set[] = runsAllOutages ? each : [Object.assign({}, ...each) as Set];
+const libraries = runsAllOutages
+  ? { 'node-redis 6': redis, 'node-redis 5': redis5 }
+  : { 'node-redis 6': redis };
 
 for (const [name, library] of Object.entries(libraries)) {
   for (const set of sets) {

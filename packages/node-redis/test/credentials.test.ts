@@ -1,4 +1,5 @@
 import { createResolver, type Credentials, type Resolver } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   startCluster,
@@ -10,7 +11,6 @@ import {
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import type { Library } from '../src/start.ts';
 import { follow } from './harness.ts';
 
@@ -19,7 +19,7 @@ const libraries: [name: string, library: Library][] = [
   ['node-redis 5', redis5],
 ];
 
-describe.each(representatives(libraries))('%s: credentials that change', (_, library) => {
+describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, library) => {
   let cluster: Cluster;
   let resolver: Resolver;
   let current: Credentials = { username: 'app', password: 'first' };

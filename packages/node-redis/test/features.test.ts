@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import net from 'node:net';
 import { createResolver, type Resolver, type ResolverOptions } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   eventually,
   selfSignedCertificate,
@@ -14,8 +16,6 @@ import {
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterEach, beforeEach, describe, it, onTestFinished, vi } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
-import { isSince7 } from '../../../test/server.ts';
 import { createFollowingPool } from '../src/following.ts';
 import type { Library } from '../src/start.ts';
 import { follow } from './harness.ts';
@@ -28,7 +28,7 @@ const libraries: [name: string, library: Library][] = [
   ['node-redis 5', redis5],
 ];
 
-describe.each(representatives(libraries))('%s', (_, library) => {
+describe.each(clientsForLevel(libraries))('%s', (_, library) => {
   let cluster: Cluster;
   let resolver: Resolver;
   const clients: Client[] = [];
@@ -151,7 +151,7 @@ describe.each(representatives(libraries))('%s', (_, library) => {
   });
 
   it('channel, pattern and sharded subscriptions come back with their listeners', async ({ skip }) => {
-    skip(!isSince7, 'Sharded ones came with Redis 7.0.');
+    skip(!isRedis7OrLater, 'Sharded ones came with Redis 7.0.');
     const client = await connect();
     const subscriber = await client.duplicate().connect();
     clients.push(subscriber);

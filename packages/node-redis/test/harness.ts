@@ -1,11 +1,11 @@
 import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import type {
   ConformanceClient,
   ConformanceHarness,
   ConformanceOptions,
 } from '@switchmaster/testing/conformance';
 import type { createClient } from 'redis';
-import { all } from '../../../test/extent.ts';
 import { createFollowing } from '../src/following.ts';
 import type { Library } from '../src/start.ts';
 
@@ -27,7 +27,7 @@ export function follow(
 
 /** What the adapter is proven with once is not played again for each further client, unless all is asked for. */
 export const options: ConformanceOptions = {
-  scenarios: all ? 'all' : 'brief',
+  scenarios: isFullRun ? 'all' : 'brief',
   capabilities: { inFlight: 'rejected', refused: 'rejected' },
   report: (figures) =>
     process.env['SWITCHMASTER_FIGURES'] && process.stdout.write(`${JSON.stringify(figures)}\n`),

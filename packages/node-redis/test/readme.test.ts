@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
+import { parseExamples, runExample } from '@switchmaster/test-support/readme';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { examplesOf, runExample } from '../../../test/readme.ts';
 
-const examples = examplesOf(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 
 describe('the examples of the README run', () => {
   let cluster: Cluster;
@@ -16,7 +16,7 @@ describe('the examples of the README run', () => {
 
   test.each(examples)('$heading', async (example) => {
     const { sentinels } = cluster;
-    const { said } = await runExample(example, { from: import.meta.url, sentinels });
-    expect(said.filter((line) => example.promised.includes(line))).toEqual(example.promised);
+    const { output } = await runExample(example, { from: import.meta.url, sentinels });
+    expect(output.filter((line) => example.expectedOutput.includes(line))).toEqual(example.expectedOutput);
   });
 });

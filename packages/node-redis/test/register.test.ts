@@ -1,13 +1,13 @@
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
+import { ChildApp } from '@switchmaster/test-support/child-app';
 import { startCluster, startFakeSentinel, type Cluster } from '@switchmaster/testing';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { bundled } from '../../../test/bundled.ts';
-import { representatives } from '../../../test/extent.ts';
-import { Unchanged } from '../../../test/unchanged.ts';
 import { register } from '../src/register/index.ts';
 
-const registering = await bundled('packages/node-redis/src/register/index.ts');
+const registering = await bundleProgram('packages/node-redis/src/register/index.ts');
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 /** How it fares in failovers is in the tests of `packages/ioredis`, beside programs for other libraries. */
-test.each(representatives(['redis', 'redis5']))(
+test.each(clientsForLevel(['redis', 'redis5']))(
   'with one flag, createSentinel() of %s gives what it gave, and follows',
   async (LIBRARY) => {
     const { name, sentinels } = cluster;
@@ -26,12 +26,12 @@ test.each(representatives(['redis', 'redis5']))(
       masterPoolSize: 2,
     };
     const flags = ['--import', registering];
-    const program = new Unchanged(new URL('programs/features.mjs', import.meta.url), options, flags, {
+    const program = new ChildApp(new URL('programs/features.mjs', import.meta.url), options, flags, {
       LIBRARY,
     });
     const { host, port } = await cluster.master();
     const replica = cluster.nodes.find((node) => node.port !== port);
-    expect(await program.message()).toEqual({
+    expect(await program.nextMessage()).toEqual({
       early: 'OK',
       isSame: true,
       isReady: true,

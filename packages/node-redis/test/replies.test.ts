@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { createResolver } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { startCluster, until, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { representatives } from '../../../test/extent.ts';
 import { createFollowing } from '../src/following.ts';
 import type { Library } from '../src/start.ts';
 import { follow } from './harness.ts';
@@ -58,7 +58,7 @@ class Checked {
   }
 }
 
-describe.each(representatives(libraries))('%s', (name, library) => {
+describe.each(clientsForLevel(libraries))('%s', (name, library) => {
   it.each([2, 3] as const)(
     `no reply reaches the wrong caller through ${drops} drops at random moments (RESP %i)`,
     async (RESP) => {

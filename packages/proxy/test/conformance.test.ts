@@ -1,8 +1,8 @@
 import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { adapterConformance, type ConformanceHarness } from '@switchmaster/testing/conformance';
 import { Redis } from 'ioredis';
 import { describe, it } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { wrap } from '../../ioredis/test/wrap.ts';
 import { createProxy } from '../src/index.ts';
 import { portOf } from './support.ts';
@@ -22,6 +22,6 @@ const harness: ConformanceHarness<Resolver, SentinelSet> = {
 };
 
 adapterConformance({ describe, it }, harness, {
-  scenarios: all ? 'all' : 'brief',
+  scenarios: isFullRun ? 'all' : 'brief',
   capabilities: { refused: 'rejected', duplicate: false },
 });

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
+import { parseExamples, runExample, typeErrors } from '@switchmaster/test-support/readme';
 import { startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
-import { examplesOf, runExample, typeErrors } from '../../../test/readme.ts';
 
-const examples = examplesOf(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 const from = import.meta.url;
 
 it('the examples compile', async () => expect(await typeErrors(examples, { from })).toBe(''));
@@ -11,7 +11,7 @@ it('the examples compile', async () => expect(await typeErrors(examples, { from 
 it('the examples run', async () => {
   await using cluster = await startCluster();
   for (const example of examples) {
-    const { said } = await runExample(example, { from, sentinels: cluster.sentinels });
-    expect(said).toEqual(example.promised);
+    const { output } = await runExample(example, { from, sentinels: cluster.sentinels });
+    expect(output).toEqual(example.expectedOutput);
   }
 });

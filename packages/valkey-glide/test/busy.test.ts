@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { createResolver } from '@switchmaster/core';
+import { isFullRun, runsAllOutages } from '@switchmaster/test-support/test-level';
 import { startCluster, whileAwake, Writer } from '@switchmaster/testing';
 import { test } from 'vitest';
-import { all, outages } from '../../../test/extent.ts';
 import { createGlideClient } from '../src/index.ts';
 import './quiet.ts';
 
-const failovers = outages ? 30 : 1;
+const failovers = runsAllOutages ? 30 : 1;
 
-test.runIf(all)(
+test.runIf(isFullRun)(
   `${failovers} planned failovers lose and fail nothing with 500 commands in flight`,
   async () => {
     await using cluster = await startCluster({ replicas: 1 });
@@ -38,5 +38,5 @@ test.runIf(all)(
     for (let i = 0; i < failovers; i++) await whileAwake(failOver);
     client.close();
   },
-  outages ? 600_000 : 60_000,
+  runsAllOutages ? 600_000 : 60_000,
 );

@@ -1,10 +1,10 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { adapterConformance } from '@switchmaster/testing/conformance';
 import { describe, it } from 'vitest';
-import { all } from '../../../test/extent.ts';
 import { harness } from './harness.ts';
 
 adapterConformance({ describe, it }, harness, {
-  scenarios: all ? 'all' : 'brief',
+  scenarios: isFullRun ? 'all' : 'brief',
   capabilities: { inFlight: 'rejected', duplicate: false },
   report: (figures) =>
     process.env['SWITCHMASTER_FIGURES'] && process.stdout.write(`${JSON.stringify(figures)}\n`),

@@ -1,5 +1,7 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { runsAllOutages as withEach } from '@switchmaster/test-support/test-level';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
   type ClusterNode,
@@ -8,8 +10,6 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { outages as withEach } from '../../../../test/extent.ts';
-import { isSince7 } from '../../../../test/server.ts';
 import { openDeployment } from '../../src/deployment.ts';
 import { type Diagnosis, examine } from '../../src/doctor/examine.ts';
 import { headlineOf } from '../../src/doctor/headline.ts';
@@ -30,7 +30,7 @@ const allIsWell = { masters: 1, written: 'OK', kept: [keys, keys, keys] };
  * Somebody types exactly what the doctor says, in every outage and with everything else wrong as well. Afterwards all data is
  * there, there is one master, and writes go on.
  */
-describe.runIf(isSince7)('whoever follows the doctor', () => {
+describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', 'repl-timeout': '5' };

@@ -1,5 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isFullRun as withLongOnes } from '@switchmaster/test-support/test-level';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
   type ClusterNode,
@@ -11,8 +13,6 @@ import {
   until,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { all as withLongOnes } from '../../../../test/extent.ts';
-import { isSince7 } from '../../../../test/server.ts';
 import type { Diagnosis } from '../../src/doctor/examine.ts';
 import { withHandicap } from '../../src/switchover/leftovers.ts';
 import { Operator } from './operator.ts';
@@ -296,7 +296,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
   });
 });
 
-it.runIf(isSince7)(
+it.runIf(isRedis7OrLater)(
   'nodes lack the password of each other, sentinels may not reconfigure them, and one has a wrong password',
   async () => {
     // On a busy machine a replica that reconnects may hang in its synchronisation until the master drops it.

@@ -1,6 +1,6 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { all } from '../../../../test/extent.ts';
 import type { Decide } from './guard-agent.ts';
 import { guardHistories, playGuard } from './guard-history.ts';
 import { guardMutants } from './guard-mutants.ts';
@@ -19,7 +19,7 @@ const timeoutMs = 240_000;
 
 test(
   'the guard breaks no promise in histories of two guards, partitions and failing servers',
-  async () => expect(await search(all ? 150 : 50, 11)).toBeUndefined(),
+  async () => expect(await search(isFullRun ? 150 : 50, 11)).toBeUndefined(),
   timeoutMs,
 );
 

@@ -1,5 +1,5 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { describe, expect, test } from 'vitest';
-import { all } from '../../../../test/extent.ts';
 import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
 import { invariants } from './referee.ts';
@@ -7,8 +7,8 @@ import { invariants } from './referee.ts';
 describe('the model', () => {
   // `pnpm model` plays as many as it is asked to.
   test.each([
-    ['sentinel', all ? 300 : 100],
-    ['nonsense', all ? 1000 : 300],
+    ['sentinel', isFullRun ? 300 : 100],
+    ['nonsense', isFullRun ? 1000 : 300],
   ] as const)(
     'finds no broken promise: %s',
     async (kind, runs) => {

@@ -1,5 +1,5 @@
-/** The files that are played only with `pnpm test --long`, as `.ci/run` does: few tests, and half of the time. */
-export const long: readonly string[] = [
+/** Test files that run only with `pnpm test --long`, as in `.ci/run`. They take half of the total time. */
+export const slowTests: readonly string[] = [
   // Whole applications and programs.
   'apps/example/test/crash.test.ts',
   'apps/example/test/failover.test.ts',
@@ -19,7 +19,7 @@ export const long: readonly string[] = [
   'packages/node-redis/test/register.test.ts',
   'packages/proxy/test/far-sides.test.ts',
 
-  // The same proof with other versions and options.
+  // The same suites with other client versions and options.
   'packages/core/test/tls-cluster.test.ts',
   'packages/ioredis/test/conformance-ioredis5.test.ts',
   'packages/ioredis/test/conformance-iovalkey.test.ts',
@@ -29,7 +29,7 @@ export const long: readonly string[] = [
   'packages/node-redis/test/conformance-options.test.ts',
   'packages/node-redis/test/likeness.test.ts',
 
-  // Random searches, and large amounts.
+  // Randomized tests and large data.
   'packages/cache-manager/test/bulk.test.ts',
   'packages/cache-manager/test/failover.test.ts',
   'packages/core/src/wire/resp/decoder.fuzz.test.ts',
@@ -40,7 +40,7 @@ export const long: readonly string[] = [
   'packages/proxy/test/twins.test.ts',
   'packages/valkey-glide/test/twins.test.ts',
 
-  // The faults of the test kit itself, which most other files use.
+  // The test kit's own fault injection, which most other files exercise anyway.
   'packages/testing/src/cluster/cluster.test.ts',
   'packages/testing/src/cluster/network.test.ts',
 ];

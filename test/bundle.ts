@@ -8,13 +8,13 @@ import { afterAll } from 'vitest';
 const root: string = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * Bundles a program of this repository into plain JavaScript, which loads six times as fast as the sources. The bundle is
- * removed after all tests of the file, so call this outside of a test.
+ * Bundles a program of this repository into plain JavaScript, which loads six times faster than the sources. The bundle
+ * is removed after the last test of the file, so call this at the top level.
  *
- * @param source From the root: `packages/cli/src/bin.ts`.
- * @returns the path of the program
+ * @param source Path from the repository root, such as `packages/cli/src/bin.ts`.
+ * @returns the path of the bundle
  */
-export async function bundled(source: string): Promise<string> {
+export async function bundleProgram(source: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-program-'));
   afterAll(() => rm(folder, { recursive: true }));
   await Rolldown.build({
@@ -24,15 +24,15 @@ export async function bundled(source: string): Promise<string> {
     transform: { target: 'node20.19' },
     resolve: { conditionNames: ['@switchmaster/source', 'node', 'import'] },
     external: (id, _, isResolved) => isResolved && id.includes('/node_modules/'),
-    plugins: [placed],
+    plugins: [keepImportMetaUrl],
     output: { dir: folder, entryFileNames: 'program.mjs', chunkFileNames: '[name]-[hash].mjs' },
   });
   return join(folder, 'program.mjs');
 }
 
-/** Gives each source its own `import.meta.url` in the bundle. A program that a source starts is bundled as well. */
-const placed: Rolldown.Plugin = {
-  name: 'placed',
+/** Preserves each module's `import.meta.url`, and also bundles the programs that a module spawns by URL. */
+const keepImportMetaUrl: Rolldown.Plugin = {
+  name: 'keep-import-meta-url',
   transform: {
     filter: { code: 'import.meta.url' },
     handler(code, path) {
