@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { setting } from '@switchmaster/core';
 import type { Command } from 'commander';
-import { beginning, type Context } from '../src/context.ts';
+import { initialState, type Context } from '../src/context.ts';
 import { createProgram } from '../src/main.ts';
 
 const intro = `<!-- Made of the program's own help by "pnpm --filter switchmaster run manual". -->
@@ -98,6 +98,6 @@ const silent = { write: (): void => {} };
 const nowhere: Context = {
   ...{ stdin: Readable.from([]), stdout: silent, stderr: silent, env: {} },
   signal: new AbortController().signal,
-  unread: new AbortController().signal,
-  ...beginning,
+  stdoutClosed: new AbortController().signal,
+  ...initialState,
 };

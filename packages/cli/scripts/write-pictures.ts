@@ -4,7 +4,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { Readable, Writable } from 'node:stream';
 import { type Cluster, eventually, startCluster, until } from '@switchmaster/testing';
-import { beginning } from '../src/context.ts';
+import { initialState } from '../src/context.ts';
 import { run } from '../src/main.ts';
 import { drawTerminal } from './terminal-picture.ts';
 
@@ -61,8 +61,8 @@ function startProgram(command: string, columns: number): Running {
     stderr: process.stderr,
     env: { TERM: 'xterm-256color' },
     signal: abort.signal,
-    unread: new AbortController().signal,
-    ...beginning,
+    stdoutClosed: new AbortController().signal,
+    ...initialState,
   });
   return running;
 }

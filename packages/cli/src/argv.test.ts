@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { asInRedisCli } from './argv.ts';
+import { normalizeHelpFlag } from './argv.ts';
 
 it.each([
   ['doctor -h s1 -p 26379', 'doctor -h s1 -p 26379'],
@@ -8,5 +8,5 @@ it.each([
   ['-h', '-h'],
   ['complete -- doctor -h', 'complete -- doctor -h'],
 ])('%s is %s', (given, meant) => {
-  expect(asInRedisCli(given.split(' ')).join(' ')).toBe(meant);
+  expect(normalizeHelpFlag(given.split(' ')).join(' ')).toBe(meant);
 });

@@ -7,10 +7,10 @@ import { run } from './main.ts';
 import { printable } from './quote.ts';
 
 const interrupt = new AbortController();
-const unread = new AbortController();
+const stdoutClosed = new AbortController();
 // Each connection listens to these signals.
-setMaxListeners(0, interrupt.signal, unread.signal);
-const context = processContext(interrupt.signal, unread.signal);
+setMaxListeners(0, interrupt.signal, stdoutClosed.signal);
+const context = processContext(interrupt.signal, stdoutClosed.signal);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
     // Ctrl-C reaches the process twice where a package manager has started it.
@@ -20,12 +20,12 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
 }
 /** A service goes on when its log cannot be written. */
 const isService = ['guard', 'proxy'].includes(process.argv[2] ?? '');
-let isTold = false;
+let hasReported = false;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  unread.abort();
+  stdoutClosed.abort();
   // A closed pipe or terminal is no error. A full disk is one.
-  if (error.code === 'EPIPE' || error.code === 'EIO' || isTold) return;
-  isTold = true;
+  if (error.code === 'EPIPE' || error.code === 'EIO' || hasReported) return;
+  hasReported = true;
   process.stderr.write(`error: the result cannot be written: ${error.message}\n`);
   if (!isService) process.once('exit', (code) => (process.exitCode = code || exitCodes.failed));
 });

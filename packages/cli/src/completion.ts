@@ -1,6 +1,6 @@
 import tab from '@bomb.sh/tab/commander';
 import type { Command } from 'commander';
-import { continueNames, NamesOption } from './names-option.ts';
+import { completeNames, NamesOption } from './names-option.ts';
 
 const installation = `
 Examples:
@@ -14,14 +14,14 @@ Examples:
  */
 export function registerCompletion(program: Command): void {
   const completions = tab(program, { completionCommandName: 'completion' });
-  commandOf(program, 'completion')
+  findCommand(program, 'completion')
     ?.summary('print the script that completes command lines in a shell')
     .description('Prints the script that completes command lines of this program in a shell.')
     .addHelpText('after', installation);
   for (const command of program.commands) {
     for (const option of command.options.filter((one) => one instanceof NamesOption)) {
       completions.commands.get(command.name())?.option(option.name(), option.description, (offer) => {
-        const names = continueNames(wordOf(commandOf(program, 'complete')), option.known);
+        const names = completeNames(currentWord(findCommand(program, 'complete')), option.known);
         for (const { name, summary } of names) offer(name, summary);
       });
     }
@@ -29,10 +29,10 @@ export function registerCompletion(program: Command): void {
 }
 
 /** The word before the cursor, or what follows `--flag=` in it. */
-function wordOf(complete: Command | undefined): string {
+function currentWord(complete: Command | undefined): string {
   return (complete?.args.at(-1) ?? '').replace(/^-[^=]*=/, '');
 }
 
-function commandOf(program: Command, name: string): Command | undefined {
+function findCommand(program: Command, name: string): Command | undefined {
   return program.commands.find((command) => command.name() === name);
 }

@@ -15,13 +15,13 @@ export function requireConsent({ stdin }: Context, { yes }: Consent): void {
 
 /** Asks on the terminal before something is changed. A no is the result of the command. */
 export async function confirm(context: Context, output: Output, { yes }: Consent): Promise<boolean> {
-  if (yes === true || (await ask('Go on?', context))) return true;
+  if (yes === true || (await prompt('Go on?', context))) return true;
   output.json({ verdict: 'declined' });
   output.note('Nothing was done.');
   return false;
 }
 
-async function ask(question: string, { stdin, stderr, signal }: Context): Promise<boolean> {
+async function prompt(question: string, { stdin, stderr, signal }: Context): Promise<boolean> {
   stderr.write(`${question} [y/N] `);
   const lines = createInterface({ input: stdin });
   const interrupted = new AbortController();

@@ -18,7 +18,7 @@ export interface Context {
   /** Fires at Ctrl-C, SIGTERM and SIGHUP: end in order. A second signal ends the process at once. */
   readonly signal: AbortSignal;
   /** Fires when nobody reads stdout any more, as in `watch | head`. */
-  readonly unread: AbortSignal;
+  readonly stdoutClosed: AbortSignal;
   /** Set by the command that ran. */
   exitCode: ExitCode;
   /** Set by a command while it changes a deployment: no second signal ends the process then. */
@@ -29,13 +29,13 @@ export interface Context {
   translate: (message: string) => string;
 }
 
-export function processContext(signal: AbortSignal, unread: AbortSignal): Context {
+export function processContext(signal: AbortSignal, stdoutClosed: AbortSignal): Context {
   const { stdin, stdout, stderr, env } = process;
-  return { stdin, stdout, stderr, env, signal, unread, ...beginning };
+  return { stdin, stdout, stderr, env, signal, stdoutClosed, ...initialState };
 }
 
 /** The initial values of the fields that commands set. */
-export const beginning: Pick<Context, 'exitCode' | 'mustFinish' | 'hasSharedPassword' | 'translate'> = {
+export const initialState: Pick<Context, 'exitCode' | 'mustFinish' | 'hasSharedPassword' | 'translate'> = {
   exitCode: exitCodes.ok,
   mustFinish: false,
   hasSharedPassword: false,

@@ -11,7 +11,7 @@ import {
   type Servers,
 } from '@switchmaster/core';
 import type { ConnectionOptions } from './connection-options.ts';
-import { parseInfo, toAddress, toRow, toRows, toTexts } from './replies.ts';
+import { parseInfo, toAddress, toRow, toRows, toStrings } from './replies.ts';
 
 /** A sentinel or node, and the connection to it or why there is none. */
 export interface Member {
@@ -66,7 +66,7 @@ export async function openDeployment(options: ConnectionOptions, signal: AbortSi
 }
 
 /** Sends one command. An error reply is a value; a connection that breaks is thrown. */
-export async function ask(
+export async function query(
   connection: ServerConnection,
   ...command: readonly (string | number)[]
 ): Promise<Reply> {
@@ -86,17 +86,17 @@ async function findSentinels(
   open: Open,
 ): Promise<{ sentinels: Member[]; nodeAddresses: NodeAddress[] }> {
   const known = new Map<string, Member>();
-  const asked = new Set<string>();
+  const visited = new Set<string>();
   const ids = new Set<string>();
   const processes = new Set<string>();
   const nodes = new Map<string, NodeAddress>();
   let next: readonly NodeAddress[] = servers.sentinels;
   let named = false;
-  let refusal: Refusal | undefined;
+  let rejection: Rejection | undefined;
   while (next.length > 0) {
     const opened = await open('sentinel', unique(next));
-    for (const { address } of opened) asked.add(addressKey(address));
-    const found = await Promise.all(opened.map((member) => askAround(member, servers.name)));
+    for (const { address } of opened) visited.add(addressKey(address));
+    const found = await Promise.all(opened.map((member) => querySentinelView(member, servers.name)));
     const members = opened.map((member, i) => {
       const error = found[i]?.error;
       return error ? { ...member, connection: undefined, error } : member;
@@ -111,65 +111,65 @@ async function findSentinels(
     });
     named ||= found.some(({ masters }) => masters.length > 0);
     members.forEach(({ address }, i) => {
-      const reply = found[i]?.refusal;
-      if (reply) refusal ??= { address, reply };
+      const reply = found[i]?.rejection;
+      if (reply) rejection ??= { address, reply };
     });
     for (const address of found.flatMap(({ masters, replicas }) => [...masters, ...replicas]))
       if (nodes.size < maxMembers) nodes.set(addressKey(address), address);
     next = found
       .flatMap(({ peers }) => peers)
-      .filter(({ id, address }) => !ids.has(id) && !asked.has(addressKey(address)))
+      .filter(({ id, address }) => !ids.has(id) && !visited.has(addressKey(address)))
       .map(({ address }) => address)
-      .slice(0, Math.max(0, maxMembers - asked.size));
+      .slice(0, Math.max(0, maxMembers - visited.size));
   }
   const sentinels = [...known.values()];
-  if (!named) throw await whyNothing(sentinels, servers.name, refusal);
+  if (!named) throw await noMasterError(sentinels, servers.name, rejection);
   return { sentinels, nodeAddresses: [...nodes.values()] };
 }
 
 /** A server that answers with an error. */
-interface Refusal {
+interface Rejection {
   readonly address: NodeAddress;
   readonly reply: ReplyError;
 }
 
-interface Neighbours {
+interface SentinelView {
   /** Why there is no answer. */
   readonly error?: Error;
   readonly id: string | undefined;
   /** Tells two sentinels apart that share an id, as those do whose `sentinel.conf` was copied. */
   readonly process: string | undefined;
-  readonly refusal: ReplyError | undefined;
+  readonly rejection: ReplyError | undefined;
   readonly masters: readonly NodeAddress[];
   readonly replicas: readonly NodeAddress[];
   readonly peers: readonly { readonly id: string; readonly address: NodeAddress }[];
 }
 
-const silent: Neighbours = {
-  ...{ id: undefined, process: undefined, refusal: undefined },
+const emptyView: SentinelView = {
+  ...{ id: undefined, process: undefined, rejection: undefined },
   ...{ masters: [], replicas: [], peers: [] },
 };
 
 /** The servers that a sentinel names. Empty if the sentinel is unreachable or refuses. */
-async function askAround({ connection }: Member, name: string): Promise<Neighbours> {
-  if (!connection) return silent;
+async function querySentinelView({ connection }: Member, name: string): Promise<SentinelView> {
+  if (!connection) return emptyView;
   const replies = await Promise.all([
-    ask(connection, 'SENTINEL', 'MYID'),
-    ask(connection, 'INFO', 'server'),
-    ask(connection, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name),
-    ask(connection, 'SENTINEL', 'MASTER', name),
-    ask(connection, 'SENTINEL', 'REPLICAS', name),
-    ask(connection, 'SENTINEL', 'SENTINELS', name),
+    query(connection, 'SENTINEL', 'MYID'),
+    query(connection, 'INFO', 'server'),
+    query(connection, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name),
+    query(connection, 'SENTINEL', 'MASTER', name),
+    query(connection, 'SENTINEL', 'REPLICAS', name),
+    query(connection, 'SENTINEL', 'SENTINELS', name),
   ]).catch((error: unknown) => error as Error);
-  if (replies instanceof Error) return { ...silent, error: replies };
+  if (replies instanceof Error) return { ...emptyView, error: replies };
   const [id, info, address, master, replicas, peers] = replies;
-  const [host, port] = toTexts(address ?? null);
+  const [host, port] = toStrings(address ?? null);
   const row = toRow(master ?? null);
   const masters = [toAddress(host, port), toAddress(row.get('ip'), row.get('port'))];
   return {
     id: typeof id === 'string' ? id : undefined,
     process: typeof id === 'string' ? `${id} ${parseInfo(info ?? null).get('run_id')}` : undefined,
-    refusal: address instanceof ReplyError ? address : undefined,
+    rejection: address instanceof ReplyError ? address : undefined,
     masters: masters.filter((one) => one !== undefined),
     replicas: toRows(replicas ?? null).flatMap((one) => toAddress(one.get('ip'), one.get('port')) ?? []),
     peers: toRows(peers ?? null).flatMap((one) => {
@@ -188,7 +188,7 @@ export async function openMember(
 ): Promise<Member> {
   try {
     const connection = await servers.connect(kind, address, { signal });
-    const greeting = await ask(connection, 'PING');
+    const greeting = await query(connection, 'PING');
     if (greeting instanceof ReplyError && /max number of clients/i.test(greeting.message)) throw greeting;
     return { kind, address, connection, error: undefined };
   } catch (error) {
@@ -196,23 +196,23 @@ export async function openMember(
   }
 }
 
-async function whyNothing(
+async function noMasterError(
   sentinels: readonly Member[],
   name: string,
-  refusal: Refusal | undefined,
+  rejection: Rejection | undefined,
 ): Promise<Error> {
   const reached = sentinels.find(({ connection }) => connection);
   if (!reached) return sentinels.find(({ error }) => error)?.error ?? new Error('no sentinel was given');
-  if (refusal && /unknown command/i.test(refusal.reply.message)) {
-    const cure = "name the sentinels' port (26379 by default)";
-    const message = `${formatAddress(refusal.address)} is a Redis node and no sentinel; ${cure}`;
+  if (rejection && /unknown command/i.test(rejection.reply.message)) {
+    const hint = "name the sentinels' port (26379 by default)";
+    const message = `${formatAddress(rejection.address)} is a Redis node and no sentinel; ${hint}`;
     return new SwitchmasterError('PROTOCOL_ERROR', message);
   }
-  if (refusal) {
-    const cure = 'check `sentinel.username` and `sentinel.password`';
+  if (rejection) {
+    const hint = 'check `sentinel.username` and `sentinel.password`';
     return new SwitchmasterError(
       'AUTH_REFUSED',
-      `the sentinels refused us with ${refusal.reply.code}: ${cure}`,
+      `the sentinels refused us with ${rejection.reply.code}: ${hint}`,
     );
   }
   const rows = await reached.connection?.request('SENTINEL', 'MASTERS').catch(() => null);

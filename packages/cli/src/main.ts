@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { Command, CommanderError } from 'commander';
-import { asInRedisCli } from './argv.ts';
+import { normalizeHelpFlag } from './argv.ts';
 import { registerCompletion } from './completion.ts';
 import type { Context } from './context.ts';
 import { registerDoctor } from './doctor/command.ts';
@@ -13,7 +14,6 @@ import { registerProxy } from './proxy/command.ts';
 import { printable, printableJson } from './quote.ts';
 import { registerRepair } from './repair/command.ts';
 import { registerSwitchover } from './switchover/command.ts';
-import { version } from './version.ts';
 import { registerWatch } from './watch/command.ts';
 
 const epilogue = `
@@ -59,7 +59,7 @@ export function createProgram(context: Context): Command {
 /** Runs one command line. Never throws, and never ends the process. */
 export async function run(argv: readonly string[], context: Context): Promise<ExitCode> {
   try {
-    await createProgram(context).parseAsync(asInRedisCli(argv), { from: 'user' });
+    await createProgram(context).parseAsync(normalizeHelpFlag(argv), { from: 'user' });
     return context.exitCode;
   } catch (error) {
     const exitCode = exitCodeOf(error, context.signal);
@@ -73,3 +73,8 @@ export async function run(argv: readonly string[], context: Context): Promise<Ex
     return exitCode;
   }
 }
+
+// The same path from `src` and from `dist`.
+const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
+
+export const version: string = (JSON.parse(manifest) as { readonly version: string }).version;

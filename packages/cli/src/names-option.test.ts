@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { continueNames } from './names-option.ts';
+import { completeNames } from './names-option.ts';
 
 const known = ['quorum', 'tilt'].map((name) => ({ name, summary: '' }));
 
@@ -10,5 +10,5 @@ it.each<[string, string[]]>([
   ['tilt,q', ['tilt,quorum']],
   ['tilt,quorum,', []],
 ])('after %j a shell offers %j', (word, offered) => {
-  expect(continueNames(word, known).map(({ name }) => name)).toEqual(offered);
+  expect(completeNames(word, known).map(({ name }) => name)).toEqual(offered);
 });

@@ -17,7 +17,7 @@ export class NamesOption extends Option {
 }
 
 /** The completions of a word: the names before its last comma, and one more name. The shell filters them. */
-export function continueNames(word: string, known: readonly Named[]): Named[] {
+export function completeNames(word: string, known: readonly Named[]): Named[] {
   const typed = word.split(',').slice(0, -1);
   return known
     .filter(({ name }) => !typed.includes(name))

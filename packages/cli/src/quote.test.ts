@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { splitWords } from './connection/sentinel-conf.ts';
-import { literalPattern, printable, printableJson, quote } from './quote.ts';
+import { splitArgs } from './connection/sentinel-conf.ts';
+import { escapeGlob, printable, printableJson, quote } from './quote.ts';
 
 const hostile = [
   'mymaster',
@@ -24,7 +24,7 @@ describe('a text from outside', () => {
   });
 
   it.each(hostile)('is one word in redis-cli and in a configuration file: %j', (text) => {
-    expect(splitWords(`set ${quote(text, 'config')} end`)).toEqual(['set', text, 'end']);
+    expect(splitArgs(`set ${quote(text, 'config')} end`)).toEqual(['set', text, 'end']);
     expect(quote(text, 'redis-cli')).toBe(quote(text, 'config'));
   });
 
@@ -57,5 +57,5 @@ it.each([
   ['a*b[c]', 'a[*]b[[]c]'],
   ['back\\slash', 'back\\\\slash'],
 ])('as a pattern, %s is %s', (name, pattern) => {
-  expect(literalPattern(name)).toBe(pattern);
+  expect(escapeGlob(name)).toBe(pattern);
 });

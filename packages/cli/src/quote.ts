@@ -1,30 +1,30 @@
 /** The destination of an untrusted text. redis-cli and configuration files split words alike. */
-export type Place = 'shell' | 'redis-cli' | 'config' | 'terminal';
+export type QuoteTarget = 'shell' | 'redis-cli' | 'config' | 'terminal';
 
 /**
  * Escapes an untrusted text. It becomes one word for a shell, redis-cli or a configuration file. In a terminal, it
  * cannot move or hide other text.
  */
-export function quote(text: string, place: Place): string {
-  if (place === 'terminal') return text.replaceAll(unseen, codePoint);
-  const isSeen = text.search(unseen) === -1;
-  if (isSeen && plain[place].test(text)) return text;
-  if (place === 'shell')
-    return isSeen ? `'${text.replaceAll("'", String.raw`'\''`)}'` : `$'${escape(text, "'")}'`;
+export function quote(text: string, target: QuoteTarget): string {
+  if (target === 'terminal') return text.replaceAll(invisible, codePoint);
+  const isVisible = text.search(invisible) === -1;
+  if (isVisible && plain[target].test(text)) return text;
+  if (target === 'shell')
+    return isVisible ? `'${text.replaceAll("'", String.raw`'\''`)}'` : `$'${escape(text, "'")}'`;
   return `"${escape(text, '"')}"`;
 }
 
 /** Escapes lines for a terminal as `quote()` does, but keeps our colours. */
 export function printable(text: string): string {
   return text
-    .split(ours)
+    .split(colorOrNewline)
     .map((part, i) => (i % 2 === 1 ? part : quote(part, 'terminal')))
     .join('');
 }
 
 /** The same JSON, in characters that a terminal shows. */
 export function printableJson(json: string): string {
-  return json.replaceAll(unseen, (one) =>
+  return json.replaceAll(invisible, (one) =>
     [...Array(one.length).keys()]
       .map((i) => String.raw`\u${one.charCodeAt(i).toString(16).padStart(4, '0')}`)
       .join(''),
@@ -32,17 +32,17 @@ export function printableJson(json: string): string {
 }
 
 /** A name where a pattern is expected, as in `SENTINEL RESET`: it matches itself alone. Brackets survive a shell, too. */
-export function literalPattern(name: string): string {
+export function escapeGlob(name: string): string {
   return name.replaceAll(/[*?[]/g, '[$&]').replaceAll('\\', String.raw`\\`);
 }
 
 /** Characters that a terminal obeys or hides: controls, line ends, direction marks and zero-width characters. */
-const unseen =
+const invisible =
   /[\p{Cc}\p{Zl}\p{Zp}\u{AD}\u{61C}\u{180E}\u{200B}\u{200E}\u{200F}\u{202A}-\u{202E}\u{2060}-\u{206F}\u{FEFF}\u{E0000}-\u{E007F}]/gu;
 
 /** Line ends, and the colours of `picocolors`. */
 const sequence = '\u001B';
-const ours = new RegExp(`(\n|${sequence}\\[(?:[012]|22|3\\d|90)m)`);
+const colorOrNewline = new RegExp(`(\n|${sequence}\\[(?:[012]|22|3\\d|90)m)`);
 
 /** A word that needs no quotes. */
 const plain = { shell: /^[\w.:/@%+,=-]+$/, 'redis-cli': /^[^\s"'\\]+$/, config: /^[^\s"'\\]+$/ };
@@ -56,7 +56,7 @@ function codePoint(character: string): string {
 function escape(text: string, quotes: string): string {
   return text
     .replaceAll(/["'\\]/g, (one) => (one === quotes || one === '\\' ? `\\${one}` : one))
-    .replaceAll(unseen, (one) => [...new TextEncoder().encode(one)].map(byte).join(''));
+    .replaceAll(invisible, (one) => [...new TextEncoder().encode(one)].map(byte).join(''));
 }
 
 function byte(code: number): string {

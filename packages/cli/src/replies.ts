@@ -1,4 +1,4 @@
-import type { NodeAddress, Reply } from '@switchmaster/core';
+import type { Reply, NodeAddress } from '@switchmaster/core';
 
 /** Fields and values: a row of `SENTINEL REPLICAS`, `INFO`, `CONFIG GET`. */
 export type Row = ReadonlyMap<string, string>;
@@ -6,13 +6,13 @@ export type Row = ReadonlyMap<string, string>;
 /** Fields and values in turn. Empty where it is something else, such as an error reply. */
 export function toRow(reply: Reply): Row {
   const row = new Map<string, string>();
-  const texts = toTexts(reply);
-  for (let i = 0; i + 1 < texts.length; i += 2) row.set(texts[i] ?? '', texts[i + 1] ?? '');
+  const strings = toStrings(reply);
+  for (let i = 0; i + 1 < strings.length; i += 2) row.set(strings[i] ?? '', strings[i + 1] ?? '');
   return row;
 }
 
 /** A list of scalars; anything else in it is an empty text. */
-export function toTexts(reply: Reply): string[] {
+export function toStrings(reply: Reply): string[] {
   if (!Array.isArray(reply)) return [];
   return reply.map((one) => (one === null || typeof one === 'object' ? '' : String(one)));
 }
@@ -48,4 +48,11 @@ export function toAddress(host: string | undefined, port: string | undefined): N
 export function toNumber(text: string | undefined): number | undefined {
   const number = text === undefined || text === '' ? Number.NaN : Number(text);
   return Number.isFinite(number) ? number : undefined;
+}
+
+/** One row for each connection, of `CLIENT LIST`. */
+export function clientRows(clients: Reply): Row[] {
+  if (typeof clients !== 'string') return [];
+  const lines = clients.split('\n').filter((line) => line !== '');
+  return lines.map((line) => parseFields(line.replaceAll(' ', ',')));
 }

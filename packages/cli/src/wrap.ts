@@ -1,5 +1,5 @@
 /** A list with a dash before each text. */
-export function listLines(texts: readonly string[], width: number): string[] {
+export function bulletList(texts: readonly string[], width: number): string[] {
   return texts.flatMap((text) => wrap(text, width - 4).map((line, i) => `  ${i === 0 ? '-' : ' '} ${line}`));
 }
 

@@ -1,9 +1,9 @@
 import { type Cluster, startCluster, startFakeNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { leaveNothingBehind } from './doctor-support.ts';
+import { assertNoLeaks } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 let cluster: Cluster;
 let flags: string[];

@@ -1,9 +1,9 @@
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findings, leaveNothingBehind, of, titles } from './doctor-support.ts';
+import { findings, assertNoLeaks, ofRule, titles } from './doctor-support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /* Faults that come one after the other, on one deployment; the last ones are not mended. */
 let cluster: Cluster;
@@ -31,11 +31,11 @@ describe('replication', () => {
     await one?.command('CONFIG', 'SET', 'masterauth', 'wrong');
     await one?.command('CLIENT', 'KILL', 'TYPE', 'master');
     await eventually(async () =>
-      expect(of('replica-link', await findings(cluster))).toMatchObject([
+      expect(ofRule('replica-link', await findings(cluster))).toMatchObject([
         { severity: 'warning', about: [one?.address] },
       ]),
     );
-    const [denied] = of('server-rights', await findings(cluster));
+    const [denied] = ofRule('server-rights', await findings(cluster));
     const told = isRedis7OrLater ? "The user 'nobody' of its replicas may not run" : '';
     expect(denied?.what ?? '').toContain(told);
     await one?.command('CONFIG', 'SET', 'masteruser', '');
@@ -50,7 +50,7 @@ describe('replication', () => {
       const megabyte = 'x'.repeat(1024 * 1024);
       for (let i = 0; i < 12; i++) await master.command('SET', `large-${i}`, megabyte);
       await eventually(async () => {
-        const [finding] = of('replica-lag', await findings(cluster));
+        const [finding] = ofRule('replica-lag', await findings(cluster));
         expect(finding?.severity).toBe('warning');
         // On a busy machine the other one may be late as well.
         expect(finding?.about).toContain(one?.address);
@@ -71,7 +71,7 @@ describe('addresses', () => {
 
   it('an announced address that the sentinels reach and we do not, of a replica, the master, a sentinel', async () => {
     const found = async (address = ''): Promise<unknown[]> =>
-      of('unreachable-address', await findings(cluster, { mapAddress: elsewhere(address) }));
+      ofRule('unreachable-address', await findings(cluster, { mapAddress: elsewhere(address) }));
     expect(await found(replicas[0]?.address)).toMatchObject([
       { severity: 'warning', about: [replicas[0]?.address] },
     ]);
@@ -92,7 +92,7 @@ describe('addresses', () => {
             : elsewhere(first?.address ?? '')(address),
       },
     );
-    expect(of('unreachable-address', found)).toMatchObject([
+    expect(ofRule('unreachable-address', found)).toMatchObject([
       { severity: 'warning', about: [first?.address] },
     ]);
   });
@@ -101,7 +101,7 @@ describe('addresses', () => {
     const [one] = replicas;
     await cluster.kill(one?.address ?? '');
     await eventually(async () =>
-      expect(of('node-down', await findings(cluster))).toMatchObject([
+      expect(ofRule('node-down', await findings(cluster))).toMatchObject([
         { severity: 'warning', about: [one?.address] },
       ]),
     );
@@ -117,7 +117,7 @@ describe('failovers', () => {
       expect(titles(await findings(cluster))).toContain('warning failover-under-way'),
     );
     await cluster.masterAfter(master);
-    expect(of('stale-master', await findings(cluster))).toMatchObject([
+    expect(ofRule('stale-master', await findings(cluster))).toMatchObject([
       { severity: 'problem', about: [master.address] },
     ]);
     master = await cluster.master();
@@ -129,10 +129,10 @@ describe('failovers', () => {
     await eventually(async () => {
       await cluster.sentinelCommand(2, 'SENTINEL', 'REMOVE', cluster.name);
       await cluster.sentinelCommand(2, 'SENTINEL', 'MONITOR', cluster.name, master.host, master.port, 2);
-      const found = of('config-epoch', await findings(cluster));
+      const found = ofRule('config-epoch', await findings(cluster));
       expect(found).toMatchObject([{ severity: 'warning', about: [address] }]);
     });
-    await eventually(async () => expect(of('config-epoch', await findings(cluster))).toEqual([]));
+    await eventually(async () => expect(ofRule('config-epoch', await findings(cluster))).toEqual([]));
   });
 });
 
@@ -145,23 +145,25 @@ describe('sentinels', () => {
       // In place of two seconds, any time is long.
       await debug('TILT-TRIGGER', 1);
       await eventually(async () =>
-        expect(of('tilt', await findings(cluster))).toMatchObject([
+        expect(ofRule('tilt', await findings(cluster))).toMatchObject([
           { severity: 'problem', about: [cluster.sentinelHandles[2]?.address] },
         ]),
       );
       await debug('TILT-TRIGGER', 2000);
       // In place of 30 seconds.
       await debug('TILT-PERIOD', 100);
-      await eventually(async () => expect(of('tilt', await findings(cluster))).toEqual([]));
+      await eventually(async () => expect(ofRule('tilt', await findings(cluster))).toEqual([]));
     },
   );
 
   it('an even number of them, and one that is gone and still counted', async () => {
     const extra = await cluster.addSentinel();
-    expect(of('sentinel-count', await findings(cluster))).toMatchObject([{ severity: 'note' }]);
+    expect(ofRule('sentinel-count', await findings(cluster))).toMatchObject([{ severity: 'note' }]);
     await cluster.stopSentinel(extra.address);
     await eventually(async () =>
-      expect(of('leftover-sentinel', await findings(cluster))).toMatchObject([{ about: [extra.address] }]),
+      expect(ofRule('leftover-sentinel', await findings(cluster))).toMatchObject([
+        { about: [extra.address] },
+      ]),
     );
   });
 
@@ -170,8 +172,8 @@ describe('sentinels', () => {
     await cluster.stopSentinel(2);
     await eventually(async () => {
       const found = await findings(cluster);
-      expect(of('quorum', found)).toMatchObject([{ severity: 'problem' }]);
-      expect(of('ckquorum', found)).toMatchObject([{ about: [cluster.sentinelHandles[0]?.address] }]);
+      expect(ofRule('quorum', found)).toMatchObject([{ severity: 'problem' }]);
+      expect(ofRule('ckquorum', found)).toMatchObject([{ about: [cluster.sentinelHandles[0]?.address] }]);
     });
   });
 });

@@ -2,12 +2,12 @@ import { expectNoLeaks, snapshotHandles, type Cluster, type HandleCounts } from 
 import { afterAll, beforeAll } from 'vitest';
 import type { ConnectionOptions } from '../src/connection-options.ts';
 import { openDeployment } from '../src/deployment.ts';
-import { examine, type Diagnosis } from '../src/doctor/examine.ts';
-import type { Survey } from '../src/doctor/survey.ts';
-import { takeSurvey } from '../src/doctor/take-survey.ts';
+import { runRules, type Diagnosis } from '../src/doctor/run-rules.ts';
+import type { Snapshot } from '../src/doctor/snapshot.ts';
+import { collectSnapshot } from '../src/doctor/collect.ts';
 
 /** To be called first in a file: nothing may be left when its tests are over. */
-export function leaveNothingBehind(): void {
+export function assertNoLeaks(): void {
   let before: HandleCounts;
   beforeAll(() => {
     before = snapshotHandles();
@@ -32,10 +32,10 @@ export function optionsFor(
   };
 }
 
-export async function survey(options: ConnectionOptions): Promise<Survey> {
+export async function takeSnapshot(options: ConnectionOptions): Promise<Snapshot> {
   const { signal } = new AbortController();
   using deployment = await openDeployment(options, signal);
-  return await takeSurvey(deployment, signal);
+  return await collectSnapshot(deployment, signal);
 }
 
 /** What all rules together find. */
@@ -43,7 +43,7 @@ export async function findings(
   cluster: Pick<Cluster, 'name' | 'sentinels'>,
   more?: Partial<ConnectionOptions>,
 ): Promise<Diagnosis[]> {
-  return examine(await survey(optionsFor(cluster, more)));
+  return runRules(await takeSnapshot(optionsFor(cluster, more)));
 }
 
 /** `severity rule` of each finding, which is what most tests are about. */
@@ -52,6 +52,6 @@ export function titles(found: readonly Diagnosis[]): string[] {
 }
 
 /** What one rule finds. */
-export function of(rule: string, found: readonly Diagnosis[]): Diagnosis[] {
+export function ofRule(rule: string, found: readonly Diagnosis[]): Diagnosis[] {
   return found.filter((one) => one.rule === rule);
 }

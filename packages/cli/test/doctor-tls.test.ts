@@ -9,11 +9,11 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { examine } from '../src/doctor/examine.ts';
-import type { Survey } from '../src/doctor/survey.ts';
-import { findings, leaveNothingBehind, of, optionsFor, survey } from './doctor-support.ts';
+import { runRules } from '../src/doctor/run-rules.ts';
+import type { Snapshot } from '../src/doctor/snapshot.ts';
+import { findings, assertNoLeaks, ofRule, optionsFor, takeSnapshot } from './doctor-support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const authority = selfSignedCertificate({ hosts: ['redis.example'] });
 let cluster: Cluster;
@@ -28,7 +28,7 @@ const careless = new Set(['min-replicas', 'persistence', 'single-host']);
 const trusting = { ca: authority.ca, servername: 'redis.example' };
 
 it('certificates that are made out to another name than the announced address', async () => {
-  const told = of(
+  const told = ofRule(
     'certificate-name',
     await findings(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }),
   );
@@ -39,14 +39,14 @@ it('certificates that are made out to another name than the announced address', 
 
 it('certificates that are not accepted', async () => {
   const strict = { sentinel: { tls: trusting }, node: { tls: { ca: authority.ca } } };
-  const rejected = of('certificate-name', await findings(cluster, strict)).filter(
+  const rejected = ofRule('certificate-name', await findings(cluster, strict)).filter(
     ({ severity }) => severity === 'problem',
   );
   expect(rejected).toHaveLength(2);
 });
 
-const asked = (): Promise<Survey> =>
-  survey(optionsFor(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }));
+const asked = (): Promise<Snapshot> =>
+  takeSnapshot(optionsFor(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }));
 const day = 24 * 60 * 60 * 1000;
 
 it('a certificate that has expired, or soon will: a new one that names the announced address mends both', async () => {
@@ -59,15 +59,15 @@ it('a certificate that has expired, or soon will: a new one that names the annou
     await node?.command('CONFIG', 'SET', 'tls-cert-file', cert);
   };
   await renew({ hosts: ['redis.example'], expired: true });
-  const [finding] = of('certificate-expiry', examine(await asked()));
+  const [finding] = ofRule('certificate-expiry', runRules(await asked()));
   expect(finding).toMatchObject({ severity: 'problem', about: [node?.address] });
   expect(finding?.todo).toContain('CONFIG SET tls-cert-file with the path that it has');
 
   await renew({});
   const renewed = await asked();
-  expect(of('certificate-expiry', examine(renewed))).toEqual([]);
+  expect(ofRule('certificate-expiry', runRules(renewed))).toEqual([]);
   const validUntil = Math.min(...renewed.sentinels.map((one) => one.certificate?.validUntil ?? 0));
-  const soon = of('certificate-expiry', examine({ ...renewed, at: validUntil - 20 * day }));
+  const soon = ofRule('certificate-expiry', runRules({ ...renewed, at: validUntil - 20 * day }));
   expect(soon.map(({ severity }) => severity)).toContain('warning');
   expect(soon.at(-1)?.todo).toContain('start the sentinel again');
 

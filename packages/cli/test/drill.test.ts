@@ -6,9 +6,9 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { load } from '../src/drill/clients/load.ts';
-import { Keys } from '../src/drill/keys.ts';
-import { cli, flagsOf, setPace } from './switchover-support.ts';
+import { loadOptional } from '../src/drill/clients/load.ts';
+import { DrillKeys } from '../src/drill/keys.ts';
+import { cli, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
@@ -18,7 +18,7 @@ describe('a drill', () => {
   beforeAll(async () => {
     cluster = await startCluster();
     // An old master is demoted after four periods of publishing, which are eight seconds by default.
-    await setPace(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
+    await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
     const master = await cluster.master();
     await master.command('SET', 'theirs', 'value');
   });
@@ -118,17 +118,19 @@ describe('a drill', () => {
 });
 
 test('a key outside the prefix is not written', () => {
-  const keys = new Keys('ours:1:');
-  keys.note('ours:1:7');
-  expect(() => keys.note('ours:7')).toThrow('ours:7 does not begin with ours:1:');
+  const keys = new DrillKeys('ours:1:');
+  keys.track('ours:1:7');
+  expect(() => keys.track('ours:7')).toThrow('ours:7 does not begin with ours:1:');
   expect(keys.count).toBe(1);
 });
 
 test('a client whose package is not installed says which one, and how to get it', async () => {
   const missing = (): Promise<never> =>
     Promise.reject(Object.assign(new Error('Cannot find package'), { code: 'ERR_MODULE_NOT_FOUND' }));
-  await expect(load('no-such-redis', missing, '/somewhere')).rejects.toThrow(
+  await expect(loadOptional('no-such-redis', missing, '/somewhere')).rejects.toThrow(
     '--client: no-such-redis is not installed; run "npm install no-such-redis" in /somewhere',
   );
-  await expect(load('no-such-redis', () => Promise.resolve('own'), '/somewhere')).resolves.toBe('own');
+  await expect(loadOptional('no-such-redis', () => Promise.resolve('own'), '/somewhere')).resolves.toBe(
+    'own',
+  );
 });

@@ -50,7 +50,7 @@ describe('guard', () => {
     };
     const { exitCode, stdout } = await cli(['guard', '--json', '--status', '0', ...flagsOf(cluster)], {
       signal: abort.signal,
-      unread: AbortSignal.abort(),
+      stdoutClosed: AbortSignal.abort(),
       onOutput: (text) => {
         if (text.includes('"type":"switch"') && text.includes('"type":"listening"'))
           killed ??= cluster.kill(old);

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Cluster, connectRedis, eventually, type Reply, serverBinary } from '@switchmaster/testing';
-import { setPace } from './switchover-support.ts';
+import { setInfoPeriod } from './switchover-support.ts';
 
 type Command = (...command: readonly [string, ...(string | number)[]]) => Promise<Reply>;
 
@@ -39,7 +39,7 @@ export class OtherHosts implements AsyncDisposable {
       `sentinel announce-ip ${host}`,
     ];
     const command = await this.#start(host, sentinels[0]?.port ?? 0, lines, '--sentinel');
-    await setPace([{ command }], 'PUBLISH-PERIOD', 100);
+    await setInfoPeriod([{ command }], 'PUBLISH-PERIOD', 100);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

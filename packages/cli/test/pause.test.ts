@@ -7,11 +7,11 @@ import {
   startCluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Journal } from '../src/guard/journal.ts';
-import { Rounds } from '../src/guard/rounds.ts';
+import { GuardLog } from '../src/guard/log.ts';
+import { SettingsPoller } from '../src/guard/poller.ts';
 import { createOutput } from '../src/output.ts';
 import { aContext } from './program.ts';
-import { cli, flagsOf, setPace } from './switchover-support.ts';
+import { cli, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
@@ -21,7 +21,7 @@ describe('a pause of the sentinels', () => {
   beforeAll(async () => {
     cluster = await startCluster({ downAfterMs: 1000, replicas: 1, proxied: true });
     // Otherwise a sentinel keeps each connection for 15 s.
-    await setPace(cluster.sentinelHandles, 'MIN-LINK-RECONNECT-PERIOD', 500);
+    await setInfoPeriod(cluster.sentinelHandles, 'MIN-LINK-RECONNECT-PERIOD', 500);
   });
   afterAll(() => cluster.stop());
 
@@ -74,15 +74,15 @@ describe('a pause of the sentinels', () => {
     await using resolver = createResolver({ name, sentinels });
     await resolver.master();
     const { context, written } = aContext();
-    const journal = new Journal(resolver, createOutput(context, {}));
-    const rounds = new Rounds(createServers({ name, sentinels }), resolver, journal, false);
+    const journal = new GuardLog(resolver, createOutput(context, {}));
+    const rounds = new SettingsPoller(createServers({ name, sentinels }), resolver, journal, false);
     const lengthMs = 30 * 60_000;
     for (const [at, expected] of [
       [0, '1800100'],
       [lengthMs - 1, '1800100'],
       [lengthMs, '1000'],
     ] as const) {
-      await rounds.go(at);
+      await rounds.poll(at);
       expect(await downAfter()).toEqual(Array(3).fill(expected));
     }
     expect(written.stdout).toContain('the pause is over');

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { beginning, type Context } from '../src/context.ts';
+import { initialState, type Context } from '../src/context.ts';
 import type { ExitCode } from '../src/exit-code.ts';
 import { run } from '../src/main.ts';
 
@@ -18,8 +18,8 @@ export function aContext(more: Partial<Context> = {}): { context: Context; writt
     stderr: { write: (text) => (written.stderr += text) },
     env: {},
     signal: new AbortController().signal,
-    unread: new AbortController().signal,
-    ...beginning,
+    stdoutClosed: new AbortController().signal,
+    ...initialState,
     ...more,
   };
   return { context, written };

@@ -5,10 +5,10 @@ import { type Cluster, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../src/exit-code.ts';
 import { createProgram } from '../src/main.ts';
-import { leaveNothingBehind } from './doctor-support.ts';
+import { assertNoLeaks } from './doctor-support.ts';
 import { aContext, runProgram } from './program.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const readme = await readFile(new URL('../README.md', import.meta.url), 'utf8');
 const manual = await readFile(new URL('../../../docs/cli.md', import.meta.url), 'utf8');

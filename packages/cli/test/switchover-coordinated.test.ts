@@ -8,9 +8,9 @@ import {
   startFakeSentinel,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { askForFailover } from '../src/switchover/promotion.ts';
-import { Scene } from '../src/switchover/scene.ts';
-import { askOften, cli, flagsOf, Load, priorities, switchover } from './switchover-support.ts';
+import { requestFailover } from '../src/switchover/promotion.ts';
+import { SwitchoverContext } from '../src/switchover/context.ts';
+import { pollOften, cli, flagsOf, Load, priorities, switchover } from './switchover-support.ts';
 
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
@@ -37,15 +37,15 @@ describe('a sentinel is asked', () => {
       },
       ...{ sentinels: [{ host, port }], coordinated, forgetful: [] },
     };
-    using scene = new Scene(servers, plan, limits);
+    using scene = new SwitchoverContext(servers, plan, limits);
     sentinel.reply('sentinel failover', () => '+OK\r\n');
-    await askForFailover(scene.leader, scene);
+    await requestFailover(scene.leader, scene);
     sentinel.reply('sentinel failover', () => '-NOGOODPRIMARY Primary does not support it\r\n');
-    await expect(askForFailover(scene.leader, scene)).rejects.toThrow('NOGOODPRIMARY');
+    await expect(requestFailover(scene.leader, scene)).rejects.toThrow('NOGOODPRIMARY');
     const asked = sentinel.received.filter(({ text }) => text.startsWith('SENTINEL FAILOVER'));
     expect(asked.map(({ text }) => text)).toEqual([expected, expected]);
     // Where it was refused there is nothing to call off.
-    expect(scene.facts.leaders).toEqual([scene.leader]);
+    expect(scene.progress.leaders).toEqual([scene.leader]);
   });
 });
 
@@ -53,7 +53,7 @@ describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which n
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ downAfterMs: 3000 });
-    await askOften(cluster);
+    await pollOften(cluster);
   });
   afterAll(() => cluster.stop());
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeFacts, SentinelFacts, Survey } from '../src/doctor/survey.ts';
-import { longestPause } from '../src/switchover/pause.ts';
-import { decide, type Plan, type Wish } from '../src/switchover/plan.ts';
-import { aNode, aSentinel, healthySurvey, masterRow, replicaRow, row } from './healthy-survey.ts';
+import type { NodeSnapshot, SentinelSnapshot, Snapshot } from '../src/doctor/snapshot.ts';
+import { effectiveMaxPause } from '../src/switchover/pause.ts';
+import { decide, type Plan, type SwitchoverOptions } from '../src/switchover/plan.ts';
+import { aNode, aSentinel, healthySnapshot, masterRow, replicaRow, row } from './healthy-snapshot.ts';
 
-const wish: Wish = { to: undefined, maxLagBytes: 1000, coordinated: false };
+const wish: SwitchoverOptions = { to: undefined, maxLagBytes: 1000, coordinated: false };
 const master = { host: '10.0.0.1', port: 6379 };
 const first = { host: '10.0.0.2', port: 6379 };
 const second = { host: '10.0.0.3', port: 6379 };
@@ -12,30 +12,33 @@ const second = { host: '10.0.0.3', port: 6379 };
 function aReplica(
   host: string,
   info: Readonly<Record<string, string | number>> = {},
-  more: Partial<NodeFacts> = {},
-): NodeFacts {
+  more: Partial<NodeSnapshot> = {},
+): NodeSnapshot {
   const usual = { master_link_status: 'up', slave_priority: 100, slave_repl_offset: 5000 };
   return aNode(host, { info: row({ ...usual, ...info }), ...more });
 }
 
-const healthy: readonly NodeFacts[] = [aNode('10.0.0.1'), aReplica('10.0.0.2'), aReplica('10.0.0.3')];
+const healthy: readonly NodeSnapshot[] = [aNode('10.0.0.1'), aReplica('10.0.0.2'), aReplica('10.0.0.3')];
 
-function surveyWith(nodes: readonly NodeFacts[] = healthy, sentinels?: readonly SentinelFacts[]): Survey {
-  return healthySurvey({ nodes, ...(sentinels && { sentinels }) });
+function surveyWith(
+  nodes: readonly NodeSnapshot[] = healthy,
+  sentinels?: readonly SentinelSnapshot[],
+): Snapshot {
+  return healthySnapshot({ nodes, ...(sentinels && { sentinels }) });
 }
 
-function withFirst(info: Readonly<Record<string, string | number>>, more?: Partial<NodeFacts>): Survey {
+function withFirst(info: Readonly<Record<string, string | number>>, more?: Partial<NodeSnapshot>): Snapshot {
   return surveyWith([aNode('10.0.0.1'), aReplica('10.0.0.2', info, more), aReplica('10.0.0.3')]);
 }
 
-function all(more: Partial<SentinelFacts>): SentinelFacts[] {
+function all(more: Partial<SentinelSnapshot>): SentinelSnapshot[] {
   return [1, 2, 3].map((number) => aSentinel(number, more));
 }
 
 const down = { reason: 'unreachable', message: 'no connection' } as const;
 
 describe('a plan', () => {
-  const rows: readonly [what: string, survey: Survey, wish: Wish, plan: Partial<Plan>][] = [
+  const rows: readonly [what: string, snapshot: Snapshot, wish: SwitchoverOptions, plan: Partial<Plan>][] = [
     [
       'puts the candidate before a rival of the same priority',
       surveyWith(),
@@ -63,7 +66,7 @@ describe('a plan', () => {
     ],
     [
       'leaves out who is down',
-      withFirst({}, { trouble: down }),
+      withFirst({}, { failure: down }),
       wish,
       { candidate: second, preferences: [] },
     ],
@@ -132,13 +135,18 @@ describe('a plan', () => {
     ],
   ];
 
-  test.each(rows)('%s', (_, survey, wanted, plan) => {
-    expect(decide(survey, wanted)).toMatchObject({ kind: 'go', plan });
+  test.each(rows)('%s', (_, snapshot, wanted, plan) => {
+    expect(decide(snapshot, wanted)).toMatchObject({ kind: 'go', plan });
   });
 });
 
 describe('a switchover is not safe', () => {
-  const rows: readonly [when: string, survey: Survey, wish: Wish, reasons: readonly string[]][] = [
+  const rows: readonly [
+    when: string,
+    snapshot: Snapshot,
+    wish: SwitchoverOptions,
+    reasons: readonly string[],
+  ][] = [
     ['to the master', surveyWith(), { ...wish, to: master }, ['10.0.0.1:6379 is the master already']],
     [
       'to a stranger',
@@ -242,14 +250,14 @@ describe('a switchover is not safe', () => {
       'without a majority of the sentinels',
       surveyWith(healthy, [
         aSentinel(1),
-        ...[2, 3].map((n) => aSentinel(n, { trouble: down, masterAddress: undefined })),
+        ...[2, 3].map((n) => aSentinel(n, { failure: down, masterAddress: undefined })),
       ]),
       wish,
       ['only 1 of 3 sentinels answer, which is no majority'],
     ],
     [
       'without a quorum',
-      surveyWith(healthy, all({ quorumTrouble: 'NOQUORUM 1 usable Sentinels' })),
+      surveyWith(healthy, all({ quorumError: 'NOQUORUM 1 usable Sentinels' })),
       wish,
       ['no sentinel can lead a failover: NOQUORUM 1 usable Sentinels'],
     ],
@@ -300,8 +308,8 @@ describe('a switchover is not safe', () => {
     ],
   ];
 
-  test.each(rows)('%s', (_, survey, wanted, reasons) => {
-    expect(decide(survey, wanted)).toEqual({ kind: 'stop', reasons });
+  test.each(rows)('%s', (_, snapshot, wanted, reasons) => {
+    expect(decide(snapshot, wanted)).toEqual({ kind: 'stop', reasons });
   });
 });
 
@@ -312,6 +320,6 @@ test.each([
 ])(
   'of %d ms for the pause, with down-after-milliseconds %d, %d are used',
   (wantedMs, downAfterMs, expected) => {
-    expect(longestPause(wantedMs, downAfterMs)).toBe(expected);
+    expect(effectiveMaxPause(wantedMs, downAfterMs)).toBe(expected);
   },
 );

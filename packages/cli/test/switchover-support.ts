@@ -9,7 +9,7 @@ import { run } from '../src/main.ts';
 import { aContext } from './program.ts';
 
 /** What a run of the program left. */
-export interface Ran {
+export interface CliResult {
   readonly exitCode: ExitCode;
   readonly stdout: string;
   readonly stderr: string;
@@ -21,16 +21,16 @@ export async function cli(
   options: {
     readonly signal?: AbortSignal;
     /** Fires when nobody reads stdout any more. */
-    readonly unread?: AbortSignal;
+    readonly stdoutClosed?: AbortSignal;
     readonly env?: Context['env'];
     /** Hears all of stdout so far, at each piece. */
     readonly onOutput?: (soFar: string) => void;
   } = {},
-): Promise<Ran> {
+): Promise<CliResult> {
   const { context, written } = aContext({
     env: options.env ?? {},
     ...(options.signal && { signal: options.signal }),
-    ...(options.unread && { unread: options.unread }),
+    ...(options.stdoutClosed && { stdoutClosed: options.stdoutClosed }),
   });
   const stdout = {
     write: (piece: string): void => {
@@ -116,7 +116,7 @@ export interface Server {
 }
 
 /** Changes how often sentinels do something, such as `INFO-PERIOD 500`. Before Redis 7.0 they keep their own pace. */
-export async function setPace(
+export async function setInfoPeriod(
   sentinels: readonly Server[],
   ...settings: readonly (string | number)[]
 ): Promise<void> {
@@ -125,8 +125,8 @@ export async function setPace(
 }
 
 /** Replicas are asked for `INFO` often, so that a new priority is seen at once. */
-export async function askOften(cluster: Cluster): Promise<void> {
-  await setPace(cluster.sentinelHandles, 'INFO-PERIOD', 500);
+export async function pollOften(cluster: Cluster): Promise<void> {
+  await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500);
 }
 
 /** What `--json` prints. */

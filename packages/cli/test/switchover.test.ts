@@ -1,6 +1,6 @@
 import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { askOften, cli, flagsOf, Load, priorities, stepsOf, switchover } from './switchover-support.ts';
+import { pollOften, cli, flagsOf, Load, priorities, stepsOf, switchover } from './switchover-support.ts';
 
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
@@ -9,7 +9,7 @@ describe('a switchover', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ downAfterMs: 3000 });
-    await askOften(cluster);
+    await pollOften(cluster);
   });
   afterAll(() => cluster.stop());
 
@@ -113,7 +113,7 @@ describe('a switchover to a replica that does not catch up', () => {
   beforeAll(async () => {
     // Sentinels greet the replica by PUBLISH, which waits there as well, and take it for down after this time.
     cluster = await startCluster({ replicas: 1, downAfterMs: 30_000 });
-    await askOften(cluster);
+    await pollOften(cluster);
   });
   afterAll(() => cluster.stop());
 

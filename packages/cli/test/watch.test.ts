@@ -5,8 +5,8 @@ import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { createColors } from 'picocolors';
 import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { draw } from '../src/watch/picture.ts';
-import { cli, flagsOf, setPace } from './switchover-support.ts';
+import { render } from '../src/watch/render.ts';
+import { cli, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const bin = await bundleProgram('packages/cli/src/bin.ts');
 const before = snapshotHandles();
@@ -17,7 +17,7 @@ describe('watch', () => {
   beforeAll(async () => {
     cluster = await startCluster();
     // An old master is demoted after four periods of publishing, which are eight seconds by default.
-    await setPace(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
+    await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
   });
   afterAll(() => cluster.stop());
 
@@ -152,15 +152,15 @@ describe('the picture', () => {
     [20, 5],
     [10, 1],
   ])('fits into %d columns and %d rows, with colours or without', (width, height) => {
-    const plain = draw(state, 0, { width, height, colors: createColors(false) }).split('\n');
+    const plain = render(state, 0, { width, height, colors: createColors(false) }).split('\n');
     expect(plain.length).toBeLessThanOrEqual(height);
     expect(Math.max(...plain.map(({ length }) => length))).toBeLessThanOrEqual(width);
-    const coloured = draw(state, 0, { width, height, colors: createColors(true) });
+    const coloured = render(state, 0, { width, height, colors: createColors(true) });
     expect(stripVTControlCharacters(coloured).split('\n')).toEqual(plain);
   });
 
   test('shows who is unwell, and the latest events', () => {
-    const text = draw(state, 0, { width: 100, height: 20, colors: createColors(false) });
+    const text = render(state, 0, { width: 100, height: 20, colors: createColors(false) });
     expect(text).toContain(
       'replica   10.0.0.2:6379          unhealthy  lag 9 B  priority 100  link down for 4 s',
     );

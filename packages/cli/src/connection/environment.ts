@@ -1,6 +1,6 @@
 import { settingsFromEnv, variablesFor } from '@switchmaster/core';
 import { asUsage } from '../errors.ts';
-import type { Path } from './origin.ts';
+import type { SettingPath } from './origin.ts';
 import type { Settings } from './settings.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -12,7 +12,7 @@ export function settingsFromEnvironment(env: Environment): Settings & { readonly
 }
 
 /** Reads the `REDIS_*` variables. They may be meant for another program, so they are ignored if they name a plain node. */
-export function settingsFromCommonVariables(env: Environment): Settings {
+export function settingsFromRedisVariables(env: Environment): Settings {
   const settings = read(env, /^REDIS_/);
   return settings.url === undefined || /sentinel:/i.test(settings.url)
     ? settings
@@ -20,7 +20,7 @@ export function settingsFromCommonVariables(env: Environment): Settings {
 }
 
 /** The variable that a setting was given as, or would be. */
-export function variableOf(path: Path, env: Environment = {}): string {
+export function variableOf(path: SettingPath, env: Environment = {}): string {
   if (path === 'auth') return 'REDISCLI_AUTH';
   const names = variablesFor(path);
   return names.find((name) => env[name]?.trim()) ?? names[0] ?? path;

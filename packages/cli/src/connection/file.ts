@@ -9,7 +9,7 @@ import { expectDecoded } from '../text-file.ts';
 import { checkSettings } from './file-settings.ts';
 import type { Source } from './origin.ts';
 import type { Settings } from './settings.ts';
-import { directiveOf, isSentinelConf, settingsFromSentinelConf, splitWords } from './sentinel-conf.ts';
+import { directiveOf, isSentinelConf, settingsFromSentinelConf, splitArgs } from './sentinel-conf.ts';
 
 export const fileName = 'switchmaster.json';
 const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
@@ -18,15 +18,15 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
  * Reads the config file that is named, which may be a `sentinel.conf`, or the nearest `switchmaster.json` (or
  * `.yaml`) from the working folder upwards, if there is any.
  *
- * @param above What flags and the environment say.
+ * @param overrides What flags and the environment say.
  */
-export async function settingsFromFile(path: string | undefined, above: Settings): Promise<Source> {
+export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source> {
   const file = path === undefined ? await findFile() : asUsage(() => setting.path(path, 'the config file'));
   if (file === undefined) return { settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` };
   const text = await withIncludes(await readConfig(file), file);
   const isConf = isSentinelConf(text);
   const settings = isConf
-    ? settingsFromSentinelConf(text, file, above)
+    ? settingsFromSentinelConf(text, file, overrides)
     : asUsage(() => checkSettings(parse(text, file), file));
   expectDecoded(JSON.stringify(settings), file);
   return { settings, nameOf: (key) => `${file}: \`${isConf ? directiveOf(key) : key}\`` };
@@ -55,7 +55,7 @@ const maxIncludes = 16;
 async function withIncludes(text: string, file: string, depth = 0): Promise<string> {
   if (depth > maxIncludes || /^\s*[{[/]/.test(text)) return text;
   const lines = text.split(/\r\n?|\n/).map(async (line) => {
-    const [directive, path] = splitWords(line);
+    const [directive, path] = splitArgs(line);
     if (directive !== 'include' || path === undefined) return line;
     const included = resolve(dirname(file), path);
     return await withIncludes(await readConfig(included), included, depth + 1);

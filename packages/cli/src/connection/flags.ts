@@ -1,7 +1,7 @@
 import { setting } from '@switchmaster/core';
 import { type Command, Option } from 'commander';
 import { asSentinelUrl } from './names.ts';
-import type { Path } from './origin.ts';
+import type { SettingPath } from './origin.ts';
 import { kinds, type Kind, type ServerSettings, type Settings } from './settings.ts';
 
 export const defaultTimeoutMs = 2000;
@@ -62,8 +62,8 @@ export function settingsFromFlags(command: Command): Settings & { readonly confi
     readonly timeoutMs?: string;
     readonly config?: string;
   }>();
-  const isNamed = host !== undefined || port !== undefined;
-  const sentinels = [...sentinel, ...(isNamed ? [addressText(host, port)] : [])];
+  const hasAddress = host !== undefined || port !== undefined;
+  const sentinels = [...sentinel, ...(hasAddress ? [joinHostPort(host, port)] : [])];
   return {
     ...(name !== undefined && { name }),
     ...(url !== undefined && { url }),
@@ -77,7 +77,7 @@ export function settingsFromFlags(command: Command): Settings & { readonly confi
   };
 }
 
-function addressText(host = '127.0.0.1', port = '26379'): string {
+function joinHostPort(host = '127.0.0.1', port = '26379'): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
@@ -93,7 +93,7 @@ function serverFromFlags(command: Command, kind: Kind): ServerSettings {
 }
 
 /** `node.passwordFile` is given as `--node-password-file`. */
-export function flagOf(path: Path): string {
+export function flagOf(path: SettingPath): string {
   if (path === 'sentinels') return '--sentinel';
   if (path === 'auth') return '--pass';
   return `--${path.replace('.', '-').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;

@@ -5,17 +5,20 @@ import {
   type ServerKind,
   type Servers,
 } from '@switchmaster/core';
-import { toRows, toTexts } from '../replies.ts';
-import type { Reach } from './reach.ts';
+import { toRows, toStrings } from '../replies.ts';
+import type { UnnamedConnectionOptions } from './options.ts';
 
 /** Every master that the given sentinels watch, in alphabetical order. Throws where none of them answers. */
-export async function findNames(options: Reach, signal: AbortSignal): Promise<string[]> {
+export async function discoverMasterNames(
+  options: UnnamedConnectionOptions,
+  signal: AbortSignal,
+): Promise<string[]> {
   const servers = serversOf(options);
-  const answers = await Promise.allSettled(
-    servers.sentinels.map((sentinel) => namesAt(servers, 'sentinel', sentinel, signal)),
+  const results = await Promise.allSettled(
+    servers.sentinels.map((sentinel) => queryMasterNames(servers, 'sentinel', sentinel, signal)),
   );
-  const names = answers.flatMap((answer) => (answer.status === 'fulfilled' ? (answer.value ?? []) : []));
-  const failure = answers.find((answer) => answer.status === 'rejected');
+  const names = results.flatMap((result) => (result.status === 'fulfilled' ? (result.value ?? []) : []));
+  const failure = results.find((result) => result.status === 'rejected');
   if (failure && names.length === 0) throw failure.reason;
   return [...new Set(names)].toSorted();
 }
@@ -26,11 +29,14 @@ export function isPlainUrl(url: string | undefined): url is string {
 }
 
 /** Whether the server at a plain URL is a sentinel. */
-export async function leadsToSentinel(options: Reach, signal: AbortSignal): Promise<boolean> {
+export async function pointsToSentinel(
+  options: UnnamedConnectionOptions,
+  signal: AbortSignal,
+): Promise<boolean> {
   const servers = serversOf(options);
   const [node] = servers.nodes;
   if (!node) return false;
-  const names = await namesAt(servers, 'node', node, signal).catch(() => undefined);
+  const names = await queryMasterNames(servers, 'node', node, signal).catch(() => undefined);
   return names !== undefined;
 }
 
@@ -40,12 +46,12 @@ export function asSentinelUrl(text: string): string {
 }
 
 /** Core needs a name, though only the addresses are used here. */
-function serversOf(options: Reach): Servers {
+function serversOf(options: UnnamedConnectionOptions): Servers {
   return createServers({ ...options, name: 'any' });
 }
 
 /** A sentinel answers ROLE with the names of its masters. `undefined` for another server. */
-async function namesAt(
+async function queryMasterNames(
   servers: Servers,
   kind: ServerKind,
   address: NodeAddress,
@@ -56,6 +62,6 @@ async function namesAt(
     if (error instanceof ReplyError) return undefined;
     throw error;
   });
-  if (Array.isArray(role)) return role[0] === 'sentinel' ? toTexts(role[1] ?? null) : undefined;
+  if (Array.isArray(role)) return role[0] === 'sentinel' ? toStrings(role[1] ?? null) : undefined;
   return toRows(await connection.request('SENTINEL', 'MASTERS')).flatMap((row) => row.get('name') ?? []);
 }

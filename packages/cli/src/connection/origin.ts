@@ -1,12 +1,12 @@
 import type { Kind, ServerSettings, Settings } from './settings.ts';
 
 /** A setting, as the config file calls it. */
-export type Path = Exclude<keyof Settings, Kind> | `${Kind}.${keyof ServerSettings}`;
+export type SettingPath = Exclude<keyof Settings, Kind> | `${Kind}.${keyof ServerSettings}`;
 
 /** Settings, and the name that the user knows each by: a flag, a variable, a key of a file. */
 export interface Source {
   readonly settings: Settings;
-  readonly nameOf: (path: Path) => string;
+  readonly nameOf: (path: SettingPath) => string;
 }
 
 /** Says where a setting was given, so that messages can name what the user has typed. */
@@ -19,8 +19,11 @@ export class Origins {
   }
 
   /** Where a setting was given, if anywhere. `isMeant` chooses the source if several gave a part. */
-  of(path: Path, isMeant: (value: unknown) => boolean = (value) => value !== undefined): string | undefined {
-    return this.#sources.findLast(({ settings }) => isMeant(valueAt(settings, path)))?.nameOf(path);
+  of(
+    path: SettingPath,
+    matches: (value: unknown) => boolean = (value) => value !== undefined,
+  ): string | undefined {
+    return this.#sources.findLast(({ settings }) => matches(valueAt(settings, path)))?.nameOf(path);
   }
 
   /** Replaces the options in a message of core with flags, variables and keys, and drops "got undefined". */
@@ -29,18 +32,18 @@ export class Origins {
       .replace(/, got undefined(, as from .*)?$/, '')
       .replace(/`([^`]+)`/g, (quoted, option: string) => {
         const names = pathsOf(option).flatMap((path) => this.of(path) ?? []);
-        return names.length > 0 ? names.join(', ') : (waysToGive(option) ?? quoted);
+        return names.length > 0 ? names.join(', ') : (suggestFlag(option) ?? quoted);
       });
   }
 }
 
-function valueAt(settings: Settings, path: Path): unknown {
+function valueAt(settings: Settings, path: SettingPath): unknown {
   const [first, second] = path.split('.') as [keyof Settings, (keyof ServerSettings)?];
   return second === undefined ? settings[first] : (settings[first] as ServerSettings | undefined)?.[second];
 }
 
 /** The settings that an option is made from. */
-function pathsOf(option: string): readonly Path[] {
+function pathsOf(option: string): readonly SettingPath[] {
   if (/^(connect|command)TimeoutMs$/.test(option)) return ['timeoutMs'];
   const [, name, key] = /^(name|sentinels|sentinel|node)(?:\[\d+\])?(?:\.(\w+))?$/.exec(option) ?? [];
   if (name === 'name') return ['name'];
@@ -52,7 +55,7 @@ function pathsOf(option: string): readonly Path[] {
 }
 
 /** The flag to suggest for a missing option. */
-function waysToGive(option: string): string | undefined {
+function suggestFlag(option: string): string | undefined {
   const [, kind, key] = /^(sentinel|node)\.(username|password|tls)$/.exec(option) ?? [];
   if (key === 'username') return `--${kind}-username`;
   if (key === 'tls') return `--${kind}-tls`;

@@ -1,14 +1,14 @@
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '../errors.ts';
-import { nameIn } from './home.ts';
-import type { Path } from './origin.ts';
+import { masterNameInUrl } from './precedence.ts';
+import type { SettingPath } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 
 /** A line of the file: its words, the directive in lower case. */
 type Directive = readonly string[];
 
 /** The directive that each setting comes from, for messages. */
-const directives: Readonly<Partial<Record<Path, string>>> = {
+const directives: Readonly<Partial<Record<SettingPath, string>>> = {
   name: 'sentinel monitor',
   sentinels: 'sentinel known-sentinel',
   'node.username': 'sentinel auth-user',
@@ -17,7 +17,7 @@ const directives: Readonly<Partial<Record<Path, string>>> = {
   'sentinel.password': 'requirepass',
 };
 
-export function directiveOf(path: Path): string {
+export function directiveOf(path: SettingPath): string {
   return directives[path] ?? path;
 }
 
@@ -29,29 +29,31 @@ export function isSentinelConf(text: string): boolean {
 /**
  * What a `sentinel.conf` says of a deployment: its sentinels, and how they get in at the nodes and at each other.
  *
- * @param above What flags and the environment say. The file may have several masters, or not the one that they name.
+ * @param overrides What flags and the environment say. The file may have several masters, or not the one that they name.
  */
-export function settingsFromSentinelConf(text: string, file: string, above: Settings): Settings {
-  const lines = text.split(/\r\n?|\n/).map(splitWords);
-  const names = lines.filter((line) => isOf(line, 'monitor')).flatMap((line) => line[2] ?? []);
-  const wanted = above.name ?? nameIn(above.url);
-  const isElsewhere = above.url !== undefined || above.sentinels !== undefined;
-  if (isElsewhere && wanted !== undefined && !names.includes(wanted)) return {};
-  const name = nameFrom(names, file, wanted);
+export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings {
+  const lines = text.split(/\r\n?|\n/).map(splitArgs);
+  const names = lines.filter((line) => isSentinelDirective(line, 'monitor')).flatMap((line) => line[2] ?? []);
+  const wanted = overrides.name ?? masterNameInUrl(overrides.url);
+  const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
+  if (hasOtherSentinels && wanted !== undefined && !names.includes(wanted)) return {};
+  const name = selectName(names, file, wanted);
   const about = (directive: string): Directive[] => {
-    return lines.filter((line) => isOf(line, directive) && line[2] === name).map((line) => line.slice(3));
+    return lines
+      .filter((line) => isSentinelDirective(line, directive) && line[2] === name)
+      .map((line) => line.slice(3));
   };
-  const known = about('known-sentinel').map(([host = '', port = '']) => addressText(host, port));
+  const known = about('known-sentinel').map(([host = '', port = '']) => joinHostPort(host, port));
   const own = ownAddress(lines);
   const tls = tlsFrom(lines, file);
   const [[nodeUser] = []] = about('auth-user');
   const [[nodePassword] = []] = about('auth-pass');
-  const [, , sentinelUser] = lines.findLast((line) => isOf(line, 'sentinel-user')) ?? [];
-  const [, , sentinelPassword] = lines.findLast((line) => isOf(line, 'sentinel-pass')) ?? [];
+  const [, , sentinelUser] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-user')) ?? [];
+  const [, , sentinelPassword] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-pass')) ?? [];
   return {
     name,
     // The file may not have this sentinel's own address. The other sentinels name it then.
-    sentinels: own.isTold || known.length === 0 ? [own.text, ...known] : known,
+    sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
     sentinel: {
       ...tls,
       ...credentials(sentinelUser, sentinelPassword ?? valueOf(lines, 'requirepass')),
@@ -60,7 +62,7 @@ export function settingsFromSentinelConf(text: string, file: string, above: Sett
   };
 }
 
-function nameFrom(names: readonly string[], file: string, wanted: string | undefined): string {
+function selectName(names: readonly string[], file: string, wanted: string | undefined): string {
   const [only] = names;
   if (wanted !== undefined && names.includes(wanted)) return wanted;
   if (wanted === undefined && only !== undefined && names.length === 1) return only;
@@ -68,9 +70,9 @@ function nameFrom(names: readonly string[], file: string, wanted: string | undef
   throw new UsageError(`${file}: expected --name to be one of its masters, ${names.join(', ')}, got ${got}`);
 }
 
-function ownAddress(lines: readonly Directive[]): { text: string; isTold: boolean } {
-  const [, , announced] = lines.findLast((line) => isOf(line, 'announce-ip')) ?? [];
-  const [, , announcedPort] = lines.findLast((line) => isOf(line, 'announce-port')) ?? [];
+function ownAddress(lines: readonly Directive[]): { text: string; isExplicit: boolean } {
+  const [, , announced] = lines.findLast((line) => isSentinelDirective(line, 'announce-ip')) ?? [];
+  const [, , announcedPort] = lines.findLast((line) => isSentinelDirective(line, 'announce-port')) ?? [];
   const bound = lines
     .findLast(([directive]) => directive === 'bind')
     ?.slice(1)
@@ -79,7 +81,7 @@ function ownAddress(lines: readonly Directive[]): { text: string; isTold: boolea
   const plainPort = valueOf(lines, 'port') ?? '26379';
   const port = announcedPort ?? (plainPort === '0' ? (valueOf(lines, 'tls-port') ?? plainPort) : plainPort);
   const host = announced ?? bound;
-  return { text: addressText(host ?? '127.0.0.1', port), isTold: host !== undefined };
+  return { text: joinHostPort(host ?? '127.0.0.1', port), isExplicit: host !== undefined };
 }
 
 function tlsFrom(lines: readonly Directive[], file: string): ServerSettings {
@@ -100,7 +102,7 @@ function credentials(username: string | undefined, password: string | undefined)
 }
 
 /** `sentinel <directive> …` */
-function isOf([first, second]: Directive, directive: string): boolean {
+function isSentinelDirective([first, second]: Directive, directive: string): boolean {
   return first === 'sentinel' && second?.toLowerCase() === directive;
 }
 
@@ -108,12 +110,12 @@ function valueOf(lines: readonly Directive[], directive: string): string | undef
   return lines.findLast(([name]) => name === directive)?.[1];
 }
 
-function addressText(host: string, port: string): string {
+function joinHostPort(host: string, port: string): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /** Words as the server splits them: `"…"` with escapes, `'…'` without. */
-export function splitWords(line: string): Directive {
+export function splitArgs(line: string): Directive {
   if (/^\s*(#|$)/.test(line)) return [];
   const words = [...line.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'|(\S+)/g)].map(
     ([, double, single, plain = '']) =>

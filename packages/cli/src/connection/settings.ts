@@ -18,17 +18,19 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
 
 /** Later sources win. */
 export function mergeSettings(sources: readonly Settings[]): Settings {
-  return sources.reduce((below, above) => ({
-    ...lay(below, above, ['url', 'sentinels']),
-    sentinel: lay(below.sentinel ?? {}, above.sentinel ?? {}, ['password', 'passwordFile']),
-    node: lay(below.node ?? {}, above.node ?? {}, ['password', 'passwordFile']),
-    mapAddress: { ...below.mapAddress, ...above.mapAddress },
+  return sources.reduce((base, overrides) => ({
+    ...override(base, overrides, ['url', 'sentinels']),
+    sentinel: override(base.sentinel ?? {}, overrides.sentinel ?? {}, ['password', 'passwordFile']),
+    node: override(base.node ?? {}, overrides.node ?? {}, ['password', 'passwordFile']),
+    mapAddress: { ...base.mapAddress, ...overrides.mapAddress },
   }));
 }
 
 /** Merges two sources. If `above` has one of the `alternatives`, all of them are dropped from `below`. */
-function lay<T extends object>(below: T, above: T, alternatives: readonly (keyof T)[]): T {
-  const said = alternatives.some((key) => above[key] !== undefined);
-  const left = Object.entries(below).filter(([key]) => !said || !alternatives.includes(key as keyof T));
-  return { ...(Object.fromEntries(left) as T), ...above };
+function override<T extends object>(base: T, overrides: T, alternatives: readonly (keyof T)[]): T {
+  const isOverridden = alternatives.some((key) => overrides[key] !== undefined);
+  const kept = Object.entries(base).filter(
+    ([key]) => !isOverridden || !alternatives.includes(key as keyof T),
+  );
+  return { ...(Object.fromEntries(kept) as T), ...overrides };
 }

@@ -1,24 +1,28 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type NodeAddress, parseAddress } from '@switchmaster/core';
-import { addConnectionOptions, type ConnectionOptions, readEveryConnection } from '../connection-options.ts';
+import {
+  addConnectionOptions,
+  type ConnectionOptions,
+  readAllConnectionOptions,
+} from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { openDeployment } from '../deployment.ts';
 import { exitCodes } from '../exit-code.ts';
-import { examineGuard } from '../guard/fitness.ts';
-import { examineGuardRights } from '../guard/rights.ts';
+import { checkGuardReadiness } from '../guard/readiness.ts';
+import { checkGuardPermissions } from '../guard/permissions.ts';
 import { NamesOption } from '../names-option.ts';
 import { createOutput, helpWidth } from '../output.ts';
 import type { Command as ServerCommand } from './advice.ts';
-import { examine, isAsBadAs } from './examine.ts';
+import { runRules, hasSeverityAtLeast } from './run-rules.ts';
 import { reportJson } from './report-json.ts';
-import { type Examined, renderAll } from './render-all.ts';
+import { type MasterReport, renderAll } from './render-all.ts';
 import { renderReport } from './render.ts';
 import { severities, type Rule, type Severity } from './rule.ts';
 import { wrap } from '../wrap.ts';
 import { rules } from './rules/index.ts';
-import { entriesWith, shellLines } from './shell.ts';
-import { sorted } from './survey.ts';
-import { takeSurvey } from './take-survey.ts';
+import { cliTargets, shellLines } from './shell.ts';
+import { sortSnapshot } from './snapshot.ts';
+import { collectSnapshot } from './collect.ts';
 
 interface DoctorOptions {
   readonly rule: readonly Rule[];
@@ -65,37 +69,38 @@ export function registerDoctor(program: Command, context: Context): void {
     .addHelpText('after', `${listRules()}\n${examples}`);
   addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const output = createOutput(context, options);
-    const connections = await readEveryConnection(command, context);
-    const all: Examined[] = [];
-    for (const connection of connections) all.push(await examineOne(connection, options, context));
+    const connections = await readAllConnectionOptions(command, context);
+    const all: MasterReport[] = [];
+    for (const connection of connections) all.push(await diagnoseMaster(connection, options, context));
     const [only] = all;
     const [connection] = connections;
     if (only && connection && all.length === 1) {
-      const entries = entriesWith(connection, only.survey, context.env);
+      const entries = cliTargets(connection, only.snapshot, context.env);
       const lines = (commands: readonly ServerCommand[]): string[] => shellLines(commands, entries);
-      output.text(renderReport(only.survey, only.findings, { ...output, lines }));
-      output.json(reportJson(only.survey, only.findings));
+      output.text(renderReport(only.snapshot, only.findings, { ...output, lines }));
+      output.json(reportJson(only.snapshot, only.findings));
     } else {
       output.text(renderAll(all, output));
-      output.json({ masters: all.map(({ survey, findings }) => reportJson(survey, findings)) });
+      output.json({ masters: all.map(({ snapshot, findings }) => reportJson(snapshot, findings)) });
     }
     const { failOn } = options;
-    const isBad = failOn !== 'never' && all.some(({ findings }) => isAsBadAs(findings, failOn));
+    const isBad = failOn !== 'never' && all.some(({ findings }) => hasSeverityAtLeast(findings, failOn));
     context.exitCode = isBad ? exitCodes.failed : exitCodes.ok;
   });
 }
 
-async function examineOne(
+async function diagnoseMaster(
   connection: ConnectionOptions,
   { rule, ignore, guard, node = [] }: DoctorOptions,
   { signal }: Context,
-): Promise<Examined> {
+): Promise<MasterReport> {
   using deployment = await openDeployment(connection, signal);
-  const survey = sorted(await takeSurvey(deployment, signal, node));
+  const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, node));
   signal.throwIfAborted();
-  const ofGuard = guard === true ? [...(await examineGuardRights(deployment)), ...examineGuard(survey)] : [];
+  const guardFindings =
+    guard === true ? [...(await checkGuardPermissions(deployment)), ...checkGuardReadiness(snapshot)] : [];
   const chosen = rule.filter((one) => !ignore.includes(one));
-  return { survey, findings: [...ofGuard, ...examine(survey, chosen)] };
+  return { snapshot, findings: [...guardFindings, ...runRules(snapshot, chosen)] };
 }
 
 function toAddresses(text: string, before: readonly NodeAddress[] = []): NodeAddress[] {

@@ -1,13 +1,13 @@
 import { formatAddress } from '@switchmaster/core';
-import { pauseOf, sayPause } from '../pause/state.ts';
-import { type Diagnosis, examine } from './examine.ts';
-import { isFailingOver, stateOfMaster } from './outage.ts';
+import { pauseOf, formatPause } from '../pause/state.ts';
+import { type Diagnosis, runRules } from './run-rules.ts';
+import { isFailingOver, masterState } from './outage.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
 import { staleMaster } from './rules/stale-master.ts';
-import { isReached, masterOf, type Survey } from './survey.ts';
-import { credentialsToCheck } from './trouble.ts';
-import { sentence } from './words.ts';
+import { isQueryable, masterOf, type Snapshot } from './snapshot.ts';
+import { credentialsHint } from './connection-failure.ts';
+import { sentence } from './format.ts';
 
 /** The first sentence of a report, and its finding. */
 export interface Headline {
@@ -17,26 +17,26 @@ export interface Headline {
 }
 
 /** The rules that know why the master takes no writes. */
-const stops = [nodeDown, staleMaster, refusesWrites];
+const outageRules = [nodeDown, staleMaster, refusesWrites];
 
 /** Whether writes go on, why not, and the one thing to do now. */
-export function headlineOf(survey: Survey): Headline {
-  const master = masterOf(survey);
+export function headlineOf(snapshot: Snapshot): Headline {
+  const master = masterOf(snapshot);
   if (!master) return { text: 'Nobody can write. The sentinels name no master.', outage: undefined };
   const where = formatAddress(master.address);
-  const outage = examine(survey, stops).find(
+  const outage = runRules(snapshot, outageRules).find(
     ({ severity, about }) => severity === 'problem' && about.includes(where),
   );
-  const who = stateOfMaster(survey) === 'full' ? 'No further client' : 'Nobody';
+  const who = masterState(snapshot) === 'full' ? 'No further client' : 'Nobody';
   if (outage) return { text: `${who} can write. ${outage.what} ${firstSentence(outage.todo)}`, outage };
-  if (stateOfMaster(survey) === 'well') {
-    const more = isFailingOver(survey) ? ', and a failover is under way' : '';
-    const pause = pauseOf(survey);
-    return { text: `Writes go on at ${where}${more}.${pause ? ` ${sayPause(pause)}` : ''}`, outage };
+  if (masterState(snapshot) === 'well') {
+    const more = isFailingOver(snapshot) ? ', and a failover is under way' : '';
+    const pause = pauseOf(snapshot);
+    return { text: `Writes go on at ${where}${more}.${pause ? ` ${formatPause(pause)}` : ''}`, outage };
   }
-  const isRefused = !isReached(master) && master.trouble?.reason === 'refused';
+  const isRefused = !isQueryable(master) && master.failure?.reason === 'refused';
   const why = isRefused
-    ? `It refuses us: ${sentence(master.trouble?.message ?? '')} ${credentialsToCheck('node')}`
+    ? `It refuses us: ${sentence(master.failure?.message ?? '')} ${credentialsHint('node')}`
     : '';
   return { text: `The sentinels hear the master ${where}, and we cannot ask it. ${why}`.trim(), outage };
 }

@@ -2,39 +2,42 @@ import { formatAddress, type NodeAddress } from '@switchmaster/core';
 import {
   byAddress,
   masterOf,
-  type NodeFacts,
-  type SentinelFacts,
-  type Survey,
-  type Trouble,
-} from './survey.ts';
+  type NodeSnapshot,
+  type SentinelSnapshot,
+  type Snapshot,
+  type ConnectionFailure,
+} from './snapshot.ts';
 
 /** One line of the overview. */
-export interface MemberLine {
+export interface MemberRow {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly address: NodeAddress;
   readonly version: string | undefined;
   /** `ok`, or why there is no answer. */
-  readonly state: 'ok' | 'down' | 'loading' | Exclude<Trouble['reason'], 'unreachable'>;
+  readonly state: 'ok' | 'down' | 'loading' | Exclude<ConnectionFailure['reason'], 'unreachable'>;
 }
 
-const roles: readonly MemberLine['role'][] = ['master', 'replica', 'sentinel'];
+const roles: readonly MemberRow['role'][] = ['master', 'replica', 'sentinel'];
 
 /** The master, the replicas and the sentinels. */
-export function membersOf(survey: Survey): MemberLine[] {
-  const master = masterOf(survey);
+export function membersOf(snapshot: Snapshot): MemberRow[] {
+  const master = masterOf(snapshot);
   return [
-    ...survey.nodes.map((node) => line(node, node === master ? 'master' : 'replica')),
-    ...survey.sentinels.map((sentinel) => line(sentinel, 'sentinel')),
+    ...snapshot.nodes.map((node) => toMemberRow(node, node === master ? 'master' : 'replica')),
+    ...snapshot.sentinels.map((sentinel) => toMemberRow(sentinel, 'sentinel')),
   ].toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role) || byAddress(a, b));
 }
 
-function line({ address, info, trouble }: NodeFacts | SentinelFacts, role: MemberLine['role']): MemberLine {
+function toMemberRow(
+  { address, info, failure }: NodeSnapshot | SentinelSnapshot,
+  role: MemberRow['role'],
+): MemberRow {
   const version = info.get('valkey_version') ?? info.get('redis_version');
-  const reason = trouble?.reason ?? (info.get('loading') === '1' ? 'loading' : 'ok');
+  const reason = failure?.reason ?? (info.get('loading') === '1' ? 'loading' : 'ok');
   return { role, address, version, state: reason === 'unreachable' ? 'down' : reason };
 }
 
 /** What `--json` prints of a member. */
-export function memberJson({ address, ...rest }: MemberLine): object {
+export function memberJson({ address, ...rest }: MemberRow): object {
   return { address: formatAddress(address), ...rest };
 }

@@ -1,7 +1,7 @@
 import type { NodeAddress } from '@switchmaster/core';
 import { toNumber } from '../replies.ts';
-import { type Command, nodePassword, runAt, type Word } from './advice.ts';
-import { type SentinelFacts, type Survey, watching } from './survey.ts';
+import { type Command, nodePassword, runAt, type Arg } from './advice.ts';
+import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from './snapshot.ts';
 
 const settings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
 
@@ -10,17 +10,17 @@ const settings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs
  * since one that remembers it would tell the rest.
  */
 export function monitorCommands(
-  survey: Survey,
-  sentinels: readonly SentinelFacts[],
+  snapshot: Snapshot,
+  sentinels: readonly SentinelSnapshot[],
   { host, port }: NodeAddress,
 ): Command[] {
-  const { name } = survey;
-  const rows = watching(survey).map(({ master }) => master);
-  const known = Math.max(1, ...watching(survey).map(({ peers }) => peers.length + 1));
+  const { name } = snapshot;
+  const rows = monitoringSentinels(snapshot).map(({ master }) => master);
+  const known = Math.max(1, ...monitoringSentinels(snapshot).map(({ peers }) => peers.length + 1));
   const numberOf = (field: string): number | undefined =>
     rows.flatMap((row) => toNumber(row.get(field)) ?? [])[0];
   const quorum = numberOf('quorum') ?? Math.floor(known / 2) + 1;
-  const numbers = settings.flatMap((setting): Word[] => {
+  const numbers = settings.flatMap((setting): Arg[] => {
     const value = numberOf(setting);
     return value === undefined ? [] : [setting, value];
   });
@@ -32,14 +32,14 @@ export function monitorCommands(
     ...runAt(
       sentinels,
       ['SENTINEL', 'MONITOR', name, host, port, quorum],
-      ['SENTINEL', 'SET', name, ...numbers, ...login(survey)],
+      ['SENTINEL', 'SET', name, ...numbers, ...authOptions(snapshot)],
     ),
   ];
 }
 
-function login({ nodes, others }: Survey): Word[] {
+function authOptions({ nodes, unmonitored: others }: Snapshot): Arg[] {
   const all = [...nodes, ...others];
-  if (!all.some(({ open }) => open === false)) return [];
+  if (!all.some(({ allowsAnonymous }) => allowsAnonymous === false)) return [];
   const user = all.flatMap(({ sentinelUsers }) => sentinelUsers).find((one) => one !== 'default');
   return [...(user === undefined ? [] : ['auth-user', user]), 'auth-pass', nodePassword];
 }

@@ -1,30 +1,30 @@
 import type { Output } from '../output.ts';
 import { wrap } from '../wrap.ts';
-import type { Diagnosis } from './examine.ts';
+import type { Diagnosis } from './run-rules.ts';
 import { headlineOf } from './headline.ts';
-import { sayCounts } from './render.ts';
-import type { Survey } from './survey.ts';
-import { count } from './words.ts';
+import { formatCounts } from './render.ts';
+import type { Snapshot } from './snapshot.ts';
+import { count } from './format.ts';
 
 /** One master of several. */
-export interface Examined {
-  readonly survey: Survey;
+export interface MasterReport {
+  readonly snapshot: Snapshot;
   readonly findings: readonly Diagnosis[];
 }
 
 /** A paragraph for each master. Masters that take no writes come first. */
-export function renderAll(all: readonly Examined[], { colors, width }: Output): string {
-  const lines = all.map(({ survey, findings }) => {
-    const { text, outage } = headlineOf(survey);
-    const said = wrap(`${survey.name}: ${text} ${sayCounts(findings)}`, width);
-    return { isOut: outage !== undefined, said: outage ? said.map(colors.red) : said };
+export function renderAll(all: readonly MasterReport[], { colors, width }: Output): string {
+  const lines = all.map(({ snapshot, findings }) => {
+    const { text, outage } = headlineOf(snapshot);
+    const wrapped = wrap(`${snapshot.name}: ${text} ${formatCounts(findings)}`, width);
+    return { isOut: outage !== undefined, said: outage ? wrapped.map(colors.red) : wrapped };
   });
-  const out = lines.filter(({ isOut }) => isOut);
+  const out = lines.filter(({ isOut: isOutage }) => isOutage);
   const sum =
     out.length > 0
       ? `Nobody can write to ${out.length} of ${count(all.length, 'master')}.`
       : `Writes go on at all ${count(all.length, 'master')}.`;
-  const sorted = [...out, ...lines.filter(({ isOut }) => !isOut)];
+  const sorted = [...out, ...lines.filter(({ isOut: isOutage }) => !isOutage)];
   const how = 'What is wrong with one of them, and what to do: --name and its name.';
-  return [sum, '', ...sorted.flatMap(({ said }) => said), '', how].join('\n');
+  return [sum, '', ...sorted.flatMap(({ said: wrapped }) => wrapped), '', how].join('\n');
 }

@@ -1,28 +1,37 @@
 import { formatAddress } from '@switchmaster/core';
-import { typed } from './advice.ts';
-import type { Diagnosis } from './examine.ts';
+import { formatCommand } from './advice.ts';
+import type { Diagnosis } from './run-rules.ts';
 import { headlineOf } from './headline.ts';
 import { memberJson, membersOf } from './members.ts';
-import type { Survey } from './survey.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** What `--json` prints. */
-export function reportJson(survey: Survey, findings: readonly Diagnosis[]): object {
-  const { text, outage } = headlineOf(survey);
+export function reportJson(snapshot: Snapshot, findings: readonly Diagnosis[]): object {
+  const { text, outage } = headlineOf(snapshot);
   return {
-    name: survey.name,
+    name: snapshot.name,
     headline: text,
     outage: outage !== undefined,
-    members: membersOf(survey).map(memberJson),
+    members: membersOf(snapshot).map(memberJson),
     findings: findings.map(findingJson),
   };
 }
 
-function findingJson({ rule, severity, what, why, todo, about, ask, commands = [] }: Diagnosis): object {
+function findingJson({
+  rule,
+  severity,
+  what,
+  why,
+  todo,
+  about,
+  question: ask,
+  commands = [],
+}: Diagnosis): object {
   return {
     ...{ rule, severity, what, why, todo, about, ask },
     commands: commands.map((command) => ({
       at: formatAddress(command.at),
-      command: typed(command),
+      command: formatCommand(command),
       afterMs: command.afterMs,
     })),
   };

@@ -1,5 +1,5 @@
 import type { Advice } from './advice.ts';
-import type { Survey } from './survey.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /**
  * - `problem`: a failover would fail or lose data, or something is broken now.
@@ -29,5 +29,5 @@ export interface Rule {
   readonly name: string;
   /** What it looks for, for the manual. */
   readonly summary: string;
-  check(survey: Survey): readonly Finding[];
+  check(snapshot: Snapshot): readonly Finding[];
 }

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { healthySurvey } from '../../test/healthy-survey.ts';
+import { healthySnapshot } from '../../test/healthy-snapshot.ts';
 import { optionsFor } from '../../test/doctor-support.ts';
 import { nodePassword, runAt } from './advice.ts';
-import { entriesWith, shellLines } from './shell.ts';
+import { cliTargets, shellLines } from './shell.ts';
 
 const at = (...hosts: readonly string[]) => hosts.map((host) => ({ address: { host, port: 6379 } }));
 const options = optionsFor({ name: 'mymaster', sentinels: [] });
 const lines = (commands: Parameters<typeof shellLines>[0], more = {}, env = {}): string[] =>
-  shellLines(commands, entriesWith({ ...options, ...more }, healthySurvey(), env));
+  shellLines(commands, cliTargets({ ...options, ...more }, healthySnapshot(), env));
 
 it('is one line for one command, and a loop for several servers', () => {
   expect(lines(runAt(at('10.0.0.1'), ['REPLICAOF', 'NO', 'ONE']))).toEqual([

@@ -2,34 +2,37 @@ import { addressKey, formatAddress, type NodeAddress, type ServerKind } from '@s
 import type { ConnectionOptions } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { quote } from '../quote.ts';
-import { type Command, nodePassword, type Step, stepsOf, type Word } from './advice.ts';
-import type { Survey } from './survey.ts';
+import { type Command, nodePassword, type Step, groupSteps, type Arg } from './advice.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** How redis-cli gets in at a server, from where this runs. */
-interface Entry {
+interface CliTarget {
   readonly address: NodeAddress;
   /** What stands before the name of the program. */
   readonly before: readonly string[];
-  readonly flags: readonly Word[];
+  readonly flags: readonly Arg[];
 }
 
 /** The lines to copy into a shell. */
-export function shellLines(commands: readonly Command[], entryTo: (address: NodeAddress) => Entry): string[] {
-  return stepsOf(commands).flatMap((step) => linesOf(step, step.at.map(entryTo)));
+export function shellLines(
+  commands: readonly Command[],
+  targetOf: (address: NodeAddress) => CliTarget,
+): string[] {
+  return groupSteps(commands).flatMap((step) => linesOf(step, step.at.map(targetOf)));
 }
 
-function linesOf({ commands }: Step, entries: readonly Entry[]): string[] {
-  const [first] = entries;
+function linesOf({ commands }: Step, targets: readonly CliTarget[]): string[] {
+  const [first] = targets;
   // Older versions of redis-cli know no IPv6 address in a URL.
-  const isLoop = entries.length > 1 && entries.every(({ address }) => !address.host.includes(':'));
+  const isLoop = targets.length > 1 && targets.every(({ address }) => !address.host.includes(':'));
   if (!first || !isLoop)
-    return entries.flatMap((entry) =>
+    return targets.flatMap((target) =>
       commands.flatMap((command) => {
-        const { host, port } = entry.address;
-        return [...pause(command), line(entry, `-h ${quote(host, 'shell')} -p ${port}`, command)];
+        const { host, port } = target.address;
+        return [...pause(command), line(target, `-h ${quote(host, 'shell')} -p ${port}`, command)];
       }),
     );
-  const each = entries.map(({ address }) => quote(formatAddress(address), 'shell')).join(' ');
+  const each = targets.map(({ address }) => quote(formatAddress(address), 'shell')).join(' ');
   const body = commands.map((command) => line(first, '-u redis://$at', command));
   return body.length === 1
     ? [`for at in ${each}; do ${body.join('')}; done`]
@@ -40,20 +43,20 @@ function pause({ afterMs }: Command): string[] {
   return afterMs === undefined ? [] : [`sleep ${Math.ceil(afterMs / 1000)}`];
 }
 
-function line({ before, flags }: Entry, where: string, { words }: Command): string {
-  return [...before, 'redis-cli', where, ...[...flags, ...words].map(inShell)].join(' ');
+function line({ before, flags }: CliTarget, where: string, { args: words }: Command): string {
+  return [...before, 'redis-cli', where, ...[...flags, ...words].map(shellArg)].join(' ');
 }
 
-function inShell(word: Word): string {
+function shellArg(word: Arg): string {
   return word === nodePassword ? '"$SWITCHMASTER_NODE_PASSWORD"' : quote(String(word), 'shell');
 }
 
 /** A password is never shown: it is taken from the variable that this program reads. */
-export function entriesWith(
+export function cliTargets(
   options: ConnectionOptions,
-  { sentinels }: Survey,
+  { sentinels }: Snapshot,
   env: Context['env'],
-): (address: NodeAddress) => Entry {
+): (address: NodeAddress) => CliTarget {
   const ofSentinels = new Set(sentinels.map(({ address }) => addressKey(address)));
   return (address) => {
     const kind: ServerKind = ofSentinels.has(addressKey(address)) ? 'sentinel' : 'node';

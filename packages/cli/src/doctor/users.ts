@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
 import { ReplyError, type Reply } from '@switchmaster/core';
 import type { Member } from '../deployment.ts';
-import type { Row } from '../replies.ts';
-import { clientRows } from './client-list.ts';
-import { Questions } from './questions.ts';
+import { type Row, clientRows } from '../replies.ts';
+import { QueryRunner } from './query-runner.ts';
 
 /** The ACL users in `CLIENT LIST`. */
 export function usersOf(clients: Reply): string[] {
@@ -11,8 +10,8 @@ export function usersOf(clients: Reply): string[] {
 }
 
 /** A node's entries for these users, without unknown users. Empty if we may not ask. */
-export async function askForUsers(member: Member, names: readonly string[]): Promise<Row> {
-  const replies = await new Questions(member).ask(names.map((name) => ['ACL', 'GETUSER', name] as const));
+export async function queryUsers(member: Member, names: readonly string[]): Promise<Row> {
+  const replies = await new QueryRunner(member).run(names.map((name) => ['ACL', 'GETUSER', name] as const));
   return new Map(
     names.flatMap((name, i) => {
       const reply = replies[i] ?? null;
@@ -30,7 +29,7 @@ export function fingerprint(reply: Reply): string {
   const sorted = fields.map((field) => {
     const words =
       typeof field === 'string'
-        ? withoutRepeats(field.split(' '))
+        ? withoutRedundant(field.split(' '))
         : [field].flat().map((one) => JSON.stringify(one));
     return words.filter((word) => word !== '"sanitize-payload"').toSorted();
   });
@@ -38,10 +37,10 @@ export function fingerprint(reply: Reply): string {
 }
 
 /** `+@all +get` is no more than `+@all`. Since 7.2 a server lists what was granted again. */
-function withoutRepeats(rights: readonly string[]): readonly string[] {
-  const from = rights.findLastIndex((right) => /^[+-]@all$/.test(right));
-  const [all, ...more] = rights.slice(Math.max(0, from));
-  if (from === -1 || all === undefined) return rights;
-  const other = more.findIndex((right) => right[0] !== all[0]);
+function withoutRedundant(rules: readonly string[]): readonly string[] {
+  const from = rules.findLastIndex((rule) => /^[+-]@all$/.test(rule));
+  const [all, ...more] = rules.slice(Math.max(0, from));
+  if (from === -1 || all === undefined) return rules;
+  const other = more.findIndex((rule) => rule[0] !== all[0]);
   return other === -1 ? [all] : [all, ...more.slice(other)];
 }

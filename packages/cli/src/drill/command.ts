@@ -11,12 +11,12 @@ import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
-import { sayPause } from '../pause/state.ts';
+import { formatPause } from '../pause/state.ts';
 import { clientNames, loadClient, type ClientName } from './clients/index.ts';
 import { drill } from './drill.ts';
 import { faultNames, faults, type FaultName } from './faults.ts';
-import { Keys, ttlSeconds } from './keys.ts';
-import { intention, render, drillReport, type DrillReport } from './report.ts';
+import { DrillKeys, ttlSeconds } from './keys.ts';
+import { describePlan, render, drillReport, type DrillReport } from './report.ts';
 import { openTarget, type DrillTarget } from './target.ts';
 
 interface Options {
@@ -83,22 +83,22 @@ async function runDrill(
   const connectionName = `switchmaster-drill-${run}`;
   await using target = await openTarget(deployment, createServers(deployment), { connectionName, pauseMs });
   const pause = pauseIn(target.downAfterMs);
-  if (pause) throw new UsageError(sayPause(pause));
+  if (pause) throw new UsageError(formatPause(pause));
   if (fault === 'pause') checkPause(target);
-  output.note(intention(target, { fault, client, rate, prefix }, output.width));
+  output.note(describePlan(target, { fault, client, rate, prefix }, output.width));
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
-  const keys = new Keys(prefix);
+  const keys = new DrillKeys(prefix);
   const connected = await connect({ deployment, connectionName, options: options.clientOptions });
-  const say = (line: string): void => output.note(line);
+  const log = (line: string): void => output.note(line);
   let report: DrillReport;
   let loss: LossEvent | undefined;
   target.resolver.on('loss', (event) => (loss = event));
   try {
-    const figures = await drill({
-      ...{ target, keys, say, client: connected, fault: faults[fault] },
+    const stats = await drill({
+      ...{ target, keys, log, client: connected, fault: faults[fault] },
       ...{ perSecond: rate, signal: context.signal },
     });
-    report = drillReport(fault, client, figures, loss);
+    report = drillReport(fault, client, stats, loss);
   } finally {
     await connected.close();
     await cleanUp(keys, target, output);
@@ -115,7 +115,7 @@ function checkPause({ pauseMs, downAfterMs }: DrillTarget): void {
   throw new UsageError(`--pause-ms: expected ${expected}, got ${pauseMs}`);
 }
 
-async function cleanUp(keys: Keys, target: DrillTarget, output: Output): Promise<void> {
+async function cleanUp(keys: DrillKeys, target: DrillTarget, output: Output): Promise<void> {
   const { count, prefix } = keys;
   const { left, error } = await keys.remove(target);
   if (left === 0) return output.note(`deleted all keys that begin with ${prefix} (${count})\n`);

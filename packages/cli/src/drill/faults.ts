@@ -1,5 +1,5 @@
 import { formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
-import { parseFields, toAddress, toTexts } from '../replies.ts';
+import { parseFields, toAddress, toStrings } from '../replies.ts';
 import type { DrillTarget } from './target.ts';
 
 /** A disturbance of clients that is safe for a deployment in use. */
@@ -23,7 +23,7 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
     describe: ({ name, master }) =>
       `SENTINEL FAILOVER ${name}: a replica is promoted in place of ${formatAddress(master)}. Clients that write to ` +
       'the old master during the next ten seconds lose what they write, and other clients may be among them',
-    inject: askForFailover,
+    inject: requestFailover,
     isOver: isOldMasterDemoted,
   },
   'kill-connection': {
@@ -42,7 +42,7 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
   },
 };
 
-async function askForFailover({ servers, resolver, name }: DrillTarget): Promise<void> {
+async function requestFailover({ servers, resolver, name }: DrillTarget): Promise<void> {
   let failure: unknown = new Error('no sentinel is connected');
   for (const address of resolver.topology.sentinels.filter(({ state }) => state === 'connected')) {
     try {
@@ -68,13 +68,13 @@ async function masterOf(
   address: NodeAddress,
 ): Promise<NodeAddress | undefined> {
   using node = await servers.connect('node', address);
-  const [, host, port] = toTexts(await node.request('ROLE'));
+  const [, host, port] = toStrings(await node.request('ROLE'));
   return toAddress(host, port);
 }
 
 async function killOwnConnections({ servers, master, connectionName }: DrillTarget): Promise<void> {
   using node = await servers.connect('node', master);
-  const [list = ''] = toTexts([await node.request('CLIENT', 'LIST', 'TYPE', 'normal')]);
+  const [list = ''] = toStrings([await node.request('CLIENT', 'LIST', 'TYPE', 'normal')]);
   const rows = list.split('\n').map((line) => parseFields(line.trim().replaceAll(' ', ',')));
   const own = rows.filter((row) => row.get('name') === connectionName).flatMap((row) => row.get('id') ?? []);
   if (own.length === 0)

@@ -8,7 +8,7 @@ export const ttlSeconds = 900;
 const chunk = 500;
 
 /** The keys of one drill: nothing else is written or deleted. */
-export class Keys {
+export class DrillKeys {
   readonly prefix: string;
   readonly #written = new Set<string>();
 
@@ -22,7 +22,7 @@ export class Keys {
   }
 
   /** Notes that a key is about to be written. */
-  note(key: string): void {
+  track(key: string): void {
     if (!key.startsWith(this.prefix)) throw new Error(`${key} does not begin with ${this.prefix}`);
     this.#written.add(key);
   }

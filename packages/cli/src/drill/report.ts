@@ -1,7 +1,7 @@
 import { formatAddress, type LossEvent } from '@switchmaster/core';
 import type { WriterFigures } from '@switchmaster/testing';
 import type { Output } from '../output.ts';
-import { listLines } from '../wrap.ts';
+import { bulletList } from '../wrap.ts';
 import type { ClientName } from './clients/index.ts';
 import { type FaultName, faults } from './faults.ts';
 import { ttlSeconds } from './keys.ts';
@@ -24,16 +24,16 @@ export interface DrillReport {
 export function drillReport(
   fault: FaultName,
   client: ClientName,
-  figures: WriterFigures,
+  stats: WriterFigures,
   loss: LossEvent | undefined,
 ): DrillReport {
-  const { acked, lost, failed, hung, longestGapMs, errors } = figures;
+  const { acked, lost, failed, hung, longestGapMs, errors } = stats;
   const leftBehind = loss && { leftBehindBytes: loss.bytes ?? null };
   return { fault, client, acknowledged: acked, lost, failed, hung, longestGapMs, errors, ...leftBehind };
 }
 
 /** Describes the drill for the confirmation. */
-export function intention(
+export function describePlan(
   target: DrillTarget,
   { fault, client, rate, prefix }: { fault: FaultName; client: ClientName; rate: number; prefix: string },
   width: number,
@@ -46,7 +46,7 @@ export function intention(
   return [
     `Drill on ${target.name}, whose master is ${formatAddress(target.master)}:`,
     '',
-    ...listLines(parts, width),
+    ...bulletList(parts, width),
     '',
   ].join('\n');
 }

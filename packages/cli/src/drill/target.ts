@@ -2,7 +2,7 @@ import { createResolver, type NodeAddress, type Resolver, type Servers } from '@
 import type { ConnectionOptions } from '../connection-options.ts';
 import { toNumber, toRow } from '../replies.ts';
 
-const longestPauseMs = 1000;
+const maxPauseMs = 1000;
 
 /** The deployment that a fault acts on. */
 export interface DrillTarget extends AsyncDisposable {
@@ -27,9 +27,9 @@ export async function openTarget(
   const close = (): Promise<void> => resolver.close();
   try {
     const master = await resolver.master({ signal: AbortSignal.timeout(10_000) });
-    const downAfterMs = await askDownAfter(servers, resolver);
+    const downAfterMs = await queryDownAfter(servers, resolver);
     const { name } = servers;
-    const { connectionName, pauseMs = Math.min(longestPauseMs, Math.ceil(downAfterMs / 2)) } = given;
+    const { connectionName, pauseMs = Math.min(maxPauseMs, Math.ceil(downAfterMs / 2)) } = given;
     return {
       ...{ name, servers, resolver, master, connectionName, pauseMs, downAfterMs },
       [Symbol.asyncDispose]: close,
@@ -40,7 +40,7 @@ export async function openTarget(
   }
 }
 
-async function askDownAfter(servers: Servers, { topology }: Resolver): Promise<number> {
+async function queryDownAfter(servers: Servers, { topology }: Resolver): Promise<number> {
   const connected = topology.sentinels.filter(({ state }) => state === 'connected');
   const asked = connected.map(async (address) => {
     using sentinel = await servers.connect('sentinel', address);

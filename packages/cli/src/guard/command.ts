@@ -18,8 +18,8 @@ import type { Context } from '../context.ts';
 import { serversWithSentinels } from '../deployment.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput, type Output } from '../output.ts';
-import { Journal } from './journal.ts';
-import { Rounds } from './rounds.ts';
+import { GuardLog } from './log.ts';
+import { SettingsPoller } from './poller.ts';
 
 interface Options {
   readonly grace: number;
@@ -30,7 +30,7 @@ interface Options {
 }
 
 /** How often the sentinels are asked for their settings. */
-const roundMs = 10_000;
+const pollIntervalMs = 10_000;
 
 const epilogue = `
 Examples:
@@ -62,11 +62,11 @@ export function registerGuard(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
     serversWithSentinels(deployment);
-    await standGuard(deployment, options, createOutput(context, options), context);
+    await runGuard(deployment, options, createOutput(context, options), context);
   });
 }
 
-async function standGuard(
+async function runGuard(
   deployment: ConnectionOptions,
   { grace, silence, dryRun = false, status }: Options,
   output: Output,
@@ -76,15 +76,20 @@ async function standGuard(
   // The metrics take a while to load, and most runs do not need them.
   const metrics = status === undefined ? undefined : await import('./metrics.ts');
   await using resolver = createResolver({ ...deployment, guard, hold: false });
-  const rounds = new Rounds(createServers(deployment), resolver, new Journal(resolver, output), dryRun);
-  const registry = metrics?.collectMetrics(resolver, () => rounds.settings);
+  const poller = new SettingsPoller(
+    createServers(deployment),
+    resolver,
+    new GuardLog(resolver, output),
+    dryRun,
+  );
+  const registry = metrics?.collectMetrics(resolver, () => poller.settings);
   const served = status && registry && (await serve(status, resolver, registry, output));
   try {
     await resolver.master({ signal });
     // The guard goes on if nobody reads its log, or the disk is full.
     while (!signal.aborted) {
-      await rounds.go();
-      await sleep(roundMs, undefined, { signal });
+      await poller.poll();
+      await sleep(pollIntervalMs, undefined, { signal });
     }
   } catch (error) {
     // A signal is the normal end of a guard.
@@ -101,7 +106,7 @@ async function serve(
   output: Output,
 ): Promise<Status> {
   const served = await openStatus(status, {
-    obstacle: () => whyBlind(resolver),
+    obstacle: () => notReadyReason(resolver),
     metrics: () => registry.metrics(),
   }).catch((cause: unknown) => {
     if (!isSwitchmasterError(cause)) throw cause;
@@ -114,7 +119,7 @@ async function serve(
 }
 
 /** The guard is ready while it reaches the sentinels. */
-function whyBlind({ name, topology }: Resolver): string | undefined {
+function notReadyReason({ name, topology }: Resolver): string | undefined {
   if (topology.master === undefined) return `no master of '${name}' is known`;
   return topology.minority ? 'a majority of the sentinels is out of sight' : undefined;
 }

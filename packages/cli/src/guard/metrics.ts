@@ -23,12 +23,12 @@ export function collectMetrics(resolver: Resolver, settings: () => SentinelSetti
     ({ known }) => known,
   );
   gauge('paused', '1 while "switchmaster pause" is in force.', ({ isPaused }) => Number(isPaused));
-  showLag(resolver, registry);
-  countDeeds(resolver, registry);
+  registerLag(resolver, registry);
+  registerGuardCounters(resolver, registry);
   return registry;
 }
 
-function showLag(resolver: Resolver, registry: Registry): void {
+function registerLag(resolver: Resolver, registry: Registry): void {
   const lag = new Gauge({
     name: 'switchmaster_replica_lag_bytes',
     help: 'How far a replica is behind the furthest one, as the sentinels last heard.',
@@ -44,7 +44,7 @@ function showLag(resolver: Resolver, registry: Registry): void {
   registry.registerMetric(lag);
 }
 
-function countDeeds(resolver: Resolver, registry: Registry): void {
+function registerGuardCounters(resolver: Resolver, registry: Registry): void {
   const { name } = resolver;
   const common = { labelNames: ['master_name'], registers: [registry] };
   const outages = new Counter({

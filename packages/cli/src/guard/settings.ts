@@ -1,10 +1,10 @@
 import { type NodeAddress, pauseIn, type Resolver, type Servers } from '@switchmaster/core';
-import { Line } from '../line.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { Change } from '../pause/state.ts';
 import { toNumber, toRow } from '../replies.ts';
 
 /** The settings of one sentinel. */
-interface Seen {
+interface SentinelReport {
   readonly at: NodeAddress;
   readonly quorum: number;
   readonly known: number;
@@ -23,18 +23,18 @@ export interface SentinelSettings {
 }
 
 /** A pause, and when the guard first saw it. Sentinels do not record its start. */
-export interface Watched {
+export interface TrackedPause {
   readonly lengthMs: number;
   readonly since: number;
 }
 
 /** Asks every sentinel in sight. `undefined` if none answers, which the resolver reports. */
-export async function askForSettings(
+export async function querySettings(
   servers: Servers,
   { name, topology }: Resolver,
 ): Promise<{ readonly settings: SentinelSettings; readonly paused: readonly Change[] } | undefined> {
   const asked = topology.sentinels.map(({ host, port }) =>
-    ask(servers, { host, port }, name).catch(() => undefined),
+    querySentinel(servers, { host, port }, name).catch(() => undefined),
   );
   const seen = (await Promise.all(asked)).filter((one) => one !== undefined);
   if (seen.length === 0) return undefined;
@@ -52,19 +52,19 @@ export async function askForSettings(
 }
 
 /** The same pause as before, or one that begins now. */
-export function watchPause(
-  before: Watched | undefined,
+export function trackPause(
+  before: TrackedPause | undefined,
   paused: readonly Change[],
   now: number,
-): Watched | undefined {
+): TrackedPause | undefined {
   const lengthMs = Math.max(0, ...paused.map(({ from }) => pauseIn(from)?.lengthMs ?? 0));
   if (lengthMs === 0) return undefined;
   return before?.lengthMs === lengthMs ? before : { lengthMs, since: now };
 }
 
-async function ask(servers: Servers, at: NodeAddress, name: string): Promise<Seen> {
-  using line = new Line(servers, 'sentinel', at);
-  const row = toRow(await line.request('SENTINEL', 'MASTER', name));
+async function querySentinel(servers: Servers, at: NodeAddress, name: string): Promise<SentinelReport> {
+  using connection = new ReconnectingConnection(servers, 'sentinel', at);
+  const row = toRow(await connection.request('SENTINEL', 'MASTER', name));
   const number = (field: string): number => toNumber(row.get(field)) ?? 0;
   return {
     at,

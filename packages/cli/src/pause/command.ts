@@ -9,13 +9,13 @@ import {
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { type Deployment, openDeployment } from '../deployment.ts';
-import { isReached, masterOf, type Survey } from '../doctor/survey.ts';
-import { takeSurvey } from '../doctor/take-survey.ts';
-import { duration } from '../doctor/words.ts';
+import { isQueryable, masterOf, type Snapshot } from '../doctor/snapshot.ts';
+import { collectSnapshot } from '../doctor/collect.ts';
+import { duration } from '../doctor/format.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
-import { listLines } from '../wrap.ts';
-import { begin, end } from './apply.ts';
+import { bulletList } from '../wrap.ts';
+import { beginPause, endPause } from './apply.ts';
 import { type Change, pauseOf, planPause } from './state.ts';
 
 interface PauseOptions {
@@ -56,7 +56,7 @@ export function registerPause(program: Command, context: Context): void {
     context.mustFinish = true;
     const never = new AbortController().signal;
     using deployment = await openDeployment(connection, never);
-    context.exitCode = await resume(deployment, await takeSurvey(deployment, never), output);
+    context.exitCode = await resume(deployment, await collectSnapshot(deployment, never), output);
   });
 }
 
@@ -69,13 +69,13 @@ export function registerResume(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: ResumeOptions) => {
     const output = createOutput(context, options);
     using deployment = await openDeployment(await readConnectionOptions(command, context), context.signal);
-    const survey = await takeSurvey(deployment, context.signal);
-    if (pauseOf(survey) && !isThere(survey)) {
+    const snapshot = await collectSnapshot(deployment, context.signal);
+    if (pauseOf(snapshot) && !isMasterUp(snapshot)) {
       requireConsent(context, options);
       output.note('The master does not answer: the sentinels will replace it at once.');
       if (!(await confirm(context, output, options))) return void (context.exitCode = exitCodes.interrupted);
     }
-    context.exitCode = await resume(deployment, survey, output);
+    context.exitCode = await resume(deployment, snapshot, output);
   });
 }
 
@@ -87,15 +87,15 @@ async function pause(
 ): Promise<ExitCode> {
   using deployment = await openDeployment(connection, signal);
   const { name, servers } = deployment;
-  const survey = await takeSurvey(deployment, signal);
-  const plan = planPause(survey, options.for);
+  const snapshot = await collectSnapshot(deployment, signal);
+  const plan = planPause(snapshot, options.for);
   if (plan.kind === 'stop') return refuse(plan.reasons, output);
-  noteMissing(survey, 'is not paused', output);
+  noteUnreachable(snapshot, 'is not paused', output);
   if (plan.warning) output.note(plan.warning);
-  const failures = await begin(servers, name, plan.changes);
+  const failures = await beginPause(servers, name, plan.changes);
   if (failures.length > 0) {
     const back = plan.changes.map(({ at, from, to }) => ({ at, from: to, to: from }));
-    return refuse([...failures, ...(await begin(servers, name, back))], output);
+    return refuse([...failures, ...(await beginPause(servers, name, back))], output);
   }
   const lengthMs = options.for * 60_000;
   const until = new Date(Date.now() + lengthMs);
@@ -106,16 +106,16 @@ async function pause(
   return exitCodes.ok;
 }
 
-async function resume({ name, servers }: Deployment, survey: Survey, output: Output): Promise<ExitCode> {
-  const changes = pauseOf(survey)?.changes ?? [];
-  noteMissing(survey, 'stays as it is: resume again when it is back', output);
-  const failures = await end(servers, name, changes, isThere(survey));
+async function resume({ name, servers }: Deployment, snapshot: Snapshot, output: Output): Promise<ExitCode> {
+  const changes = pauseOf(snapshot)?.changes ?? [];
+  noteUnreachable(snapshot, 'stays as it is: resume again when it is back', output);
+  const failures = await endPause(servers, name, changes, isMasterUp(snapshot));
   output.json({
     verdict: failures.length > 0 ? 'unfinished' : 'resumed',
     ...{ name, changes: changes.map(changeJson), reasons: failures },
   });
   if (failures.length > 0) {
-    output.text(`${output.colors.red('Unfinished:')}\n${listLines(failures, output.width).join('\n')}`);
+    output.text(`${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`);
     return exitCodes.failed;
   }
   output.text(
@@ -128,18 +128,18 @@ async function resume({ name, servers }: Deployment, survey: Survey, output: Out
 
 function refuse(reasons: readonly string[], output: Output): ExitCode {
   output.json({ verdict: 'unsafe', reasons });
-  output.text(`${output.colors.red('Not paused:')}\n${listLines(reasons, output.width).join('\n')}`);
+  output.text(`${output.colors.red('Not paused:')}\n${bulletList(reasons, output.width).join('\n')}`);
   return exitCodes.failed;
 }
 
-function noteMissing({ sentinels }: Survey, what: string, output: Output): void {
-  for (const { address } of sentinels.filter((one) => !isReached(one)))
+function noteUnreachable({ sentinels }: Snapshot, what: string, output: Output): void {
+  for (const { address } of sentinels.filter((one) => !isQueryable(one)))
     output.note(`Sentinel ${formatAddress(address)} cannot be reached, and ${what}.`);
 }
 
-function isThere(survey: Survey): boolean {
-  const master = masterOf(survey);
-  return master !== undefined && isReached(master) && master.role === 'master';
+function isMasterUp(snapshot: Snapshot): boolean {
+  const master = masterOf(snapshot);
+  return master !== undefined && isQueryable(master) && master.role === 'master';
 }
 
 function changeJson({ at, ...values }: Change): object {

@@ -1,17 +1,17 @@
 import { formatAddress, type NodeAddress, pauseIn, type SentinelPause, withPause } from '@switchmaster/core';
 import {
   hasFlag,
-  isReached,
+  isQueryable,
   masterOf,
-  type NodeFacts,
-  type SentinelFacts,
-  type Survey,
-  watching,
-} from '../doctor/survey.ts';
-import { duration } from '../doctor/words.ts';
+  type NodeSnapshot,
+  type SentinelSnapshot,
+  type Snapshot,
+  monitoringSentinels,
+  otherNames,
+} from '../doctor/snapshot.ts';
+import { duration } from '../doctor/format.ts';
 import { toNumber } from '../replies.ts';
-import { originalDownAfter, patientMs } from '../switchover/leftovers.ts';
-import { otherNames } from '../switchover/other-names.ts';
+import { originalDownAfter, temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 
 /** A `down-after-milliseconds` that one sentinel is given. */
 export interface Change {
@@ -27,8 +27,8 @@ export interface Pause {
   readonly changes: readonly Change[];
 }
 
-export function pauseOf(survey: Survey): Pause | undefined {
-  const paused = watching(survey).flatMap((sentinel) => {
+export function pauseOf(snapshot: Snapshot): Pause | undefined {
+  const paused = monitoringSentinels(snapshot).flatMap((sentinel) => {
     const pause = pauseAt(sentinel);
     return pause ? [{ sentinel, pause }] : [];
   });
@@ -42,7 +42,7 @@ export function pauseOf(survey: Survey): Pause | undefined {
 }
 
 /** Every command prints this note during a pause. */
-export function sayPause({ lengthMs }: Pick<Pause, 'lengthMs'>): string {
+export function formatPause({ lengthMs }: Pick<Pause, 'lengthMs'>): string {
   return `The sentinels are paused: they wait ${duration(lengthMs)} before they replace a master. "switchmaster resume" ends that.`;
 }
 
@@ -56,9 +56,9 @@ export type PausePlan =
   | { readonly kind: 'stop'; readonly reasons: readonly string[] };
 
 /** The changes for a pause of whole minutes. A pause in force gets the new length. */
-export function planPause(survey: Survey, minutes: number): PausePlan {
-  const heard = watching(survey);
-  const changes = heard.map((sentinel) => {
+export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
+  const sentinels = monitoringSentinels(snapshot);
+  const changes = sentinels.map((sentinel) => {
     const from = downAfterAt(sentinel);
     const before = originalDownAfter(from);
     const to = withPause(before, minutes);
@@ -66,58 +66,60 @@ export function planPause(survey: Survey, minutes: number): PausePlan {
     return { at: sentinel.address, from, to: to === from ? withPause(before, minutes + 1) : to };
   });
   const reasons = [
-    ...heard.filter(({ master }) => hasFlag(master, 'failover_in_progress')).map(busy),
+    ...sentinels.filter(({ master }) => hasFlag(master, 'failover_in_progress')).map(busy),
     ...changes.flatMap(({ at, from, to }) =>
-      to === undefined || from === patientMs ? [unfit(at, from)] : [],
+      to === undefined || from === temporaryDownAfterMs ? [cannotEncode(at, from)] : [],
     ),
-    ...aboutOthers(survey),
+    ...unpausableSentinels(snapshot),
   ];
   if (reasons.length > 0) return { kind: 'stop', reasons };
   return {
     kind: 'go',
     changes: changes.map((change) => ({ ...change, to: change.to ?? change.from })),
-    warning: warn(masterOf(survey)),
+    warning: persistenceWarning(masterOf(snapshot)),
   };
 }
 
-function warn(master: NodeFacts | undefined): string | undefined {
+function persistenceWarning(master: NodeSnapshot | undefined): string | undefined {
   const isKept = master?.config.get('appendonly') !== 'no' || master.config.get('save') !== '';
   if (isKept) return undefined;
   const where = formatAddress(master.address);
   return `${where} keeps nothing on disk: if it restarts, it comes back empty, and its replicas delete their data. Run "switchmaster switchover" before you restart it.`;
 }
 
-function busy({ address }: SentinelFacts): string {
+function busy({ address }: SentinelSnapshot): string {
   return `sentinel ${formatAddress(address)} is failing over`;
 }
 
-function unfit(at: NodeAddress, from: number): string {
+function cannotEncode(at: NodeAddress, from: number): string {
   const where = `down-after-milliseconds of sentinel ${formatAddress(at)} is ${from}`;
-  return from === patientMs
+  return from === temporaryDownAfterMs
     ? `${where}, which a switchover has left: "switchmaster repair" puts it right`
     : `${where}, and a pause can only keep a multiple of 10 that is less than 100000`;
 }
 
 /** The sentinels that miss the pause, and could still fail over. */
-function aboutOthers(survey: Survey): string[] {
-  const unheard = survey.sentinels.filter((sentinel) => !isReached(sentinel));
-  const quorum = Math.min(...watching(survey).map(({ master }) => toNumber(master.get('quorum')) ?? 1));
-  const out = unheard.map(({ address }) => formatAddress(address)).join(', ');
+function unpausableSentinels(snapshot: Snapshot): string[] {
+  const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
+  const quorum = Math.min(
+    ...monitoringSentinels(snapshot).map(({ master }) => toNumber(master.get('quorum')) ?? 1),
+  );
+  const out = unreachable.map(({ address }) => formatAddress(address)).join(', ');
   return [
-    ...(unheard.length >= quorum
+    ...(unreachable.length >= quorum
       ? [`${out} cannot be told, and could replace the master by themselves`]
       : []),
-    ...otherNames(survey).map(
+    ...otherNames(snapshot).map(
       ({ name }) =>
         `the sentinels watch the same master under the name '${name}', too, and would replace it there`,
     ),
   ];
 }
 
-function pauseAt(sentinel: SentinelFacts): SentinelPause | undefined {
+function pauseAt(sentinel: SentinelSnapshot): SentinelPause | undefined {
   return pauseIn(downAfterAt(sentinel));
 }
 
-function downAfterAt({ master }: SentinelFacts): number {
+function downAfterAt({ master }: SentinelSnapshot): number {
   return toNumber(master.get('down-after-milliseconds')) ?? 0;
 }

@@ -12,7 +12,7 @@ import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput } from '../output.ts';
 import { readText } from '../text-file.ts';
-import { keepJournal } from './journal.ts';
+import { logProxyEvents } from './log.ts';
 
 interface Options {
   readonly listen: string;
@@ -65,7 +65,7 @@ export function registerProxy(program: Command, context: Context): void {
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
     const proxy = await start(deployment, await proxyOptions(options));
-    keepJournal(proxy, createOutput(context, options));
+    logProxyEvents(proxy, createOutput(context, options));
     await untilAborted(context.signal);
     await proxy.close({ graceMs: options.graceMs });
   });

@@ -1,33 +1,37 @@
 import { formatAddress, type Servers } from '@switchmaster/core';
-import { Line } from '../line.ts';
-import { followInstead, rewriteConfig } from '../switchover/node-commands.ts';
-import type { Remedy } from './remedies.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
+import { demoteAndKillClients, rewriteConfig } from '../switchover/demotion.ts';
+import type { Fix } from './fixes.ts';
 
 /** Describes a remedy for the confirmation. */
-export function describeRemedy(remedy: Remedy): string {
-  const at = formatAddress(remedy.at);
-  switch (remedy.kind) {
+export function describeFix(fix: Fix): string {
+  const at = formatAddress(fix.at);
+  switch (fix.kind) {
     case 'demote':
-      return `makes ${at}, a second master, follow ${formatAddress(remedy.master)}, and ends the connections of its clients`;
+      return `makes ${at}, a second master, follow ${formatAddress(fix.master)}, and ends the connections of its clients`;
     case 'priority':
-      return `sets replica-priority of ${at} from ${remedy.now} to ${remedy.right}`;
+      return `sets replica-priority of ${at} from ${fix.now} to ${fix.right}`;
     case 'down-after':
-      return remedy.right === undefined
-        ? `leaves down-after-milliseconds of sentinel ${at} at ${remedy.now}, since no other sentinel knows what it was: run SENTINEL SET there`
-        : `sets down-after-milliseconds of sentinel ${at} from ${remedy.now} to ${remedy.right}`;
+      return fix.right === undefined
+        ? `leaves down-after-milliseconds of sentinel ${at} at ${fix.now}, since no other sentinel knows what it was: run SENTINEL SET there`
+        : `sets down-after-milliseconds of sentinel ${at} from ${fix.now} to ${fix.right}`;
   }
 }
 
-export async function applyRemedy(servers: Servers, name: string, remedy: Remedy): Promise<void> {
-  using line = new Line(servers, remedy.kind === 'down-after' ? 'sentinel' : 'node', remedy.at);
-  switch (remedy.kind) {
+export async function applyFix(servers: Servers, name: string, fix: Fix): Promise<void> {
+  using connection = new ReconnectingConnection(
+    servers,
+    fix.kind === 'down-after' ? 'sentinel' : 'node',
+    fix.at,
+  );
+  switch (fix.kind) {
     case 'demote':
-      return await followInstead(line, remedy.master);
+      return await demoteAndKillClients(connection, fix.master);
     case 'priority':
-      await line.request('CONFIG', 'SET', 'replica-priority', remedy.right);
-      return await rewriteConfig(line);
+      await connection.request('CONFIG', 'SET', 'replica-priority', fix.right);
+      return await rewriteConfig(connection);
     case 'down-after':
-      if (remedy.right === undefined) throw new Error('no other sentinel knows what it was');
-      await line.request('SENTINEL', 'SET', name, 'down-after-milliseconds', remedy.right);
+      if (fix.right === undefined) throw new Error('no other sentinel knows what it was');
+      await connection.request('SENTINEL', 'SET', name, 'down-after-milliseconds', fix.right);
   }
 }

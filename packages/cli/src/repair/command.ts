@@ -9,16 +9,22 @@ import {
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { type Deployment, openDeployment } from '../deployment.ts';
-import { isReached, isSilent, masterOf, type NodeFacts, type Survey } from '../doctor/survey.ts';
-import { takeSurvey } from '../doctor/take-survey.ts';
-import { problemOfMaster } from '../doctor/trouble.ts';
+import {
+  isQueryable,
+  isUnresponsive,
+  masterOf,
+  type NodeSnapshot,
+  type Snapshot,
+} from '../doctor/snapshot.ts';
+import { collectSnapshot } from '../doctor/collect.ts';
+import { describeMasterFailure } from '../doctor/connection-failure.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
-import { Line } from '../line.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { createOutput, type Output } from '../output.ts';
-import { listLines } from '../wrap.ts';
-import { findHolder } from '../switchover/claim.ts';
-import { applyRemedy, describeRemedy } from './apply.ts';
-import { obstacleTo, type Remedy, remediesFor } from './remedies.ts';
+import { bulletList } from '../wrap.ts';
+import { findLockHolder } from '../switchover/lock.ts';
+import { applyFix, describeFix } from './apply.ts';
+import { repairBlocker, type Fix, planFixes } from './fixes.ts';
 
 interface Options {
   readonly dryRun?: boolean;
@@ -27,7 +33,7 @@ interface Options {
 }
 
 /** For a failover that is under way, and for the sentinels to agree after it. */
-const calmMs = 60_000;
+const settleTimeoutMs = 60_000;
 
 const epilogue = `
 Examples:
@@ -54,92 +60,96 @@ export function registerRepair(program: Command, context: Context): void {
 
 async function repair(connection: ConnectionOptions, options: Options, context: Context): Promise<ExitCode> {
   const output = createOutput(context, options);
-  const found = await surveyInCalm(connection, context, output);
+  const found = await awaitStableSnapshot(connection, context, output);
   if (typeof found === 'string') {
     output.json({ verdict: 'unfinished', reasons: [found], steps: [] });
     output.text(output.colors.red(`Nothing was done: ${found.replace(/\.$/, '')}.`));
     return exitCodes.failed;
   }
-  const remedies = remediesFor(found);
-  const intended = [...remedies.map(describeRemedy), 'ends every pause of writes'];
-  output.text(`Repair of ${found.name}:\n\n${listLines(intended, output.width).join('\n')}\n`);
+  const fixes = planFixes(found);
+  const intended = [...fixes.map(describeFix), 'ends every pause of writes'];
+  output.text(`Repair of ${found.name}:\n\n${bulletList(intended, output.width).join('\n')}\n`);
   if (options.dryRun === true) {
-    output.json({ verdict: 'dry-run', remedies: remedies.map(remedyJson) });
+    output.json({ verdict: 'dry-run', fixes: fixes.map(fixJson) });
     output.text('Nothing was done (--dry-run).');
     return exitCodes.ok;
   }
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
   using deployment = await openDeployment(connection, context.signal);
-  const failures = await carryOut(deployment, remedies, found);
+  const failures = await applyFixes(deployment, fixes, found);
   const verdict = failures.length === 0 ? 'repaired' : 'unfinished';
-  output.json({ verdict, remedies: remedies.map(remedyJson), reasons: failures });
+  output.json({ verdict, fixes: fixes.map(fixJson), reasons: failures });
   output.text(
     failures.length === 0
       ? output.colors.green('Repaired: one master, and all settings are what they were.')
-      : `${output.colors.red('Unfinished:')}\n${listLines(failures, output.width).join('\n')}`,
+      : `${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`,
   );
   return failures.length === 0 ? exitCodes.ok : exitCodes.failed;
 }
 
 /** Waits for a failover that the dead process began. Returns the obstacle that is left at the deadline. */
-async function surveyInCalm(
+async function awaitStableSnapshot(
   connection: ConnectionOptions,
   { signal }: Context,
   output: Output,
-): Promise<Survey | string> {
-  let told: string | undefined;
-  for (const deadline = performance.now() + calmMs; ;) {
+): Promise<Snapshot | string> {
+  let reported: string | undefined;
+  for (const deadline = performance.now() + settleTimeoutMs; ;) {
     using deployment = await openDeployment(connection, signal);
-    const survey = await takeSurvey(deployment, signal);
+    const snapshot = await collectSnapshot(deployment, signal);
     signal.throwIfAborted();
-    const master = masterOf(survey);
-    const obstacle = obstacleTo(survey) ?? (master && (await switchoverAt(deployment.servers, master)));
-    if (obstacle === undefined) return survey;
+    const master = masterOf(snapshot);
+    const blocker =
+      repairBlocker(snapshot) ?? (master && (await runningSwitchover(deployment.servers, master)));
+    if (blocker === undefined) return snapshot;
     // Waiting does not cure a refusal.
-    if (master && !isReached(master) && !isSilent(master)) return problemOfMaster(master) ?? obstacle;
-    if (performance.now() > deadline) return obstacle;
-    if (obstacle !== told) output.note(`Waiting: ${obstacle}.`);
-    told = obstacle;
+    if (master && !isQueryable(master) && !isUnresponsive(master))
+      return describeMasterFailure(master) ?? blocker;
+    if (performance.now() > deadline) return blocker;
+    if (blocker !== reported) output.note(`Waiting: ${blocker}.`);
+    reported = blocker;
     await sleep(200, undefined, { signal });
   }
 }
 
 /** A switchover that runs needs its pause and its settings. */
-async function switchoverAt(servers: Servers, { address }: NodeFacts): Promise<string | undefined> {
-  using line = new Line(servers, 'node', address);
-  const holder = await findHolder(line).catch(() => undefined);
+async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): Promise<string | undefined> {
+  using node = new ReconnectingConnection(servers, 'node', address);
+  const holder = await findLockHolder(node).catch(() => undefined);
   return holder && `a switchover runs, from ${holder}`;
 }
 
 /** Demotes the second master first, while its writes are paused. Returns the failures. */
-async function carryOut(
+async function applyFixes(
   { servers, name }: Deployment,
-  remedies: readonly Remedy[],
-  { nodes }: Survey,
+  fixes: readonly Fix[],
+  { nodes }: Snapshot,
 ): Promise<string[]> {
   const failures: string[] = [];
   // A stale master stays paused, since its writes would be lost.
-  const kept = new Set<string>();
-  for (const remedy of remedies) {
-    await applyRemedy(servers, name, remedy).catch((error: unknown) => {
-      failures.push(`${describeRemedy(remedy)}: ${(error as Error).message}`);
-      if (remedy.kind === 'demote') kept.add(addressKey(remedy.at));
+  const stillPaused = new Set<string>();
+  for (const fix of fixes) {
+    await applyFix(servers, name, fix).catch((error: unknown) => {
+      failures.push(`${describeFix(fix)}: ${(error as Error).message}`);
+      if (fix.kind === 'demote') stillPaused.add(addressKey(fix.at));
     });
   }
-  for (const { address } of nodes.filter((node) => isReached(node) && !kept.has(addressKey(node.address)))) {
-    using line = new Line(servers, 'node', address);
-    await line.request('CLIENT', 'UNPAUSE').catch((error: unknown) => {
-      failures.push(`CLIENT UNPAUSE at ${line.where}: ${(error as Error).message}`);
+  for (const { address } of nodes.filter(
+    (node) => isQueryable(node) && !stillPaused.has(addressKey(node.address)),
+  )) {
+    using node = new ReconnectingConnection(servers, 'node', address);
+    await node.request('CLIENT', 'UNPAUSE').catch((error: unknown) => {
+      failures.push(`CLIENT UNPAUSE at ${node.label}: ${(error as Error).message}`);
     });
   }
   return failures;
 }
 
-function remedyJson(remedy: Remedy): object {
-  const { at, ...rest } = remedy;
+function fixJson(fix: Fix): object {
+  const { at, ...rest } = fix;
   return {
     ...rest,
     at: formatAddress(at),
-    ...('master' in remedy && { master: formatAddress(remedy.master) }),
+    ...('master' in fix && { master: formatAddress(fix.master) }),
   };
 }

@@ -4,19 +4,19 @@ import { confirm, requireConsent } from '../confirm.ts';
 import { addConnectionOptions, readConnectionOptions } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { type Deployment, openDeployment } from '../deployment.ts';
-import { takeSurvey } from '../doctor/take-survey.ts';
+import { collectSnapshot } from '../doctor/collect.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
-import { listLines } from '../wrap.ts';
-import { pauseOf, sayPause } from '../pause/state.ts';
-import { conduct } from './conduct.ts';
-import { longestPause, shortestPauseMs } from './pause.ts';
+import { bulletList } from '../wrap.ts';
+import { pauseOf, formatPause } from '../pause/state.ts';
+import { runSwitchover } from './run.ts';
+import { effectiveMaxPause, minPauseMs } from './pause.ts';
 import { decide, type Decision, type Plan, stop, type Stop } from './plan.ts';
 import { conclusion, planLines, progressLine, reportOf, stepLine } from './report.ts';
 import { findRenamed } from './renamed.ts';
-import { findForbidden } from './rights.ts';
+import { findMissingPermissions } from './permissions.ts';
 import { problemsOf } from './safety.ts';
-import { defaultLimits, Scene } from './scene.ts';
+import { defaultLimits, SwitchoverContext } from './context.ts';
 
 interface Options {
   readonly to?: NodeAddress;
@@ -30,7 +30,7 @@ interface Options {
 }
 
 /** A master that takes no writes for longer is an outage of its own. */
-const longestPauseMs = 20_000;
+const maxPauseLimitMs = 20_000;
 
 const epilogue = `
 Examples:
@@ -72,37 +72,37 @@ export function registerSwitchover(program: Command, context: Context): void {
 async function switchOver(command: Command, options: Options, context: Context): Promise<ExitCode> {
   const output = createOutput(context, options);
   using deployment = await openDeployment(await readConnectionOptions(command, context), context.signal);
-  const decision = await survey(deployment, options, context.signal, output);
+  const decision = await preflight(deployment, options, context.signal, output);
   if (decision.kind === 'stop') return refuse(decision, output);
   const { plan } = decision;
-  const maxPauseMs = longestPause(options.maxPauseMs, plan.downAfterMs);
+  const maxPauseMs = effectiveMaxPause(options.maxPauseMs, plan.downAfterMs);
   output.text(`${planLines(plan, maxPauseMs, output.width).join('\n')}\n`);
-  if (options.dryRun === true) return declareDryRun(plan, output);
+  if (options.dryRun === true) return reportDryRun(plan, output);
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
-  return await carryOut(deployment, plan, maxPauseMs, context, output);
+  return await execute(deployment, plan, maxPauseMs, context, output);
 }
 
 /** Objections stop the switchover. Other problems are printed before the confirmation. */
-async function survey(
+async function preflight(
   deployment: Deployment,
   options: Options,
   signal: AbortSignal,
   output: Output,
 ): Promise<Decision> {
   const { to, maxLagBytes, coordinated = false, force = false } = options;
-  const found = await takeSurvey(deployment, signal);
+  const found = await collectSnapshot(deployment, signal);
   const decision = decide(found, { to, maxLagBytes, coordinated });
   if (decision.kind === 'stop') return decision;
-  const { obstacles, others } = problemsOf(found);
+  const { blockers: obstacles, others } = problemsOf(found);
   if (obstacles.length > 0 && !force)
     return { ...stop(obstacles.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
   for (const { what } of [...obstacles, ...others]) output.note(`The doctor finds: ${what}`);
   const pause = pauseOf(found);
-  if (pause) output.note(sayPause(pause));
+  if (pause) output.note(formatPause(pause));
   const { servers } = deployment;
   const [renamed, forbidden] = await Promise.all([
     findRenamed(servers, decision.plan),
-    findForbidden(servers, decision.plan),
+    findMissingPermissions(servers, decision.plan),
   ]);
   const reasons = [...renamed, ...forbidden.map((what) => `the ACL forbids ${what}`)];
   return reasons.length > 0 ? stop(reasons) : decision;
@@ -111,20 +111,20 @@ async function survey(
 function refuse({ reasons, isForceable }: Stop, output: Output): ExitCode {
   output.json({ verdict: 'unsafe', reasons, isForceable: isForceable ?? false });
   const lines = [
-    ...listLines(reasons, output.width),
+    ...bulletList(reasons, output.width),
     ...(isForceable ? ['--force goes on all the same.'] : []),
   ];
   output.text(`${output.colors.red('Not safe, so nothing was done:')}\n${lines.join('\n')}`);
   return exitCodes.failed;
 }
 
-function declareDryRun(plan: Plan, output: Output): ExitCode {
+function reportDryRun(plan: Plan, output: Output): ExitCode {
   output.json({ verdict: 'dry-run', plan });
   output.text('Nothing was done (--dry-run).');
   return exitCodes.ok;
 }
 
-async function carryOut(
+async function execute(
   { servers }: Deployment,
   plan: Plan,
   maxPauseMs: number,
@@ -132,21 +132,21 @@ async function carryOut(
   output: Output,
 ): Promise<ExitCode> {
   const { signal } = context;
-  using scene = new Scene(servers, plan, { ...defaultLimits, maxPauseMs });
+  using switchover = new SwitchoverContext(servers, plan, { ...defaultLimits, maxPauseMs });
   const tell = (): void =>
     output.note('Interrupted: it goes back, or on to the end where the failover has begun.');
   signal.addEventListener('abort', tell, { once: true });
   // Bounded, since each step has a deadline.
   context.mustFinish = true;
-  const steps = await conduct(
-    scene,
+  const steps = await runSwitchover(
+    switchover,
     signal,
     (action) => output.progress(progressLine(action)),
     (step) => output.text(stepLine(step, output)),
   );
   context.mustFinish = false;
   signal.removeEventListener('abort', tell);
-  const report = reportOf(plan, scene.facts, steps);
+  const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
   output.text(`\n${conclusion(report, output)}`);
   if (report.verdict === 'switched') return exitCodes.ok;
@@ -163,8 +163,8 @@ function toReplica(text: string): NodeAddress {
 
 function toPause(text: string): number {
   const ms = Number(text);
-  if (Number.isInteger(ms) && ms >= shortestPauseMs && ms <= longestPauseMs) return ms;
-  throw new InvalidArgumentError(`Expected ${shortestPauseMs} to ${longestPauseMs} milliseconds.`);
+  if (Number.isInteger(ms) && ms >= minPauseMs && ms <= maxPauseLimitMs) return ms;
+  throw new InvalidArgumentError(`Expected ${minPauseMs} to ${maxPauseLimitMs} milliseconds.`);
 }
 
 function toBytes(text: string): number {

@@ -1,14 +1,14 @@
 import { sameAddress } from '@switchmaster/core';
-import { takeHold } from './claim.ts';
-import { askRole } from './role.ts';
-import type { Scene } from './scene.ts';
-import { until } from './until.ts';
+import { acquireLock } from './lock.ts';
+import { queryRole } from './role.ts';
+import type { SwitchoverContext } from './context.ts';
+import { pollUntil } from './poll.ts';
 
 /** The part of the pause that is reserved for the failover. */
 export const failoverMs = 1000;
 
 /** A shorter pause is too short for a failover. */
-export const shortestPauseMs = 1500;
+export const minPauseMs = 1500;
 
 /**
  * From the failover on, the pause lasts until the sentinels demote the old master, should this process die: see
@@ -23,73 +23,73 @@ const graceMs = 5000;
  * A sentinel greets the others by `PUBLISH`, which waits like a write, and `PING` behind it: to the sentinels a
  * master is down when writes wait there for longer than `down-after-milliseconds`.
  */
-export function longestPause(wantedMs: number, downAfterMs: number): number {
-  return Math.min(wantedMs, Math.max(shortestPauseMs, downAfterMs));
+export function effectiveMaxPause(wantedMs: number, downAfterMs: number): number {
+  return Math.min(wantedMs, Math.max(minPauseMs, downAfterMs));
 }
 
 /**
  * Before the failover the pause is short and renewed all the time. If this process dies, writes go on before the
  * sentinels can take the master for down: they would promote a replica while it acknowledges writes.
  */
-function leaseMs({ plan }: Scene): number {
+function leaseMs({ plan }: SwitchoverContext): number {
   return Math.min(1000, plan.downAfterMs);
 }
 
-export async function pause(scene: Scene): Promise<string> {
+export async function pause(context: SwitchoverContext): Promise<string> {
   // The connection that held the master may have been lost since.
-  await takeHold(scene.master);
+  await acquireLock(context.master);
   // Writes may wait even if the answer never comes.
-  scene.facts.pausedAt = performance.now();
-  await renew(scene);
-  return `writes wait at ${scene.master.where}`;
+  context.progress.pausedAt = performance.now();
+  await renew(context);
+  return `writes wait at ${context.master.label}`;
 }
 
-async function renew(scene: Scene): Promise<void> {
-  scene.facts.renewedAt = performance.now();
-  await scene.master.request('CLIENT', 'PAUSE', leaseMs(scene), 'WRITE');
+async function renew(context: SwitchoverContext): Promise<void> {
+  context.progress.renewedAt = performance.now();
+  await context.master.request('CLIENT', 'PAUSE', leaseMs(context), 'WRITE');
 }
 
 /** The candidate has every byte that the master will ever have. */
-export async function catchUp(scene: Scene, signal: AbortSignal): Promise<string> {
-  const { candidate, plan, facts, pauseDeadline } = scene;
-  let offset = await masterOffset(scene);
+export async function catchUp(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
+  const { candidate, plan, progress, pauseDeadline } = context;
+  let offset = await masterOffset(context);
   const hasAll = async (): Promise<true | undefined> => {
-    if (performance.now() - (facts.renewedAt ?? 0) > leaseMs(scene) / 4) {
-      await renew(scene);
+    if (performance.now() - (progress.renewedAt ?? 0) > leaseMs(context) / 4) {
+      await renew(context);
       // A pause that ended unnoticed, because this machine slept, say, has let writes in.
-      offset = await masterOffset(scene);
+      offset = await masterOffset(context);
     }
-    const role = await askRole(candidate);
+    const role = await queryRole(candidate);
     const follows = role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.master);
     return follows && role.isLinkUp && role.offset >= offset ? true : undefined;
   };
-  const what = `the last bytes at ${candidate.where}`;
-  await until(hasAll, { deadline: pauseDeadline - failoverMs, intervalMs: 2, what, signal });
-  facts.offset = offset;
-  return `${candidate.where} has every byte up to offset ${offset}`;
+  const what = `the last bytes at ${candidate.label}`;
+  await pollUntil(hasAll, { deadline: pauseDeadline - failoverMs, intervalMs: 2, what, signal });
+  progress.offset = offset;
+  return `${candidate.label} has every byte up to offset ${offset}`;
 }
 
 /** Makes the pause long, for the failover that is asked for at the same moment. */
-export async function prolong({ master, facts }: Scene): Promise<void> {
-  facts.renewedAt = performance.now();
+export async function extendPause({ master, progress }: SwitchoverContext): Promise<void> {
+  progress.renewedAt = performance.now();
   await master.request('CLIENT', 'PAUSE', untilDemotedMs, 'WRITE');
 }
 
 /** When the sentinels have demoted the old master at the latest. */
-export function demotionDeadline({ facts }: Scene): number {
-  return (facts.renewedAt ?? performance.now()) + untilDemotedMs + graceMs;
+export function demotionDeadline({ progress }: SwitchoverContext): number {
+  return (progress.renewedAt ?? performance.now()) + untilDemotedMs + graceMs;
 }
 
-export async function resume({ master, facts }: Scene): Promise<string> {
+export async function resume({ master, progress }: SwitchoverContext): Promise<string> {
   // Another client's pause stays.
-  if (facts.pausedAt === undefined) return `nobody was made to wait at ${master.where}`;
+  if (progress.pausedAt === undefined) return `nobody was made to wait at ${master.label}`;
   await master.request('CLIENT', 'UNPAUSE');
-  facts.resumedAt = performance.now();
-  return `${master.where} makes nobody wait any longer`;
+  progress.resumedAt = performance.now();
+  return `${master.label} makes nobody wait any longer`;
 }
 
-async function masterOffset({ master }: Scene): Promise<bigint> {
-  const role = await askRole(master);
+async function masterOffset({ master }: SwitchoverContext): Promise<bigint> {
+  const role = await queryRole(master);
   if (role.kind === 'master') return role.offset;
-  throw new Error(`${master.where} is no master any more`);
+  throw new Error(`${master.label} is no master any more`);
 }

@@ -1,5 +1,5 @@
 import { ReplyError, type Servers } from '@switchmaster/core';
-import { Line } from '../line.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
 
 /** Commands that a switchover needs, and that a node does not know: `rename-command` has hidden them. */
@@ -14,17 +14,22 @@ export async function findRenamed(
   ];
   const found = await Promise.all(
     needs.map(async ({ address, commands }) => {
-      using line = new Line(servers, 'node', address);
-      const unknown = await unknownAt(line, commands);
-      return unknown.map((command) => `${line.where} does not know ${command}: "rename-command" hides it`);
+      using connection = new ReconnectingConnection(servers, 'node', address);
+      const unknown = await unknownAt(connection, commands);
+      return unknown.map(
+        (command) => `${connection.label} does not know ${command}: "rename-command" hides it`,
+      );
     }),
   );
   return found.flat();
 }
 
-async function unknownAt(line: Line, commands: readonly string[]): Promise<readonly string[]> {
+async function unknownAt(
+  connection: ReconnectingConnection,
+  commands: readonly string[],
+): Promise<readonly string[]> {
   try {
-    const known = await line.request('COMMAND', 'INFO', ...commands);
+    const known = await connection.request('COMMAND', 'INFO', ...commands);
     return Array.isArray(known) ? commands.filter((_, i) => known[i] === null) : [];
   } catch (error) {
     // Without the right to ask, a missing command shows later, and the switchover is undone.

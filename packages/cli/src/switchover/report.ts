@@ -1,11 +1,11 @@
 import { formatAddress, parseAddress } from '@switchmaster/core';
 import type { Output } from '../output.ts';
 import { quote } from '../quote.ts';
-import { listLines } from '../wrap.ts';
-import type { TriedAction } from './conduct.ts';
-import { type Action, type Verdict, verdictOf } from './course.ts';
+import { bulletList } from '../wrap.ts';
+import type { StepResult } from './run.ts';
+import { type Action, type Verdict, verdictOf } from './state-machine.ts';
 import type { Plan } from './plan.ts';
-import type { Facts } from './scene.ts';
+import type { Progress } from './context.ts';
 
 /** How it ended: what `--json` writes. Durations are in milliseconds. */
 export interface Report {
@@ -14,11 +14,15 @@ export interface Report {
   readonly to: string;
   /** How long writes waited at the old master. */
   readonly pausedMs: number | undefined;
-  readonly steps: readonly TriedAction[];
+  readonly steps: readonly StepResult[];
 }
 
-export function reportOf({ master, candidate }: Plan, facts: Facts, steps: readonly TriedAction[]): Report {
-  const { pausedAt, demotedAt, resumedAt } = facts;
+export function reportOf(
+  { master, candidate }: Plan,
+  progress: Progress,
+  steps: readonly StepResult[],
+): Report {
+  const { pausedAt, demotedAt, resumedAt } = progress;
   const endedAt = demotedAt ?? resumedAt;
   return {
     verdict: verdictOf(steps),
@@ -47,7 +51,7 @@ export function planLines(
   return [
     `Switchover of ${name}: ${to} becomes the master in place of ${from}.`,
     '',
-    ...listLines(
+    ...bulletList(
       [
         ...steer,
         'waits up to 12 s for a moment at which the sentinels notice a promotion soon',
@@ -90,7 +94,7 @@ export function progressLine(action: Action): string {
   return `… ${titles[action]}`;
 }
 
-export function stepLine({ action, outcome, detail, tookMs }: TriedAction, { colors }: Output): string {
+export function stepLine({ action, outcome, detail, tookMs }: StepResult, { colors }: Output): string {
   const sign = outcome === 'failed' ? colors.red('✗') : colors.green('✓');
   const title = titles[action].padEnd(titleWidth);
   return `${sign} ${title} ${colors.dim(`${tookMs}`.padStart(6))} ${colors.dim('ms')}  ${detail}`;

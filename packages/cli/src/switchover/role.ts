@@ -1,6 +1,6 @@
 import type { NodeAddress, Reply } from '@switchmaster/core';
-import { toAddress, toTexts } from '../replies.ts';
-import type { Line } from '../line.ts';
+import { toAddress, toStrings } from '../replies.ts';
+import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
 /** A node's role and replication offset. */
 export type Role =
@@ -12,12 +12,12 @@ export type Role =
       readonly isLinkUp: boolean;
     };
 
-export async function askRole(line: Line): Promise<Role> {
-  return readRole(await line.request('ROLE'), line.where);
+export async function queryRole(connection: ReconnectingConnection): Promise<Role> {
+  return parseRole(await connection.request('ROLE'), connection.label);
 }
 
-export function readRole(reply: Reply, where: string): Role {
-  const [kind, ...rest] = toTexts(reply);
+export function parseRole(reply: Reply, where: string): Role {
+  const [kind, ...rest] = toStrings(reply);
   if (kind === 'master') return { kind, offset: toOffset(rest[0]) };
   if (kind !== 'slave') throw new Error(`${where} is no Redis node`);
   const [host, port, state, offset] = rest;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { healthySurvey } from '../../test/healthy-survey.ts';
-import { spoiltSurveys } from '../../test/spoilt-surveys.ts';
+import { healthySnapshot } from '../../test/healthy-snapshot.ts';
+import { brokenSnapshots } from '../../test/broken-snapshots.ts';
 import { problemsOf } from './safety.ts';
 
 const stopping = [
@@ -39,7 +39,7 @@ const passing = [
 ];
 
 describe('what the doctor finds', () => {
-  const rows = spoiltSurveys.map(([title, change, expected]) => {
+  const rows = brokenSnapshots.map(([title, change, expected]) => {
     const problems = expected
       .filter((one) => one.startsWith('problem '))
       .map((one) => one.split(' ')[1] ?? '');
@@ -47,7 +47,7 @@ describe('what the doctor finds', () => {
   });
 
   it.each(rows)('%s', (_, change, problems) => {
-    const { obstacles, others } = problemsOf(healthySurvey(change));
+    const { blockers: obstacles, others } = problemsOf(healthySnapshot(change));
     expect(obstacles.map(({ rule }) => rule)).toEqual(problems.filter((rule) => stopping.includes(rule)));
     expect(others.map(({ rule }) => rule)).toEqual(problems.filter((rule) => passing.includes(rule)));
   });

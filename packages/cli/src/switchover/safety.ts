@@ -1,8 +1,8 @@
-import { type Diagnosis, examine } from '../doctor/examine.ts';
-import type { Survey } from '../doctor/survey.ts';
+import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
+import type { Snapshot } from '../doctor/snapshot.ts';
 
 /** The rules whose problems are in the way of a failover, or would be felt after it. */
-const obstructive: ReadonlySet<string> = new Set([
+const blockingRules: ReadonlySet<string> = new Set([
   'stale-master',
   'master-address',
   'node-down',
@@ -23,17 +23,17 @@ const obstructive: ReadonlySet<string> = new Set([
 
 export interface Problems {
   /** A switchover is not done while these last, unless it is forced. */
-  readonly obstacles: readonly Diagnosis[];
+  readonly blockers: readonly Diagnosis[];
   /** Printed before the confirmation. */
   readonly others: readonly Diagnosis[];
 }
 
 /** The doctor's findings of severity `problem`. */
-export function problemsOf(survey: Survey): Problems {
-  const problems = examine(survey).filter(({ severity }) => severity === 'problem');
-  const isObstacle = ({ rule }: Diagnosis): boolean => obstructive.has(rule);
+export function problemsOf(snapshot: Snapshot): Problems {
+  const problems = runRules(snapshot).filter(({ severity }) => severity === 'problem');
+  const isObstacle = ({ rule }: Diagnosis): boolean => blockingRules.has(rule);
   return {
-    obstacles: problems.filter(isObstacle),
+    blockers: problems.filter(isObstacle),
     others: problems.filter((problem) => !isObstacle(problem)),
   };
 }

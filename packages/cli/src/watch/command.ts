@@ -1,15 +1,19 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Command, InvalidArgumentError } from 'commander';
-import { addConnectionOptions, readEveryConnection, type ConnectionOptions } from '../connection-options.ts';
+import {
+  addConnectionOptions,
+  readAllConnectionOptions,
+  type ConnectionOptions,
+} from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
-import { within } from '../within.ts';
+import { withTimeout } from '../with-timeout.ts';
 import { createDisplay, showOnce } from './display.ts';
-import { Feed, isHopeless } from './feed.ts';
-import type { Happening } from './happening.ts';
-import { feelPulse, keepPulse } from './pulse.ts';
+import { Feed, isFatal } from './feed.ts';
+import type { WatchEvent } from './event.ts';
+import { checkHealth, pollHealth } from './health.ts';
 import { observe, type WatchState } from './state.ts';
 
 interface Options {
@@ -40,7 +44,7 @@ export function registerWatch(program: Command, context: Context): void {
     .option('--json', 'one object a line on stdout')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
-    const connections = await readEveryConnection(command, context);
+    const connections = await readAllConnectionOptions(command, context);
     const output = createOutput(context, options);
     context.exitCode =
       options.once === true
@@ -59,17 +63,17 @@ async function once(
   for (const connection of connections) {
     await using feed = new Feed(connection, () => {});
     // Without Sentinel there is nobody to ask.
-    const asked = feelPulse(connection, signal).catch(() => undefined);
+    const asked = checkHealth(connection, signal).catch(() => undefined);
     const failure = await feed
-      .ready(within(connection.commandTimeoutMs, signal))
+      .ready(withTimeout(connection.commandTimeoutMs, signal))
       .then(() => undefined)
       .catch((error: unknown) => error as Error);
     signal.throwIfAborted();
-    const pulse = await asked;
-    if (failure && (!pulse || isHopeless(failure))) throw failure;
+    const health = await asked;
+    if (failure && (!health || isFatal(failure))) throw failure;
     await feed.complete(completeMs);
-    isOut ||= pulse?.headline.outage !== undefined;
-    showOnce(feed.topology, pulse, output);
+    isOut ||= health?.headline.outage !== undefined;
+    showOnce(feed.topology, health, output);
   }
   return isOut ? exitCodes.failed : exitCodes.ok;
 }
@@ -82,27 +86,27 @@ async function follow(
 ): Promise<ExitCode> {
   const display = createDisplay(context, output, connections.length > 1);
   const over = new AbortController();
-  const ended = AbortSignal.any([context.signal, context.unread, over.signal]);
+  const ended = AbortSignal.any([context.signal, context.stdoutClosed, over.signal]);
   // Each question listens to this signal.
   setMaxListeners(0, ended);
   const states = new Map<string, WatchState>();
   const feeds: Feed[] = [];
   try {
-    const hopeless = connections.map((connection) => {
+    const fatalErrors = connections.map((connection) => {
       const { name } = connection;
-      const tell = (happening: Happening): void => {
+      const emit = (event: WatchEvent): void => {
         const before = states.get(name) ?? { topology: feed.topology, failover: undefined, recent: [] };
-        const state = observe(before, happening);
+        const state = observe(before, event);
         states.set(name, state);
-        display.show([...states.values()], state, happening);
+        display.show([...states.values()], state, event);
       };
-      const feed: Feed = new Feed(connection, tell);
+      const feed: Feed = new Feed(connection, emit);
       feeds.push(feed);
-      void keepPulse(connection, () => isCalm(feed.topology), tell, ended);
-      return untilHopeless(feed, ended);
+      void pollHealth(connection, () => isStable(feed.topology), emit, ended);
+      return untilFatal(feed, ended);
     });
-    const waiting = sleep(longestMs(options), undefined, { signal: ended }).catch(() => {});
-    await Promise.race([...hopeless, waiting]);
+    const waiting = sleep(durationMs(options), undefined, { signal: ended }).catch(() => {});
+    await Promise.race([...fatalErrors, waiting]);
   } finally {
     over.abort();
     await Promise.all(feeds.map((feed) => feed[Symbol.asyncDispose]()));
@@ -111,27 +115,27 @@ async function follow(
   return context.signal.aborted ? exitCodes.interrupted : exitCodes.ok;
 }
 
-function isCalm({ master, verified, phase }: Feed['topology']): boolean {
+function isStable({ master, verified, phase }: Feed['topology']): boolean {
   return master !== undefined && verified && phase === 'following';
 }
 
 /** Rejects where the name or the credentials are wrong. A deployment that is down may be back any time. */
-async function untilHopeless(feed: Feed, signal: AbortSignal): Promise<never> {
+async function untilFatal(feed: Feed, signal: AbortSignal): Promise<never> {
   await feed.ready(signal).catch((error: unknown) => {
-    if (isHopeless(error)) throw error;
+    if (isFatal(error)) throw error;
   });
   return await new Promise<never>(() => {});
 }
 
 /** No timer takes more than this, about 24 days. */
-const forEverMs = 2 ** 31 - 1;
+const maxTimerMs = 2 ** 31 - 1;
 
-function longestMs({ for: seconds }: Options): number {
-  return seconds === undefined ? forEverMs : seconds * 1000;
+function durationMs({ for: seconds }: Options): number {
+  return seconds === undefined ? maxTimerMs : seconds * 1000;
 }
 
 function toSeconds(text: string): number {
   const seconds = Number(text);
-  if (text.trim() !== '' && seconds > 0 && seconds * 1000 <= forEverMs) return seconds;
+  if (text.trim() !== '' && seconds > 0 && seconds * 1000 <= maxTimerMs) return seconds;
   throw new InvalidArgumentError('Expected a number of seconds.');
 }

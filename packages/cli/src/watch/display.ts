@@ -7,15 +7,15 @@ import type { Output } from '../output.ts';
 import { quote } from '../quote.ts';
 import { wrap } from '../wrap.ts';
 import type { Failover } from './failover.ts';
-import { clockMs, type Happening } from './happening.ts';
-import { draw, drawAll, topologyLines } from './picture.ts';
-import type { Pulse } from './pulse.ts';
+import { clockMs, type WatchEvent } from './event.ts';
+import { render, renderAll, topologyLines } from './render.ts';
+import type { Health } from './health.ts';
 import type { WatchState } from './state.ts';
-import { phaseTimes, sayFailover, sayHappening } from './words.ts';
+import { phaseTimes, formatFailover, formatEvent } from './format.ts';
 
 export interface Display {
   /** `state` belongs to the master of the happening, and is one of `all`. */
-  show(all: readonly WatchState[], state: WatchState, happening: Happening): void;
+  show(all: readonly WatchState[], state: WatchState, event: WatchEvent): void;
   /** Leaves the terminal as it was found, with the last picture. */
   close(): void;
 }
@@ -29,27 +29,27 @@ export function createDisplay(context: Context, output: Output, areSeveral: bool
 
 /** One object a line, each with its `type`; a `failover` whenever one of its phases came. */
 function jsonDisplay(output: Output): Display {
-  const told = new Map<string, string>();
+  const printed = new Map<string, string>();
   return {
-    show: (_, { topology: { name }, failover }, happening) => {
-      if (isOld(happening, name, told)) return;
-      output.json({ ...happening, name });
+    show: (_, { topology: { name }, failover }, event) => {
+      if (isDuplicate(event, name, printed)) return;
+      output.json({ ...event, name });
       const object = failover && failoverJson(failover);
       const text = JSON.stringify(object);
-      if (object && text !== told.get(name)) output.json({ ...object, name });
-      told.set(name, text);
+      if (object && text !== printed.get(name)) output.json({ ...object, name });
+      printed.set(name, text);
     },
     close: () => {},
   };
 }
 
 /** A headline is news if the problem has changed, and not just a duration in it. */
-function isOld(happening: Happening, name: string, told: Map<string, string>): boolean {
-  if (happening.type !== 'headline') return false;
+function isDuplicate(event: WatchEvent, name: string, printed: Map<string, string>): boolean {
+  if (event.type !== 'headline') return false;
   const key = `headline of ${name}`;
-  const text = happening.text.replaceAll(/\d+ s\b/g, '');
-  const isSame = told.get(key) === text;
-  told.set(key, text);
+  const text = event.text.replaceAll(/\d+ s\b/g, '');
+  const isSame = printed.get(key) === text;
+  printed.set(key, text);
   return isSame;
 }
 
@@ -62,20 +62,20 @@ function failoverJson(failover: Failover): object {
 /** A file or a pipe: a line for each thing that happens, and one for a failover when it is done. */
 function plainDisplay(output: Output, areSeveral: boolean): Display {
   const before = new Map<string, Failover | undefined>();
-  const told = new Map<string, string>();
+  const printed = new Map<string, string>();
   return {
-    show: (_, { topology: { name }, failover }, happening) => {
-      if (isOld(happening, name, told)) return;
-      const { who, what } = sayHappening(happening);
-      const time = `${new Date(happening.at).toISOString()}${areSeveral ? ` ${quote(name, 'terminal')}:` : ''}`;
+    show: (_, { topology: { name }, failover }, event) => {
+      if (isDuplicate(event, name, printed)) return;
+      const { who, what } = formatEvent(event);
+      const time = `${new Date(event.at).toISOString()}${areSeveral ? ` ${quote(name, 'terminal')}:` : ''}`;
       // The lines leave most changes of a topology out.
-      if (happening.type !== 'topology' || what !== told.get(name))
+      if (event.type !== 'topology' || what !== printed.get(name))
         output.text(`${time} ${who} ${quote(what, 'terminal')}`);
-      if (happening.type === 'topology') told.set(name, what);
+      if (event.type === 'topology') printed.set(name, what);
       const last = before.get(name);
       const isNews =
         failover && (failover.state !== last?.state || failover.times.demoted !== last.times.demoted);
-      if (isNews && failover.state !== 'under-way') output.text(`${time} ${sayFailover(failover)}`);
+      if (isNews && failover.state !== 'under-way') output.text(`${time} ${formatFailover(failover)}`);
       before.set(name, failover);
     },
     close: () => {},
@@ -92,7 +92,7 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
   const redraw = (): void => {
     const canvas = { width: stream.columns, height: stream.rows - 1, colors };
     const [first, ...others] = last;
-    if (first) log(others.length > 0 ? drawAll(last, canvas) : draw(first, clockMs(), canvas));
+    if (first) log(others.length > 0 ? renderAll(last, canvas) : render(first, clockMs(), canvas));
   };
   const resized = (): void => {
     // A resized terminal has wrapped and moved the old lines.
@@ -117,8 +117,8 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
 }
 
 /** For `--once`: the topology, or a list of servers if the resolver has found no master. */
-export function showOnce(topology: TopologySnapshot, pulse: Pulse | undefined, output: Output): void {
-  const { headline, survey } = pulse ?? {};
+export function showOnce(topology: TopologySnapshot, health: Health | undefined, output: Output): void {
+  const { headline, snapshot } = health ?? {};
   output.json({
     ...{ type: 'topology', at: clockMs(), topology },
     ...(headline && { headline: headline.text, outage: headline.outage !== undefined }),
@@ -126,8 +126,8 @@ export function showOnce(topology: TopologySnapshot, pulse: Pulse | undefined, o
   const paint = headline?.outage ? output.colors.red : output.colors.bold;
   const first = headline ? wrap(`${topology.name}: ${headline.text}`, output.width).map(paint) : [];
   const picture =
-    topology.master || !survey
+    topology.master || !snapshot
       ? topologyLines(topology, clockMs(), output.colors)
-      : [renderMembers(membersOf(survey), output.colors)];
+      : [renderMembers(membersOf(snapshot), output.colors)];
   output.text([...first, ...(first.length > 0 ? [''] : []), ...picture, ''].join('\n').trimEnd());
 }

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { type Failover, followFailover } from './failover.ts';
-import type { Happening } from './happening.ts';
+import type { WatchEvent } from './event.ts';
 
 const a = { host: '10.0.0.1', port: 1 };
 const b = { host: '10.0.0.2', port: 2 };
 
-function event(at: number, channel: string, payload: string): Happening {
+function event(at: number, channel: string, payload: string): WatchEvent {
   return { type: 'event', at, sentinel: { host: 's1', port: 3 }, channel, payload };
 }
 
 const master = 'master m 10.0.0.1 1';
 const replica = 'slave 10.0.0.2:2 10.0.0.2 2 @ m 10.0.0.1 1';
-const moved: Happening = {
+const moved: WatchEvent = {
   type: 'switch',
   at: 260,
   name: 'm',
@@ -21,15 +21,15 @@ const moved: Happening = {
   configEpoch: 1,
   phases: { promotedAt: 250 },
 };
-const held: Happening = { type: 'hold', at: 190, name: 'm', reason: 'failover', master: a, candidate: b };
+const held: WatchEvent = { type: 'hold', at: 190, name: 'm', reason: 'failover', master: a, candidate: b };
 
-function fold(history: readonly Happening[]): Failover | undefined {
+function fold(history: readonly WatchEvent[]): Failover | undefined {
   let failover: Failover | undefined;
-  for (const happening of history) failover = followFailover(failover, happening, 'm');
+  for (const next of history) failover = followFailover(failover, next, 'm');
   return failover;
 }
 
-const rows: readonly [title: string, history: readonly Happening[], expected: Partial<Failover>][] = [
+const rows: readonly [title: string, history: readonly WatchEvent[], expected: Partial<Failover>][] = [
   [
     'a planned failover has all phases but down',
     [
@@ -131,7 +131,7 @@ describe('a failover is folded from what happens', () => {
     expect(fold(history)).toMatchObject(expected);
   });
 
-  test.each<[string, readonly Happening[]]>([
+  test.each<[string, readonly WatchEvent[]]>([
     ['nothing', []],
     ['a replica that is down', [event(100, '+sdown', replica)]],
     [

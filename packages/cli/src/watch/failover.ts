@@ -1,5 +1,5 @@
 import { formatAddress, type HoldReason } from '@switchmaster/core';
-import type { Happening } from './happening.ts';
+import type { WatchEvent } from './event.ts';
 
 /** The phases of a failover, in the order in which they are told. */
 export const phases = [
@@ -30,19 +30,19 @@ export interface Failover {
 /** Folds what happens to the master `name` into the failover that it belongs to. */
 export function followFailover(
   failover: Failover | undefined,
-  happening: Happening,
+  event: WatchEvent,
   name: string,
 ): Failover | undefined {
-  const { at } = happening;
-  switch (happening.type) {
+  const { at } = event;
+  switch (event.type) {
     case 'event':
-      return followEvent(failover, happening, name);
+      return followEvent(failover, event, name);
     case 'hold':
-      return followHold(failover, happening);
+      return followHold(failover, event);
     case 'release':
       return endHold(failover);
     case 'switch':
-      return followSwitch(failover, happening);
+      return followSwitch(failover, event);
     case 'demoted':
       return failover && { ...failover, times: { ...failover.times, demoted: at } };
     case 'loss':
@@ -53,7 +53,7 @@ export function followFailover(
   }
 }
 
-type SentinelEvent = Extract<Happening, { type: 'event' }>;
+type SentinelEvent = Extract<WatchEvent, { type: 'event' }>;
 
 function followEvent(
   failover: Failover | undefined,
@@ -75,7 +75,7 @@ function followEvent(
       if (failover?.state === 'called-off' && failover.from === master && failover.reason) return failover;
       return isMaster ? mark(failover, at, { down: at }, master) : failover;
     case '-sdown':
-      return isMaster && failover?.times.elected === undefined ? callOff(failover) : failover;
+      return isMaster && failover?.times.elected === undefined ? markAborted(failover) : failover;
     case '+elected-leader':
       return mark(failover, at, { elected: at }, master);
     case '+selected-slave':
@@ -84,7 +84,7 @@ function followEvent(
     case '-failover-abort-no-good-slave':
     case '-failover-abort-slave-timeout':
     case '-failover-abort-master-timeout':
-      return callOff(failover, reasons[channel]);
+      return markAborted(failover, reasons[channel]);
     default:
       return failover;
   }
@@ -95,14 +95,14 @@ const leaving: ReadonlySet<HoldReason> = new Set<HoldReason>(['failover', 'annou
 
 function followHold(
   failover: Failover | undefined,
-  { reason, master, at }: Extract<Happening, { type: 'hold' }>,
+  { reason, master, at }: Extract<WatchEvent, { type: 'hold' }>,
 ): Failover | undefined {
   return leaving.has(reason) ? mark(failover, at, { hold: at }, formatAddress(master)) : failover;
 }
 
 function followSwitch(
   failover: Failover | undefined,
-  { from, to, phases: seen, at }: Extract<Happening, { type: 'switch' }>,
+  { from, to, phases: seen, at }: Extract<WatchEvent, { type: 'switch' }>,
 ): Failover | undefined {
   if (!from) return failover;
   const times = {
@@ -134,7 +134,7 @@ function mark(
 /** A watch that began in the middle of a failover sees neither its promotion nor the move. */
 function endHold(failover: Failover | undefined): Failover | undefined {
   if (failover?.times.promoted !== undefined) return failover;
-  if (failover?.times.announced === undefined) return callOff(failover);
+  if (failover?.times.announced === undefined) return markAborted(failover);
   return { ...failover, state: 'done' };
 }
 
@@ -145,7 +145,7 @@ const reasons = {
   '-failover-abort-master-timeout': 'the master did not answer',
 } as const;
 
-function callOff(failover: Failover | undefined, reason?: string): Failover | undefined {
+function markAborted(failover: Failover | undefined, reason?: string): Failover | undefined {
   if (failover?.state !== 'under-way') return failover;
   return { ...failover, state: 'called-off', ...(reason && { reason }) };
 }

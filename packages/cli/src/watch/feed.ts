@@ -11,8 +11,8 @@ import {
   type Servers,
 } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
-import { toAddress, toTexts } from '../replies.ts';
-import { channels, clockMs, type Happening } from './happening.ts';
+import { toAddress, toStrings } from '../replies.ts';
+import { channels, clockMs, type WatchEvent } from './event.ts';
 
 const redialMs = 1000;
 const roleIntervalMs = 50;
@@ -23,32 +23,32 @@ const demotionMs = 60_000;
 export class Feed implements AsyncDisposable {
   readonly #resolver: Resolver;
   readonly #servers: Servers;
-  readonly #tell: (happening: Happening) => void;
+  readonly #emit: (event: WatchEvent) => void;
   readonly #closing = new AbortController();
   /** Sentinels that are listened to. */
-  readonly #heard = new Set<string>();
+  readonly #subscribed = new Set<string>();
 
-  constructor(options: ConnectionOptions, tell: (happening: Happening) => void) {
+  constructor(options: ConnectionOptions, emit: (event: WatchEvent) => void) {
     // Each connection listens to this signal.
     setMaxListeners(0, this.#closing.signal);
     this.#servers = createServers(options);
     this.#resolver = createResolver(options);
-    this.#tell = (happening) => {
-      if (!this.#closing.signal.aborted) tell(happening);
+    this.#emit = (event) => {
+      if (!this.#closing.signal.aborted) emit(event);
     };
     this.#resolver.on('topology', (topology) => {
-      this.#tell({ type: 'topology', at: clockMs(), topology });
+      this.#emit({ type: 'topology', at: clockMs(), topology });
       this.#listenToAll();
     });
-    this.#resolver.on('hold', (event) => this.#tell({ type: 'hold', ...event }));
-    this.#resolver.on('release', (event) => this.#tell({ type: 'release', ...event }));
-    this.#resolver.on('loss', (event) => this.#tell({ type: 'loss', ...event }));
+    this.#resolver.on('hold', (event) => this.#emit({ type: 'hold', ...event }));
+    this.#resolver.on('release', (event) => this.#emit({ type: 'release', ...event }));
+    this.#resolver.on('loss', (event) => this.#emit({ type: 'loss', ...event }));
     this.#resolver.on('switch', (event) => {
-      this.#tell({ type: 'switch', ...event });
+      this.#emit({ type: 'switch', ...event });
       if (event.from) void this.#awaitDemotion(event.from, event.to);
     });
     this.#resolver.on('error', ({ code, message }) =>
-      tell({ type: 'trouble', at: clockMs(), code, message }),
+      emit({ type: 'trouble', at: clockMs(), code, message }),
     );
     this.#listenToAll();
   }
@@ -80,8 +80,8 @@ export class Feed implements AsyncDisposable {
   #listenToAll(): void {
     for (const { host, port } of this.#resolver.topology.sentinels) {
       const address = { host, port };
-      if (this.#heard.has(addressKey(address))) continue;
-      this.#heard.add(addressKey(address));
+      if (this.#subscribed.has(addressKey(address))) continue;
+      this.#subscribed.add(addressKey(address));
       void this.#listen(address).catch(() => {});
     }
   }
@@ -94,7 +94,7 @@ export class Feed implements AsyncDisposable {
       await this.#subscribe(address).catch(() => {});
       await sleep(redialMs, undefined, { signal, ref: false });
     }
-    this.#heard.delete(addressKey(address));
+    this.#subscribed.delete(addressKey(address));
   }
 
   /** Resolves when the connection is lost. */
@@ -103,7 +103,7 @@ export class Feed implements AsyncDisposable {
     using connection = await this.#servers.connect('sentinel', sentinel, { signal });
     const lost = new Promise<void>((resolve) => connection.onClose(() => resolve()));
     await connection.subscribe(channels, (channel, payload) => {
-      this.#tell({ type: 'event', at: clockMs(), sentinel, channel, payload });
+      this.#emit({ type: 'event', at: clockMs(), sentinel, channel, payload });
     });
     await lost;
   }
@@ -115,7 +115,7 @@ export class Feed implements AsyncDisposable {
         this.topology.master !== undefined && sameAddress(this.topology.master, master);
       if (signal.aborted || !isStillTheMaster) return;
       const role = await this.#roleOf(address);
-      if (role === 'replica') return this.#tell({ type: 'demoted', at: clockMs(), address });
+      if (role === 'replica') return this.#emit({ type: 'demoted', at: clockMs(), address });
       await sleep(roleIntervalMs, undefined, { signal, ref: false }).catch(() => {});
     }
   }
@@ -123,7 +123,7 @@ export class Feed implements AsyncDisposable {
   async #roleOf(address: NodeAddress): Promise<'master' | 'replica' | 'unknown'> {
     try {
       using node = await this.#servers.connect('node', address, { signal: this.#closing.signal });
-      const [role, host, port] = toTexts(await node.request('ROLE'));
+      const [role, host, port] = toStrings(await node.request('ROLE'));
       if (role === 'master') return role;
       return toAddress(host, port) ? 'replica' : 'unknown';
     } catch {
@@ -133,6 +133,6 @@ export class Feed implements AsyncDisposable {
 }
 
 /** Whether there will never be a master to watch. */
-export function isHopeless(error: unknown): boolean {
+export function isFatal(error: unknown): boolean {
   return isSwitchmasterError(error) && (error.code === 'NAME_UNKNOWN' || error.code === 'AUTH_REFUSED');
 }

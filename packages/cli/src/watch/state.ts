@@ -1,27 +1,27 @@
 import type { TopologySnapshot } from '@switchmaster/core';
 import { type Failover, followFailover } from './failover.ts';
-import type { Happening } from './happening.ts';
+import type { WatchEvent } from './event.ts';
 
-export type HeadlineNews = Extract<Happening, { type: 'headline' }>;
+export type HeadlineEvent = Extract<WatchEvent, { type: 'headline' }>;
 
 /** What is shown of one master. */
 export interface WatchState {
   readonly topology: TopologySnapshot;
   /** `undefined` before the first answer. */
-  readonly headline?: HeadlineNews | undefined;
+  readonly headline?: HeadlineEvent | undefined;
   /** The last failover, finished or not. */
   readonly failover: Failover | undefined;
   /** The recent happenings, the latest last. */
-  readonly recent: readonly Happening[];
+  readonly recent: readonly WatchEvent[];
 }
 
 const recentLength = 50;
 
-export function observe(state: WatchState, happening: Happening): WatchState {
-  const topology = happening.type === 'topology' ? happening.topology : state.topology;
-  const headline = happening.type === 'headline' ? happening : state.headline;
-  const failover = followFailover(state.failover, happening, topology.name);
-  const isNews = happening.type !== 'topology' && happening.type !== 'headline';
-  const recent = isNews ? [...state.recent, happening].slice(-recentLength) : state.recent;
+export function observe(state: WatchState, event: WatchEvent): WatchState {
+  const topology = event.type === 'topology' ? event.topology : state.topology;
+  const headline = event.type === 'headline' ? event : state.headline;
+  const failover = followFailover(state.failover, event, topology.name);
+  const isNews = event.type !== 'topology' && event.type !== 'headline';
+  const recent = isNews ? [...state.recent, event].slice(-recentLength) : state.recent;
   return { topology, headline, failover, recent };
 }

@@ -11,17 +11,17 @@ import {
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openDeployment } from '../../src/deployment.ts';
-import { type Diagnosis, examine } from '../../src/doctor/examine.ts';
+import { type Diagnosis, runRules } from '../../src/doctor/run-rules.ts';
 import { headlineOf } from '../../src/doctor/headline.ts';
-import { type Survey, sorted } from '../../src/doctor/survey.ts';
-import { takeSurvey } from '../../src/doctor/take-survey.ts';
-import { leaveNothingBehind, optionsFor } from '../doctor-support.ts';
-import { setPace } from '../switchover-support.ts';
+import { type Snapshot, sortSnapshot } from '../../src/doctor/snapshot.ts';
+import { collectSnapshot } from '../../src/doctor/collect.ts';
+import { assertNoLeaks, optionsFor } from '../doctor-support.ts';
+import { setInfoPeriod } from '../switchover-support.ts';
 import { faults, loseMore } from './faults.ts';
 import { Operator } from './operator.ts';
 import { type Outage, outages } from './outages.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const keys = 50;
 const allIsWell = { masters: 1, written: 'OK', kept: [keys, keys, keys] };
@@ -35,21 +35,21 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
   beforeAll(async () => {
     const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', 'repl-timeout': '5' };
     cluster = await startCluster({ addressing: 'hosts', nodeConfig, failoverTimeoutMs: 5000 });
-    await setPace(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 200);
+    await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 200);
     const master = await cluster.master();
     for (let i = 0; i < keys; i++) await master.command('SET', `key ${i}`, 'value');
   });
   afterAll(() => cluster.stop());
 
   const look = async ({ isForgotten = false }: Partial<Outage> = {}): Promise<{
-    survey: Survey;
+    snapshot: Snapshot;
     found: Diagnosis[];
   }> => {
     const { signal } = new AbortController();
     using deployment = await openDeployment(optionsFor(cluster), signal);
     const given = isForgotten ? cluster.nodes.map(({ host, port }) => ({ host, port })) : [];
-    const survey = sorted(await takeSurvey(deployment, signal, given));
-    return { survey, found: examine(survey) };
+    const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, given));
+    return { snapshot, found: runRules(snapshot) };
   };
 
   const end = (address: string): Promise<void> => cluster.kill(address);
@@ -74,12 +74,12 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
   const mendAll = async (operator: Operator, outage?: Outage): Promise<void> => {
     await eventually(
       async () => {
-        const { survey, found } = await look(outage);
+        const { snapshot, found } = await look(outage);
         const open = found.filter(({ commands = [] }) => commands.length > 0);
         for (const finding of open) await operator.follow(finding);
         expect(open.map(({ rule }) => rule)).toEqual([]);
         // During a failover nothing is given.
-        expect(headlineOf(survey).text).toMatch(/^Writes go on at \S+\.$/);
+        expect(headlineOf(snapshot).text).toMatch(/^Writes go on at \S+\.$/);
       },
       { timeoutMs: 60_000 },
     );
@@ -141,8 +141,8 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
     const typed: string[] = [];
     await eventually(
       async () => {
-        const { survey } = await look(outage);
-        const { outage: way, text } = headlineOf(survey);
+        const { snapshot } = await look(outage);
+        const { outage: way, text } = headlineOf(snapshot);
         if (way) typed.push(...(await operator.follow(way)));
         expect(text).toMatch(/^Writes go on/);
       },

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatAddress } from '@switchmaster/core';
 import { connectRedis } from '@switchmaster/testing';
-import { type Command, typed } from '../../src/doctor/advice.ts';
-import type { Diagnosis } from '../../src/doctor/examine.ts';
+import { type Command, formatCommand } from '../../src/doctor/advice.ts';
+import type { Diagnosis } from '../../src/doctor/run-rules.ts';
 
 interface Abilities {
   /** Of the nodes. */
@@ -24,19 +24,19 @@ export class Operator {
   }
 
   /** Returns what was typed, and the errors that came back. */
-  async follow({ todo, ask = '', commands = [] }: Diagnosis): Promise<string[]> {
+  async follow({ todo, question: ask = '', commands = [] }: Diagnosis): Promise<string[]> {
     const journal: string[] = [];
     if (commands.length > 0) this.heard.push(todo);
     const [, running = ''] = /^Is the process of (.*) ended/.exec(ask) ?? [];
     for (const address of running.match(/[^ ,]+:\d+/g) ?? []) await this.#abilities.end?.(address);
     for (const command of commands) {
       await this.#wait(command);
-      journal.push(`${typed(command)} at ${formatAddress(command.at)}${await this.#type(command)}`);
+      journal.push(`${formatCommand(command)} at ${formatAddress(command.at)}${await this.#type(command)}`);
     }
     return journal;
   }
 
-  async #type({ at, words }: Command): Promise<string> {
+  async #type({ at, args: words }: Command): Promise<string> {
     const { password = '' } = this.#abilities;
     // A server that asks for none refuses a password.
     using client = await connectRedis({ ...at, password }).catch(() => connectRedis({ ...at }));

@@ -1,7 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import type { Finding, Rule } from '../rule.ts';
-import { nameOf, type NodeFacts, type SentinelFacts } from '../survey.ts';
-import { count } from '../words.ts';
+import { nameOf, type NodeSnapshot, type SentinelSnapshot } from '../snapshot.ts';
+import { count } from '../format.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
 const soonDays = 30;
@@ -12,7 +12,7 @@ export const certificateExpiry: Rule = {
   summary: 'Certificates that have expired, or will within 30 days.',
   check: ({ nodes, sentinels, at }) =>
     [...nodes, ...sentinels].flatMap((server) => {
-      if (server.trouble?.reason === 'certificate' && /expired/.test(server.trouble.message))
+      if (server.failure?.reason === 'certificate' && /expired/.test(server.failure.message))
         return [finding(server, 'problem', 'has expired')];
       const days = Math.floor(((server.certificate?.validUntil ?? Infinity) - at) / dayMs);
       if (days > soonDays) return [];
@@ -21,7 +21,11 @@ export const certificateExpiry: Rule = {
     }),
 };
 
-function finding(server: NodeFacts | SentinelFacts, severity: Finding['severity'], when: string): Finding {
+function finding(
+  server: NodeSnapshot | SentinelSnapshot,
+  severity: Finding['severity'],
+  when: string,
+): Finding {
   return {
     severity,
     what: `The certificate of ${nameOf(server)} ${when}.`,

@@ -1,15 +1,15 @@
 import { formatAddress } from '@switchmaster/core';
 import type { Rule } from '../rule.ts';
-import { nameOf } from '../survey.ts';
-import { sentence } from '../words.ts';
+import { nameOf } from '../snapshot.ts';
+import { sentence } from '../format.ts';
 
 export const certificateName: Rule = {
   name: 'certificate-name',
   summary: 'Certificates that are not accepted, or not made out to the announced address.',
   check: ({ nodes, sentinels }) =>
     [...nodes, ...sentinels].flatMap((server) => {
-      const rejected = server.trouble?.reason === 'certificate' && !/expired/.test(server.trouble.message);
-      const problem = rejected ? server.trouble?.message : server.certificate?.mismatch;
+      const rejected = server.failure?.reason === 'certificate' && !/expired/.test(server.failure.message);
+      const problem = rejected ? server.failure?.message : server.certificate?.mismatch;
       if (problem === undefined) return [];
       return [
         {

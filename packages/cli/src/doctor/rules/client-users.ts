@@ -1,15 +1,15 @@
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, isReached, masterOf, type NodeFacts, replicasOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf, isQueryable, masterOf, type NodeSnapshot, replicasOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const clientUsers: Rule = {
   name: 'client-users',
   summary:
     'ACL users of connected clients that replicas do not know, or know with other rights or passwords.',
-  check(survey) {
-    const master = masterOf(survey);
+  check(snapshot) {
+    const master = masterOf(snapshot);
     if (!master) return [];
-    const replicas = replicasOf(survey).filter((one) => isReached(one) && one.users.size > 0);
+    const replicas = replicasOf(snapshot).filter((one) => isQueryable(one) && one.users.size > 0);
     return master.clientUsers.flatMap((user) => {
       const known = master.users.get(user);
       if (known === undefined) return [];
@@ -28,13 +28,13 @@ export const clientUsers: Rule = {
 };
 
 /** Versions describe the same rights in different words. */
-function isAlike(one: NodeFacts, other: NodeFacts): boolean {
+function isAlike(one: NodeSnapshot, other: NodeSnapshot): boolean {
   return ['redis_version', 'valkey_version'].every((field) => one.info.get(field) === other.info.get(field));
 }
 
 function finding(
   user: string,
-  nodes: readonly NodeFacts[],
+  nodes: readonly NodeSnapshot[],
   what: string,
   severity: Finding['severity'],
 ): Finding {

@@ -1,12 +1,12 @@
 import type { Rule } from '../rule.ts';
-import { addressesOf, watching } from '../survey.ts';
-import { groupBy, list } from '../words.ts';
+import { addressesOf, monitoringSentinels } from '../snapshot.ts';
+import { groupBy, list } from '../format.ts';
 
 export const configEpoch: Rule = {
   name: 'config-epoch',
   summary: 'Sentinels with different config epochs.',
-  check(survey) {
-    const groups = groupBy(watching(survey), ({ master }) => master.get('config-epoch') ?? '');
+  check(snapshot) {
+    const groups = groupBy(monitoringSentinels(snapshot), ({ master }) => master.get('config-epoch') ?? '');
     if (groups.size < 2) return [];
     const views = [...groups].map(([epoch, sentinels]) => `${epoch} at ${list(addressesOf(sentinels))}`);
     const newest = Math.max(...[...groups.keys()].map(Number));

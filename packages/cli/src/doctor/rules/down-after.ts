@@ -3,32 +3,32 @@ import { pauseOf } from '../../pause/state.ts';
 import { toNumber } from '../../replies.ts';
 import { type Advice, runAt } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, type SentinelFacts, watching } from '../survey.ts';
-import { duration } from '../words.ts';
+import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snapshot.ts';
+import { duration } from '../format.ts';
 
 /** A sentinel dials a new master once a second. With a shorter time, it takes that master for dead. */
-const hastyMs = 1000;
-const leisurelyMs = 30_000;
-const endlessMs = 60_000;
+const tooShortMs = 1000;
+const longMs = 30_000;
+const veryLongMs = 60_000;
 
 export const downAfter: Rule = {
   name: 'down-after',
   summary: 'A down-after-milliseconds that raises false alarms, or makes every crash a long outage.',
-  check(survey) {
-    const sentinels = watching(survey);
+  check(snapshot) {
+    const sentinels = monitoringSentinels(snapshot);
     const values = sentinels.flatMap(({ master }) => toNumber(master.get('down-after-milliseconds')) ?? []);
     const shortest = Math.min(...values);
     const longest = Math.max(...values);
     // A pause is told by a rule of its own.
-    if (values.length === 0 || pauseOf(survey)) return [];
+    if (values.length === 0 || pauseOf(snapshot)) return [];
     const raised = values.find((ms) => patienceIn(ms) !== undefined);
-    if (raised !== undefined) return [left(raised, survey.name, sentinels)];
-    if (shortest < hastyMs) return [hasty(shortest, survey.name, sentinels)];
-    return longest >= leisurelyMs ? [leisurely(longest, survey.name, sentinels)] : [];
+    if (raised !== undefined) return [raisedByGuard(raised, snapshot.name, sentinels)];
+    if (shortest < tooShortMs) return [tooShort(shortest, snapshot.name, sentinels)];
+    return longest >= longMs ? [tooLong(longest, snapshot.name, sentinels)] : [];
   },
 };
 
-function hasty(ms: number, name: string, sentinels: readonly SentinelFacts[]): Finding {
+function tooShort(ms: number, name: string, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'problem',
     what: `down-after-milliseconds is ${ms}.`,
@@ -38,7 +38,7 @@ function hasty(ms: number, name: string, sentinels: readonly SentinelFacts[]): F
   };
 }
 
-function left(ms: number, name: string, sentinels: readonly SentinelFacts[]): Finding {
+function raisedByGuard(ms: number, name: string, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'warning',
     what: `down-after-milliseconds is ${ms}: a guard has raised it from ${patienceIn(ms)} for a failover.`,
@@ -48,16 +48,16 @@ function left(ms: number, name: string, sentinels: readonly SentinelFacts[]): Fi
   };
 }
 
-function leisurely(ms: number, name: string, sentinels: readonly SentinelFacts[]): Finding {
+function tooLong(ms: number, name: string, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
-    severity: ms > endlessMs ? 'warning' : 'note',
-    what: `down-after-milliseconds is ${ms}${ms === leisurelyMs ? ', the default' : ''}.`,
+    severity: ms > veryLongMs ? 'warning' : 'note',
+    what: `down-after-milliseconds is ${ms}${ms === longMs ? ', the default' : ''}.`,
     why: `After a crash nothing can be written for ${duration(ms)} at least: no failover begins before.`,
     todo: setting('Unless the network needs so much patience, lower it.', name, 5000, sentinels),
     about: addressesOf(sentinels),
   };
 }
 
-function setting(say: string, name: string, ms: number, sentinels: readonly SentinelFacts[]): Advice {
-  return { say, commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'down-after-milliseconds', ms]) };
+function setting(say: string, name: string, ms: number, sentinels: readonly SentinelSnapshot[]): Advice {
+  return { text: say, commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'down-after-milliseconds', ms]) };
 }

@@ -1,12 +1,14 @@
 import type { Rule } from '../rule.ts';
-import { addressesOf, hasFlag, watching } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf, hasFlag, monitoringSentinels } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const failoverUnderWay: Rule = {
   name: 'failover-under-way',
   summary: 'A failover in progress.',
-  check(survey) {
-    const leaders = watching(survey).filter(({ master }) => hasFlag(master, 'failover_in_progress'));
+  check(snapshot) {
+    const leaders = monitoringSentinels(snapshot).filter(({ master }) =>
+      hasFlag(master, 'failover_in_progress'),
+    );
     if (leaders.length === 0) return [];
     return [
       {

@@ -1,12 +1,12 @@
 import type { Rule } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const masterAuth: Rule = {
   name: 'master-auth',
   summary: 'Nodes without the password that they need as a replica.',
   check({ nodes }) {
-    const guarded = nodes.some(({ open }) => open === false);
+    const guarded = nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
     const without = nodes.filter(({ hasMasterAuth }) => hasMasterAuth === false);
     if (!guarded || without.length === 0) return [];
     return [

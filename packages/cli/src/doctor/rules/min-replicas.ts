@@ -1,9 +1,8 @@
-import type { Advice } from '../advice.ts';
-import { persist } from '../persist.ts';
+import { type Advice, persist } from '../advice.ts';
 import { toNumber } from '../../replies.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, type NodeFacts } from '../survey.ts';
-import { count, list } from '../words.ts';
+import { addressesOf, type NodeSnapshot } from '../snapshot.ts';
+import { count, list } from '../format.ts';
 
 export const minReplicas: Rule = {
   name: 'min-replicas',
@@ -11,9 +10,12 @@ export const minReplicas: Rule = {
   check({ nodes }) {
     const replicas = nodes.length - 1;
     const asked = nodes.filter(({ config }) => config.has('min-replicas-to-write'));
-    const those = (isMeant: (minimum: number) => boolean): NodeFacts[] =>
+    const those = (isMeant: (minimum: number) => boolean): NodeSnapshot[] =>
       replicas > 0 ? asked.filter((node) => isMeant(minimumOf(node))) : [];
-    const findings: [readonly NodeFacts[], (nodes: readonly NodeFacts[], replicas: number) => Finding][] = [
+    const findings: [
+      readonly NodeSnapshot[],
+      (nodes: readonly NodeSnapshot[], replicas: number) => Finding,
+    ][] = [
       [those((minimum) => minimum === 0), replicas > 1 ? unbounded : unboundable],
       [those((minimum) => minimum > replicas), refusing],
       [those((minimum) => minimum === replicas), brittle],
@@ -23,7 +25,7 @@ export const minReplicas: Rule = {
 };
 
 /** In Redis 7, a `min-replicas-max-lag` of 0 turns the check off as well. */
-function minimumOf({ config }: NodeFacts): number {
+function minimumOf({ config }: NodeSnapshot): number {
   if (config.get('min-replicas-max-lag') === '0') return 0;
   return toNumber(config.get('min-replicas-to-write')) ?? 0;
 }
@@ -31,7 +33,7 @@ function minimumOf({ config }: NodeFacts): number {
 const whyUnbounded =
   'A master that the network has cut off goes on acknowledging writes, and all of them are lost when it is demoted. No client can know.';
 
-function unbounded(nodes: readonly NodeFacts[]): Finding {
+function unbounded(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'warning',
     what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}.`,
@@ -42,7 +44,7 @@ function unbounded(nodes: readonly NodeFacts[]): Finding {
 }
 
 /** With 1 the replica that is promoted after a crash would take no write: it has no replica itself. */
-function unboundable(nodes: readonly NodeFacts[]): Finding {
+function unboundable(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'note',
     what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}, and with a single replica it has to be.`,
@@ -52,7 +54,7 @@ function unboundable(nodes: readonly NodeFacts[]): Finding {
   };
 }
 
-function refusing(nodes: readonly NodeFacts[], replicas: number): Finding {
+function refusing(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   return {
     severity: 'problem',
     what: `min-replicas-to-write asks for more than the ${count(replicas, 'replica')} there ${replicas === 1 ? 'is' : 'are'}, at ${list(addressesOf(nodes))}.`,
@@ -66,7 +68,7 @@ function refusing(nodes: readonly NodeFacts[], replicas: number): Finding {
   };
 }
 
-function brittle(nodes: readonly NodeFacts[], replicas: number): Finding {
+function brittle(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   return {
     severity: 'warning',
     what: `min-replicas-to-write is as large as the number of replicas, ${replicas}, at ${list(addressesOf(nodes))}.`,
@@ -76,10 +78,10 @@ function brittle(nodes: readonly NodeFacts[], replicas: number): Finding {
   };
 }
 
-function setting(say: string, nodes: readonly NodeFacts[], minimum: number): Advice {
+function setting(say: string, nodes: readonly NodeSnapshot[], minimum: number): Advice {
   const lag = minimum > 0 ? [['CONFIG', 'SET', 'min-replicas-max-lag', 10]] : [];
   return {
-    say,
+    text: say,
     commands: persist(nodes, ['CONFIG', 'SET', 'min-replicas-to-write', minimum], ...lag),
   };
 }

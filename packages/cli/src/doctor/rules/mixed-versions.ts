@@ -1,22 +1,22 @@
 import { formatAddress } from '@switchmaster/core';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, masterOf, type NodeFacts, replicasOf, type SentinelFacts } from '../survey.ts';
-import { groupBy, list } from '../words.ts';
+import { addressesOf, masterOf, type NodeSnapshot, replicasOf, type SentinelSnapshot } from '../snapshot.ts';
+import { groupBy, list } from '../format.ts';
 
 export const mixedVersions: Rule = {
   name: 'mixed-versions',
   summary: 'Servers of different versions, above all replicas that may not read what their master writes.',
-  check(survey) {
-    const master = masterOf(survey);
-    const older = master ? replicasOf(survey).filter((one) => !canRead(one, master)) : [];
+  check(snapshot) {
+    const master = masterOf(snapshot);
+    const older = master ? replicasOf(snapshot).filter((one) => !canRead(one, master)) : [];
     return [
       ...(master && older.length > 0 ? [cannotRead(older, master)] : []),
-      ...[survey.nodes, survey.sentinels].flatMap((servers) => mixture(servers)),
+      ...[snapshot.nodes, snapshot.sentinels].flatMap((servers) => mixture(servers)),
     ];
   },
 };
 
-function mixture(servers: readonly (NodeFacts | SentinelFacts)[]): Finding[] {
+function mixture(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding[] {
   const groups = groupBy(
     servers.filter((one) => versionOf(one) !== ''),
     versionOf,
@@ -33,7 +33,7 @@ function mixture(servers: readonly (NodeFacts | SentinelFacts)[]): Finding[] {
   ];
 }
 
-function cannotRead(older: readonly NodeFacts[], master: NodeFacts): Finding {
+function cannotRead(older: readonly NodeSnapshot[], master: NodeSnapshot): Finding {
   return {
     severity: 'warning',
     what: `${list(older.map((one) => `${formatAddress(one.address)} (${versionOf(one)})`))} may not be able to read what the master (${versionOf(master)}) writes.`,
@@ -44,7 +44,7 @@ function cannotRead(older: readonly NodeFacts[], master: NodeFacts): Finding {
 }
 
 /** `7.0.15`, or Valkey's own. */
-export function versionOf({ info }: NodeFacts | SentinelFacts): string {
+export function versionOf({ info }: NodeSnapshot | SentinelSnapshot): string {
   const valkey = info.get('valkey_version');
   return valkey === undefined ? (info.get('redis_version') ?? '') : `Valkey ${valkey}`;
 }
@@ -53,7 +53,7 @@ export function versionOf({ info }: NodeFacts | SentinelFacts): string {
  * By major and minor: patches read each other. Where a version is not known, nothing is wrong. Valkey reads the data of
  * Redis up to 7.2, and Redis from 7.2 on reads that of Valkey before 9.
  */
-export function canRead(one: NodeFacts, master: NodeFacts): boolean {
+export function canRead(one: NodeSnapshot, master: NodeSnapshot): boolean {
   const own = releaseOf(one);
   const its = releaseOf(master);
   if (own === undefined || its === undefined) return true;
@@ -61,12 +61,12 @@ export function canRead(one: NodeFacts, master: NodeFacts): boolean {
   return isValkey(one) ? its <= 7.02 : own >= 7.02 && its < 9;
 }
 
-function isValkey({ info }: NodeFacts): boolean {
+function isValkey({ info }: NodeSnapshot): boolean {
   return info.has('valkey_version');
 }
 
 /** 7.2 as 7.02, and 6.10 as 6.1. */
-function releaseOf({ info }: NodeFacts): number | undefined {
+function releaseOf({ info }: NodeSnapshot): number | undefined {
   const [major, minor = 0] = (info.get('valkey_version') ?? info.get('redis_version') ?? '')
     .split('.')
     .map(Number);

@@ -1,15 +1,15 @@
-import { stateOfMaster } from '../outage.ts';
+import { masterState } from '../outage.ts';
 import type { Rule } from '../rule.ts';
-import { addressesOf, masterOf, replicasOf } from '../survey.ts';
-import { count } from '../words.ts';
+import { addressesOf, masterOf, replicasOf } from '../snapshot.ts';
+import { count } from '../format.ts';
 
 export const noReplica: Rule = {
   name: 'no-replica',
   summary: 'A master without replicas.',
-  check(survey) {
+  check(snapshot) {
     // During an outage, the advice that ends the outage is more useful.
-    if (replicasOf(survey).length > 0 || stateOfMaster(survey) !== 'well') return [];
-    const connected = masterOf(survey)?.replicas ?? [];
+    if (replicasOf(snapshot).length > 0 || masterState(snapshot) !== 'well') return [];
+    const connected = masterOf(snapshot)?.replicas ?? [];
     return [
       {
         severity: 'problem',
@@ -22,7 +22,7 @@ export const noReplica: Rule = {
           connected.length > 0
             ? 'They ask the master for its replicas every ten seconds: run this again then. If they still know of none, they are not let in there, and another finding says so.'
             : 'Add a replica: replicaof <master> in its configuration, and the sentinels find it within ten seconds.',
-        about: addressesOf(survey.nodes),
+        about: addressesOf(snapshot.nodes),
       },
     ];
   },

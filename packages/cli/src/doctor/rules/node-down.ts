@@ -1,17 +1,17 @@
 import { formatAddress } from '@switchmaster/core';
-import { forget } from '../forgetting.ts';
-import { type MasterState, stateOfMaster } from '../outage.ts';
+import { resetSentinels } from '../sentinel-reset.ts';
+import { type MasterState, masterState } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { isDown, masterOf, type NodeFacts, replicasOf, type Survey } from '../survey.ts';
-import { wayOut } from '../way-out.ts';
-import { reasonOf } from '../words.ts';
+import { isDown, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
+import { recoveryAdvice } from '../recovery-advice.ts';
+import { failureReason } from '../format.ts';
 
 export const nodeDown: Rule = {
   name: 'node-down',
   summary: 'Nodes that neither the sentinels nor we can reach, and a master that hangs.',
-  check(survey) {
-    const replicas = replicasOf(survey).filter((node) => isDown(survey, node));
-    return [...aboutMaster(survey), ...replicas.map((node) => aboutReplica(node, survey))];
+  check(snapshot) {
+    const replicas = replicasOf(snapshot).filter((node) => isDown(snapshot, node));
+    return [...aboutMaster(snapshot), ...replicas.map((node) => aboutReplica(node, snapshot))];
   },
 };
 
@@ -21,27 +21,27 @@ const signs: Readonly<Partial<Record<MasterState, string>>> = {
   hung: 'hangs: it takes connections, and answers nothing',
 };
 
-function aboutMaster(survey: Survey): Finding[] {
-  const master = masterOf(survey);
-  const sign = signs[stateOfMaster(survey)];
+function aboutMaster(snapshot: Snapshot): Finding[] {
+  const master = masterOf(snapshot);
+  const sign = signs[masterState(snapshot)];
   if (!master || sign === undefined) return [];
   return [
     {
       severity: 'problem',
-      what: `The master ${formatAddress(master.address)} ${sign}: ${reasonOf(master.trouble)}.`,
+      what: `The master ${formatAddress(master.address)} ${sign}: ${failureReason(master.failure)}.`,
       why: 'Nothing can be written until a replica is promoted.',
-      todo: wayOut(survey),
+      todo: recoveryAdvice(snapshot),
       about: [formatAddress(master.address)],
     },
   ];
 }
 
-function aboutReplica(node: NodeFacts, survey: Survey): Finding {
+function aboutReplica(node: NodeSnapshot, snapshot: Snapshot): Finding {
   return {
     severity: 'warning',
-    what: `Replica ${formatAddress(node.address)} is down: ${reasonOf(node.trouble)}.`,
+    what: `Replica ${formatAddress(node.address)} is down: ${failureReason(node.failure)}.`,
     why: 'There is one less to promote, and one less copy of the data.',
-    todo: forget('Start it again.', survey, 'Is it gone for good?', [node]),
+    todo: resetSentinels('Start it again.', snapshot, 'Is it gone for good?', [node]),
     about: [formatAddress(node.address)],
   };
 }

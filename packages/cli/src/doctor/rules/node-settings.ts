@@ -1,9 +1,9 @@
 import { formatAddress } from '@switchmaster/core';
 import { quote } from '../../quote.ts';
-import { persist } from '../persist.ts';
+import { persist } from '../advice.ts';
 import type { Rule } from '../rule.ts';
-import { addressesOf, masterOf, type NodeFacts, replicasOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf, masterOf, type NodeSnapshot, replicasOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 /** Settings that affect clients, and that no other rule checks. */
 const parameters = [
@@ -20,12 +20,12 @@ const fixed = new Set(['databases']);
 export const nodeSettings: Rule = {
   name: 'node-settings',
   summary: 'Settings of the master that replicas do not have, and that would be gone after a failover.',
-  check(survey) {
-    const master = masterOf(survey);
+  check(snapshot) {
+    const master = masterOf(snapshot);
     if (!master) return [];
     return parameters.flatMap((parameter) => {
       const wanted = master.config.get(parameter);
-      const others = replicasOf(survey).filter(({ config }) => {
+      const others = replicasOf(snapshot).filter(({ config }) => {
         return wanted !== undefined && config.has(parameter) && config.get(parameter) !== wanted;
       });
       if (wanted === undefined || others.length === 0) return [];
@@ -39,8 +39,8 @@ export const nodeSettings: Rule = {
           todo: fixed.has(parameter)
             ? `Set ${parameter} ${value} in the configuration file of ${where}, and start the nodes there again, one after the other.`
             : {
-                say: 'Give them the same.',
-                ask: 'Is the master right?',
+                text: 'Give them the same.',
+                question: 'Is the master right?',
                 commands: [...persist(others, ['CONFIG', 'SET', parameter, wanted]), ...persist([master])],
               },
           about: addressesOf(others),
@@ -50,6 +50,6 @@ export const nodeSettings: Rule = {
   },
 };
 
-function describe({ config, address }: NodeFacts, parameter: string): string {
+function describe({ config, address }: NodeSnapshot, parameter: string): string {
   return `${quote(config.get(parameter) ?? '', 'config')} at ${formatAddress(address)}`;
 }

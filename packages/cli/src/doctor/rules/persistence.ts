@@ -1,7 +1,7 @@
-import { persist } from '../persist.ts';
+import { persist } from '../advice.ts';
 import type { Rule } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const persistence: Rule = {
   name: 'persistence',
@@ -17,7 +17,7 @@ export const persistence: Rule = {
         what: `Nothing is kept on disk at ${list(addressesOf(volatile))} (appendonly no, save "").`,
         why: 'A master that is restarted before the sentinels notice comes back empty, and its replicas empty themselves to match it.',
         todo: {
-          say: 'Keep it on disk. If the data may be lost, at least do not restart a dead master automatically before the sentinels have replaced it.',
+          text: 'Keep it on disk. If the data may be lost, at least do not restart a dead master automatically before the sentinels have replaced it.',
           commands: persist(volatile, ['CONFIG', 'SET', 'appendonly', 'yes']),
         },
         about: addressesOf(volatile),

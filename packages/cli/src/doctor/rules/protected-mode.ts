@@ -1,8 +1,7 @@
-import type { Advice } from '../advice.ts';
-import { persist } from '../persist.ts';
+import { type Advice, persist } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, isReached, type NodeFacts, type SentinelFacts } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf, isQueryable, type NodeSnapshot, type SentinelSnapshot } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const protectedMode: Rule = {
   name: 'protected-mode',
@@ -11,9 +10,9 @@ export const protectedMode: Rule = {
     const closed = nodes.filter((node) => isClosed(node) || isProtected(node));
     return [
       ...describe(closed, {
-        say: 'Set a password (requirepass and masterauth, or ACL users), or turn protected mode off.',
-        ask: 'May everybody in this network read and write the data?',
-        commands: persist(closed.filter(isReached), ['CONFIG', 'SET', 'protected-mode', 'no']),
+        text: 'Set a password (requirepass and masterauth, or ACL users), or turn protected mode off.',
+        question: 'May everybody in this network read and write the data?',
+        commands: persist(closed.filter(isQueryable), ['CONFIG', 'SET', 'protected-mode', 'no']),
       }),
       ...describe(
         sentinels.filter(isProtected),
@@ -23,7 +22,7 @@ export const protectedMode: Rule = {
   },
 };
 
-function describe(closed: readonly (NodeFacts | SentinelFacts)[], todo: Advice | string): Finding[] {
+function describe(closed: readonly (NodeSnapshot | SentinelSnapshot)[], todo: Advice | string): Finding[] {
   if (closed.length === 0) return [];
   return [
     {
@@ -36,13 +35,13 @@ function describe(closed: readonly (NodeFacts | SentinelFacts)[], todo: Advice |
   ];
 }
 
-function isProtected({ trouble }: NodeFacts | SentinelFacts): boolean {
-  return trouble?.reason === 'protected';
+function isProtected({ failure }: NodeSnapshot | SentinelSnapshot): boolean {
+  return failure?.reason === 'protected';
 }
 
 /** Before Redis 7.0 a node that has been told where to listen (`bind`) is not protected. */
-function isClosed({ config, open, info }: NodeFacts): boolean {
+function isClosed({ config, allowsAnonymous, info }: NodeSnapshot): boolean {
   const major = Number.parseInt(info.get('redis_version') ?? '7', 10);
   const isBound = major < 7 && Boolean(config.get('bind'));
-  return config.get('protected-mode') === 'yes' && open === true && !isBound;
+  return config.get('protected-mode') === 'yes' && allowsAnonymous === true && !isBound;
 }

@@ -1,23 +1,23 @@
 import { runAt } from '../advice.ts';
 import { toNumber } from '../../replies.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, type SentinelFacts, watching } from '../survey.ts';
-import { count } from '../words.ts';
+import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snapshot.ts';
+import { count } from '../format.ts';
 
 export const quorum: Rule = {
   name: 'quorum',
   summary: 'A quorum that cannot be reached, a majority that is out of sight, or a quorum of one.',
-  check(survey) {
-    const sentinels = watching(survey);
+  check(snapshot) {
+    const sentinels = monitoringSentinels(snapshot);
     const known = Math.max(sentinels.length, ...sentinels.map(({ peers }) => peers.length + 1));
     const needed = Math.max(0, ...sentinels.map(({ master }) => toNumber(master.get('quorum')) ?? 0));
     const majority = Math.floor(known / 2) + 1;
     return [
-      ...(needed > known ? [impossible(needed, known, survey.name, sentinels)] : []),
+      ...(needed > known ? [impossible(needed, known, snapshot.name, sentinels)] : []),
       ...(known >= needed && sentinels.length < Math.max(needed, majority)
         ? [outOfSight(known, Math.max(needed, majority), sentinels)]
         : []),
-      ...(needed === 1 && known > 2 ? [single(known, majority, survey.name, sentinels)] : []),
+      ...(needed === 1 && known > 2 ? [single(known, majority, snapshot.name, sentinels)] : []),
     ];
   },
 };
@@ -26,21 +26,21 @@ function impossible(
   needed: number,
   known: number,
   name: string,
-  sentinels: readonly SentinelFacts[],
+  sentinels: readonly SentinelSnapshot[],
 ): Finding {
   return {
     severity: 'problem',
     what: `The quorum is ${needed}, and there ${known === 1 ? 'is' : 'are'} only ${count(known, 'sentinel')}.`,
     why: 'A crash of the master will never be agreed upon: there will be no failover.',
     todo: {
-      say: 'Lower it to a majority, or add sentinels.',
+      text: 'Lower it to a majority, or add sentinels.',
       commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', Math.floor(known / 2) + 1]),
     },
     about: addressesOf(sentinels),
   };
 }
 
-function outOfSight(known: number, needed: number, sentinels: readonly SentinelFacts[]): Finding {
+function outOfSight(known: number, needed: number, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'problem',
     what: `Only ${sentinels.length} of ${count(known, 'sentinel')} answer, and a failover needs ${needed}.`,
@@ -50,13 +50,18 @@ function outOfSight(known: number, needed: number, sentinels: readonly SentinelF
   };
 }
 
-function single(known: number, majority: number, name: string, sentinels: readonly SentinelFacts[]): Finding {
+function single(
+  known: number,
+  majority: number,
+  name: string,
+  sentinels: readonly SentinelSnapshot[],
+): Finding {
   return {
     severity: 'warning',
     what: `The quorum is 1 of ${count(known, 'sentinel')}.`,
     why: 'One sentinel with a bad connection is enough to begin a failover of a master that is well.',
     todo: {
-      say: 'Raise it to a majority.',
+      text: 'Raise it to a majority.',
       commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', majority]),
     },
     about: addressesOf(sentinels),

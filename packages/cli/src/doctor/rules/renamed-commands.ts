@@ -1,6 +1,6 @@
 import type { Rule } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { list, verb } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { list, plural } from '../format.ts';
 
 export const renamedCommands: Rule = {
   name: 'renamed-commands',
@@ -12,7 +12,7 @@ export const renamedCommands: Rule = {
     return [
       {
         severity: 'problem',
-        what: `${list(names)} ${verb(names, 'is an unknown command', 'are unknown commands')} at ${list(addressesOf(changed))}.`,
+        what: `${list(names)} ${plural(names, 'is an unknown command', 'are unknown commands')} at ${list(addressesOf(changed))}.`,
         why: 'Sentinels run it there in every failover. Unless they know its new name, no failover ever succeeds.',
         todo: `If they know it ("sentinel rename-command" in their configuration), leave this rule out with --ignore. Otherwise take rename-command out of the configuration of the nodes, and use ACL users in its place; or tell every sentinel: SENTINEL SET, the name of the master, rename-command, ${names[0]} and its new name.`,
         about: addressesOf(changed),

@@ -1,7 +1,7 @@
 import { toNumber, type Row } from '../../replies.ts';
 import type { Rule } from '../rule.ts';
-import { masterOf } from '../survey.ts';
-import { bytes, duration, list } from '../words.ts';
+import { masterOf } from '../snapshot.ts';
+import { bytes, duration, list } from '../format.ts';
 
 /** Replicas acknowledge each second. */
 const lateSeconds = 3;
@@ -10,8 +10,8 @@ const farBytes = 10 * 1024 * 1024;
 export const replicaLag: Rule = {
   name: 'replica-lag',
   summary: 'Replicas that are behind their master.',
-  check(survey) {
-    const master = masterOf(survey);
+  check(snapshot) {
+    const master = masterOf(snapshot);
     const written = toNumber(master?.info.get('master_repl_offset')) ?? 0;
     const behind = (master?.replicas ?? [])
       .map((row) => describe(row, written))

@@ -1,32 +1,32 @@
-import { stateOfMaster } from '../outage.ts';
+import { masterState } from '../outage.ts';
 import type { Rule } from '../rule.ts';
 import {
   addressesOf,
   isConnected,
   isDown,
-  isReached,
-  type NodeFacts,
+  isQueryable,
+  type NodeSnapshot,
   replicasOf,
-  type Survey,
+  type Snapshot,
   viewsOf,
-} from '../survey.ts';
-import { list, verb } from '../words.ts';
+} from '../snapshot.ts';
+import { list, plural } from '../format.ts';
 
 export const replicaLink: Rule = {
   name: 'replica-link',
   summary: 'Replicas that have lost their master.',
-  check(survey) {
+  check(snapshot) {
     // In an outage every replica has lost its link, and can still be promoted.
-    if (stateOfMaster(survey) !== 'well') return [];
+    if (masterState(snapshot) !== 'well') return [];
     // Another rule reports replicas that are down.
-    const replicas = replicasOf(survey).filter((node) => !isDown(survey, node));
-    const cut = replicas.filter((node) => isCut(survey, node));
+    const replicas = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
+    const cut = replicas.filter((node) => isCut(snapshot, node));
     if (cut.length === 0) return [];
     const all = cut.length === replicas.length;
     return [
       {
         severity: all ? 'problem' : 'warning',
-        what: `${all ? 'No replica is' : `${list(addressesOf(cut))} ${verb(cut, 'is', 'are')} not`} connected to the master.`,
+        what: `${all ? 'No replica is' : `${list(addressesOf(cut))} ${plural(cut, 'is', 'are')} not`} connected to the master.`,
         why: all
           ? 'Every write is on one machine only, and nobody can be promoted without losing data.'
           : 'Such a replica falls behind with each write, and is not promoted once it has been cut off for too long.',
@@ -37,11 +37,11 @@ export const replicaLink: Rule = {
   },
 };
 
-function isCut(survey: Survey, node: NodeFacts): boolean {
-  if (!isReached(node))
+function isCut(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  if (!isQueryable(node))
     return (
-      !isConnected(survey, node) &&
-      viewsOf(survey, node).some((row) => row.get('master-link-status') === 'err')
+      !isConnected(snapshot, node) &&
+      viewsOf(snapshot, node).some((row) => row.get('master-link-status') === 'err')
     );
   return node.role === 'replica' && node.info.get('master_link_status') === 'down';
 }

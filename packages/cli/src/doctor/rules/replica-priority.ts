@@ -1,19 +1,19 @@
-import { persist } from '../persist.ts';
+import { persist } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, priorityOf, replicasOf, type Survey } from '../survey.ts';
-import { groupBy, list, verb } from '../words.ts';
+import { addressesOf, priorityOf, replicasOf, type Snapshot } from '../snapshot.ts';
+import { groupBy, list, plural } from '../format.ts';
 
 export const replicaPriority: Rule = {
   name: 'replica-priority',
   summary: 'Replicas that are never promoted, or are preferred to replicas with newer data.',
-  check(survey) {
-    return [...neverPromoted(survey), ...unequal(survey)];
+  check(snapshot) {
+    return [...neverPromoted(snapshot), ...unequal(snapshot)];
   },
 };
 
-function neverPromoted(survey: Survey): Finding[] {
-  const replicas = replicasOf(survey);
-  const never = replicas.filter((node) => priorityOf(survey, node) === '0');
+function neverPromoted(snapshot: Snapshot): Finding[] {
+  const replicas = replicasOf(snapshot);
+  const never = replicas.filter((node) => priorityOf(snapshot, node) === '0');
   if (never.length === 0) return [];
   const all = never.length === replicas.length;
   return [
@@ -21,12 +21,12 @@ function neverPromoted(survey: Survey): Finding[] {
       severity: all ? 'problem' : 'note',
       what: all
         ? 'Every replica has replica-priority 0.'
-        : `${list(addressesOf(never))} ${verb(never, 'has', 'have')} replica-priority 0.`,
+        : `${list(addressesOf(never))} ${plural(never, 'has', 'have')} replica-priority 0.`,
       why: all
         ? 'Nobody can be promoted: there will be no failover.'
         : 'Such a replica is never promoted, and counts for nothing in a failover.',
       todo: {
-        say: `Unless that is meant${all ? '' : ', as for a backup or a distant site'}, let them be promoted.`,
+        text: `Unless that is meant${all ? '' : ', as for a backup or a distant site'}, let them be promoted.`,
         commands: persist(never, ['CONFIG', 'SET', 'replica-priority', 100]),
       },
       about: addressesOf(never),
@@ -35,9 +35,9 @@ function neverPromoted(survey: Survey): Finding[] {
 }
 
 /** Sentinel compares priorities first, and offsets second. */
-function unequal(survey: Survey): Finding[] {
-  const replicas = replicasOf(survey).filter((node) => Number(priorityOf(survey, node)) > 0);
-  const byPriority = groupBy(replicas, (node) => priorityOf(survey, node) ?? '');
+function unequal(snapshot: Snapshot): Finding[] {
+  const replicas = replicasOf(snapshot).filter((node) => Number(priorityOf(snapshot, node)) > 0);
+  const byPriority = groupBy(replicas, (node) => priorityOf(snapshot, node) ?? '');
   if (byPriority.size < 2) return [];
   const each = [...byPriority].map(([priority, nodes]) => `${list(addressesOf(nodes))}: ${priority}`);
   return [
@@ -46,7 +46,7 @@ function unequal(survey: Survey): Finding[] {
       what: `The replicas differ in replica-priority (${each.join('; ')}).`,
       why: 'The lowest number is promoted, even if another replica has newer data: what only that one has confirmed is lost.',
       todo: {
-        say: 'Unless that is meant, give all the same number.',
+        text: 'Unless that is meant, give all the same number.',
         commands: persist(replicas, ['CONFIG', 'SET', 'replica-priority', 100]),
       },
       about: addressesOf(replicas),

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { aSentinel, healthySurvey, row } from '../../../test/healthy-survey.ts';
-import { spoiltSurveys, unreachable } from '../../../test/spoilt-surveys.ts';
-import { examine } from '../examine.ts';
+import { aSentinel, healthySnapshot, row } from '../../../test/healthy-snapshot.ts';
+import { brokenSnapshots, unreachable } from '../../../test/broken-snapshots.ts';
+import { runRules } from '../run-rules.ts';
 import { rules } from './index.ts';
 
 describe('each rule on its own', () => {
-  it.each(spoiltSurveys)('%s', (_, change, expected) => {
-    const found = examine(healthySurvey(change));
+  it.each(brokenSnapshots)('%s', (_, change, expected) => {
+    const found = runRules(healthySnapshot(change));
     expect(found.map(({ severity, rule }) => `${severity} ${rule}`)).toEqual(expected);
   });
 
   it('texts are whole sentences on one line', () => {
-    const texts = spoiltSurveys
-      .flatMap(([, change]) => examine(healthySurvey(change)))
+    const texts = brokenSnapshots
+      .flatMap(([, change]) => runRules(healthySnapshot(change)))
       .flatMap(({ what, why, todo }) => [what, why, todo]);
     expect(
       texts.filter(
@@ -23,7 +23,7 @@ describe('each rule on its own', () => {
 
   it('is in the table', () => {
     const covered = new Set(
-      spoiltSurveys.flatMap(([, , expected]) => expected.map((title) => title.split(' ')[1])),
+      brokenSnapshots.flatMap(([, , expected]) => expected.map((title) => title.split(' ')[1])),
     );
     const counted = rules
       .map(({ name }) => name)
@@ -33,14 +33,14 @@ describe('each rule on its own', () => {
 });
 
 describe('sentinels that are gone', () => {
-  const gone = { trouble: unreachable, masterAddress: undefined, master: row({}), peers: [], id: undefined };
+  const gone = { failure: unreachable, masterAddress: undefined, master: row({}), peers: [], id: undefined };
   const seenDown = aSentinel(1).peers.map((peer) =>
     row({ ...Object.fromEntries(peer), flags: 's_down,sentinel' }),
   );
 
   it('count against the majority until they are forgotten', () => {
-    const found = examine(
-      healthySurvey({
+    const found = runRules(
+      healthySnapshot({
         sentinels: [aSentinel(1, { peers: seenDown }), aSentinel(2, gone), aSentinel(3, gone)],
       }),
     );
@@ -49,7 +49,7 @@ describe('sentinels that are gone', () => {
 
   it('are strangers where nobody names them', () => {
     const stranger = aSentinel(9, { ...gone, announced: undefined });
-    const finding = examine(healthySurvey({ sentinels: [...healthySurvey().sentinels, stranger] })).find(
+    const finding = runRules(healthySnapshot({ sentinels: [...healthySnapshot().sentinels, stranger] })).find(
       ({ rule }) => rule === 'leftover-sentinel',
     );
     expect(finding?.what).toContain('no other sentinel knows it');

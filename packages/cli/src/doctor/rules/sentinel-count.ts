@@ -1,6 +1,6 @@
 import type { Rule, Severity } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { count, verb } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { count, plural } from '../format.ts';
 
 export const sentinelCount: Rule = {
   name: 'sentinel-count',
@@ -15,7 +15,7 @@ export const sentinelCount: Rule = {
       {
         severity,
         what: few
-          ? `There ${verb(sentinels, 'is', 'are')} only ${count(number, 'sentinel')}.`
+          ? `There ${plural(sentinels, 'is', 'are')} only ${count(number, 'sentinel')}.`
           : `There is an even number of sentinels: ${number}.`,
         why: few
           ? 'A failover needs a majority of all sentinels, so the loss of one is the loss of every failover.'

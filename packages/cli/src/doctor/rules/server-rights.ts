@@ -1,11 +1,15 @@
-import { type Command, runAt } from '../advice.ts';
-import { persist } from '../persist.ts';
+import { type Command, runAt, persist } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, type Denial, type NodeFacts, type SentinelFacts } from '../survey.ts';
-import { groupBy, list } from '../words.ts';
+import {
+  addressesOf,
+  type MissingPermission,
+  type NodeSnapshot,
+  type SentinelSnapshot,
+} from '../snapshot.ts';
+import { groupBy, list } from '../format.ts';
 
-interface Denied extends Denial {
-  readonly server: NodeFacts | SentinelFacts;
+interface Denied extends MissingPermission {
+  readonly server: NodeSnapshot | SentinelSnapshot;
 }
 
 const texts = {
@@ -27,32 +31,34 @@ export const serverRights: Rule = {
   name: 'server-rights',
   summary: 'ACL users of sentinels and replicas that lack a right they need (Redis 7).',
   check({ nodes, sentinels }) {
-    const denials = [...nodes, ...sentinels].flatMap((server) =>
-      server.denials.map((denial): Denied => ({ ...denial, server })),
+    const missingPermissions = [...nodes, ...sentinels].flatMap((server) =>
+      server.missingPermissions.map((denial): Denied => ({ ...denial, server })),
     );
-    return [...groupBy(denials, ({ purpose, user }) => `${purpose} ${user}`).values()].flatMap(describe);
+    return [...groupBy(missingPermissions, ({ purpose, user }) => `${purpose} ${user}`).values()].flatMap(
+      describe,
+    );
   },
 };
 
-function describe(denials: readonly Denied[]): Finding[] {
-  const [first] = denials;
+function describe(missingPermissions: readonly Denied[]): Finding[] {
+  const [first] = missingPermissions;
   if (!first) return [];
   const { purpose, user } = first;
-  const commands = [...new Set(denials.map(({ command }) => command))];
-  const rights = [...new Set(denials.flatMap((denial) => denial.rights))];
-  const servers = [...new Set(denials.map(({ server }) => server))];
+  const commands = [...new Set(missingPermissions.map(({ command }) => command))];
+  const aclRules = [...new Set(missingPermissions.flatMap((denial) => denial.aclRules))];
+  const servers = [...new Set(missingPermissions.map(({ server }) => server))];
   return [
     {
       severity: 'problem',
       what: `The user '${user}' of ${texts[purpose].who} may not run ${list(commands)} at ${list(addressesOf(servers))}.`,
       why: texts[purpose].why,
       todo:
-        rights.length === 0
+        aclRules.length === 0
           ? 'There is no such user: make it there as it is at the other nodes.'
           : {
-              say: 'Give it the rights.',
-              commands: servers.flatMap((one) => grant(one, user, rights)),
-              needs: [],
+              text: 'Give it the rights.',
+              commands: servers.flatMap((one) => grant(one, user, aclRules)),
+              preconditions: [],
             },
       about: addressesOf(servers),
     },
@@ -60,8 +66,12 @@ function describe(denials: readonly Denied[]): Finding[] {
 }
 
 /** The rights are saved in the ACL file, or else in the configuration. */
-function grant(server: NodeFacts | SentinelFacts, user: string, rights: readonly string[]): Command[] {
-  const given = ['ACL', 'SETUSER', user, ...rights];
+function grant(
+  server: NodeSnapshot | SentinelSnapshot,
+  user: string,
+  aclRules: readonly string[],
+): Command[] {
+  const given = ['ACL', 'SETUSER', user, ...aclRules];
   if (server.kind === 'sentinel') return runAt([server], given, ['SENTINEL', 'FLUSHCONFIG']);
   return server.config.get('aclfile') ? runAt([server], given, ['ACL', 'SAVE']) : persist([server], given);
 }

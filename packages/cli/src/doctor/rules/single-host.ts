@@ -1,6 +1,6 @@
 import type { Finding, Rule } from '../rule.ts';
-import { addressesOf, type NodeFacts, type SentinelFacts } from '../survey.ts';
-import { count, groupBy } from '../words.ts';
+import { addressesOf, type NodeSnapshot, type SentinelSnapshot } from '../snapshot.ts';
+import { count, groupBy } from '../format.ts';
 
 export const singleHost: Rule = {
   name: 'single-host',
@@ -8,7 +8,7 @@ export const singleHost: Rule = {
   check: ({ sentinels, nodes }) => [...majorityOfSentinels(sentinels), ...allNodes(nodes)],
 };
 
-function majorityOfSentinels(sentinels: readonly SentinelFacts[]): Finding[] {
+function majorityOfSentinels(sentinels: readonly SentinelSnapshot[]): Finding[] {
   const hosts = groupBy(sentinels, ({ announced, address }) => (announced ?? address).host);
   const [host, together = []] = [...hosts].find(([, group]) => group.length > sentinels.length / 2) ?? [];
   if (host === undefined || together.length < 2) return [];
@@ -24,7 +24,7 @@ function majorityOfSentinels(sentinels: readonly SentinelFacts[]): Finding[] {
   ];
 }
 
-function allNodes(nodes: readonly NodeFacts[]): Finding[] {
+function allNodes(nodes: readonly NodeSnapshot[]): Finding[] {
   const hosts = new Set(nodes.map(({ address }) => address.host));
   if (nodes.length < 2 || hosts.size > 1) return [];
   return [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { healthySurvey, info, nodes } from '../../../test/healthy-survey.ts';
-import { examine } from '../examine.ts';
+import { healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { runRules } from '../run-rules.ts';
 import { staleMaster } from './stale-master.ts';
 
 /** Whoever becomes a replica drops its own data. */
@@ -12,13 +12,13 @@ it.each<[string, Record<string, string>, string]>([
     { master_replid: 'ff', db0: 'keys=5,expires=0' },
     'may its own 5 keys go?',
   ],
-])('%s', (_, facts, question) => {
+])('%s', (_, progress, question) => {
   const change = nodes({
     '10.0.0.1': { info: info('10.0.0.1', { master_replid: 'bb', master_replid2: 'aa' }) },
-    '10.0.0.2': { role: 'master', replicates: undefined, info: info('10.0.0.2', facts) },
+    '10.0.0.2': { role: 'master', replicates: undefined, info: info('10.0.0.2', progress) },
   });
-  const [finding] = examine(healthySurvey(change), [staleMaster]);
-  expect(finding?.commands).toMatchObject([{ words: ['REPLICAOF', '10.0.0.1', 6379] }]);
-  expect(finding?.ask ?? '').toContain(question);
-  expect(finding?.ask === undefined).toBe(question === '');
+  const [finding] = runRules(healthySnapshot(change), [staleMaster]);
+  expect(finding?.commands).toMatchObject([{ args: ['REPLICAOF', '10.0.0.1', 6379] }]);
+  expect(finding?.question ?? '').toContain(question);
+  expect(finding?.question === undefined).toBe(question === '');
 });

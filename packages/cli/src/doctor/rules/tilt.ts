@@ -1,6 +1,6 @@
 import type { Rule } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const tilt: Rule = {
   name: 'tilt',

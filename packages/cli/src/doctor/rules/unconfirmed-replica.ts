@@ -1,13 +1,13 @@
 import { toNumber } from '../../replies.ts';
 import type { Rule } from '../rule.ts';
-import { masterOf } from '../survey.ts';
-import { list } from '../words.ts';
+import { masterOf } from '../snapshot.ts';
+import { list } from '../format.ts';
 
 export const unconfirmedReplica: Rule = {
   name: 'unconfirmed-replica',
   summary: 'Replicas that the master takes for online, and that have acknowledged nothing yet.',
-  check(survey) {
-    const master = masterOf(survey);
+  check(snapshot) {
+    const master = masterOf(snapshot);
     const written = toNumber(master?.info.get('master_repl_offset')) ?? 0;
     const silent = (master?.replicas ?? []).filter(
       (row) => row.get('state') === 'online' && row.get('offset') === '0' && written > 0,

@@ -1,13 +1,13 @@
 import { formatAddress } from '@switchmaster/core';
-import { leftSettings } from '../../repair/remedies.ts';
+import { leftoverSettings } from '../../repair/fixes.ts';
 import type { Rule } from '../rule.ts';
-import { list } from '../words.ts';
+import { list } from '../format.ts';
 
 export const unfinishedSwitchover: Rule = {
   name: 'unfinished-switchover',
   summary: 'Temporary settings of a switchover that was killed.',
-  check(survey) {
-    const left = leftSettings(survey);
+  check(snapshot) {
+    const left = leftoverSettings(snapshot);
     if (left.length === 0) return [];
     const settings = left.map(({ at, kind, now }) => {
       return `${kind === 'priority' ? 'replica-priority' : 'down-after-milliseconds'} ${now} at ${formatAddress(at)}`;

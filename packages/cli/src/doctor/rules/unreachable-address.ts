@@ -1,50 +1,50 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
-import { stateOfMaster } from '../outage.ts';
+import { masterState } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
 import {
   hasFlag,
   isConnected,
-  isSilent,
+  isUnresponsive,
   masterOf,
-  type NodeFacts,
-  type Survey,
-  type Trouble,
+  type NodeSnapshot,
+  type Snapshot,
+  type ConnectionFailure,
   viewsOf,
   viewsOfSentinel,
-} from '../survey.ts';
+} from '../snapshot.ts';
 import type { Row } from '../../replies.ts';
-import { reasonOf } from '../words.ts';
+import { failureReason } from '../format.ts';
 
 export const unreachableAddress: Rule = {
   name: 'unreachable-address',
   summary: 'Announced addresses that nobody reaches, or only the sentinels (NAT, containers).',
-  check(survey) {
-    const sentinels = survey.sentinels.flatMap((sentinel) => {
-      const { announced, announcedTrouble, trouble, address } = sentinel;
-      if (announced && announcedTrouble) return [finding('sentinel', announced, announcedTrouble, 'warning')];
-      return trouble && isSilent(sentinel) && isUp(viewsOfSentinel(survey, sentinel))
-        ? [finding('sentinel', address, trouble, 'warning')]
+  check(snapshot) {
+    const sentinels = snapshot.sentinels.flatMap((sentinel) => {
+      const { announced, announcedFailure, failure, address } = sentinel;
+      if (announced && announcedFailure) return [finding('sentinel', announced, announcedFailure, 'warning')];
+      return failure && isUnresponsive(sentinel) && isUp(viewsOfSentinel(snapshot, sentinel))
+        ? [finding('sentinel', address, failure, 'warning')]
         : [];
     });
-    return [...nodes(survey), ...sentinels];
+    return [...nodes(snapshot), ...sentinels];
   },
 };
 
-function nodes(survey: Survey): Finding[] {
-  return survey.nodes.filter(isSilent).flatMap((node) => {
-    if (!node.trouble) return [];
-    if (node === masterOf(survey) && stateOfMaster(survey) !== 'unseen') return [];
-    if (!isUp(viewsOf(survey, node)))
-      return isConnected(survey, node) ? [reachedByNobody(node, node.trouble)] : [];
-    return [finding('node', node.address, node.trouble, node === masterOf(survey) ? 'problem' : 'warning')];
+function nodes(snapshot: Snapshot): Finding[] {
+  return snapshot.nodes.filter(isUnresponsive).flatMap((node) => {
+    if (!node.failure) return [];
+    if (node === masterOf(snapshot) && masterState(snapshot) !== 'unseen') return [];
+    if (!isUp(viewsOf(snapshot, node)))
+      return isConnected(snapshot, node) ? [reachedByNobody(node, node.failure)] : [];
+    return [finding('node', node.address, node.failure, node === masterOf(snapshot) ? 'problem' : 'warning')];
   });
 }
 
 /** The replica runs, since it is connected to the master. */
-function reachedByNobody({ address }: NodeFacts, trouble: Trouble): Finding {
+function reachedByNobody({ address }: NodeSnapshot, failure: ConnectionFailure): Finding {
   return {
     severity: 'warning',
-    what: `A replica of the master announces itself as ${formatAddress(address)}, and neither the sentinels nor we reach it there: ${reasonOf(trouble)}.`,
+    what: `A replica of the master announces itself as ${formatAddress(address)}, and neither the sentinels nor we reach it there: ${failureReason(failure)}.`,
     why: 'It cannot be promoted, and clients that read from replicas fail at that address.',
     todo: `CLIENT LIST TYPE replica at the master shows where it connects from. Give it an address that everybody reaches: CONFIG SET replica-announce-ip and replica-announce-port there, then CONFIG REWRITE and CLIENT KILL TYPE master. The old address is then a replica that is down, and node-down says how to have it forgotten.`,
     about: [formatAddress(address)],
@@ -58,7 +58,7 @@ function isUp(views: readonly Row[]): boolean {
 function finding(
   kind: 'sentinel' | 'node',
   address: NodeAddress,
-  trouble: Trouble,
+  failure: ConnectionFailure,
   severity: Finding['severity'],
 ): Finding {
   const own =
@@ -67,7 +67,7 @@ function finding(
       : 'sentinel announce-ip and announce-port';
   return {
     severity,
-    what: `The sentinels reach ${kind} ${formatAddress(address)}, and from here it cannot be reached: ${reasonOf(trouble)}.`,
+    what: `The sentinels reach ${kind} ${formatAddress(address)}, and from here it cannot be reached: ${failureReason(failure)}.`,
     why: 'Clients that are where this was run are told that address, too, and fail at it.',
     todo: `Make it reachable, announce one that is (${own}), or give clients mapAddress and this command --map-address. If it has gone only now, the sentinels will see it soon.`,
     about: [formatAddress(address)],

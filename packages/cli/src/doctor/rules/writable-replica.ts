@@ -1,7 +1,7 @@
-import { persist } from '../persist.ts';
+import { persist } from '../advice.ts';
 import type { Rule } from '../rule.ts';
-import { addressesOf } from '../survey.ts';
-import { list, verb } from '../words.ts';
+import { addressesOf } from '../snapshot.ts';
+import { list, plural } from '../format.ts';
 
 export const writableReplica: Rule = {
   name: 'writable-replica',
@@ -12,10 +12,10 @@ export const writableReplica: Rule = {
     return [
       {
         severity: 'warning',
-        what: `${list(addressesOf(writable))} ${verb(writable, 'takes', 'take')} writes as a replica (replica-read-only no).`,
+        what: `${list(addressesOf(writable))} ${plural(writable, 'takes', 'take')} writes as a replica (replica-read-only no).`,
         why: 'A client that is led there by mistake is told OK, and its writes are on that node alone until the next synchronization drops them.',
         todo: {
-          say: 'Have it refuse them.',
+          text: 'Have it refuse them.',
           commands: persist(writable, ['CONFIG', 'SET', 'replica-read-only', 'yes']),
         },
         about: addressesOf(writable),

@@ -26,8 +26,8 @@ class CoreClient implements Client {
   readonly #resolver: Resolver;
   readonly #connectionName: string;
   readonly #unfollow: () => void;
-  readonly #waiting: Command[] = [];
-  #sent: Command[] = [];
+  readonly #queued: Command[] = [];
+  #inFlight: Command[] = [];
   #socket: Socket | undefined;
   #held = false;
   #closed = false;
@@ -62,15 +62,15 @@ class CoreClient implements Client {
 
   #send(command: readonly string[]): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#waiting.push({ bytes: encode(command), resolve, reject });
+      this.#queued.push({ bytes: encode(command), resolve, reject });
       this.#flush();
     });
   }
 
   #flush(): void {
     if (this.#held || !this.#socket?.writable) return;
-    for (const command of this.#waiting.splice(0)) {
-      this.#sent.push(command);
+    for (const command of this.#queued.splice(0)) {
+      this.#inFlight.push(command);
       this.#socket.write(command.bytes);
     }
   }
@@ -78,20 +78,20 @@ class CoreClient implements Client {
   async #connect(): Promise<void> {
     try {
       // Waits while there is no master, or traffic is held.
-      this.#serve(await this.#resolver.connect());
+      this.#attach(await this.#resolver.connect());
     } catch (error) {
-      for (const { reject } of this.#waiting.splice(0)) reject(error as Error);
+      for (const { reject } of this.#queued.splice(0)) reject(error as Error);
     }
   }
 
-  #serve(socket: Socket): void {
+  #attach(socket: Socket): void {
     if (this.#closed) return void socket.destroy();
     const naming: Command = {
       bytes: encode(['CLIENT', 'SETNAME', this.#connectionName]),
       resolve: () => {},
       reject: () => {},
     };
-    this.#sent = [naming];
+    this.#inFlight = [naming];
     socket.write(naming.bytes);
     let rest = '';
     socket.setEncoding('utf8').on('data', (text: string) => {
@@ -99,20 +99,20 @@ class CoreClient implements Client {
       rest = lines.pop() ?? '';
       for (const line of lines) this.#settle(line);
     });
-    socket.on('close', () => this.#lost(socket));
+    socket.on('close', () => this.#onClose(socket));
     this.#socket = socket;
     this.#flush();
   }
 
   #settle(line: string): void {
-    const command = this.#sent.shift();
+    const command = this.#inFlight.shift();
     if (line.startsWith('-')) command?.reject(new Error(line.slice(1)));
     else command?.resolve();
   }
 
-  #lost(socket: Socket): void {
+  #onClose(socket: Socket): void {
     if (this.#socket === socket) this.#socket = undefined;
-    for (const { reject } of this.#sent.splice(0))
+    for (const { reject } of this.#inFlight.splice(0))
       reject(new Error('the connection was lost before the reply'));
     if (!this.#closed) void this.#connect();
   }

@@ -1,11 +1,11 @@
 import type { Redis } from 'ioredis';
 import type { Client, Connect } from './client.ts';
-import { load } from './load.ts';
-import { given, sentinelsOf, tlsOf } from './own-sentinel-support.ts';
+import { loadOptional } from './load.ts';
+import { withoutUndefined, sentinelsOf, tlsOf } from './native-sentinel.ts';
 
 /** ioredis with its own Sentinel support. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
-  const { Redis } = await load('ioredis', () => import('ioredis'));
+  const { Redis } = await loadOptional('ioredis', () => import('ioredis'));
   const { name, node, sentinel } = deployment;
   const sentinelTls = tlsOf(sentinel.tls);
   return asClient(
@@ -13,7 +13,7 @@ export const connect: Connect = async ({ deployment, connectionName, options }) 
       name,
       sentinels: sentinelsOf(deployment),
       connectionName,
-      ...given({
+      ...withoutUndefined({
         username: node.username,
         password: node.password,
         tls: tlsOf(node.tls),

@@ -4,15 +4,15 @@ import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../errors.ts';
 
 /** Loads an optional package from the working folder, or else with `own` from beside this program. */
-export async function load<T>(
+export async function loadOptional<T>(
   name: string,
-  own: () => Promise<T>,
+  fallback: () => Promise<T>,
   folder: string = process.cwd(),
 ): Promise<T> {
   const path = find(name, folder);
   if (path !== undefined) return (await import(pathToFileURL(path).href)) as T;
   try {
-    return await own();
+    return await fallback();
   } catch (cause) {
     if (!isMissing(cause)) throw cause;
     throw new UsageError(`--client: ${name} is not installed; run "npm install ${name}" in ${folder}`, {

@@ -1,10 +1,10 @@
 import type { Client, Connect } from './client.ts';
-import { load } from './load.ts';
-import { given, sentinelsOf, tlsOf } from './own-sentinel-support.ts';
+import { loadOptional } from './load.ts';
+import { withoutUndefined, sentinelsOf, tlsOf } from './native-sentinel.ts';
 
 /** node-redis with its own Sentinel support. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
-  const { createSentinel } = await load('redis', () => import('redis'));
+  const { createSentinel } = await loadOptional('redis', () => import('redis'));
   const { name, node, sentinel } = deployment;
   const client = createSentinel({
     name,
@@ -44,5 +44,5 @@ function clientOptions({
   tls?: unknown;
 }): object {
   const secure = tlsOf(tls as boolean | object | undefined);
-  return given({ username, password, socket: secure && { tls: true, ...secure } });
+  return withoutUndefined({ username, password, socket: secure && { tls: true, ...secure } });
 }

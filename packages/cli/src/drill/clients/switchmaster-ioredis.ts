@@ -1,11 +1,11 @@
 import { createResolver } from '@switchmaster/core';
 import { asClient } from './ioredis.ts';
 import type { Connect } from './client.ts';
-import { load } from './load.ts';
+import { loadOptional } from './load.ts';
 
 /** ioredis, led by switchmaster. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
-  const { createRedis } = await load('@switchmaster/ioredis', () => import('@switchmaster/ioredis'));
+  const { createRedis } = await loadOptional('@switchmaster/ioredis', () => import('@switchmaster/ioredis'));
   const resolver = createResolver(deployment);
   const client = asClient(createRedis(resolver, { connectionName, ...options }));
   return {

@@ -1,0 +1,38 @@
+import { formatAddress, isSwitchmasterError, ReplyError, type ServerKind } from '@switchmaster/core';
+import { describeAuthCode } from '../auth-codes.ts';
+import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
+
+/** What an error that ended a connection says of the server. */
+export function toConnectionFailure(error: unknown): ConnectionFailure {
+  const message = error instanceof Error ? error.message : String(error);
+  // The finding names the server and the cure itself.
+  const short = message.replace(/^.* refused us with (\w+): check .*$/s, (_, code: string) =>
+    describeAuthCode(code),
+  );
+  return { reason: classify(error, message), message: short };
+}
+
+/** Why a master cannot be asked, and what to check; `undefined` if it can. */
+export function describeMasterFailure({ address, failure }: NodeSnapshot): string | undefined {
+  if (!failure) return undefined;
+  const hint = failure.reason === 'refused' ? `. ${credentialsHint('node')}` : '';
+  return `the master ${formatAddress(address)} cannot be asked: ${failure.message.replace(/\.$/, '')}${hint}`;
+}
+
+function classify(error: unknown, message: string): ConnectionFailure['reason'] {
+  if (/\bDENIED\b/.test(message)) return 'protected';
+  if (/max number of clients/i.test(message)) return 'full';
+  if (error instanceof ReplyError && error.code === 'BUSY') return 'busy';
+  if (error instanceof ReplyError) return 'refused';
+  if (!isSwitchmasterError(error)) return 'unreachable';
+  if (error.code === 'AUTH_REFUSED') return 'refused';
+  if (error.code === 'TIMED_OUT') return 'silent';
+  if (error.code === 'PROTOCOL_ERROR' && message.includes('certificate')) return 'certificate';
+  return 'unreachable';
+}
+
+/** What to do where a server refuses us. */
+export function credentialsHint(kind: ServerKind): string {
+  const variable = `SWITCHMASTER_${kind.toUpperCase()}_PASSWORD`;
+  return `Check --${kind}-username and the password (--${kind}-password-file or ${variable}).`;
+}

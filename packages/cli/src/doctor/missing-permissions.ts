@@ -1,0 +1,112 @@
+import { ReplyError, type Reply } from '@switchmaster/core';
+import { type Row, toRow, clientRows } from '../replies.ts';
+import type { QueryRunner } from './query-runner.ts';
+import type { MissingPermission } from './snapshot.ts';
+
+type Probe = readonly [name: string, ...rest: string[]];
+
+const hello = '__sentinel__:hello';
+
+/** The commands of sentinels and replicas: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
+const probes: Readonly<Record<MissingPermission['purpose'], readonly Probe[]>> = {
+  sentinels: [
+    ['PING'],
+    ['INFO'],
+    ['MULTI'],
+    ['EXEC'],
+    ['SLAVEOF', 'NO', 'ONE'],
+    ['CONFIG', 'REWRITE'],
+    ['CLIENT', 'SETNAME', 'sentinel'],
+    ['CLIENT', 'KILL', 'TYPE', 'normal'],
+    ['SCRIPT', 'KILL'],
+    ['SUBSCRIBE', hello],
+    ['PUBLISH', hello, 'hello'],
+  ],
+  replication: [['PING'], ['REPLCONF', 'ACK', '0'], ['PSYNC', '?', '-1']],
+  peers: [
+    ['PING'],
+    ['PUBLISH', hello, 'hello'],
+    ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', '127.0.0.1', '6379', '0', '*'],
+  ],
+};
+
+/**
+ * Asks a node which rights the users of sentinels and replicas lack (`ACL DRYRUN`, since Redis 7.0). Any node may
+ * become the master, so each node is asked about both.
+ */
+export async function missingPermissionsAtNode(
+  queries: QueryRunner,
+  clients: Reply,
+  config: Row,
+): Promise<MissingPermission[]> {
+  const replica = config.get('masteruser') || 'default';
+  const found = [
+    ...sentinelUsers(clients).map((user) => probeUser(queries, user, 'sentinels')),
+    probeUser(queries, replica, 'replication'),
+  ];
+  return (await Promise.all(found)).flat();
+}
+
+/** The rights that the other sentinels lack at this sentinel. */
+export async function missingPermissionsAtSentinel(
+  queries: QueryRunner,
+  clients: Reply,
+): Promise<MissingPermission[]> {
+  const found = sentinelUsers(clients).map((user) => probeUser(queries, user, 'peers'));
+  return (await Promise.all(found)).flat();
+}
+
+async function probeUser(
+  queries: QueryRunner,
+  user: string,
+  purpose: MissingPermission['purpose'],
+): Promise<MissingPermission[]> {
+  const [description = null, ...replies] = await queries.run([
+    ['ACL', 'GETUSER', user],
+    ...probes[purpose].map((command) => ['ACL', 'DRYRUN', user, ...command] as const),
+  ]);
+  const hasHelloChannel = allowsHelloChannel(description);
+  return probes[purpose].flatMap((command, i) => {
+    const reply = replies[i] ?? null;
+    if (!isDenied(reply)) return [];
+    const title = titleOf(command);
+    return [{ user, purpose, command: title, aclRules: aclRulesFor(command, title, reply, hasHelloChannel) }];
+  });
+}
+
+/** A text other than `OK` says what is missing; the only error about a user is that there is none. */
+function isDenied(reply: Reply): boolean {
+  if (reply instanceof ReplyError) return isUnknownUser(reply);
+  return typeof reply === 'string' && reply !== 'OK';
+}
+
+function isUnknownUser(reply: Reply): boolean {
+  return reply instanceof ReplyError && /^ERR User .* not found/.test(reply.message);
+}
+
+/** A server refuses a channel for a user who has all of them already. */
+function aclRulesFor(command: Probe, title: string, reply: Reply, hasHelloChannel: boolean): string[] {
+  if (isUnknownUser(reply)) return [];
+  const isAboutChannel = typeof reply === 'string' && reply.includes(' channel');
+  const rule = `+${title.replace(` ${hello}`, '').toLowerCase().replace(' ', '|')}`;
+  return [
+    ...(isAboutChannel ? [] : [rule]),
+    ...(command.includes(hello) && !hasHelloChannel ? [`&${hello}`] : []),
+  ];
+}
+
+function allowsHelloChannel(description: Reply): boolean {
+  const channels = toRow(description).get('channels') ?? '';
+  return channels.split(' ').some((one) => one === '&*' || one === '*' || one === `&${hello}`);
+}
+
+/** Sentinels name their connections, and `CLIENT LIST` shows the user of each. */
+export function sentinelUsers(clients: Reply): string[] {
+  const own = clientRows(clients).filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? ''));
+  return [...new Set(own.flatMap((row) => row.get('user') ?? []))];
+}
+
+function titleOf([name, second = '']: Probe): string {
+  const isPart = second === hello || ['CONFIG', 'CLIENT', 'SCRIPT', 'SENTINEL'].includes(name);
+  return isPart ? `${name} ${second}` : name;
+}

@@ -1,0 +1,63 @@
+import { checkServerIdentity } from 'node:tls';
+import { type Member, query } from '../deployment.ts';
+import type { Certificate, ConnectionFailure } from './snapshot.ts';
+import { ReplyError, type Reply } from '@switchmaster/core';
+import { toConnectionFailure } from './connection-failure.ts';
+
+type Command = readonly [string, ...(string | number)[]];
+
+/** After one of these replies, a server answers no other question either. */
+const blockingCodes = new Set(['NOAUTH', 'DENIED', 'BUSY']);
+
+/** Asks one server, and records the failures. */
+export class QueryRunner {
+  /** Why there are no answers. */
+  failure: ConnectionFailure | undefined;
+  /** Commands that our user may not run. */
+  readonly deniedCommands: string[] = [];
+  readonly #member: Member;
+
+  constructor(member: Member) {
+    this.#member = member;
+    if (!member.connection) this.failure = toConnectionFailure(member.error);
+  }
+
+  /** Asks all questions at once. Returns no replies if the connection breaks or is refused. */
+  async run(commands: readonly Command[]): Promise<Reply[]> {
+    const { connection } = this.#member;
+    if (!connection || this.failure) return [];
+    try {
+      const replies = await Promise.all(commands.map((command) => query(connection, ...command)));
+      const blockingError = replies.find(blocksAllCommands);
+      if (blockingError) throw blockingError;
+      replies.forEach((reply, i) => {
+        if (reply instanceof ReplyError && reply.code === 'NOPERM')
+          this.deniedCommands.push(titleOf(commands[i] ?? ['']));
+      });
+      return replies;
+    } catch (error) {
+      this.failure = toConnectionFailure(error);
+      return [];
+    }
+  }
+}
+
+function blocksAllCommands(reply: Reply): reply is ReplyError {
+  return reply instanceof ReplyError && blockingCodes.has(reply.code);
+}
+
+const withSubcommand = new Set(['SENTINEL', 'CONFIG', 'ACL', 'CLIENT']);
+
+function titleOf([name, second]: Command): string {
+  return withSubcommand.has(name) ? `${name} ${second}` : name;
+}
+
+/** Checks a certificate against the announced address, as clients do, whatever server name was given here. */
+export function certificateOf({ address, connection }: Member): Certificate | undefined {
+  const certificate = connection?.certificate;
+  if (!certificate?.valid_to) return undefined;
+  return {
+    validUntil: Date.parse(certificate.valid_to),
+    mismatch: checkServerIdentity(address.host, certificate)?.message,
+  };
+}

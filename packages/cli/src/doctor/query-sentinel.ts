@@ -1,0 +1,45 @@
+import { ReplyError, type Reply } from '@switchmaster/core';
+import type { Member } from '../deployment.ts';
+import { parseInfo, toAddress, toRow, toRows, toStrings } from '../replies.ts';
+import { certificateOf, QueryRunner } from './query-runner.ts';
+import { missingPermissionsAtSentinel } from './missing-permissions.ts';
+import type { SentinelSnapshot } from './snapshot.ts';
+
+/** Asks one sentinel all that the rules want to know. */
+export async function querySentinel(member: Member, name: string): Promise<SentinelSnapshot> {
+  const queries = new QueryRunner(member);
+  const [id, info, address, master, replicas, peers, quorum, clients] = await queries.run([
+    ['SENTINEL', 'MYID'],
+    ['INFO'],
+    ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name],
+    ['SENTINEL', 'MASTER', name],
+    ['SENTINEL', 'REPLICAS', name],
+    ['SENTINEL', 'SENTINELS', name],
+    ['SENTINEL', 'CKQUORUM', name],
+    ['CLIENT', 'LIST'],
+  ]);
+  const missingPermissions = await missingPermissionsAtSentinel(queries, clients ?? null);
+  const [host, port] = toStrings(address ?? null);
+  return {
+    kind: 'sentinel',
+    address: member.address,
+    failure: queries.failure,
+    deniedCommands: queries.deniedCommands,
+    certificate: certificateOf(member),
+    missingPermissions,
+    info: parseInfo(info ?? null),
+    id: typeof id === 'string' ? id : undefined,
+    announced: undefined,
+    announcedFailure: undefined,
+    masterAddress: toAddress(host, port),
+    master: toRow(master ?? null),
+    replicas: toRows(replicas ?? null),
+    peers: toRows(peers ?? null),
+    quorumError: quorumError(quorum),
+  };
+}
+
+/** Only `-NOQUORUM …` is about the quorum. */
+function quorumError(reply: Reply | undefined): string | undefined {
+  return reply instanceof ReplyError && reply.code === 'NOQUORUM' ? reply.message : undefined;
+}

@@ -1,0 +1,23 @@
+import { addressKey, type NodeAddress } from '@switchmaster/core';
+import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from '../doctor/snapshot.ts';
+import { toNumber } from '../replies.ts';
+
+export function canLead({ info, quorumError }: SentinelSnapshot): boolean {
+  return quorumError === undefined && info.get('sentinel_tilt') !== '1';
+}
+
+export function canCoordinate({ info }: SentinelSnapshot): boolean {
+  return (toNumber(info.get('valkey_version')?.split('.', 1)[0]) ?? 0) >= 9;
+}
+
+export function minDownAfter(snapshot: Snapshot): number {
+  return Math.min(...monitoringSentinels(snapshot).map(downAfterAt));
+}
+
+export function downAfterAt({ master }: SentinelSnapshot): number {
+  return toNumber(master.get('down-after-milliseconds')) ?? Infinity;
+}
+
+export function isSameAddress(one: NodeAddress | undefined, other: NodeAddress | undefined): boolean {
+  return one !== undefined && other !== undefined && addressKey(one) === addressKey(other);
+}

@@ -1,7 +1,0 @@
-/** Fires with `signal`, or after `ms` milliseconds as `AbortSignal.timeout()` does. */
-export function within(ms: number, signal: AbortSignal): AbortSignal {
-  const late = AbortSignal.timeout(ms);
-  // Node.js 20 may collect a timeout signal that only `AbortSignal.any()` holds. A listener keeps the signal alive.
-  late.addEventListener('abort', () => {});
-  return AbortSignal.any([signal, late]);
-}

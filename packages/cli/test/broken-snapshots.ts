@@ -1,0 +1,522 @@
+import type { Snapshot, ConnectionFailure } from '../src/doctor/snapshot.ts';
+import type { Row } from '../src/replies.ts';
+import {
+  aNode,
+  aSentinel,
+  config,
+  healthySnapshot,
+  info,
+  masterRow,
+  nodes,
+  replicaRow,
+  row,
+  sentinels,
+  settings,
+} from './healthy-snapshot.ts';
+
+const day = 24 * 60 * 60 * 1000;
+const at = healthySnapshot().at;
+export const unreachable: ConnectionFailure = { reason: 'unreachable', message: 'ECONNREFUSED' };
+const down = (ip: string): Row => replicaRow(ip, { flags: 'slave,s_down', 'master-link-status': 'err' });
+const viewOfDown = [down('10.0.0.2'), replicaRow('10.0.0.3')];
+const seeingDown = [1, 2, 3].map((number) => aSentinel(number, { replicas: viewOfDown }));
+
+const memory = { maxmemory: 1_000_000, maxmemory_policy: 'noeviction' };
+
+/** What is spoilt, how, and what the rules find: `severity rule`. */
+export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly string[]][] = [
+  ['nothing', {}, []],
+  [
+    'one sentinel names another master',
+    sentinels({ 2: { masterAddress: { host: '10.0.0.2', port: 6379 } } }),
+    ['problem master-address'],
+  ],
+  [
+    'one sentinel is behind',
+    sentinels({ 2: { master: masterRow({ 'config-epoch': 2 }) } }),
+    ['warning config-epoch'],
+  ],
+  ['quorums differ', sentinels({ 2: { master: masterRow({ quorum: 3 }) } }), ['warning sentinel-settings']],
+  ['one sentinel knows nobody', sentinels({ 2: { peers: [] } }), ['warning sentinel-peers']],
+  [
+    'one sentinel does not watch it',
+    sentinels({ 2: { masterAddress: undefined, master: row({}), peers: [] } }),
+    ['problem name-unknown'],
+  ],
+  ['the quorum is larger than their number', settings({ quorum: 4 }), ['problem quorum']],
+  ['the quorum is as large as their number', settings({ quorum: 3 }), []],
+  ['the quorum is one', settings({ quorum: 1 }), ['warning quorum']],
+  [
+    'one of three is frozen',
+    sentinels({ 2: { failure: { ...unreachable, reason: 'silent' }, masterAddress: undefined } }),
+    ['warning unreachable-address'],
+  ],
+  [
+    'two sentinels',
+    { sentinels: [1, 2].map((number) => aSentinel(number, {}, 2)) },
+    ['problem sentinel-count'],
+  ],
+  [
+    'one sentinel',
+    { sentinels: [aSentinel(1, { master: masterRow({ quorum: 1 }) }, 1)] },
+    ['problem sentinel-count'],
+  ],
+  [
+    'four sentinels',
+    { sentinels: [1, 2, 3, 4].map((number) => aSentinel(number, {}, 4)) },
+    ['note sentinel-count'],
+  ],
+  ['five sentinels', { sentinels: [1, 2, 3, 4, 5].map((number) => aSentinel(number, {}, 5)) }, []],
+  [
+    'two of three sentinels on one host',
+    sentinels({ 2: { announced: { host: '10.0.1.1', port: 26_380 } } }),
+    ['warning single-host'],
+  ],
+  ['CKQUORUM fails', sentinels({ 3: { quorumError: 'NOQUORUM 1 usable Sentinels.' } }), ['problem ckquorum']],
+  ['TILT', sentinels({ 3: { info: row({ sentinel_tilt: 1, redis_version: '7.0.15' }) } }), ['problem tilt']],
+  ['detection is hasty', settings({ 'down-after-milliseconds': 999 }), ['problem down-after']],
+  [
+    'the master has a second name',
+    sentinels({
+      2: {
+        info: row({
+          redis_version: '7.0.15',
+          sentinel_tilt: 0,
+          master0: 'name=old,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3',
+        }),
+      },
+    }),
+    ['problem second-name'],
+  ],
+  [
+    'a guard was killed during a failover',
+    sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 2601 }) } }),
+    ['warning down-after'],
+  ],
+  ['the sentinels are paused', settings({ 'down-after-milliseconds': 1_800_500 }), ['warning paused']],
+  ['CONFIG has another name', nodes({ '10.0.0.2': { renamed: ['CONFIG'] } }), ['problem renamed-commands']],
+  [
+    'a replica takes writes',
+    nodes({ '10.0.0.2': { config: config({ 'replica-read-only': 'no' }) } }),
+    ['warning writable-replica'],
+  ],
+  ['detection is in time', settings({ 'down-after-milliseconds': 29_999, 'failover-timeout': 180_000 }), []],
+  [
+    'detection takes half a minute',
+    settings({ 'down-after-milliseconds': 30_000, 'failover-timeout': 180_000 }),
+    ['note down-after'],
+  ],
+  [
+    'detection takes minutes',
+    settings({ 'down-after-milliseconds': 61_000, 'failover-timeout': 180_000 }),
+    ['warning down-after'],
+  ],
+  ['failovers have no time', settings({ 'failover-timeout': 2999 }), ['problem failover-timeout']],
+  ['the next attempt comes late', settings({ 'failover-timeout': 180_000 }), ['note failover-timeout']],
+  [
+    'a failover is under way',
+    sentinels({ 1: { master: masterRow({ flags: 'master,failover_in_progress' }) } }),
+    ['warning failover-under-way'],
+  ],
+  [
+    'a sentinel is announced elsewhere',
+    sentinels({ 1: { announcedFailure: unreachable } }),
+    ['warning unreachable-address'],
+  ],
+  [
+    'a replica is reached by the sentinels only',
+    nodes({ '10.0.0.2': { failure: unreachable } }),
+    ['warning unreachable-address'],
+  ],
+  [
+    'the master is reached by the sentinels only',
+    nodes({ '10.0.0.1': { failure: unreachable, replicas: [] } }),
+    ['problem unreachable-address'],
+  ],
+  [
+    'a replica is down',
+    {
+      ...nodes({ '10.0.0.1': { replicas: [] }, '10.0.0.2': { failure: unreachable } }),
+      sentinels: seeingDown,
+    },
+    ['warning node-down'],
+  ],
+  [
+    'a replica is down, and the other one has lost its master',
+    {
+      ...nodes({
+        '10.0.0.1': { replicas: [] },
+        '10.0.0.2': { failure: unreachable },
+        '10.0.0.3': { info: info('10.0.0.3', { master_link_status: 'down' }) },
+      }),
+      sentinels: seeingDown,
+    },
+    ['problem replica-link', 'warning node-down'],
+  ],
+  [
+    'a replica announces an address that nobody reaches',
+    { ...nodes({ '10.0.0.2': { failure: unreachable } }), sentinels: seeingDown },
+    ['warning unreachable-address'],
+  ],
+  ['a sentinel does not reach a node', sentinels({ 2: { replicas: viewOfDown } }), ['warning false-alarm']],
+  ['sentinels do not reach the master', settings({ flags: 'master,s_down' }), ['problem false-alarm']],
+  [
+    'sentinels do not know each other',
+    { sentinels: [1, 2, 3].map((number) => aSentinel(number, { peers: [] })) },
+    ['warning sentinel-peers'],
+  ],
+  ['two sentinels have the same id', sentinels({ 2: { id: 'id-1' } }), ['problem sentinel-peers']],
+  ['the sentinels know none of the replicas', { nodes: [aNode('10.0.0.1')] }, ['problem no-replica']],
+  [
+    'the master is down',
+    {
+      ...nodes({
+        '10.0.0.1': { failure: unreachable, replicas: [], info: row({}), config: row({}) },
+        '10.0.0.2': { info: info('10.0.0.2', { master_link_status: 'down' }) },
+        '10.0.0.3': { info: info('10.0.0.3', { master_link_status: 'down' }) },
+      }),
+      ...settings({ flags: 'master,s_down,o_down' }),
+    },
+    ['problem node-down'],
+  ],
+  [
+    'a replica has lost its master',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { master_link_status: 'down' }) } }),
+    ['warning replica-link'],
+  ],
+  [
+    'all replicas have',
+    nodes({
+      '10.0.0.2': { info: row({ master_link_status: 'down' }) },
+      '10.0.0.3': { info: row({ master_link_status: 'down' }) },
+    }),
+    ['problem replica-link'],
+  ],
+  [
+    'a replica has been silent for 3 s',
+    nodes({
+      '10.0.0.1': { replicas: [row({ ip: '10.0.0.2', port: 6379, state: 'online', offset: 5000, lag: 3 })] },
+    }),
+    ['warning replica-lag'],
+  ],
+  [
+    'a replica that is synchronizing is not behind',
+    nodes({
+      '10.0.0.1': { replicas: [row({ ip: '10.0.0.2', port: 6379, state: 'send_bulk', offset: 0, lag: 9 })] },
+    }),
+    [],
+  ],
+  [
+    'a replica has acknowledged nothing',
+    nodes({
+      '10.0.0.1': { replicas: [row({ ip: '10.0.0.2', port: 6379, state: 'online', offset: 0, lag: 0 })] },
+    }),
+    ['warning unconfirmed-replica'],
+  ],
+  [
+    'one replica is never promoted',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { slave_priority: 0 }) } }),
+    ['note replica-priority'],
+  ],
+  [
+    'no replica ever is',
+    nodes({
+      '10.0.0.2': { info: info('10.0.0.2', { slave_priority: 0 }) },
+      '10.0.0.3': { info: info('10.0.0.3', { slave_priority: 0 }) },
+    }),
+    ['problem replica-priority'],
+  ],
+  [
+    'one replica is promoted before the other, whatever data it has',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { slave_priority: 50 }) } }),
+    ['note replica-priority'],
+  ],
+  ['no replica', { nodes: [aNode('10.0.0.1', { replicas: [] })] }, ['problem no-replica']],
+  [
+    'a replica of a replica',
+    nodes({ '10.0.0.2': { replicates: { host: '10.0.0.3', port: 6379 } } }),
+    ['warning wrong-master'],
+  ],
+  [
+    'a second master',
+    nodes({ '10.0.0.2': { role: 'master', replicates: undefined } }),
+    ['problem stale-master'],
+  ],
+  [
+    'no master at all',
+    nodes({ '10.0.0.1': { role: 'replica', replicates: { host: '10.0.0.2', port: 6379 } } }),
+    ['problem stale-master'],
+  ],
+  [
+    'min-replicas-to-write is 0',
+    nodes({ '10.0.0.2': { config: config({ 'min-replicas-to-write': 0 }) } }),
+    ['warning min-replicas'],
+  ],
+  [
+    'min-replicas-to-write is their number',
+    nodes({ '10.0.0.2': { config: config({ 'min-replicas-to-write': 2 }) } }),
+    ['warning min-replicas'],
+  ],
+  [
+    'min-replicas-to-write is 0, and has to be',
+    {
+      nodes: [
+        aNode('10.0.0.1', { config: config({ 'min-replicas-to-write': 0 }) }),
+        aNode('10.0.0.2', { config: config({ 'min-replicas-to-write': 0 }) }),
+      ],
+    },
+    ['note min-replicas'],
+  ],
+  [
+    'the memory is full',
+    nodes({ '10.0.0.1': { info: info('10.0.0.1', { ...memory, used_memory: 1_100_000 }) } }),
+    ['problem refuses-writes'],
+  ],
+  [
+    'the memory is nearly full',
+    nodes({ '10.0.0.1': { info: info('10.0.0.1', { ...memory, used_memory: 950_000 }) } }),
+    ['warning refuses-writes'],
+  ],
+  [
+    'the memory is full of buffers, which do not count',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', { ...memory, used_memory: 1_100_000, mem_not_counted_for_evict: 300_000 }),
+      },
+    }),
+    [],
+  ],
+  [
+    'a full cache evicts',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', {
+          ...memory,
+          used_memory: 1_100_000,
+          maxmemory_policy: 'volatile-lru',
+          db0: 'keys=9,expires=3,avg_ttl=0',
+        }),
+      },
+    }),
+    [],
+  ],
+  [
+    'a full cache has nothing that expires',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', {
+          ...memory,
+          used_memory: 1_100_000,
+          maxmemory_policy: 'volatile-lru',
+          db0: 'keys=9,expires=0,avg_ttl=0',
+        }),
+      },
+    }),
+    ['problem refuses-writes'],
+  ],
+  [
+    'a snapshot failed',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', { rdb_last_bgsave_status: 'err' }),
+        config: config({ save: '3600 1', 'stop-writes-on-bgsave-error': 'yes' }),
+      },
+    }),
+    ['problem refuses-writes'],
+  ],
+  [
+    'a snapshot failed, and writes go on',
+    nodes({
+      '10.0.0.1': {
+        info: info('10.0.0.1', { rdb_last_bgsave_status: 'err' }),
+        config: config({ save: '3600 1', 'stop-writes-on-bgsave-error': 'no' }),
+      },
+    }),
+    [],
+  ],
+  [
+    'the append-only file cannot be written',
+    nodes({
+      '10.0.0.1': { info: info('10.0.0.1', { aof_enabled: 1, aof_last_write_status: 'err' }) },
+    }),
+    ['problem refuses-writes'],
+  ],
+  [
+    'replicas are missing',
+    nodes({ '10.0.0.1': { info: info('10.0.0.1', { min_slaves_good_slaves: 0 }) } }),
+    ['problem refuses-writes'],
+  ],
+  [
+    'a user of clients is known to the master alone',
+    nodes({ '10.0.0.2': { users: row({ default: 'a' }) } }),
+    ['problem client-users'],
+  ],
+  [
+    'a user of clients has another password',
+    nodes({ '10.0.0.2': { users: row({ default: 'a', app: 'c' }) } }),
+    ['warning client-users'],
+  ],
+  [
+    'another version describes a user in other words',
+    nodes({
+      '10.0.0.2': {
+        users: row({ default: 'c', app: 'd' }),
+        info: info('10.0.0.2', { redis_version: '7.2.4' }),
+      },
+    }),
+    ['note mixed-versions'],
+  ],
+  ['we may not ask for users', nodes({ '10.0.0.2': { users: row({}) } }), []],
+  [
+    'the master alone has a setting',
+    nodes({ '10.0.0.1': { config: config({ 'notify-keyspace-events': 'Ex' }) } }),
+    ['warning node-settings'],
+  ],
+  [
+    'a switchover was killed',
+    {
+      ...nodes({ '10.0.0.3': { config: config({ 'replica-priority': 1_000_100 }) } }),
+      ...sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 20_001 }) } }),
+    },
+    ['warning unfinished-switchover', 'warning sentinel-settings'],
+  ],
+  [
+    'min-replicas-to-write is more',
+    nodes({ '10.0.0.2': { config: config({ 'min-replicas-to-write': 3 }) } }),
+    ['problem min-replicas'],
+  ],
+  [
+    'nothing is kept',
+    nodes({ '10.0.0.2': { config: config({ appendonly: 'no' }) } }),
+    ['warning persistence'],
+  ],
+  ['snapshots are kept', nodes({ '10.0.0.2': { config: config({ appendonly: 'no', save: '3600 1' }) } }), []],
+  [
+    'protected mode without a password',
+    nodes({ '10.0.0.2': { config: config({ 'protected-mode': 'yes' }), allowsAnonymous: true } }),
+    ['problem protected-mode'],
+  ],
+  [
+    'protected mode before Redis 7.0, with an address to listen at',
+    nodes({
+      '10.0.0.1': { info: info('10.0.0.1', { redis_version: '6.2.14' }) },
+      '10.0.0.2': {
+        config: config({ 'protected-mode': 'yes', bind: '10.0.0.2' }),
+        info: info('10.0.0.2', { redis_version: '6.2.14' }),
+        allowsAnonymous: true,
+      },
+      '10.0.0.3': { info: info('10.0.0.3', { redis_version: '6.2.14' }) },
+    }),
+    [],
+  ],
+  [
+    'a sentinel in protected mode',
+    sentinels({ 2: { failure: { reason: 'protected', message: 'DENIED' } } }),
+    ['problem protected-mode'],
+  ],
+  [
+    'protected mode with a password',
+    nodes({ '10.0.0.2': { config: config({ 'protected-mode': 'yes' }) } }),
+    [],
+  ],
+  [
+    'a node is closed to other machines',
+    nodes({ '10.0.0.2': { failure: { reason: 'protected', message: 'DENIED' } } }),
+    ['problem protected-mode'],
+  ],
+  [
+    'a node refuses us',
+    nodes({ '10.0.0.2': { failure: { reason: 'refused', message: 'WRONGPASS' } } }),
+    ['problem own-rights'],
+  ],
+  [
+    'we may not ask',
+    nodes({ '10.0.0.2': { deniedCommands: ['CONFIG GET'] }, '10.0.0.3': { deniedCommands: ['CONFIG GET'] } }),
+    ['note own-rights'],
+  ],
+  [
+    'sentinels may not demote',
+    nodes({
+      '10.0.0.2': {
+        missingPermissions: [{ user: 's', purpose: 'sentinels', command: 'SLAVEOF', aclRules: ['+slaveof'] }],
+      },
+    }),
+    ['problem server-rights'],
+  ],
+  ['a node could not follow', nodes({ '10.0.0.1': { hasMasterAuth: false } }), ['problem master-auth']],
+  [
+    'nodes are open to all',
+    nodes(
+      Object.fromEntries(
+        ['10.0.0.1', '10.0.0.2', '10.0.0.3'].map((host) => [
+          host,
+          { hasMasterAuth: false, allowsAnonymous: true },
+        ]),
+      ),
+    ),
+    [],
+  ],
+  [
+    'a certificate is for another name',
+    nodes({ '10.0.0.2': { certificate: { validUntil: at + 99 * day, mismatch: 'not in the list' } } }),
+    ['warning certificate-name'],
+  ],
+  [
+    'a certificate is not accepted',
+    nodes({ '10.0.0.2': { failure: { reason: 'certificate', message: 'not accepted' } } }),
+    ['problem certificate-name'],
+  ],
+  [
+    'a certificate has expired',
+    nodes({ '10.0.0.2': { failure: { reason: 'certificate', message: 'certificate has expired' } } }),
+    ['problem certificate-expiry'],
+  ],
+  [
+    'a certificate expires this week',
+    nodes({ '10.0.0.2': { certificate: { validUntil: at + 6 * day, mismatch: undefined } } }),
+    ['problem certificate-expiry'],
+  ],
+  [
+    'a certificate expires in 30 days',
+    nodes({ '10.0.0.2': { certificate: { validUntil: at + 30 * day, mismatch: undefined } } }),
+    ['warning certificate-expiry'],
+  ],
+  [
+    'a certificate expires in 31 days',
+    nodes({ '10.0.0.2': { certificate: { validUntil: at + 31 * day, mismatch: undefined } } }),
+    [],
+  ],
+  [
+    'a replica is newer',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { redis_version: '7.2.4' }) } }),
+    ['note mixed-versions'],
+  ],
+  [
+    'a replica is Redis 7.2, and its master Valkey 8',
+    nodes({
+      '10.0.0.1': { info: info('10.0.0.1', { valkey_version: '8.1.1', redis_version: '7.2.4' }) },
+      '10.0.0.2': { info: info('10.0.0.2', { redis_version: '7.2.4' }) },
+      '10.0.0.3': { info: info('10.0.0.3', { valkey_version: '8.1.1', redis_version: '7.2.4' }) },
+    }),
+    ['note mixed-versions'],
+  ],
+  [
+    'a replica is Valkey 8, and its master Redis 7.4',
+    nodes({
+      '10.0.0.1': { info: info('10.0.0.1', { redis_version: '7.4.1' }) },
+      '10.0.0.2': { info: info('10.0.0.2', { valkey_version: '8.1.1', redis_version: '7.2.4' }) },
+      '10.0.0.3': { info: info('10.0.0.3', { redis_version: '7.4.1' }) },
+    }),
+    ['warning mixed-versions', 'note mixed-versions'],
+  ],
+  [
+    'a replica is older',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { redis_version: '6.2.14' }) } }),
+    ['warning mixed-versions', 'note mixed-versions'],
+  ],
+  [
+    'a sentinel is older',
+    sentinels({ 2: { info: row({ redis_version: '6.2.14' }) } }),
+    ['note mixed-versions'],
+  ],
+];
