@@ -21,7 +21,9 @@ export function createStore(options: StoreOptions): Keyv {
   const store = new SwitchmasterStore(options);
   const deserialize = readEntry as Deserialize;
   // The store puts the namespace before keys. If Keyv did so as well, the layout would not be that of @keyv/redis.
-  return new Keyv({ store, namespace: store.namespace, useKeyPrefix: false, deserialize, ...ttlOf(options) });
+  // Nest applies the `namespace` of its CacheModule only to a Keyv that has none, so the default stays in the store.
+  const namespace = options.namespace as string;
+  return new Keyv({ store, namespace, useKeyPrefix: false, deserialize, ...ttlOf(options) });
 }
 
 function ttlOf({ ttlMs }: StoreOptions): { ttl?: number } {

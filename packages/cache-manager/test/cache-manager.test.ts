@@ -137,6 +137,22 @@ describe("Nest's CacheModule", () => {
     expect(await cache.get('a')).toBe(1);
   });
 
+  it.each([
+    { ofModule: 'shop', ofStore: undefined, key: 'shop::a' },
+    { ofModule: undefined, ofStore: undefined, key: 'cache::a' },
+    { ofModule: 'shop', ofStore: 'cache', key: 'cache::a' },
+  ])('uses $key with namespace $ofModule on the module and $ofStore on the store', async (row) => {
+    await redis.set(row.key, '{"value":"stored earlier"}');
+    const stores = [createStore({ client: redis, namespace: row.ofStore, ...patient })];
+    const imports = [CacheModule.register({ namespace: row.ofModule as string, stores })];
+    const module = await Test.createTestingModule({ imports }).compile();
+    onTestFinished(() => module.close());
+    const cache = module.get<Cache>(CACHE_MANAGER);
+    expect(await cache.get('a')).toBe('stored earlier');
+    await cache.set('a', 1);
+    expect(await redis.keys('*')).toEqual([row.key]);
+  });
+
   it('two modules may have one store', async () => {
     const store = createStore({ resolver, namespace: 'app', ...patient });
     const imports = [CacheModule.register({ stores: [store] }), CacheModule.register({ stores: [store] })];
