@@ -66,7 +66,8 @@ function tamed<Made>(made: Made): Made {
 function unknownName(client: Tameable): Promise<never> {
   return new Promise((_, reject) => {
     client.on('error', (error) => {
-      if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') reject(error);
+      if (isSwitchmasterError(error) && ['NAME_UNKNOWN', 'INVALID_OPTION'].includes(error.code))
+        reject(error);
     });
   });
 }

@@ -15,13 +15,17 @@ import {
   type ResolverEvents,
   type TopologySnapshot,
 } from '@switchmaster/core';
+import { needsRealRedis } from './guard-mock.ts';
+
+/** A reserved name that never resolves, for clients that connect to the master's address by themselves. */
+export const unresolvableHost = 'switchmaster-mock.invalid';
 
 export interface FakeResolverOptions {
   /** Default: `'mymaster'`. */
   readonly name?: string | undefined;
-  /** Default: `{ host: '127.0.0.1', port: 6379 }`. Nothing listens there unless you see to it. */
+  /** A server that clients may connect to. The default, `127.0.0.1:6379`, is only a label: `connect()` rejects it. */
   readonly master?: NodeAddress | undefined;
-  /** The nodes that failovers lead to. Default: ports 6380 and 6381 of the same host. */
+  /** The servers that failovers promote. The default, ports 6380 and 6381 of the master's host, are only labels too. */
   readonly replicas?: readonly NodeAddress[] | undefined;
 }
 
@@ -48,12 +52,16 @@ export class FakeResolver implements Resolver {
   readonly #followers = new Set<Follower>();
   readonly #listeners = new Map<string, Set<(event: never) => void>>();
   readonly #waiting = new Set<() => void>();
+  /** Addresses that the test did not choose. A developer's own Redis may be listening there. */
+  readonly #placeholders: readonly NodeAddress[];
   #topology: TopologySnapshot;
   #hold: { readonly reason: HoldReason; readonly at: number } | undefined;
 
   constructor({ name = 'mymaster', master, replicas }: FakeResolverOptions = {}) {
     const first = master ?? { host: '127.0.0.1', port: 6379 };
     const others = replicas ?? [6380, 6381].map((port) => ({ host: first.host, port }));
+    const isMasterReal = master !== undefined && master.host !== unresolvableHost;
+    this.#placeholders = [...(isMasterReal ? [] : [first]), ...(replicas ? [] : others)];
     this.name = name;
     Object.defineProperty(this, resolverBrand, { value: true });
     this.#topology = Object.freeze({
@@ -159,6 +167,9 @@ export class FakeResolver implements Resolver {
   async connect({ role = 'master', signal }: ConnectOptions = {}): Promise<Socket> {
     const master = await this.master({ signal });
     const to = (role === 'replica' && this.replicas()[0]) || master;
+    if (this.#placeholders.some((placeholder) => sameAddress(placeholder, to))) {
+      throw needsRealRedis(`The FakeResolver for '${this.name}' has no server to connect to`);
+    }
     const socket = connect({ host: to.host, port: to.port });
     try {
       await once(socket, 'connect', { signal });

@@ -10,7 +10,8 @@ import type { ClientRecipe } from '../client-recipe.ts';
 import { Connections } from '../connection/connections.ts';
 import type { Makers } from '../connection/makers.ts';
 import { connectionsToken, type RedisReference } from '../tokens.ts';
-import { FakeResolver } from './fake-resolver.ts';
+import { FakeResolver, unresolvableHost } from './fake-resolver.ts';
+import { guardMock } from './guard-mock.ts';
 
 type MakeClient = (redis: RedisReference) => object;
 
@@ -94,8 +95,9 @@ function passwordOf({ username, password }: ServerOptions = {}): ServerOptions |
 function injecting(client: object | MakeClient): Makers {
   const make = typeof client === 'function' ? (client as MakeClient) : () => client;
   return {
-    resolver: ({ name }, connectionName) => new FakeResolver({ name: name ?? connectionName }),
-    client: (_, redis) => recipeOf(() => make(redis)),
+    resolver: ({ name }, connectionName) =>
+      new FakeResolver({ name: name ?? connectionName, master: { host: unresolvableHost, port: 6379 } }),
+    client: (_, redis) => recipeOf(() => guardMock(make(redis))),
   };
 }
 

@@ -4,6 +4,7 @@ import type { ClientSource } from '../connection/connection.ts';
 import { SwitchmasterCoreModule } from '../module/switchmaster-core.module.ts';
 import { getConnectionToken, getRedisToken, getResolverToken } from '../tokens.ts';
 import { FakeResolver } from './fake-resolver.ts';
+import { guardMock } from './guard-mock.ts';
 
 export interface SwitchmasterTestingOptions {
   /** What {@link InjectRedis} injects. */
@@ -32,7 +33,7 @@ export class SwitchmasterTestingModule {
     const providers = [
       { provide: getConnectionToken(connectionName), useValue: source(resolver, clients) },
       { provide: getResolverToken(connectionName), useValue: resolver },
-      { provide: getRedisToken(connectionName), useValue: client },
+      { provide: getRedisToken(connectionName), useValue: guardMock(client) },
     ];
     return {
       module: SwitchmasterTestingModule,
@@ -54,7 +55,7 @@ function source(resolver: Resolver, clients: Readonly<Record<string, object>>): 
     client: async (_recipe, _resolver, name = '') => {
       const fake = clients[name];
       if (!fake) throw new Error(`SwitchmasterTestingModule.forRoot() has no \`clients.${name}\` to inject`);
-      return fake;
+      return guardMock(fake);
     },
   };
 }
