@@ -6,9 +6,9 @@ export default defineConfig({
   test: {
     include: [
       'src/address.test.ts',
-      'src/judgement/*.test.ts',
+      'src/topology/*.test.ts',
       'src/resolver/followers.test.ts',
-      'src/resolver/same-options.test.ts',
+      'src/resolver/sharing-key.test.ts',
       'src/wire/backoff.test.ts',
       'test/histories/*.test.ts',
     ],

@@ -16,17 +16,17 @@ export function isPort(port: number): boolean {
 
 /** Whether a text may be a host name or an IP address. */
 export function isHost(text: string): boolean {
-  return isV6(text) || (text.length <= 255 && /^[^\s\p{Cc}:/@?#[\]\\]+$/u.test(text));
+  return isIPv6Address(text) || (text.length <= 255 && /^[^\s\p{Cc}:/@?#[\]\\]+$/u.test(text));
 }
 
 /** The first call of `isIPv6()` takes 5 ms. An address without a colon does not need it. */
-function isV6(text: string): boolean {
+function isIPv6Address(text: string): boolean {
   return text.includes(':') && isIPv6(text);
 }
 
 /** The same text for the same address, however it was spelt: `host:port`, `[::1]:port`. */
 export function addressKey({ host, port }: NodeAddress): string {
-  return `${isV6(host) ? `[${canonicalIPv6(host)}]` : host.toLowerCase()}:${port}`;
+  return `${isIPv6Address(host) ? `[${canonicalIPv6(host)}]` : host.toLowerCase()}:${port}`;
 }
 
 export function sameAddress(a: NodeAddress, b: NodeAddress): boolean {
@@ -46,17 +46,18 @@ export function formatAddress({ host, port }: NodeAddress): string {
  */
 export function parseAddress(text: string, defaultPort: number): NodeAddress {
   const { host, port } = split(text);
-  if (host === undefined) throw new TypeError(`expected host, host:port or [IPv6]:port, got ${quote(text)}`);
+  if (host === undefined)
+    throw new TypeError(`expected host, host:port or [IPv6]:port, got ${quoteRedacted(text)}`);
   const number = port === undefined ? defaultPort : Number(port);
   if (!isPort(number))
-    throw new TypeError(`expected a port from 1 to 65535, got ${number} in ${quote(text)}`);
+    throw new TypeError(`expected a port from 1 to 65535, got ${number} in ${quoteRedacted(text)}`);
   return Object.freeze({ host, port: number });
 }
 
 function split(text: string): { host?: string | undefined; port?: string | undefined } {
-  if (isV6(text)) return { host: text };
+  if (isIPv6Address(text)) return { host: text };
   const bracketed = /^\[(?<host>[^\]]*)\](:(?<port>\d+))?$/.exec(text)?.groups;
-  if (bracketed !== undefined) return isV6(bracketed['host'] ?? '') ? bracketed : {};
+  if (bracketed !== undefined) return isIPv6Address(bracketed['host'] ?? '') ? bracketed : {};
   return /^(?<host>[^\s:/@?#[\]\\]+)(:(?<port>\d+))?$/.exec(text)?.groups ?? {};
 }
 
@@ -71,7 +72,7 @@ function canonicalIPv6(host: string): string {
  * The text of a wrong address for an error message. Parts that may be a password are left out: before an `@`, in a
  * URL, in place of a port.
  */
-function quote(text: string): string {
+function quoteRedacted(text: string): string {
   const at = text.lastIndexOf('@');
   const shown = at === -1 ? text.replace(/:\/\/.*/s, '://...') : `...${text.slice(at)}`;
   return JSON.stringify(shown.replace(/:[^:/]*\p{L}[^:]*$/u, ':...'));

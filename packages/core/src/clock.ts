@@ -27,13 +27,13 @@ export function every(intervalMs: number, run: () => void): () => void {
 }
 
 /** Keeps the process alive until the returned function is called. Sockets and timers of ours do not. */
-export function stayAwake(): () => void {
-  const timer = setInterval(() => {}, longestMs);
+export function keepProcessAlive(): () => void {
+  const timer = setInterval(() => {}, maxTimeoutMs);
   return () => clearInterval(timer);
 }
 
 /** Resolves after `delayMs`, or as soon as `signal` fires. */
-export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
+export function sleep(delayMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
       cancel();
@@ -50,20 +50,20 @@ export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
  * A deadline for a peer; returns its undo. If the process was busy, an answer may lie unread in the socket. So the
  * deadline passes only after the next read.
  */
-export function deadline(delayMs: number, expired: () => void): () => void {
-  let look: NodeJS.Immediate | undefined;
+export function deadline(delayMs: number, onExpired: () => void): () => void {
+  let immediate: NodeJS.Immediate | undefined;
   const timer = setTimeout(() => {
     // With `unref()`, an idle process would not call it until something else happens.
-    look = setImmediate(expired);
+    immediate = setImmediate(onExpired);
   }, delayMs).unref();
   return () => {
     clearTimeout(timer);
-    clearImmediate(look);
+    clearImmediate(immediate);
   };
 }
 
 /** A timer for routine questions. The replies that the application waits for are read first. */
-export const afterReplies: typeof after = deadline;
+export const afterIo: typeof after = deadline;
 
 /** The longest delay that timers take. */
-export const longestMs: number = 2 ** 31 - 1;
+export const maxTimeoutMs: number = 2 ** 31 - 1;

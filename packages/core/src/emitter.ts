@@ -1,3 +1,5 @@
+import { channel } from 'node:diagnostics_channel';
+
 /**
  * Typed events. `on` returns its own undo. A listener that throws is reported as an uncaught exception of
  * its own and disturbs neither the other listeners nor the emitter.
@@ -15,7 +17,7 @@ export class Emitter<Events> {
   }
 
   /** Whether anybody listens. */
-  hears(name: keyof Events): boolean {
+  hasListeners(name: keyof Events): boolean {
     return (this.#listeners[name]?.size ?? 0) > 0;
   }
 
@@ -34,4 +36,9 @@ export class Emitter<Events> {
   clear(): void {
     for (const name of Object.keys(this.#listeners) as (keyof Events)[]) this.#listeners[name]?.clear();
   }
+}
+
+/** Publishes on the diagnostics channel `switchmaster:<name>`. */
+export function publish(name: string, message: object): void {
+  channel(`switchmaster:${name}`).publish(message);
 }

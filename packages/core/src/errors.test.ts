@@ -1,6 +1,11 @@
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { asSwitchmasterError, isSwitchmasterError, reworded, SwitchmasterError } from './errors.ts';
+import {
+  asSwitchmasterError,
+  isSwitchmasterError,
+  renameOptionsInError,
+  SwitchmasterError,
+} from './errors.ts';
 
 describe('SwitchmasterError', () => {
   it('has a code, a message and a cause', () => {
@@ -28,10 +33,10 @@ describe('SwitchmasterError', () => {
 
 it('an error names the options as those do who gave them', () => {
   const error = new SwitchmasterError('MASTER_UNREACHABLE', 'say so with `mapAddress`; check `node.tls`');
-  const fresh = reworded(error, { mapAddress: 'natMap', node: 'no' });
+  const fresh = renameOptionsInError(error, { mapAddress: 'natMap', node: 'no' });
   expect(fresh).toMatchObject({ code: error.code, message: 'say so with `natMap`; check `node.tls`' });
   const other = new Error('`mapAddress`');
-  expect(reworded(other, { mapAddress: 'natMap' })).toBe(other);
+  expect(renameOptionsInError(other, { mapAddress: 'natMap' })).toBe(other);
 });
 
 describe('isSwitchmasterError', () => {

@@ -1,4 +1,4 @@
-import { errorBrand, hasBrand } from './brand.ts';
+import { errorBrand, hasBrand } from './cross-copy.ts';
 
 /**
  * Why something could not be done, for programs to test. Codes are compared, never classes, since two
@@ -67,37 +67,37 @@ export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode)
  * @example
  * reworded(error, { mapAddress: 'natMap' });
  */
-export function reworded(error: Error, words: Readonly<Record<string, string>>): Error {
+export function renameOptionsInError(error: Error, optionNames: Readonly<Record<string, string>>): Error {
   if (!isSwitchmasterError(error)) return error;
   const message = error.message.replace(/(?<=`)[\w.]+/g, (option) =>
-    Object.hasOwn(words, option) ? `${words[option]}` : option,
+    Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
   );
   if (message === error.message) return error;
   return new SwitchmasterError(error.code, message, error.cause === undefined ? {} : { cause: error.cause });
 }
 
 /** Errors that stay until somebody changes the options. */
-const lasting = new WeakSet<Error>();
+const permanentErrors = new WeakSet<Error>();
 
 /** Marks an error that stays until somebody changes the options: waiting is pointless. */
-export function asLasting(error: SwitchmasterError): SwitchmasterError {
-  lasting.add(error);
+export function markPermanent(error: SwitchmasterError): SwitchmasterError {
+  permanentErrors.add(error);
   return error;
 }
 
-export function isLasting(error: Error | undefined): boolean {
-  return error !== undefined && lasting.has(error);
+export function isPermanent(error: Error | undefined): boolean {
+  return error !== undefined && permanentErrors.has(error);
 }
 
 /** Errors of servers that are there and give no answer yet. */
-const passingErrors = new WeakSet<Error>();
+const transientErrors = new WeakSet<Error>();
 
 /** Marks the error of a server that may answer soon, because it is silent or loads its data. */
-export function asPassing(error: SwitchmasterError): SwitchmasterError {
-  passingErrors.add(error);
+export function markTransient(error: SwitchmasterError): SwitchmasterError {
+  transientErrors.add(error);
   return error;
 }
 
-export function isPassing(error: SwitchmasterError): boolean {
-  return error.code === 'TIMED_OUT' || passingErrors.has(error);
+export function isTransient(error: SwitchmasterError): boolean {
+  return error.code === 'TIMED_OUT' || transientErrors.has(error);
 }

@@ -19,9 +19,17 @@ import {
   type Resolver,
   type ResolverOptions,
 } from '../src/index.ts';
-import { addressOnly, ask, at, followFailover, leaveNothingBehind, overdue, within } from './support.ts';
+import {
+  addressOnly,
+  sendCommand,
+  at,
+  followFailover,
+  assertNoLeaks,
+  expiredSignal,
+  within,
+} from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 function resolverOf({ name, sentinels }: Cluster, options: Partial<ResolverOptions> = {}): Resolver {
   return createResolver({ name, sentinels, ...options });
@@ -73,7 +81,7 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
     {
       await using blind = resolverOf(cluster, { connectTimeoutMs: 200, commandTimeoutMs: 200 });
       await eventually(() =>
-        expect(blind.master(overdue())).rejects.toMatchObject({
+        expect(blind.master(expiredSignal())).rejects.toMatchObject({
           code: 'SENTINELS_UNREACHABLE',
           message: expect.stringMatching(/within 200 ms|no connection/) as string,
         }),
@@ -90,7 +98,7 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
     const socket = await resolver.connect(within(20_000));
     expect(addressOf(socket)).toEqual(addressOnly(master));
     expect(socket.remotePort).toBe(doors.of(master).port);
-    expect(await ask(socket, 'SET key value')).toBe('+OK');
+    expect(await sendCommand(socket, 'SET key value')).toBe('+OK');
     expect(await master.command('GET', 'key')).toBe('value');
     socket.destroy();
     await resolver.close();
@@ -142,7 +150,7 @@ describe('host names, resolved and announced by the sentinels', () => {
     await followFailover(cluster, resolver);
     await using byAddress = resolverOf(cluster, { sentinels: [ofIp], sentinel: own, node: own });
     await eventually(() =>
-      expect(byAddress.master(overdue())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
+      expect(byAddress.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
     );
   });
 });
@@ -253,7 +261,7 @@ describe.runIf(process.platform === 'linux')('DNS that changes', () => {
       connectTimeoutMs: 100,
     });
     await eventually(() =>
-      expect(resolver.master(overdue())).rejects.toMatchObject({
+      expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'SENTINELS_UNREACHABLE',
         message: expect.stringMatching(says) as string,
       }),

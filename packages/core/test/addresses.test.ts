@@ -5,15 +5,15 @@ import { addressOf, formatAddress, type NodeAddress } from '../src/index.ts';
 import {
   addressOnly,
   at,
-  leaveNothingBehind,
-  overdue,
-  quickResolver,
+  assertNoLeaks,
+  expiredSignal,
+  fastResolver,
   Recorder,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 describe('mapAddress', () => {
   /** The addresses that containers announce to each other, and those that can be reached from here. */
@@ -46,11 +46,11 @@ describe('mapAddress', () => {
     }
     s1.others = [{ ...a2, id: s2.id }];
     s2.others = [{ ...a1, id: s1.id }];
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: [a1],
       mapAddress: (address) => addressOnly(doors.get(formatAddress(address)) ?? address),
     });
-    const { told } = new Recorder(resolver);
+    const { calls } = new Recorder(resolver);
 
     expect(await resolver.master(within(20_000))).toEqual(announced.master);
     expect(resolver.mapAddress(announced.master)).toEqual(addressOnly(toMaster));
@@ -65,7 +65,9 @@ describe('mapAddress', () => {
 
     for (const fake of fakes.sentinels) fake.switchMaster(announced.replica);
     fakes.replica.promote();
-    await eventually(() => expect(told.at(-1)).toBe(`move ${formatAddress(announced.replica)} announcement`));
+    await eventually(() =>
+      expect(calls.at(-1)).toBe(`move ${formatAddress(announced.replica)} announcement`),
+    );
     const moved = await resolver.connect(within(20_000));
     expect(moved.remotePort).toBe(toReplica.port);
     moved.destroy();
@@ -74,12 +76,12 @@ describe('mapAddress', () => {
   it('is named in messages where it makes a difference', async () => {
     await using fakes = await startFakes({ sentinels: 1 });
     for (const fake of fakes.sentinels) fake.master = announced.master;
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       mapAddress: (address) => (address.host === '10.0.0.1' ? { host: '127.0.0.1', port: 1 } : address),
     });
     await eventually(() =>
-      expect(resolver.master(overdue())).rejects.toThrow(
+      expect(resolver.master(expiredSignal())).rejects.toThrow(
         'node 10.0.0.1:6379 (dialled at 127.0.0.1:1) cannot be reached',
       ),
     );
@@ -105,7 +107,7 @@ describe('mapAddress', () => {
     'that %s for a sentinel of the list costs that sentinel only',
     async (_, wrong, message) => {
       await using fakes = await startFakes();
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         sentinels: ['10.0.0.1', ...fakes.addresses],
         mapAddress: (address) => (address.host === '10.0.0.1' ? wrong(address) : address),
       });
@@ -123,11 +125,11 @@ describe('mapAddress', () => {
     async (_, wrong, message) => {
       await using fakes = await startFakes();
       let mapAddress = wrong;
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         sentinels: fakes.addresses,
         mapAddress: (address) => (address.port === fakes.master.port ? mapAddress(address) : address),
       });
-      await eventually(() => expect(resolver.master(overdue())).rejects.toThrow(message));
+      await eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(message));
       mapAddress = (address) => address;
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     },
@@ -136,18 +138,18 @@ describe('mapAddress', () => {
   it.each(broken)('that %s for the candidate keeps nobody from what comes after', async (_, wrong) => {
     await using fakes = await startFakes({ replicas: 2 });
     const third = at(fakes.nodes, 2);
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       mapAddress: (address) => (address.port === fakes.replica.port ? wrong(address) : address),
       hold: { timeoutMs: 200 },
     });
-    const { told } = new Recorder(resolver);
+    const { calls } = new Recorder(resolver);
     await resolver.master(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(told.at(-1)).toMatch(/^release /));
+    await eventually(() => expect(calls.at(-1)).toMatch(/^release /));
     fakes.announce(third);
     third.promote();
-    await eventually(() => expect(told.at(-1)).toBe(`move ${formatAddress(third)} announcement`));
+    await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(third)} announcement`));
   });
 
   it.each(broken)(
@@ -155,7 +157,7 @@ describe('mapAddress', () => {
     async (_, wrong, message) => {
       await using fakes = await startFakes();
       const unlucky = at(fakes.sentinels, 2);
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         sentinels: fakes.addresses.slice(0, 1),
         mapAddress: (address) => (address.port === unlucky.port ? wrong(address) : address),
       });
@@ -176,7 +178,7 @@ describe('mapAddress', () => {
   it.each(broken)('that %s is what connect() says, too', async (_, wrong, message) => {
     await using fakes = await startFakes();
     let mapAddress = (address: NodeAddress): NodeAddress => address;
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       mapAddress: (address) => (address.port === fakes.master.port ? mapAddress(address) : address),
     });
@@ -199,15 +201,15 @@ describe.runIf(hasIPv6)('IPv6', () => {
       master: addressOnly(master),
       replicas: [addressOnly(replica)],
     });
-    await using resolver = quickResolver({ sentinels: [`[::1]:${sentinel.port}`] });
-    const { told } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: [`[::1]:${sentinel.port}`] });
+    const { calls } = new Recorder(resolver);
     expect(await resolver.master(within(20_000))).toEqual({ host: '::1', port: master.port });
     const socket = await resolver.connect(within(20_000));
     expect(socket.remoteAddress).toBe('::1');
     socket.destroy();
     sentinel.switchMaster(addressOnly(replica));
     replica.promote();
-    await eventually(() => expect(told.at(-1)).toBe(`move [::1]:${replica.port} announcement`));
+    await eventually(() => expect(calls.at(-1)).toBe(`move [::1]:${replica.port} announcement`));
   });
 
   it('is one address, however it is spelt', async () => {
@@ -218,8 +220,8 @@ describe.runIf(hasIPv6)('IPv6', () => {
       master: { host: '0:0:0:0:0:0:0:1', port: master.port },
     });
     one.others = [{ host: '0::0:1', port: other.port, id: other.id }];
-    await using resolver = quickResolver({ sentinels: [`[::1]:${one.port}`, `[0:0::1]:${other.port}`] });
-    const { told } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: [`[::1]:${one.port}`, `[0:0::1]:${other.port}`] });
+    const { calls } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(['connected', 'connected']),
@@ -227,7 +229,7 @@ describe.runIf(hasIPv6)('IPv6', () => {
     const asked = other.received.length;
     await eventually(() => expect(other.received.length).toBeGreaterThan(asked + 4));
     expect(resolver.topology.sentinels).toHaveLength(2);
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     expect(resolver.topology.phase).toBe('following');
   });
 });
@@ -235,7 +237,7 @@ describe.runIf(hasIPv6)('IPv6', () => {
 it('host names are looked up anew at each dial', async () => {
   await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
   for (const fake of fakes.sentinels) fake.master = { host: 'localhost', port: fakes.master.port };
-  await using resolver = quickResolver({ sentinels: fakes.addresses.map(({ port }) => `localhost:${port}`) });
+  await using resolver = fastResolver({ sentinels: fakes.addresses.map(({ port }) => `localhost:${port}`) });
   expect(await resolver.master(within(20_000))).toEqual({ host: 'localhost', port: fakes.master.port });
   const only = at(fakes.sentinels, 0);
   only.dropConnections();
@@ -247,14 +249,14 @@ it('a master that some sentinels name by its host name, and others by its addres
   await using fakes = await startFakes({ host: '127.0.0.1' });
   const { port } = fakes.master;
   at(fakes.sentinels, 0).master = { host: 'localhost', port };
-  await using resolver = quickResolver({ sentinels: fakes.addresses });
-  const { told, events } = new Recorder(resolver);
+  await using resolver = fastResolver({ sentinels: fakes.addresses });
+  const { calls, events } = new Recorder(resolver);
   await resolver.master(within(20_000));
   // Now as many sentinels give the name as give the address.
   await at(fakes.sentinels, 2).close();
   await eventually(() => expect(events.sentinel.some(({ state }) => state === 'lost')).toBe(true));
   const asked = fakes.master.received.length;
   await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(asked + 10));
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   expect(events.switch).toHaveLength(1);
 });

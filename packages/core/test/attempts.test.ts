@@ -11,15 +11,15 @@ import {
   addressOnly,
   at,
   deadAddress,
-  leaveNothingBehind,
+  assertNoLeaks,
   loopback,
   quick,
-  quickResolver,
+  fastResolver,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 interface Attempt extends Disposable {
   /** The address that it led to, or the code of its error and the server's words. */
@@ -54,7 +54,7 @@ describe('an attempt of a client that counts them', () => {
   it('ends as soon as the master refuses the connection, before and after it was known', async () => {
     await using fakes = await startFakes();
     await fakes.master.close();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     using first = attempt(resolver, 20_000);
     expect(await first.end).toBe('MASTER_UNREACHABLE: ');
     await fakes.master.accept();
@@ -68,7 +68,7 @@ describe('an attempt of a client that counts them', () => {
   it('ends with what the master said that refuses the password', async () => {
     await using master = await startFakeNode({ host: loopback, password: 'right' });
     await using sentinel = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
-    await using resolver = quickResolver({ sentinels: [sentinel], node: { password: 'wrong' } });
+    await using resolver = fastResolver({ sentinels: [sentinel], node: { password: 'wrong' } });
     using refused = attempt(resolver);
     expect(await refused.end).toBe(
       'AUTH_REFUSED: WRONGPASS invalid username-password pair or user is disabled.',
@@ -77,7 +77,7 @@ describe('an attempt of a client that counts them', () => {
 
   it('ends where the node says that it is a replica', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     fakes.master.role = 'replica';
     using mismatch = attempt(resolver);
     expect(await mismatch.end).toBe('ROLE_MISMATCH: ');
@@ -88,7 +88,7 @@ describe('an attempt of a client that counts them', () => {
     await using sentinel = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
     sentinel.reply('sentinel get-master-addr-by-name', '*-1\r\n');
     await sentinel.refuse();
-    await using resolver = quickResolver({ sentinels: [sentinel] });
+    await using resolver = fastResolver({ sentinels: [sentinel] });
     // Only a silent node has this deadline.
     using hasty = attempt(resolver, 1);
     using late = attempt(resolver);
@@ -103,7 +103,7 @@ describe('an attempt of a client that counts them', () => {
   it('waits while the master loads its data, and ends when it is silent for too long', async () => {
     await using fakes = await startFakes();
     fakes.master.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     using loading = attempt(resolver);
     await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(6));
     fakes.master.reply('ping', undefined);
@@ -115,7 +115,7 @@ describe('an attempt of a client that counts them', () => {
 
   it('ends for a reader as well, where no node answers', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
     for (const node of fakes.nodes) node.hang();
     using silent = attempt(resolver, 100, 'replica');
@@ -124,7 +124,7 @@ describe('an attempt of a client that counts them', () => {
 
   it('waits while a planned failover holds traffic, and leads to the new master', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
     const held = new Promise((resolve) => resolver.on('hold', resolve));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);

@@ -13,10 +13,10 @@ import {
   type Resolver,
   type ResolverOptions,
 } from '../src/index.ts';
-import { userLine } from './rights.ts';
-import { addressOnly, at, leaveNothingBehind, loopback, overdue, quickResolver, within } from './support.ts';
+import { userLine } from './permissions.ts';
+import { addressOnly, at, assertNoLeaks, loopback, expiredSignal, fastResolver, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 async function leadsTo(resolver: Resolver): Promise<NodeAddress | undefined> {
   const socket = await resolver.connect(within(20_000));
@@ -41,7 +41,7 @@ describe('ACL users', () => {
   const options = (): ResolverOptions => ({ name: 'mymaster', sentinels: cluster.sentinels, sentinel, node });
 
   it('are enough to find the master and to get a socket', async () => {
-    await using resolver = quickResolver(options());
+    await using resolver = fastResolver(options());
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     const socket = await resolver.connect(within(20_000));
     const answer = new Promise((resolve) => socket.once('data', (bytes: Buffer) => resolve(String(bytes))));
@@ -55,7 +55,7 @@ describe('ACL users', () => {
     ["the sentinels'", sentinel, { node }],
   ])('in a URL may be %s', async (_, { username, password }, others) => {
     const hosts = cluster.sentinels.map(formatAddress).join();
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: `redis+sentinel://${username}:${password}@${hosts}`,
       ...others,
     });
@@ -97,7 +97,7 @@ describe('ACL users', () => {
       /^node \S+ refused us with WRONGPASS: /,
     ],
   ])('%s is told at once', async (_, credentials, message) => {
-    await using resolver = quickResolver({ ...options(), ...credentials });
+    await using resolver = fastResolver({ ...options(), ...credentials });
     const { signal } = within(20_000);
     const error: unknown = await resolver.master({ signal }).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: 'AUTH_REFUSED', message: expect.stringMatching(message) as string });
@@ -127,7 +127,7 @@ describe('passwords of the default user', () => {
       },
     ],
   ])('are taken %s', async (_, credentials) => {
-    await using resolver = quickResolver({ sentinels: cluster.sentinels, ...credentials });
+    await using resolver = fastResolver({ sentinels: cluster.sentinels, ...credentials });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
   });
 
@@ -135,7 +135,7 @@ describe('passwords of the default user', () => {
     'are taken from a URL: %s',
     async (auth) => {
       const { host, port } = at(cluster.sentinels, 0);
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         name: undefined,
         sentinels: `redis+sentinel://${auth}${host}:${port}/mymaster`,
         node: { password: 'node-secret' },
@@ -147,7 +147,7 @@ describe('passwords of the default user', () => {
   it('that are wrong are told at once', async () => {
     const right = { sentinel: { password: 'sentinel-secret' }, node: { password: 'node-secret' } };
     for (const kind of ['sentinel', 'node'] as const) {
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         ...{ sentinels: cluster.sentinels, ...right },
         [kind]: { password: 'wrong' },
       });
@@ -169,7 +169,7 @@ describe('passwords that nobody asks for yet', () => {
       node: { password: 'early' },
     };
     for (let times = 0; times < 2; times += 1) {
-      await using resolver = quickResolver({ ...options, roleIntervalMs: 100 + times });
+      await using resolver = fastResolver({ ...options, roleIntervalMs: 100 + times });
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     }
     expect(warn.mock.calls.map(([message]) => message)).toEqual([
@@ -189,7 +189,7 @@ describe('passwords that nobody asks for yet', () => {
     await using open = await startFakeSentinel(common);
     await using closed = await startFakeSentinel({ ...common, password: 'secret' });
     open.reply('auth', refusal);
-    await using resolver = quickResolver({ sentinels: [open, closed], sentinel: { password: 'secret' } });
+    await using resolver = fastResolver({ sentinels: [open, closed], sentinel: { password: 'secret' } });
     await eventually(() =>
       expect(resolver.topology.sentinels.map((one) => one.master)).toEqual([
         addressOnly(master),
@@ -206,7 +206,7 @@ describe('passwords that nobody asks for yet', () => {
   ])('are none at all where they are empty: %s', async (_, empty) => {
     await using master = await startFakeNode({ host: loopback });
     await using fake = await startFakeSentinel({ host: loopback, protocol: 2, master: addressOnly(master) });
-    await using resolver = quickResolver({ sentinels: [fake], sentinel: empty, node: empty });
+    await using resolver = fastResolver({ sentinels: [fake], sentinel: empty, node: empty });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
     expect([...master.received, ...fake.received].filter(({ args }) => args[0] === 'AUTH')).toEqual([]);
   });
@@ -224,7 +224,7 @@ describe('sentinels that know no HELLO', () => {
       ...credentials,
       master: addressOnly(master),
     });
-    await using resolver = quickResolver({ sentinels: [fake], sentinel: credentials });
+    await using resolver = fastResolver({ sentinels: [fake], sentinel: credentials });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
     await eventually(() =>
       expect(
@@ -238,7 +238,7 @@ describe('sentinels that know no HELLO', () => {
     ['a wrong one', { password: 'wrong' }, 'WRONGPASS'],
   ])('and refuse %s say so', async (_, credentials, code) => {
     await using fake = await startFakeSentinel({ host: loopback, protocol: 2, password: 'sentinel-secret' });
-    await using resolver = quickResolver({ sentinels: [fake], sentinel: credentials });
+    await using resolver = fastResolver({ sentinels: [fake], sentinel: credentials });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
       code: 'AUTH_REFUSED',
       message: `sentinel ${formatAddress(fake)} refused us with ${code}: check \`sentinel.username\` and \`sentinel.password\``,
@@ -254,9 +254,9 @@ it.each([
   async (command, reply, said) => {
     await using fake = await startFakeSentinel({ host: loopback, password: 'sentinel-secret' });
     fake.reply(command, reply);
-    await using resolver = quickResolver({ sentinels: [fake], sentinel: { password: 'sentinel-secret' } });
+    await using resolver = fastResolver({ sentinels: [fake], sentinel: { password: 'sentinel-secret' } });
     await eventually(() =>
-      expect(resolver.master(overdue())).rejects.toMatchObject({
+      expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'SENTINELS_UNREACHABLE',
         message: expect.stringContaining(`let us not in: ${said} (the caller's`) as string,
       }),
@@ -273,7 +273,7 @@ describe('a URL with a user and a password', () => {
     await using master = await startFakeNode({ host: loopback, ...ofNodes });
     await using fake = await startFakeSentinel({ host: loopback, master, protocol, ...ofSentinels });
     const sentinels = `redis+sentinel://app:secret@${formatAddress(fake)}/mymaster`;
-    await using resolver = quickResolver({ sentinels });
+    await using resolver = fastResolver({ sentinels });
     expect(await leadsTo(resolver)).toEqual(addressOnly(master));
   });
 
@@ -281,7 +281,7 @@ describe('a URL with a user and a password', () => {
     await using master = await startFakeNode({ host: loopback });
     await using fake = await startFakeSentinel({ host: loopback, master, protocol, password: 'secret' });
     const sentinels = `redis+sentinel://:secret@${formatAddress(fake)}/mymaster`;
-    await using resolver = quickResolver({ sentinels });
+    await using resolver = fastResolver({ sentinels });
     expect(await leadsTo(resolver)).toEqual(addressOnly(master));
   });
 
@@ -290,7 +290,7 @@ describe('a URL with a user and a password', () => {
     const master = await cluster.master();
     await master.command('ACL', 'SETUSER', 'app', 'on', '>right', '~app:*', '+@all');
     const hosts = cluster.sentinels.map(formatAddress).join();
-    await using resolver = quickResolver({ sentinels: `redis+sentinel://app:wrong@${hosts}/mymaster` });
+    await using resolver = fastResolver({ sentinels: `redis+sentinel://app:wrong@${hosts}/mymaster` });
     await expect(resolver.connect(within(20_000))).rejects.toMatchObject({
       code: 'AUTH_REFUSED',
       message: expect.stringMatching(/WRONGPASS.*in the URL/) as string,

@@ -11,17 +11,17 @@ import {
 } from '../src/index.ts';
 import {
   addressOnly,
-  ask,
+  sendCommand,
   at,
   type Fakes,
-  leaveNothingBehind,
-  quickResolver,
+  assertNoLeaks,
+  fastResolver,
   resolverOf,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** A client that cannot be moved. */
 interface Client {
@@ -42,7 +42,7 @@ interface Scene extends AsyncDisposable {
 
 async function settle(options: Partial<ResolverOptions> = {}, host?: string): Promise<Scene> {
   const fakes = await startFakes(host === undefined ? {} : { host });
-  const resolver = quickResolver({ sentinels: fakes.addresses, ...options });
+  const resolver = fastResolver({ sentinels: fakes.addresses, ...options });
   const made: Client[] = [];
   const errors: string[] = [];
   resolver.on('error', ({ message }) => void errors.push(message));
@@ -337,10 +337,10 @@ it('a client that cannot reconnect survives a real failover', () =>
     });
     const old = await cluster.master();
     const before = await clients.get(within(20_000));
-    expect(await ask(before, 'SET before 1')).toBe('+OK');
+    expect(await sendCommand(before, 'SET before 1')).toBe('+OK');
     await cluster.failover();
     await eventually(() => expect(before.destroyed).toBe(true), { timeoutMs: 20_000 });
     const after = await clients.get(within(20_000));
-    expect(await ask(after, 'SET after 1')).toBe('+OK');
+    expect(await sendCommand(after, 'SET after 1')).toBe('+OK');
     expect(after.remotePort).toBe((await cluster.masterAfter(old)).port);
   }));

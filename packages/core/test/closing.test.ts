@@ -9,17 +9,17 @@ import {
   at,
   deadAddress,
   type Fakes,
-  hasty,
-  leaveNothingBehind,
+  fastTimeouts,
+  assertNoLeaks,
   loopback,
-  quickResolver,
+  fastResolver,
   Recorder,
   startFakes,
   within,
 } from './support.ts';
 
 const core = await bundleProgram('packages/core/src/index.ts');
-leaveNothingBehind();
+assertNoLeaks();
 
 const closed = {
   name: 'SwitchmasterError',
@@ -94,7 +94,7 @@ const goesOn: Record<string, (fakes: Fakes, resolver: Resolver) => Promise<void>
 describe('close()', () => {
   it.each(Object.keys(waits))('rejects who waits while %s, and leaves nothing behind', async (state) => {
     await using fakes = await startFakes();
-    const resolver = await waits[state]?.(fakes, () => quickResolver({ sentinels: fakes.addresses }));
+    const resolver = await waits[state]?.(fakes, () => fastResolver({ sentinels: fakes.addresses }));
     if (resolver === undefined) throw new Error('no resolver');
     const { signal } = new AbortController();
     const calls = Promise.allSettled([
@@ -116,7 +116,7 @@ describe('close()', () => {
 
   it.each(Object.keys(goesOn))('leaves nothing behind while %s', async (state) => {
     await using fakes = await startFakes();
-    const resolver = quickResolver({ sentinels: fakes.addresses, ...hasty });
+    const resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     await resolver.master(within(20_000));
     await goesOn[state]?.(fakes, resolver);
     await resolver.close();
@@ -130,7 +130,7 @@ describe('close()', () => {
 
   it('ends a dial that is under way, also in TLS', async () => {
     await using proxy = await startProxy({ to: await deadAddress(), mode: 'blackhole' });
-    const resolver = quickResolver({ sentinels: [proxy], sentinel: { tls: true }, connectTimeoutMs: 60_000 });
+    const resolver = fastResolver({ sentinels: [proxy], sentinel: { tls: true }, connectTimeoutMs: 60_000 });
     await eventually(() => expect(proxy.connections).toBe(1));
     await resolver.close();
     await expect(resolver.master()).rejects.toMatchObject(closed);
@@ -138,8 +138,8 @@ describe('close()', () => {
 
   it('is final', async () => {
     await using fakes = await startFakes();
-    const resolver = quickResolver({ sentinels: fakes.addresses });
-    const { told, events } = new Recorder(resolver);
+    const resolver = fastResolver({ sentinels: fakes.addresses });
+    const { calls: told, events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await Promise.all([resolver.close(), resolver.close()]);
     await resolver.close();
@@ -156,7 +156,7 @@ describe('close()', () => {
 
   it('does not take the sockets with it that connect() has handed out', async () => {
     await using fakes = await startFakes();
-    const resolver = quickResolver({ sentinels: fakes.addresses });
+    const resolver = fastResolver({ sentinels: fakes.addresses });
     const socket = await resolver.connect(within(20_000));
     await resolver.close();
     const answer = new Promise((resolve) => socket.once('data', (bytes: Buffer) => resolve(String(bytes))));
@@ -170,7 +170,7 @@ describe('close()', () => {
 
   it('may be called by a listener, in the middle of everything', async () => {
     await using fakes = await startFakes();
-    const resolver = quickResolver({ sentinels: fakes.addresses });
+    const resolver = fastResolver({ sentinels: fakes.addresses });
     resolver.on('switch', () => void resolver.close());
     await expect(resolver.master(within(20_000))).rejects.toMatchObject(closed);
   });
@@ -179,7 +179,7 @@ describe('close()', () => {
     await using fakes = await startFakes();
     let kept: Resolver;
     {
-      await using resolver = quickResolver({ sentinels: fakes.addresses });
+      await using resolver = fastResolver({ sentinels: fakes.addresses });
       await resolver.master(within(20_000));
       kept = resolver;
     }

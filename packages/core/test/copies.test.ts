@@ -1,9 +1,9 @@
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it, vi } from 'vitest';
 import * as ours from '../src/index.ts';
-import { addressOnly, leaveNothingBehind, quickResolver, startFakes, within } from './support.ts';
+import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** A second copy of the package, as if two dependencies each brought their own. */
 vi.resetModules();
@@ -25,7 +25,7 @@ describe('two copies of this package in one process', () => {
 
   it("know each other's resolvers, sockets and errors", async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(theirs.isResolver(resolver)).toBe(true);
     const socket = await resolver.connect(within(20_000));
     expect(theirs.addressOf(socket)).toEqual(addressOnly(fakes.master));

@@ -7,21 +7,21 @@ import {
   type CredentialsProvider,
   type ResolverOptions,
 } from '../src/index.ts';
-import { rulesOf, userLine } from './rights.ts';
+import { aclRulesOf, userLine } from './permissions.ts';
 import {
   addressOnly,
-  ask,
+  sendCommand,
   at,
   followFailover,
-  leaveNothingBehind,
-  overdue,
-  quickResolver,
+  assertNoLeaks,
+  expiredSignal,
+  fastResolver,
   Recorder,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** Hands out credentials, and counts how often it was asked. */
 class Vault {
@@ -70,7 +70,7 @@ describe('credentials that change, on real servers', () => {
   it('are asked for anew at every connection, for sentinels and nodes each', async () => {
     onSentinels.asked = 0;
     onNodes.asked = 0;
-    await using resolver = quickResolver(options());
+    await using resolver = fastResolver(options());
     await resolver.master(within(20_000));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
@@ -89,10 +89,10 @@ describe('credentials that change, on real servers', () => {
   });
 
   it('may be those of another user, whose predecessor is deleted', async () => {
-    await using resolver = quickResolver(options());
+    await using resolver = fastResolver(options());
     await resolver.master(within(20_000));
-    await everywhere('sentinel', 'ACL', 'SETUSER', 'watcher-2', ...rulesOf('sentinel'));
-    await everywhere('node', 'ACL', 'SETUSER', 'app-2', ...rulesOf('node'));
+    await everywhere('sentinel', 'ACL', 'SETUSER', 'watcher-2', ...aclRulesOf('sentinel'));
+    await everywhere('node', 'ACL', 'SETUSER', 'app-2', ...aclRulesOf('node'));
     const before = [onSentinels.current, onNodes.current] as const;
     onSentinels.current = { username: 'watcher-2', password: 'secret' };
     onNodes.current = { username: 'app-2', password: 'secret' };
@@ -105,7 +105,7 @@ describe('credentials that change, on real servers', () => {
         expect(events.sentinel.filter(({ state }) => state === 'connected')).toHaveLength(3),
       );
       const socket = await resolver.connect(within(20_000));
-      expect(await ask(socket, 'ROLE')).toContain('master');
+      expect(await sendCommand(socket, 'ROLE')).toContain('master');
       socket.destroy();
       expect(events.error.filter(({ code }) => code === 'AUTH_REFUSED')).toEqual([]);
     } finally {
@@ -117,7 +117,7 @@ describe('credentials that change, on real servers', () => {
 
   it('that are refused say where they came from, and the next ones may be right', async () => {
     const vault = new Vault({ username: 'watcher', password: 'out-of-date' });
-    await using resolver = quickResolver({ ...options(), sentinel: { credentials: vault.ask } });
+    await using resolver = fastResolver({ ...options(), sentinel: { credentials: vault.ask } });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
       code: 'AUTH_REFUSED',
       message: expect.stringMatching(
@@ -148,7 +148,7 @@ describe('credentials that change, on real servers', () => {
     const traffic = (async () => {
       for (let number = 0; !stop.signal.aborted; number += 1) {
         const socket = await resolver.connect(within(20_000));
-        expect(await ask(socket, `SET key-${number} ${number}`)).toBe('+OK');
+        expect(await sendCommand(socket, `SET key-${number} ${number}`)).toBe('+OK');
         socket.destroy();
         written.push(`key-${number}`);
       }
@@ -181,11 +181,9 @@ describe('credentials that change, on real servers', () => {
   });
 
   /** If a resolver has a set, the set's options say how to connect to sentinels. */
-  function quickResolverOf(
-    sentinels: ReturnType<typeof createSentinelSet>,
-  ): ReturnType<typeof quickResolver> {
+  function quickResolverOf(sentinels: ReturnType<typeof createSentinelSet>): ReturnType<typeof fastResolver> {
     const own = { refreshIntervalMs: undefined, pingIntervalMs: undefined, backoff: undefined };
-    return quickResolver({ ...options(), ...own, sentinel: undefined, sentinels });
+    return fastResolver({ ...options(), ...own, sentinel: undefined, sentinels });
   }
 });
 
@@ -214,13 +212,13 @@ describe('a provider', () => {
     it.each(bad)('that %s is told, and asked again until it is right', async (_, provider, says) => {
       await using fakes = await startFakes({ [kind]: credentials });
       let answer = provider;
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         sentinels: fakes.addresses,
         [kind]: { credentials: () => answer() as Credentials },
         credentialsTimeoutMs: 100,
       });
       await eventually(() =>
-        expect(resolver.master(overdue())).rejects.toMatchObject({
+        expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code: 'INVALID_OPTION',
           message: expect.stringContaining(`\`${kind}.credentials()\` ${says}`) as string,
         }),
@@ -238,7 +236,7 @@ describe('a provider', () => {
       if (sealed) throw new Error('the vault is sealed');
       return credentials;
     };
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       ...{ sentinel: { credentials: provider }, node: { credentials: provider } },
     });
@@ -272,7 +270,7 @@ describe('a provider', () => {
   it('that hangs is left alone when the resolver is closed', async () => {
     await using fakes = await startFakes({ sentinel: credentials });
     let asked = 0;
-    const resolver = quickResolver({
+    const resolver = fastResolver({
       sentinels: fakes.addresses,
       sentinel: {
         credentials: () => {
@@ -291,7 +289,7 @@ describe('a provider', () => {
   it('takes the place of the credentials in a URL', async () => {
     await using fakes = await startFakes({ sentinel: credentials, sentinels: 1 });
     const { host, port } = at(fakes.addresses, 0);
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: `redis+sentinel://app:wrong@${host}:${port}/mymaster`,
       sentinel: { credentials: () => credentials },
     });

@@ -4,18 +4,18 @@ import { describe, expect, it } from 'vitest';
 import { addressOf, createResolver, createSentinelSet, formatAddress } from '../src/index.ts';
 import {
   addressOnly,
-  ask,
+  sendCommand,
   at,
-  hasty,
-  leaveNothingBehind,
-  quickResolver,
+  fastTimeouts,
+  assertNoLeaks,
+  fastResolver,
   Recorder,
   resolverOf,
   within,
   write,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /*
  * Real servers, with the default options unless a test says otherwise. Sentinels take a silent master for dead after
@@ -51,7 +51,7 @@ describe('a failover is followed', () => {
     whileAwake(async () => {
       await using cluster = await startCluster();
       await using resolver = resolverOf(cluster);
-      const { told } = new Recorder(resolver);
+      const { calls } = new Recorder(resolver);
       const old = await cluster.master();
       await resolver.master(within(20_000));
       const connected = (): string[] =>
@@ -68,7 +68,7 @@ describe('a failover is followed', () => {
       await cluster.failover();
       const master = await cluster.masterAfter(old);
       expect(await write(resolver, 'after')).toBe(master.address);
-      expect(told).toEqual(['hold failover', `move ${master.address} promotion`]);
+      expect(calls).toEqual(['hold failover', `move ${master.address} promotion`]);
     }));
 
   it('of another name does nothing, on the same connections', async () => {
@@ -83,9 +83,9 @@ describe('a failover is followed', () => {
     await cluster.failover('two');
     await cluster.masterAfter(old);
     await eventually(() => expect(two.topology.phase).toBe('following'));
-    expect(second.told).toHaveLength(2);
-    expect(first.told).toEqual([]);
-    expect(await ask(socket, 'PING')).toBe('+PONG');
+    expect(second.calls).toHaveLength(2);
+    expect(first.calls).toEqual([]);
+    expect(await sendCommand(socket, 'PING')).toBe('+PONG');
     socket.destroy();
   });
 });
@@ -149,18 +149,18 @@ it('a process that is busy for longer than its deadlines takes nobody for dead',
 
 it('with all sentinels dead a connection that breaks comes back to the master', async () => {
   await using cluster = await startCluster();
-  await using resolver = quickResolver({ name: cluster.name, sentinels: cluster.sentinels, ...hasty });
-  const { told } = new Recorder(resolver);
+  await using resolver = fastResolver({ name: cluster.name, sentinels: cluster.sentinels, ...fastTimeouts });
+  const { calls } = new Recorder(resolver);
   const master = await cluster.master();
   const socket = await resolver.connect(within(20_000));
   await Promise.all(cluster.sentinels.map((sentinel) => cluster.stopSentinel(sentinel)));
   await eventually(() => expect(resolver.topology.minority).toBe(true));
-  expect(await ask(socket, 'PING')).toBe('+PONG');
+  expect(await sendCommand(socket, 'PING')).toBe('+PONG');
   const closed = once(socket, 'close');
   await cluster.restart(master);
   await closed;
   expect(await write(resolver, 'after')).toBe(master.address);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
 });
 
 it('a client on the wrong side of a partition can hold, and is led to the new master after it', async () => {
@@ -170,20 +170,20 @@ it('a client on the wrong side of a partition can hold, and is led to the new ma
     ...{ name: cluster.name, sentinels: cluster.sentinels, onMinority: 'hold' },
     ...{ pingIntervalMs: 100, commandTimeoutMs: 1500, connectTimeoutMs: 1500 },
   });
-  const { told, events } = new Recorder(resolver);
+  const { calls, events } = new Recorder(resolver);
   const old = await cluster.master();
   await resolver.master(within(20_000));
   await eventually(() =>
     expect(resolver.topology.sentinels.filter(({ state }) => state === 'connected')).toHaveLength(3),
   );
   await cluster.isolate([old, at(cluster.sentinels, 0)], { clients: 'inside' });
-  await eventually(() => expect(told).toEqual(['hold minority']));
+  await eventually(() => expect(calls).toEqual(['hold minority']));
   await expect(resolver.master(within(50))).rejects.toThrow('traffic is held (minority)');
   const master = await cluster.masterAfter(old);
   await cluster.heal();
   expect(await write(resolver, 'after')).toBe(master.address);
   // No command was released before the new master was known.
-  expect(told.find((call) => !call.startsWith('hold'))).toMatch(`move ${master.address} `);
+  expect(calls.find((call) => !call.startsWith('hold'))).toMatch(`move ${master.address} `);
   expect(events.minority.map(({ minority }) => minority)).toEqual([true, false]);
 });
 
@@ -192,7 +192,7 @@ it('readers are led to replicas that are in step, also after a failover', async 
   await using resolver = resolverOf(cluster);
   const old = await cluster.master();
   const before = await resolver.connect({ role: 'replica', ...within(20_000) });
-  expect(await ask(before, 'ROLE')).toMatch(/^\*5\r\n\$5\r\nslave/);
+  expect(await sendCommand(before, 'ROLE')).toMatch(/^\*5\r\n\$5\r\nslave/);
   before.destroy();
   await cluster.kill(old);
   const master = await cluster.masterAfter(old);
@@ -201,22 +201,22 @@ it('readers are led to replicas that are in step, also after a failover', async 
   await eventually(() => expect(resolver.replicas().map(addressOnly)).toEqual(others));
   const after = await resolver.connect({ role: 'replica', ...within(20_000) });
   expect(addressOf(after)).toEqual(others[0]);
-  expect(await ask(after, 'GET nothing')).toBe('$-1');
+  expect(await sendCommand(after, 'GET nothing')).toBe('$-1');
   after.destroy();
 });
 
 it('a new master that refuses writes without replicas gets them when it has one', async () => {
   await using cluster = await startCluster({ nodeConfig: { 'min-replicas-to-write': '1' } });
   await using resolver = resolverOf(cluster);
-  const { told } = new Recorder(resolver);
+  const { calls } = new Recorder(resolver);
   const old = await cluster.master();
   expect(await write(resolver, 'before')).toBe(old.address);
   await cluster.failover();
-  await eventually(() => expect(told).toContain('hold few-replicas'));
+  await eventually(() => expect(calls).toContain('hold few-replicas'));
   // `write()` throws at a refusal.
   const master = await write(resolver, 'after');
   expect(master).not.toBe(old.address);
-  expect(told).toEqual([
+  expect(calls).toEqual([
     'hold failover',
     `move ${master} promotion`,
     'hold few-replicas',

@@ -5,17 +5,17 @@ import {
   addressOnly,
   at,
   deadAddress,
-  hasty,
-  leaveNothingBehind,
+  fastTimeouts,
+  assertNoLeaks,
   loopback,
-  overdue,
-  quickResolver,
+  expiredSignal,
+  fastResolver,
   startFakes,
   startServer,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 describe('a cold start', () => {
   it.each([
@@ -23,14 +23,14 @@ describe('a cold start', () => {
     ['RESP2, over two, where HELLO is refused', 2, [2, 2, 2]],
   ] as const)('finds the master by %s to each sentinel', async (_, protocol, connections) => {
     await using fakes = await startFakes({ sentinel: { protocol } });
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     await eventually(() => expect(fakes.sentinels.map((fake) => fake.connections)).toEqual(connections));
   });
 
   it('needs one address of one sentinel; the others are learnt', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses.slice(0, 1) });
+    await using resolver = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ port, origin, state }) => [port, origin, state])).toEqual(
@@ -43,7 +43,7 @@ describe('a cold start', () => {
     await using fakes = await startFakes();
     await Promise.all(fakes.sentinels.slice(0, 2).map((fake) => fake.close()));
     // If the resolver waited for these sentinels, it would do so for longer than the test may take.
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       ...{ discoveryTimeoutMs: 600_000, backoff: { initialMs: 600_000 } },
     });
@@ -59,7 +59,7 @@ describe('a cold start', () => {
     await using fakes = await startFakes();
     for (const index of hung) at(fakes.sentinels, index).hang();
     // Sentinels that have not answered by then are not waited for, whatever their own deadlines are.
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: fakes.addresses,
       ...{ discoveryTimeoutMs: 300, connectTimeoutMs: 600_000, commandTimeoutMs: 600_000 },
     });
@@ -71,7 +71,7 @@ describe('a cold start', () => {
     at(fakes.sentinels, 2).master = addressOnly(fakes.replica);
     at(fakes.sentinels, 2).configEpoch = 2;
     fakes.replica.role = 'master';
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     expect(resolver.topology.configEpoch).toBe(2);
   });
@@ -79,7 +79,7 @@ describe('a cold start', () => {
   it('waits for a node that does not say `master` yet', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     const waiting = resolver.master(within(20_000));
     await eventually(() => expect(fakes.master.received.length > 1).toEqual(true));
     expect(resolver.topology.phase).toBe('discovering');
@@ -94,7 +94,7 @@ describe('a cold start', () => {
       await fake.refuse();
       fake.dropConnections();
     }
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     const waiting = resolver.master(within(20_000));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(['lost', 'lost', 'lost']),
@@ -106,7 +106,7 @@ describe('a cold start', () => {
   it('takes the name from the URL', async () => {
     await using fakes = await startFakes();
     const hosts = fakes.addresses.map(({ host, port }) => `${host}:${port}`).join(',');
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       name: undefined,
       sentinels: `redis+sentinel://${hosts}/mymaster`,
     });
@@ -128,7 +128,7 @@ async function refusal(
   expected: RegExp | 'at once',
   name = 'mymaster',
 ): Promise<Refusal> {
-  await using resolver = quickResolver({ name, sentinels, ...hasty });
+  await using resolver = fastResolver({ name, sentinels, ...fastTimeouts });
   const deadline = new AbortController();
   let early = false;
   const waiting = resolver.master({ signal: deadline.signal }).catch((error: unknown) => {
@@ -136,9 +136,9 @@ async function refusal(
     return error;
   });
   if (expected !== 'at once') {
-    const said = (): Promise<string> => resolver.master(overdue()).then(formatAddress, String);
+    const said = (): Promise<string> => resolver.master(expiredSignal()).then(formatAddress, String);
     await eventually(async () => expected.test(await said()));
-    deadline.abort(overdue().signal.reason);
+    deadline.abort(expiredSignal().signal.reason);
   }
   const { code, message } = (await waiting) as SwitchmasterError;
   return { code, message, early };
@@ -169,7 +169,7 @@ describe('where there is no master to give, master() says why', () => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 0).forget('mymaster');
     at(fakes.sentinels, 1).forget('mymaster');
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
@@ -209,7 +209,7 @@ describe('where there is no master to give, master() says why', () => {
   it('not for a name that is waited for', async () => {
     await using fakes = await startFakes();
     for (const fake of fakes.sentinels) fake.forget('mymaster');
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     const master = resolver.master({ ...within(20_000), waitForName: true });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });
     for (const fake of fakes.sentinels) fake.monitor('mymaster', { master: addressOnly(fakes.master) });
@@ -272,10 +272,10 @@ describe('where there is no master to give, master() says why', () => {
 
   it('and connect() says the same', async () => {
     await using fakes = await startFakes();
-    await using unknown = quickResolver({ name: 'other', sentinels: fakes.addresses });
+    await using unknown = fastResolver({ name: 'other', sentinels: fakes.addresses });
     await expect(unknown.connect(within(20_000))).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });
     fakes.master.role = 'replica';
-    await using mismatch = quickResolver({ sentinels: fakes.addresses });
+    await using mismatch = fastResolver({ sentinels: fakes.addresses });
     await eventually(() =>
       expect(mismatch.connect(within(100))).rejects.toMatchObject({ code: 'ROLE_MISMATCH' }),
     );

@@ -1,9 +1,9 @@
 import { eventually, startCluster, whileAwake, type Observer } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { createClientFactory, FollowingConnection, formatAddress, type Resolver } from '../src/index.ts';
-import { addressOnly, ask, leaveNothingBehind, Recorder, resolverOf, within, write } from './support.ts';
+import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, write } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /*
  * Real servers, with the default options unless a test says otherwise. Sentinels take a silent master for dead after
@@ -32,7 +32,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
     const next = async (): Promise<void> => {
       while (!isOver()) {
         await eventually(() => expect(connection.isHeld).toBe(false), { intervalMs: 1 });
-        const number = Number((await ask(socket, 'INCR n')).slice(1));
+        const number = Number((await sendCommand(socket, 'INCR n')).slice(1));
         expect(number).toBeGreaterThan(last);
         last = number;
       }
@@ -63,9 +63,9 @@ describe('a failover', () => {
       expect(client.address).toBe(old.address);
 
       await cluster.failover();
-      await eventually(() => expect(recorder.told).toHaveLength(2));
+      await eventually(() => expect(recorder.calls).toHaveLength(2));
       const to = resolver.topology.master;
-      expect(recorder.told).toEqual(['hold failover', `move ${to && formatAddress(to)} promotion`]);
+      expect(recorder.calls).toEqual(['hold failover', `move ${to && formatAddress(to)} promotion`]);
       expect(await write(resolver, 'after')).toBe(to && formatAddress(to));
       expect(client.closed).toBe(true);
       expect((await clients.get(within(20_000))).address).toBe(to && formatAddress(to));
@@ -113,24 +113,24 @@ describe('a failover', () => {
         await cluster[fault](old);
         const master = await cluster.masterAfter(old);
         expect(await write(resolver, 'after')).toBe(master.address);
-        expect(recorder.told.at(-1)).toBe(`move ${master.address} promotion`);
+        expect(recorder.calls.at(-1)).toBe(`move ${master.address} promotion`);
         const { movedAt, announcedAt } = await movedAndAnnounced(recorder, observer);
         expect(movedAt).toBeLessThan(announcedAt);
         expect(recorder.events.switch.at(-1)?.phases.downAt).toBeLessThan(movedAt);
 
-        const told = recorder.told.length;
+        const calls = recorder.calls.length;
         if (fault === 'kill') await cluster.restart(old);
         else await cluster.thaw(old);
         await eventually(() => expect(recorder.events['stale-master'].length).toBeGreaterThan(0));
         expect(await write(resolver, 'later')).toBe(master.address);
-        expect(recorder.told).toHaveLength(told);
+        expect(recorder.calls).toHaveLength(calls);
       }),
   );
 
   it('and another one, and another one: always on the last master', async () => {
     await using cluster = await startCluster();
     await using resolver = resolverOf(cluster);
-    const { told } = new Recorder(resolver);
+    const { calls } = new Recorder(resolver);
     await resolver.master(within(20_000));
     for (let round = 1; round <= 3; round++) {
       const old = await cluster.master();
@@ -140,7 +140,7 @@ describe('a failover', () => {
     }
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
     // Each election has an epoch of its own: on a busy machine there may be more of them than were asked for.
-    const moves = told.filter((call) => call.startsWith('move')).length;
+    const moves = calls.filter((call) => call.startsWith('move')).length;
     expect(moves).toBeGreaterThanOrEqual(3);
     expect(moves).toBeLessThanOrEqual(resolver.topology.configEpoch);
   });

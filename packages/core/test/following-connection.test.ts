@@ -9,15 +9,15 @@ import {
   type Resolver,
   type ResolverOptions,
 } from '../src/index.ts';
-import { at, leaveNothingBehind, quickResolver, startFakes, within, type Fakes } from './support.ts';
+import { at, assertNoLeaks, fastResolver, startFakes, within, type Fakes } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 interface Scene extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly connection: FollowingConnection;
-  readonly told: string[];
+  readonly calls: string[];
 }
 
 async function settle(
@@ -26,19 +26,19 @@ async function settle(
 ): Promise<Scene> {
   const { timeoutMs, ...own } = options;
   const fakes = await startFakes();
-  const resolver = quickResolver({ sentinels: fakes.addresses, ...own });
-  const told: string[] = [];
+  const resolver = fastResolver({ sentinels: fakes.addresses, ...own });
+  const calls: string[] = [];
   const connection = new FollowingConnection(
     resolver,
     { role, timeoutMs },
     {
-      hold: () => told.push('hold'),
-      release: () => told.push('release'),
-      leave: (to) => told.push(`leave for ${to ? formatAddress(to) : 'another'}`),
+      hold: () => calls.push('hold'),
+      release: () => calls.push('release'),
+      leave: (to) => calls.push(`leave for ${to ? formatAddress(to) : 'another'}`),
     },
   );
   return {
-    ...{ fakes, resolver, connection, told },
+    ...{ fakes, resolver, connection, calls },
     async [Symbol.asyncDispose]() {
       connection.close();
       await resolver.close();
@@ -66,34 +66,34 @@ describe('a connection that follows', () => {
 
   it('is told to hold, and to leave for the new master', async () => {
     await using scene = await settle();
-    const { fakes, connection, told } = scene;
+    const { fakes, connection, calls } = scene;
     const socket = await open(scene);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(told).toEqual(['hold']));
+    await eventually(() => expect(calls).toEqual(['hold']));
     expect(connection.isHeld).toBe(true);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(told).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
     expect(connection.isHeld).toBe(false);
     socket.destroy();
   });
 
   it('goes on where it was when a failover is called off', async () => {
     await using scene = await settle();
-    const { fakes, told } = scene;
+    const { fakes, calls } = scene;
     const socket = await open(scene);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(told).toEqual(['hold']));
+    await eventually(() => expect(calls).toEqual(['hold']));
     fakes.abort(at(fakes.sentinels, 0));
-    await eventually(() => expect(told).toEqual(['hold', 'release']));
+    await eventually(() => expect(calls).toEqual(['hold', 'release']));
     socket.destroy();
   });
 
   it('hands out no socket while traffic is held, and then one that leads to the new master', async () => {
     await using scene = await settle();
-    const { fakes, resolver, connection, told } = scene;
+    const { fakes, resolver, connection, calls } = scene;
     await resolver.master(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(told).toEqual(['hold']));
+    await eventually(() => expect(calls).toEqual(['hold']));
     let socket: Socket | undefined;
     const opening = open(scene).then((opened) => (socket = opened));
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
@@ -104,26 +104,26 @@ describe('a connection that follows', () => {
 
   it('leaves a replica that is none any more, and none that no sentinel names', async () => {
     await using scene = await settle('replica');
-    const { fakes, connection, resolver, told } = scene;
+    const { fakes, connection, resolver, calls } = scene;
     await eventually(() => expect(resolver.replicas()).toHaveLength(1));
     const socket = await open(scene);
     expect(connection.address).toMatchObject({ port: fakes.replica.port });
     for (const sentinel of fakes.sentinels) sentinel.replicas = [];
     await eventually(() => expect(resolver.replicas()).toHaveLength(0));
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     fakes.replica.role = 'master';
-    await eventually(() => expect(told).toEqual(['hold', `leave for ${name(fakes.master)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.master)}`]));
     socket.destroy();
   });
 
   it('goes from the master to a replica as soon as there is one', async () => {
     await using scene = await settle('replica');
-    const { fakes, connection, told } = scene;
+    const { fakes, connection, calls } = scene;
     fakes.replica.link = 'sync';
     const socket = await open(scene);
     expect(connection.address).toMatchObject({ port: fakes.master.port });
     fakes.replica.link = 'connected';
-    await eventually(() => expect(told).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
     socket.destroy();
   });
 
@@ -136,13 +136,13 @@ describe('a connection that follows', () => {
 
   it('hears nothing after its end', async () => {
     await using scene = await settle();
-    const { fakes, connection, resolver, told } = scene;
+    const { fakes, connection, resolver, calls } = scene;
     const socket = await open(scene);
     connection.close();
     fakes.announce(fakes.replica);
     fakes.replica.promote();
     await eventually(() => expect(resolver.topology.master).toMatchObject({ port: fakes.replica.port }));
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     socket.destroy();
   });
 
@@ -169,42 +169,42 @@ describe('a connection whose commands are slow', () => {
       },
       connect: async () => Object.assign(new Socket(), { [Symbol.for('switchmaster.address')]: master }),
     };
-    const told: string[] = [];
+    const calls: string[] = [];
     const connection = new FollowingConnection(
       resolver as unknown as Resolver,
       { role: 'master' },
-      { slowestMs, hold: () => told.push('hold'), release: () => told.push('release'), leave() {} },
+      { slowestMs, hold: () => calls.push('hold'), release: () => calls.push('release'), leave() {} },
     );
     await connection.open();
     return {
       connection,
-      told,
+      calls,
       follower: () => follower,
     };
   }
 
   it('holds as soon as a failover begins, once, and until the resolver says so', async () => {
-    const { connection, told, follower } = await script(40);
+    const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(10);
     follower()?.prepare?.(10);
-    expect(told).toEqual(['hold']);
+    expect(calls).toEqual(['hold']);
     follower()?.hold('failover');
     follower()?.release('aborted');
-    expect(told).toEqual(['hold', 'release']);
+    expect(calls).toEqual(['hold', 'release']);
     connection.close();
   });
 
   it('goes on by itself where the resolver does not hold', async () => {
-    const { connection, told, follower } = await script(40);
+    const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(10);
-    await eventually(() => expect(told).toEqual(['hold', 'release']));
+    await eventually(() => expect(calls).toEqual(['hold', 'release']));
     connection.close();
   });
 
   it('waits for the resolver where it is quicker than it has to be', async () => {
-    const { connection, told, follower } = await script(40);
+    const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(40);
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     connection.close();
   });
 });
@@ -261,7 +261,7 @@ describe('a lease', () => {
   });
 
   it('leaves the resolver alone that it was handed', async () => {
-    await using resolver = quickResolver(options);
+    await using resolver = fastResolver(options);
     const lease = new ResolverLease(resolver);
     const user = {};
     expect(lease.acquire(user)).toBe(resolver);

@@ -13,20 +13,20 @@ import {
   addressOnly,
   at,
   type Fakes,
-  hasty,
-  leaveNothingBehind,
+  fastTimeouts,
+  assertNoLeaks,
   promotedPriority,
-  quickResolver,
+  fastResolver,
   Recorder,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 interface Scene extends Fakes {
   readonly resolver: Resolver;
-  readonly told: string[];
+  readonly calls: string[];
   readonly events: Recorder['events'];
 }
 
@@ -37,14 +37,14 @@ async function settle(
 ): Promise<Scene> {
   const fakes = await startFakes(fakesOptions);
   // On a busy machine, a hold must not end before the event that should end it.
-  const resolver = quickResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 20_000 }, ...options });
-  const { told, events } = new Recorder(resolver);
+  const resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 20_000 }, ...options });
+  const { calls, events } = new Recorder(resolver);
   await resolver.master(within(20_000));
   await eventually(() => expect(resolver.topology.sentinels.every(({ master }) => master)).toBe(true));
   return {
     ...fakes,
     resolver,
-    told,
+    calls,
     events,
     async [Symbol.asyncDispose]() {
       await resolver.close();
@@ -56,14 +56,14 @@ async function settle(
 describe('a planned failover', () => {
   it('is hold, then move as soon as the candidate says `master`', async () => {
     await using scene = await settle();
-    const { resolver, told, events, master, replica } = scene;
+    const { resolver, calls, events, master, replica } = scene;
     const leader = at(scene.sentinels, 0);
     scene.select(leader, replica);
-    await eventually(() => expect(told).toEqual(['hold failover']));
+    await eventually(() => expect(calls).toEqual(['hold failover']));
     expect(resolver.topology).toMatchObject({ phase: 'holding', candidate: addressOnly(replica) });
     scene.promote(leader, replica);
     await eventually(() =>
-      expect(told).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
+      expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
     );
     expect(resolver.topology).toMatchObject({
       phase: 'provisional',
@@ -72,7 +72,7 @@ describe('a planned failover', () => {
     });
     scene.announce(replica);
     await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
-    expect(told).toHaveLength(2);
+    expect(calls).toHaveLength(2);
     const name = 'mymaster';
     const [from, to] = [addressOnly(master), addressOnly(replica)];
     expect(events.hold).toMatchObject([{ name, reason: 'failover', master: from, candidate: to }]);
@@ -82,11 +82,11 @@ describe('a planned failover', () => {
 
   it('has its phases in the event', async () => {
     await using scene = await settle();
-    const { told, events, replica } = scene;
+    const { calls, events, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(1));
+    await eventually(() => expect(calls).toHaveLength(1));
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(2));
+    await eventually(() => expect(calls).toHaveLength(2));
     const { phases, at: now } = at(events.switch, -1);
     const { selectedAt = 0, heldAt = 0, promotedAt = 0, movedAt = 0 } = phases;
     const order = [selectedAt, heldAt, promotedAt, movedAt];
@@ -99,9 +99,9 @@ describe('a planned failover', () => {
 
   it('makes master() and connect() wait until it is over', async () => {
     await using scene = await settle();
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(1));
+    await eventually(() => expect(calls).toHaveLength(1));
     await expect(resolver.master(within(20))).rejects.toThrow('traffic is held (failover)');
     const waiting = Promise.all([resolver.master(within(20_000)), resolver.connect(within(20_000))]);
     scene.promote(at(scene.sentinels, 0), replica);
@@ -114,7 +114,7 @@ describe('a planned failover', () => {
 
   it('back to a master that not every sentinel knows to be demoted moves when it is announced', async () => {
     await using scene = await settle();
-    const { told, replica, sentinels } = scene;
+    const { calls, replica, sentinels } = scene;
     for (const fake of sentinels.slice(1)) {
       const group = fake.group('mymaster');
       const fields = { 'role-reported': 'master', 'role-reported-time': 9000, 'info-refresh': 9000 };
@@ -124,7 +124,7 @@ describe('a planned failover', () => {
       server.received.filter(({ text }) => text === what).length;
     const answers = sentinels.map((one) => asked(one, 'SENTINEL MASTER mymaster'));
     scene.select(at(sentinels, 0), replica);
-    await eventually(() => expect(told).toEqual(['hold failover']));
+    await eventually(() => expect(calls).toEqual(['hold failover']));
     // When the second answer is here, the resolver has read the first. A real promotion takes 100 ms from here, a
     // fake one none.
     await eventually(() => {
@@ -134,60 +134,60 @@ describe('a planned failover', () => {
     scene.promote(at(sentinels, 0), replica);
     const before = asked(replica, 'ROLE');
     await eventually(() => expect(asked(replica, 'ROLE')).toBeGreaterThan(before + 3));
-    expect(told).toEqual(['hold failover']);
+    expect(calls).toEqual(['hold failover']);
     scene.announce(replica);
     await eventually(() =>
-      expect(told).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
+      expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
     );
   });
 
   it('that is called off is released on the spot', async () => {
     await using scene = await settle();
-    const { resolver, told, events, master, replica } = scene;
+    const { resolver, calls, events, master, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
     await eventually(() => expect(resolver.topology.replicas[0]?.priority).toBe(promotedPriority));
     scene.abort(at(scene.sentinels, 0));
-    await eventually(() => expect(told).toEqual(['hold failover', 'release aborted']));
+    await eventually(() => expect(calls).toEqual(['hold failover', 'release aborted']));
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
     expect(events.release[0]?.heldMs).toBeGreaterThan(0);
   });
 
   it('that comes to nothing is released at the deadline', async () => {
     await using scene = await settle({ hold: { timeoutMs: 150 } });
-    const { told, events, replica } = scene;
+    const { calls, events, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toEqual(['hold failover', 'release deadline']));
+    await eventually(() => expect(calls).toEqual(['hold failover', 'release deadline']));
     expect(events.release[0]?.heldMs).toBeGreaterThanOrEqual(150);
   });
 
   it('holds nothing with hold: false', async () => {
     await using scene = await settle({ hold: false });
-    const { told, replica } = scene;
+    const { calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toEqual([`move ${formatAddress(replica)} promotion`]));
+    await eventually(() => expect(calls).toEqual([`move ${formatAddress(replica)} promotion`]));
   });
 
   it("moves at the announcement with switchOn: 'announcement'", async () => {
     await using scene = await settle({ switchOn: 'announcement' });
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
     scene.promote(at(scene.sentinels, 0), replica);
     // By now the candidate has said `master`.
     await eventually(() =>
       expect(replica.received.filter(({ text }) => text === 'ROLE').length).toBeGreaterThan(3),
     );
-    expect(told).toEqual(['hold failover']);
+    expect(calls).toEqual(['hold failover']);
     scene.announce(replica, scene.sentinels.slice(1));
     await eventually(() =>
-      expect(told).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
+      expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
     );
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
   });
 
   it('of another master is nothing to us', async () => {
     await using scene = await settle();
-    const { told, events, master, replica } = scene;
+    const { calls, events, master, replica } = scene;
     for (const fake of scene.sentinels)
       fake.monitor('other', { master: addressOnly(master), configEpoch: 1 });
     for (const fake of scene.sentinels) {
@@ -200,7 +200,7 @@ describe('a planned failover', () => {
     await eventually(() =>
       expect(scene.sentinels.every(({ received }, index) => received.length > at(asked, index))).toBe(true),
     );
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     expect(events.switch).toHaveLength(1);
   });
 });
@@ -208,24 +208,24 @@ describe('a planned failover', () => {
 describe('a move at the promotion', () => {
   it('is held again where the leader is lost, until the others agree', async () => {
     await using scene = await settle();
-    const { told, replica } = scene;
+    const { calls, replica } = scene;
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(2));
+    await eventually(() => expect(calls).toHaveLength(2));
     await at(scene.sentinels, 0).close();
-    await eventually(() => expect(told.at(-1)).toBe('hold leader-lost'));
+    await eventually(() => expect(calls.at(-1)).toBe('hold leader-lost'));
     scene.announce(replica, scene.sentinels.slice(1));
-    await eventually(() => expect(told.at(-1)).toBe('release confirmed'));
-    expect(told).toHaveLength(4);
+    await eventually(() => expect(calls.at(-1)).toBe('release confirmed'));
+    expect(calls).toHaveLength(4);
   });
 
   it('is undone where the others still name the old master when an announcement is overdue', async () => {
     await using scene = await settle();
-    const { told, master, replica } = scene;
+    const { calls, master, replica } = scene;
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(2));
+    await eventually(() => expect(calls).toHaveLength(2));
     await at(scene.sentinels, 0).close();
-    await eventually(() => expect(told.at(-1)).toBe(`move ${formatAddress(master)} undone`));
-    expect(told.slice(2)).toEqual(['hold leader-lost', `move ${formatAddress(master)} undone`]);
+    await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(master)} undone`));
+    expect(calls.slice(2)).toEqual(['hold leader-lost', `move ${formatAddress(master)} undone`]);
   });
 });
 
@@ -246,17 +246,17 @@ describe('after a move', () => {
     master.demote(addressOnly(replica));
     // The connections to the old master end when it is a replica.
     await eventually(() => expect(master.connections).toBe(0));
-    const told = events['stale-master'].length;
+    const calls = events['stale-master'].length;
     const asked = replica.received.length;
     await eventually(() => expect(replica.received.length).toBeGreaterThan(asked));
-    expect(events['stale-master']).toHaveLength(told);
+    expect(events['stale-master']).toHaveLength(calls);
   });
 });
 
 describe('suspect()', () => {
   it('asks again, and nothing moves where all is well', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, told, master, sentinels } = scene;
+    const { resolver, calls, master, sentinels } = scene;
     const asked = [master, ...sentinels].map(({ received }) => received.length);
     resolver.suspect(addressOnly(master), new Error('READONLY'));
     await eventually(() =>
@@ -265,30 +265,30 @@ describe('suspect()', () => {
       ),
     );
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
   it('moves where it is confirmed', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, told, master, replica } = scene;
+    const { resolver, calls, master, replica } = scene;
     replica.role = 'master';
     for (const fake of scene.sentinels) {
       fake.master = addressOnly(replica);
       fake.configEpoch = 2;
     }
     resolver.suspect(addressOnly(master));
-    await eventually(() => expect(told.at(-1)).toBe(`move ${formatAddress(replica)} announcement`));
+    await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(replica)} announcement`));
   });
 
   it('of an address that is nobody asks as well, and does no harm', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, sentinels, told } = scene;
+    const { resolver, sentinels, calls } = scene;
     const asked = sentinels.map(({ received }) => received.length);
     resolver.suspect({ host: 'nobody', port: 1 });
     await eventually(() =>
       expect(sentinels.every(({ received }, index) => received.length > at(asked, index))).toBe(true),
     );
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     expect(resolver.topology.verified).toBe(true);
   });
 });
@@ -296,16 +296,18 @@ describe('suspect()', () => {
 describe('the master is watched', () => {
   it('a demotion that nobody announced is noticed, and followed', async () => {
     await using scene = await settle({ refreshIntervalMs: 60_000 });
-    const { told, master, replica } = scene;
+    const { calls, master, replica } = scene;
     replica.role = 'master';
     master.role = 'replica';
     master.master = addressOnly(replica);
-    await eventually(() => expect(told).toEqual(['hold demoted', `move ${formatAddress(replica)} demotion`]));
+    await eventually(() =>
+      expect(calls).toEqual(['hold demoted', `move ${formatAddress(replica)} demotion`]),
+    );
   });
 
   it('one that hangs is not given to anybody, until it is back', async () => {
-    await using scene = await settle(hasty);
-    const { resolver, events, master, told } = scene;
+    await using scene = await settle(fastTimeouts);
+    const { resolver, events, master, calls } = scene;
     master.hang();
     await eventually(() => expect(resolver.topology.verified).toBe(false));
     expect(events.error.at(-1)).toMatchObject({
@@ -315,7 +317,7 @@ describe('the master is watched', () => {
     await expect(resolver.master(within(50))).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
     master.resume();
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
   it('one that only drops its connections is no fault, also while it is being asked', async () => {
@@ -343,8 +345,8 @@ describe('while a majority of the sentinels is out of sight', () => {
 
   it("traffic goes on, and the topology says so ('continue')", () =>
     whileAwake(async () => {
-      await using scene = await settle(hasty);
-      const { resolver, told, events } = scene;
+      await using scene = await settle(fastTimeouts);
+      const { resolver, calls, events } = scene;
       await lose(scene);
       await eventually(() => expect(resolver.topology.minority).toBe(true));
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(scene.master));
@@ -354,18 +356,18 @@ describe('while a majority of the sentinels is out of sight', () => {
         { name: 'mymaster', minority: true, reachable: 1, known: 3 },
         { name: 'mymaster', minority: false, reachable: 2, known: 3 },
       ]);
-      expect(told).toEqual([]);
+      expect(calls).toEqual([]);
     }));
 
   it("traffic is held until they are back ('hold')", () =>
     whileAwake(async () => {
-      await using scene = await settle({ ...hasty, onMinority: 'hold' });
-      const { resolver, told } = scene;
+      await using scene = await settle({ ...fastTimeouts, onMinority: 'hold' });
+      const { resolver, calls } = scene;
       await lose(scene);
-      await eventually(() => expect(told).toEqual(['hold minority']));
+      await eventually(() => expect(calls).toEqual(['hold minority']));
       await expect(resolver.master(within(50))).rejects.toThrow('traffic is held (minority)');
       for (const fake of scene.sentinels.slice(1)) await fake.accept();
-      await eventually(() => expect(told).toEqual(['hold minority', 'release majority']));
+      await eventually(() => expect(calls).toEqual(['hold minority', 'release majority']));
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(scene.master));
     }));
 });
@@ -373,16 +375,16 @@ describe('while a majority of the sentinels is out of sight', () => {
 describe('followers', () => {
   it('that join during a hold are told of it, and only of what comes then', async () => {
     await using scene = await settle();
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(1));
+    await eventually(() => expect(calls).toHaveLength(1));
     const late = new Recorder(resolver);
-    expect(late.told).toEqual([]);
+    expect(late.calls).toEqual([]);
     await Promise.resolve();
-    expect(late.told).toEqual(['hold failover']);
+    expect(late.calls).toEqual(['hold failover']);
     scene.promote(at(scene.sentinels, 0), replica);
     await eventually(() =>
-      expect(late.told).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
+      expect(late.calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
     );
   });
 
@@ -404,14 +406,14 @@ describe('followers', () => {
     await Promise.resolve();
     scene.select(at(scene.sentinels, 0), replica);
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(late.told).toHaveLength(2));
+    await eventually(() => expect(late.calls).toHaveLength(2));
     expect(events.error.map(({ message }) => message)).toEqual(['boom', 'boom again']);
     expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', cause: boom });
   });
 
   it('that unfollow hear no more, in the middle of a failover either', async () => {
     await using scene = await settle();
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     const heard: string[] = [];
     const unfollow = resolver.follow({
       hold: () => {
@@ -424,13 +426,13 @@ describe('followers', () => {
     await Promise.resolve();
     scene.select(at(scene.sentinels, 0), replica);
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(2));
+    await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual(['hold']);
   });
 
   it('may close the resolver inside a call', async () => {
     await using scene = await settle();
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     const heard: string[] = [];
     resolver.follow({
       hold: () => {
@@ -444,7 +446,7 @@ describe('followers', () => {
     scene.select(at(scene.sentinels, 0), replica);
     await eventually(() => expect(resolver.topology.phase).toBe('closed'));
     expect(heard).toEqual(['hold']);
-    expect(told).toEqual(['hold failover']);
+    expect(calls).toEqual(['hold failover']);
     expect(() => resolver.follow({ hold() {}, move() {}, release() {} })).toThrow(
       expect.objectContaining({ code: 'CLOSED' }) as Error,
     );
@@ -493,7 +495,7 @@ describe('replicas', () => {
 
   it("are what connect({ role: 'replica' }) leads to, also from a cold start", async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
     expect(addressOf(socket)).toEqual(addressOnly(fakes.replica));
     socket.destroy();
@@ -511,7 +513,7 @@ describe('replicas', () => {
   });
 
   it('that have no link to their master are handed out where no other is fine', async () => {
-    await using scene = await settle({ ...hasty }, { replicas: 2 });
+    await using scene = await settle({ ...fastTimeouts }, { replicas: 2 });
     const { resolver, nodes, master } = scene;
     const lead = async (): Promise<unknown> => {
       const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
@@ -548,10 +550,10 @@ describe('replicas', () => {
 
   it('serve readers while traffic is held', async () => {
     await using scene = await settle({}, { replicas: 2 });
-    const { resolver, told, replica } = scene;
+    const { resolver, calls, replica } = scene;
     await eventually(() => expect(resolver.replicas()).toHaveLength(2));
     scene.select(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(1));
+    await eventually(() => expect(calls).toHaveLength(1));
     const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
     expect(addressOf(socket)).not.toEqual(addressOnly(scene.master));
     socket.destroy();
@@ -570,8 +572,8 @@ describe('onlookers', () => {
       subscribe(`switchmaster:${name}`, onMessage);
       undo.push(() => unsubscribe(`switchmaster:${name}`, onMessage));
     }
-    await using scene = await settle({ ...hasty, onMinority: 'hold' });
-    const { resolver, told, events, replica, sentinels } = scene;
+    await using scene = await settle({ ...fastTimeouts, onMinority: 'hold' });
+    const { resolver, calls, events, replica, sentinels } = scene;
     scene.select(at(sentinels, 0), replica);
     scene.promote(at(sentinels, 0), replica);
     scene.announce(replica);
@@ -582,9 +584,9 @@ describe('onlookers', () => {
       await fake.refuse();
       fake.dropConnections();
     }
-    await eventually(() => expect(told).toContain('hold minority'));
+    await eventually(() => expect(calls).toContain('hold minority'));
     for (const fake of sentinels) await fake.accept();
-    await eventually(() => expect(told).toContain('release majority'));
+    await eventually(() => expect(calls).toContain('release majority'));
     for (const name of channels) {
       const heard: unknown[] = events[name];
       expect(heard.length).toBeGreaterThan(0);
@@ -609,7 +611,7 @@ describe('onlookers', () => {
 
   it('need not be there: an error that nobody listens to crashes nobody', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: [...fakes.addresses, '127.0.0.1:1'] });
+    await using resolver = fastResolver({ sentinels: [...fakes.addresses, '127.0.0.1:1'] });
     await resolver.master(within(20_000));
     await fakes.master.close();
     await eventually(() => expect(resolver.topology.verified).toBe(false));
@@ -617,7 +619,7 @@ describe('onlookers', () => {
 
   it('stop when they say so', async () => {
     await using scene = await settle();
-    const { resolver, replica, told } = scene;
+    const { resolver, replica, calls } = scene;
     const heard: string[] = [];
     const onSwitch = (): void => void heard.push('switch');
     const undoHold = resolver.on('hold', () => heard.push('hold'));
@@ -625,7 +627,7 @@ describe('onlookers', () => {
     undoHold();
     resolver.off('switch', onSwitch);
     scene.promote(at(scene.sentinels, 0), replica);
-    await eventually(() => expect(told).toHaveLength(2));
+    await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual([]);
   });
 });

@@ -8,11 +8,11 @@ import {
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createResolver, type GuardOptions, type Resolver } from '../src/index.ts';
-import { withPatience } from '../src/guard/patience.ts';
+import { encodeRaisedDownAfter } from '../src/guard/down-after-override.ts';
 import { asMap, type Reply } from '../src/wire/resp/reply.ts';
-import { leaveNothingBehind, Recorder, within } from './support.ts';
+import { assertNoLeaks, Recorder, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const page = await readFile(new URL('../../../docs/guard.md', import.meta.url), 'utf8');
 const userOn = (kind: 'sentinel' | 'node'): string =>
@@ -107,7 +107,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
         ),
       );
     await cluster.settled();
-    await setAll(withPatience(900));
+    await setAll(encodeRaisedDownAfter(900));
     await using resolver = createResolver({ name, sentinels, guard: true, ...timeouts });
     await resolver.master(within(20_000));
     await eventually(async () => expect(await downAfter()).toEqual(Array(3).fill('900')));

@@ -1,17 +1,9 @@
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import type { NodeAddress } from '../src/index.ts';
-import {
-  addressOnly,
-  at,
-  leaveNothingBehind,
-  quickResolver,
-  Recorder,
-  startFakes,
-  within,
-} from './support.ts';
+import { addressOnly, at, assertNoLeaks, fastResolver, Recorder, startFakes, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** Redirects addresses through `mapAddress`, as a network does that assigns them to other servers. */
 function network(): {
@@ -34,7 +26,7 @@ describe('a sentinel of another deployment with the same master name', () => {
     await using theirs = await startFakes();
     for (const sentinel of theirs.sentinels) sentinel.group('mymaster').configEpoch = 9;
     const { assign, mapAddress } = network();
-    await using resolver = quickResolver({ sentinels: ours.addresses.slice(0, configured), mapAddress });
+    await using resolver = fastResolver({ sentinels: ours.addresses.slice(0, configured), mapAddress });
     const recorder = new Recorder(resolver);
     await resolver.master(within(10_000));
     await eventually(() =>
@@ -45,7 +37,7 @@ describe('a sentinel of another deployment with the same master name', () => {
     await at(ours.sentinels, 2).close();
 
     await eventually(() => expect(recorder.events.error.join()).toContain('belongs to another deployment'));
-    expect(recorder.told).toEqual([]);
+    expect(recorder.calls).toEqual([]);
     expect(resolver.topology.sentinels).toHaveLength(3);
     expect(theirs.master.received).toEqual([]);
   });
@@ -54,7 +46,7 @@ describe('a sentinel of another deployment with the same master name', () => {
     await using ours = await startFakes();
     await using theirs = await startFakes();
     const { assign, mapAddress } = network();
-    await using resolver = quickResolver({ sentinels: ours.addresses, mapAddress });
+    await using resolver = fastResolver({ sentinels: ours.addresses, mapAddress });
     await resolver.master(within(10_000));
 
     ours.sentinels.forEach((sentinel, index) => assign(sentinel, at(theirs.sentinels, index)));

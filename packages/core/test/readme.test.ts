@@ -3,10 +3,10 @@ import { parseExamples, runExample, typeErrors, type Example } from '@switchmast
 import { eventually, startCluster, whileAwake, Writer, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '../src/index.ts';
-import { checkResolverOptions } from '../src/options/deployment.ts';
-import { leaveNothingBehind, Recorder } from './support.ts';
+import { parseResolverOptions } from '../src/options/deployment.ts';
+import { assertNoLeaks, Recorder } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** The README, and the pages of the manual whose examples need nothing but core. */
 const pages = await Promise.all(
@@ -70,14 +70,14 @@ describe('the examples', () => {
         resolver: Resolver;
       };
       try {
-        const { told } = new Recorder(resolver);
+        const { calls } = new Recorder(resolver);
         const old = await cluster.settled();
         const writer = new Writer({ set: (key, value) => client.send(`SET ${key} ${value}`) });
         writer.start();
         await writer.more(100);
         await cluster.failover();
         const master = await cluster.masterAfter(old);
-        await eventually(() => expect(told).toEqual(['hold failover', `move ${master.address} promotion`]));
+        await eventually(() => expect(calls).toEqual(['hold failover', `move ${master.address} promotion`]));
         await writer.more(500);
         await writer.stop();
         const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
@@ -104,8 +104,12 @@ describe('the table of options', () => {
   });
 
   it('has their defaults', () => {
-    const { authority, settings, ...rest } = checkResolverOptions({ name: 'm', sentinels: ['s1'] });
-    const { backoff, ...set } = authority as Extract<typeof authority, { backoff: unknown }>;
+    const {
+      source: topologySource,
+      settings,
+      ...rest
+    } = parseResolverOptions({ name: 'm', sentinels: ['s1'] });
+    const { backoff, ...set } = topologySource as Extract<typeof topologySource, { backoff: unknown }>;
     const defaults: Record<string, unknown> = {
       ...{ ...rest, ...set, ...settings },
       ...{
@@ -125,7 +129,7 @@ describe('the table of options', () => {
   });
 
   it('has the defaults of the guard on its own page', () => {
-    const { guard } = checkResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
+    const { guard } = parseResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
     const output = [...table('guard')].map(([name, [, value]]) => [name.replace('guard.', ''), value]);
     expect(Object.fromEntries(output)).toEqual(
       Object.fromEntries(Object.entries(guard ?? {}).map(([name, value]) => [name, String(value)])),
@@ -161,7 +165,7 @@ it('the table of events has all of them, and their channels', async () => {
   await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
   const { events } = new Recorder(resolver);
   expect([...table('events').keys()].sort()).toEqual(Object.keys(events).sort());
-  const source = await readFile(new URL('../src/judgement/events.ts', import.meta.url), 'utf8');
+  const source = await readFile(new URL('../src/topology/events.ts', import.meta.url), 'utf8');
   const [, messages = ''] = /interface DiagnosticMessages {([^}]*)}/.exec(source) ?? [];
   const channels = [...messages.matchAll(/([\w-]+)'?: /g)].map(([, name]) => `switchmaster:${name}`);
   expect(new Set([...table('events').values()].flatMap(([channel]) => channel || []))).toEqual(

@@ -9,11 +9,11 @@ import {
   type Credentials,
   type ResolverOptions,
 } from '../src/index.ts';
-import { userLine } from './rights.ts';
+import { userLine } from './permissions.ts';
 import {
   at,
-  leaveNothingBehind,
-  overdue,
+  assertNoLeaks,
+  expiredSignal,
   quick,
   Recorder,
   startFakes,
@@ -21,7 +21,7 @@ import {
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const secrets = {
   sentinelUser: 'sentinel-user-e5a1',
@@ -259,7 +259,7 @@ describe('no secret is in anything that is told or printed', () => {
     });
     await eventually(() => expect(told).not.toEqual([]));
     unsubscribe('switchmaster:sentinel', onMessage);
-    const error: unknown = await resolver.master(overdue()).catch((reason: unknown) => reason);
+    const error: unknown = await resolver.master(expiredSignal()).catch((reason: unknown) => reason);
     const seen = [resolver, error, resolver.topology, told].map(printed).join();
     const [, ofKey = ''] = key.split('\n');
     expect(ofKey.length).toBeGreaterThan(20);

@@ -12,11 +12,11 @@ import {
   addressOnly,
   at,
   type Fakes,
-  hasty,
-  leaveNothingBehind,
+  fastTimeouts,
+  assertNoLeaks,
   loopback,
   quick,
-  quickResolver,
+  fastResolver,
   Recorder,
   startFakes,
   within,
@@ -33,7 +33,7 @@ vi.mock('../src/clock.ts', async (load) => {
   return { ...real, now: () => real.now() + clock.aheadMs };
 });
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const connections = (fakes: readonly FakeSentinel[]): number[] => fakes.map((fake) => fake.connections);
 const states = ({ topology }: Resolver): string[] =>
@@ -170,7 +170,7 @@ describe('a set that is shared', () => {
     for (const fake of fakes.sentinels) fake.switchMaster(addressOnly(fakes.replica), 'other');
     fakes.replica.promote();
     await eventually(() => expect(b.events.switch).toHaveLength(2));
-    expect(a.told).toEqual([]);
+    expect(a.calls).toEqual([]);
     expect(a.events.switch).toHaveLength(1);
     expect(mine.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
   });
@@ -230,7 +230,7 @@ describe('a set that is shared', () => {
 describe('sentinels are learnt', () => {
   it('as soon as one says that there is a new one', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
     await resolver.master(within(20_000));
     await using fourth = await startFakeSentinel({
       host: loopback,
@@ -247,7 +247,7 @@ describe('sentinels are learnt', () => {
 
   it('by asking, where that was missed', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
     await using fourth = await startFakeSentinel({
       host: loopback,
@@ -260,8 +260,8 @@ describe('sentinels are learnt', () => {
 
   it('and replaced, one by one, until none of the configured ones is left; then there is a failover', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
-    const { told, events } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
+    const { calls, events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     let current: FakeSentinel[] = [...fakes.sentinels];
     const fresh: FakeSentinel[] = [];
@@ -288,7 +288,7 @@ describe('sentinels are learnt', () => {
     );
     fakes.promote(at(fresh, 0), fakes.replica);
     await eventually(() =>
-      expect(told).toEqual(['hold failover', `move ${formatAddress(fakes.replica)} promotion`]),
+      expect(calls).toEqual(['hold failover', `move ${formatAddress(fakes.replica)} promotion`]),
     );
     fakes.announce(fakes.replica, fresh);
     await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
@@ -298,7 +298,7 @@ describe('sentinels are learnt', () => {
 
   it('and forgotten, when they are gone and nobody names them any more', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses.slice(0, 1) });
+    await using resolver = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     const { events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1, 1, 1]));
@@ -323,7 +323,7 @@ describe('sentinels are learnt', () => {
 
   it('and configured ones are never forgotten', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
     const gone = at(fakes.sentinels, 2);
     introduce(fakes.sentinels.slice(0, 2));
@@ -341,7 +341,7 @@ describe('one sentinel under two names', () => {
 
   it('keeps one connection, where both are configured', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
-    await using resolver = quickResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
+    await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
     await eventually(() => expect(resolver.topology.sentinels).toHaveLength(1));
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1]));
@@ -349,7 +349,7 @@ describe('one sentinel under two names', () => {
 
   it('keeps the configured one, where the other is learnt', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1' });
-    await using resolver = quickResolver({ sentinels: twins(fakes) });
+    await using resolver = fastResolver({ sentinels: twins(fakes) });
     await resolver.master(within(20_000));
     await eventually(() =>
       expect(states(resolver)).toEqual(twins(fakes).map((address) => `${address} configured connected`)),
@@ -367,7 +367,7 @@ describe('one sentinel under two names', () => {
 
   it('tries both when it is lost, and keeps one when it is back', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
-    await using resolver = quickResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
+    await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
     await eventually(() => expect(resolver.topology.sentinels).toHaveLength(1));
     const only = at(fakes.sentinels, 0);
@@ -384,8 +384,8 @@ describe('one sentinel under two names', () => {
 describe('a sentinel that is lost', () => {
   it('is told of, dialled again, and asked for what was missed', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
-    const { told, events } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
+    const { calls, events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await eventually(() => expect(events.sentinel).toHaveLength(3));
     await Promise.all(fakes.sentinels.map((fake) => stop(fake)));
@@ -396,9 +396,9 @@ describe('a sentinel that is lost', () => {
     // No watcher is told.
     fakes.announce(fakes.replica);
     fakes.replica.promote();
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     await Promise.all(fakes.sentinels.map((fake) => fake.accept()));
-    await eventually(() => expect(told.at(-1)).toBe(`move ${formatAddress(fakes.replica)} announcement`));
+    await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(fakes.replica)} announcement`));
     expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual([
       'connected',
       'connected',
@@ -408,7 +408,11 @@ describe('a sentinel that is lost', () => {
 
   it('is noticed where it hangs', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000, ...hasty });
+    await using resolver = fastResolver({
+      sentinels: fakes.addresses,
+      refreshIntervalMs: 60_000,
+      ...fastTimeouts,
+    });
     const { events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     const hung = at(fakes.sentinels, 1);
@@ -429,7 +433,7 @@ describe('a sentinel that is lost', () => {
 
   it('on RESP2 is lost with either of its two connections', async () => {
     await using fakes = await startFakes({ sentinels: 1, sentinel: { protocol: 2 } });
-    await using resolver = quickResolver({ sentinels: fakes.addresses, ...hasty });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     const { events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     const only = at(fakes.sentinels, 0);
@@ -442,15 +446,15 @@ describe('a sentinel that is lost', () => {
 
   it('moves nobody back with the old news that it returns with', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses });
-    const { told } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: fakes.addresses });
+    const { calls } = new Recorder(resolver);
     await resolver.master(within(20_000));
     const away = at(fakes.sentinels, 2);
     await stop(away);
     fakes.announce(fakes.replica, fakes.sentinels.slice(0, 2));
     fakes.replica.promote();
     await eventually(() => expect(resolver.topology.configEpoch).toBe(2));
-    const after = [...told];
+    const after = [...calls];
     await away.accept();
     await eventually(() =>
       expect(resolver.topology.sentinels[2]).toMatchObject({ master: addressOnly(fakes.master) }),
@@ -458,7 +462,7 @@ describe('a sentinel that is lost', () => {
     // The old master still says `master` as well.
     const asked = fakes.master.received.length;
     await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(asked));
-    expect(told).toEqual(after);
+    expect(calls).toEqual(after);
     expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.replica) });
   });
 });
@@ -466,8 +470,8 @@ describe('a sentinel that is lost', () => {
 describe('where all sentinels are dead', () => {
   it('traffic goes on, and a master that restarts is the master once it says so', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses, ...hasty });
-    const { told, events } = new Recorder(resolver);
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
+    const { calls, events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await Promise.all(fakes.sentinels.map((fake) => stop(fake)));
     await eventually(() => expect(resolver.topology.minority).toBe(true));
@@ -486,12 +490,12 @@ describe('where all sentinels are dead', () => {
     expect(fakes.master.received.slice(asked).map(({ text }) => text)).toContain('ROLE');
     expect(socket.remotePort).toBe(fakes.master.port);
     socket.destroy();
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
   });
 
   it('a master that comes back as a replica is not given to anybody', async () => {
     await using fakes = await startFakes();
-    await using resolver = quickResolver({ sentinels: fakes.addresses, ...hasty });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     await resolver.master(within(20_000));
     await Promise.all(fakes.sentinels.map((fake) => stop(fake)));
     await fakes.master.refuse();

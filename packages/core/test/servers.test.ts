@@ -7,9 +7,9 @@ import {
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSentinelSet, createServers, ReplyError } from '../src/index.ts';
-import { at, leaveNothingBehind, within } from './support.ts';
+import { at, assertNoLeaks, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const tls = selfSignedCertificate();
 let cluster: Cluster;

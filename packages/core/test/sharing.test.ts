@@ -12,14 +12,14 @@ import {
   addressOnly,
   at,
   type Fakes,
-  leaveNothingBehind,
+  assertNoLeaks,
   quick,
   Recorder,
   startFakes,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 const { connectTimeoutMs, commandTimeoutMs, pingIntervalMs, refreshIntervalMs, backoff } = quick;
 const forSet = { connectTimeoutMs, commandTimeoutMs, pingIntervalMs, refreshIntervalMs, backoff };
@@ -62,9 +62,9 @@ describe('resolvers of one set, name and settings', () => {
     expect(watchers(fakes)).toBe(1);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(at(members, 0).told).toHaveLength(2));
+    await eventually(() => expect(at(members, 0).calls).toHaveLength(2));
     const move = `move ${formatAddress(fakes.replica)} promotion`;
-    expect(members.map(({ told }) => told)).toEqual(members.map(() => ['hold failover', move]));
+    expect(members.map(({ calls }) => calls)).toEqual(members.map(() => ['hold failover', move]));
     expect(new Set(members.map(({ events }) => at(events.switch, -1))).size).toBe(1);
     expect(new Set(members.map(({ resolver }) => resolver.topology)).size).toBe(1);
   });
@@ -96,7 +96,7 @@ describe('resolvers of one set, name and settings', () => {
     fakes.announce(fakes.replica);
     fakes.replica.promote();
     await eventually(() => expect(at(other.events.switch, -1).to).toEqual(addressOnly(fakes.replica)));
-    expect(one.told).toEqual([]);
+    expect(one.calls).toEqual([]);
     expect(Object.values(one.events).flat()).toHaveLength(heard);
     await other.resolver.close();
     await eventually(() => expect(fakes.nodes.map(({ connections }) => connections)).toEqual([0, 0]));
@@ -120,7 +120,7 @@ describe('resolvers of one set, name and settings', () => {
         configEpoch: 1,
       },
     ]);
-    expect(late.told).toEqual([]);
+    expect(late.calls).toEqual([]);
   });
 
   it('and of a hold that they came into, and of how it ends', async () => {
@@ -129,14 +129,14 @@ describe('resolvers of one set, name and settings', () => {
     const early = join();
     await early.resolver.master(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(early.told).toEqual(['hold failover']));
+    await eventually(() => expect(early.calls).toEqual(['hold failover']));
     const late = join();
     fakes.abort(at(fakes.sentinels, 0));
-    await eventually(() => expect(early.told).toEqual(['hold failover', 'release aborted']));
-    expect(late.told).toEqual(early.told);
+    await eventually(() => expect(early.calls).toEqual(['hold failover', 'release aborted']));
+    expect(late.calls).toEqual(early.calls);
     const last = join();
     await last.resolver.master(within(20_000));
-    expect(last.told).toEqual([]);
+    expect(last.calls).toEqual([]);
   });
 
   it('may be made and closed by a listener of one of them', async () => {
@@ -152,9 +152,9 @@ describe('resolvers of one set, name and settings', () => {
     });
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(first.told).toHaveLength(2));
-    expect(made.map(({ told }) => at(told, -1))).toEqual([at(first.told, -1)]);
-    expect(second.told.filter((call) => call.startsWith('move'))).toEqual([]);
+    await eventually(() => expect(first.calls).toHaveLength(2));
+    expect(made.map(({ calls }) => at(calls, -1))).toEqual([at(first.calls, -1)]);
+    expect(second.calls.filter((call) => call.startsWith('move'))).toEqual([]);
   });
 });
 
@@ -166,8 +166,8 @@ it('resolvers with other settings watch for themselves', async () => {
   expect(watchers(fakes)).toBe(3);
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-  await eventually(() => expect(at(members, 0).told).toHaveLength(2));
-  expect(at(members, 1).told).toEqual(['hold failover']);
+  await eventually(() => expect(at(members, 0).calls).toHaveLength(2));
+  expect(at(members, 1).calls).toEqual(['hold failover']);
 });
 
 describe('resolvers that were given addresses', () => {

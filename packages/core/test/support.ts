@@ -35,7 +35,7 @@ export const loopback: string =
   process.platform === 'linux' ? `127.${1 + ((process.pid >> 8) % 254)}.${process.pid & 255}.1` : '127.0.0.1';
 
 /** Short deadlines, for tests in which a deadline passes. */
-export const hasty: Pick<ResolverOptions, 'connectTimeoutMs' | 'commandTimeoutMs'> = {
+export const fastTimeouts: Pick<ResolverOptions, 'connectTimeoutMs' | 'commandTimeoutMs'> = {
   connectTimeoutMs: 500,
   commandTimeoutMs: 500,
 };
@@ -52,7 +52,7 @@ export const quick: Omit<ResolverOptions, 'sentinels'> = {
 };
 
 /** A resolver of `mymaster` with short pauses. */
-export function quickResolver(options: ResolverOptions): Resolver {
+export function fastResolver(options: ResolverOptions): Resolver {
   return createResolver({ name: 'mymaster', ...quick, ...options });
 }
 
@@ -67,7 +67,7 @@ export function within(ms: number): { signal: AbortSignal } {
 }
 
 /** Options of a call whose deadline has passed already. It rejects at once, with the reason why there is no master. */
-export function overdue(): { signal: AbortSignal } {
+export function expiredSignal(): { signal: AbortSignal } {
   return { signal: AbortSignal.abort(new DOMException('the deadline passed', 'TimeoutError')) };
 }
 
@@ -236,11 +236,11 @@ export class Recorder {
     },
   };
   /** `hold failover`, `move 127.0.0.1:6380 promotion`, `release aborted`. */
-  readonly told: string[] = [];
+  readonly calls: string[] = [];
   readonly follower: Follower = {
-    hold: (reason) => void this.told.push(`hold ${reason}`),
-    move: (to, reason) => void this.told.push(`move ${formatAddress(to)} ${reason}`),
-    release: (reason) => void this.told.push(`release ${reason}`),
+    hold: (reason) => void this.calls.push(`hold ${reason}`),
+    move: (to, reason) => void this.calls.push(`move ${formatAddress(to)} ${reason}`),
+    release: (reason) => void this.calls.push(`release ${reason}`),
   };
 
   constructor(resolver: Resolver) {
@@ -277,7 +277,7 @@ export async function followFailover(
 }
 
 /** One command and its reply, over a socket of `connect()`. */
-export async function ask(socket: Socket, command: string): Promise<string> {
+export async function sendCommand(socket: Socket, command: string): Promise<string> {
   const answer = once(socket, 'data', within(20_000));
   socket.write(`${command}\r\n`);
   return String(((await answer) as [Buffer])[0]).trim();
@@ -287,7 +287,7 @@ export async function ask(socket: Socket, command: string): Promise<string> {
 export async function write(resolver: Resolver, key: string): Promise<string | undefined> {
   const socket = await resolver.connect(within(20_000));
   try {
-    expect(await ask(socket, `SET ${key} ${key}`)).toBe('+OK');
+    expect(await sendCommand(socket, `SET ${key} ${key}`)).toBe('+OK');
     const address = addressOf(socket);
     return address && formatAddress(address);
   } finally {
@@ -299,7 +299,7 @@ export async function write(resolver: Resolver, key: string): Promise<string | u
  * Counts all sockets and timers that core makes, also those that would not keep the process alive. Each test of the
  * file ends only when all of them are gone.
  */
-export function leaveNothingBehind(): void {
+export function assertNoLeaks(): void {
   const made = new Map<Resource, Error>();
   // With a hook for `destroy`, Node would follow each promise to its end.
   const hook = createHook({
@@ -314,7 +314,7 @@ export function leaveNothingBehind(): void {
   const open = (): Error[] => [...made].flatMap(([resource, where]) => (isOpen(resource) ? [where] : []));
   afterEach(async () => {
     try {
-      await eventually(() => expect(open().flatMap(madeByCore)).toEqual([]));
+      await eventually(() => expect(open().flatMap(createdByCore)).toEqual([]));
     } finally {
       // Only the leaking test should fail.
       made.clear();
@@ -334,7 +334,7 @@ function isOpen({ _destroyed: isOver, fd = -1 }: Resource): boolean {
 }
 
 /** Reading a stack takes a hundred times longer than keeping it, and most sockets and timers are gone before. */
-function madeByCore({ message, stack = '' }: Error): string[] {
+function createdByCore({ message, stack = '' }: Error): string[] {
   const line = stack.split('\n').find((one) => one.includes('/packages/core/src/'));
   return line === undefined ? [] : [`${message} ${line.trim()}`];
 }

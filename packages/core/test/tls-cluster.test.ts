@@ -19,17 +19,17 @@ import {
 } from '../src/index.ts';
 import {
   addressOnly,
-  ask,
+  sendCommand,
   at,
   followFailover,
-  leaveNothingBehind,
-  overdue,
-  quickResolver,
+  assertNoLeaks,
+  expiredSignal,
+  fastResolver,
   Recorder,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 /** A cluster of one authority, in which each server may show another certificate. */
 describe('a certificate that is not to be accepted, on real servers', () => {
@@ -83,7 +83,7 @@ describe('a certificate that is not to be accepted, on real servers', () => {
       await put(bad);
       await cluster.restart(sentinel);
       await put(good);
-      await using resolver = quickResolver(options());
+      await using resolver = fastResolver(options());
       const { events } = new Recorder(resolver);
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
       await eventually(() =>
@@ -100,9 +100,9 @@ describe('a certificate that is not to be accepted, on real servers', () => {
         },
       ]);
       // If there is no other sentinel, a waiting call gets this error.
-      await using alone = quickResolver({ ...options(), sentinels: [sentinel] });
+      await using alone = fastResolver({ ...options(), sentinels: [sentinel] });
       await eventually(() =>
-        expect(alone.master(overdue())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
+        expect(alone.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
       );
       // The server is still dialled, and accepted as soon as it shows a good certificate.
       await cluster.restart(sentinel);
@@ -123,15 +123,15 @@ describe('a certificate that is not to be accepted, on real servers', () => {
         await master.command('CONFIG', 'SET', 'tls-cert-file', certFile);
         await put(good);
       };
-      await using onMaster = quickResolver(options());
+      await using onMaster = fastResolver(options());
       await onMaster.master(within(20_000));
       await show(bad);
       try {
-        await using resolver = quickResolver({ ...options(), roleIntervalMs: 150 });
+        await using resolver = fastResolver({ ...options(), roleIntervalMs: 150 });
         const { events } = new Recorder(resolver);
         const message = expect.stringMatching(shown('node', master, says)) as string;
         await eventually(() =>
-          expect(resolver.master(overdue())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR', message }),
+          expect(resolver.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR', message }),
         );
         await eventually(() => expect(events.error).toMatchObject([{ code: 'PROTOCOL_ERROR', message }]));
         // Open connections stay. New ones are refused with the same words.
@@ -182,7 +182,7 @@ describe.runIf(process.platform === 'linux')(
       const master = await followFailover(cluster, resolver);
       const socket = await resolver.connect(within(20_000));
       expect(addressOf(socket)).toEqual(addressOnly(master));
-      expect(await ask(socket, 'PING')).toBe('+PONG');
+      expect(await sendCommand(socket, 'PING')).toBe('+PONG');
       socket.destroy();
       await eventually(() =>
         expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
@@ -212,12 +212,12 @@ describe.runIf(process.platform === 'linux')(
         // No certificate, one of another authority, and one that has expired.
         const bad = [tls, { ...tls, ...stranger }, { ...tls, ...expired }];
         for (const one of bad) {
-          await using resolver = quickResolver({
+          await using resolver = fastResolver({
             sentinels: cluster.sentinels,
             ...{ [kind]: { tls: one }, [other]: { tls } },
           });
           await eventually(() =>
-            expect(resolver.master(overdue())).rejects.toMatchObject({
+            expect(resolver.master(expiredSignal())).rejects.toMatchObject({
               code: 'PROTOCOL_ERROR',
               message: expect.stringMatching(
                 new RegExp(

@@ -11,18 +11,18 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createResolver, formatAddress, type ResolverOptions, type ServerOptions } from '../src/index.ts';
 import {
   addressOnly,
-  ask,
+  sendCommand,
   at,
   followFailover,
-  leaveNothingBehind,
-  overdue,
-  quickResolver,
+  assertNoLeaks,
+  expiredSignal,
+  fastResolver,
   startFakes,
   startServer,
   within,
 } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 describe('TLS everywhere', () => {
   let cluster: Cluster;
@@ -48,7 +48,7 @@ describe('TLS everywhere', () => {
     const socket = await resolver.connect(within(20_000));
     expect(socket).toBeInstanceOf(TLSSocket);
     expect(socket).toMatchObject({ authorized: true, encrypted: true });
-    expect(await ask(socket, 'PING')).toBe('+PONG');
+    expect(await sendCommand(socket, 'PING')).toBe('+PONG');
     socket.destroy();
   });
 
@@ -56,16 +56,16 @@ describe('TLS everywhere', () => {
     const hosts = cluster.sentinels.map(formatAddress).join(',');
     const url = `rediss+sentinel://:sentinel-secret@${hosts}/mymaster`;
     const { node } = options();
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       name: undefined,
       sentinels: url,
       sentinel: { tls: { ca: tls.ca } },
       node,
     });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
-    await using untrusting = quickResolver({ name: undefined, sentinels: url, node });
+    await using untrusting = fastResolver({ name: undefined, sentinels: url, node });
     await eventually(() =>
-      expect(untrusting.master(overdue())).rejects.toMatchObject({
+      expect(untrusting.master(expiredSignal())).rejects.toMatchObject({
         code: 'PROTOCOL_ERROR',
         message: expect.stringContaining(
           'shows a certificate that is not accepted: self-signed certificate',
@@ -103,7 +103,7 @@ describe('TLS everywhere', () => {
     const right = options();
     const ca = (server: ServerOptions | undefined): ServerOptions | undefined =>
       typeof server?.tls === 'object' ? { ...server, tls: { ca: tls.ca, ...server.tls } } : server;
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       ...right,
       sentinel: {
         ...(wrong.sentinel ?? right.sentinel),
@@ -112,7 +112,7 @@ describe('TLS everywhere', () => {
       node: ca(wrong.node) ?? right.node,
     });
     await eventually(() =>
-      expect(resolver.master(overdue())).rejects.toMatchObject({
+      expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code,
         message: expect.stringContaining(message) as string,
       }),
@@ -124,7 +124,7 @@ describe('TLS to one kind of server only', () => {
   it('sentinels', async () => {
     const tls = selfSignedCertificate();
     await using fakes = await startFakes({ host: '127.0.0.1', sentinel: { tls } });
-    await using resolver = quickResolver({ sentinels: fakes.addresses, sentinel: { tls: { ca: tls.ca } } });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, sentinel: { tls: { ca: tls.ca } } });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     const socket = await resolver.connect(within(20_000));
     expect(socket).not.toBeInstanceOf(TLSSocket);
@@ -134,7 +134,7 @@ describe('TLS to one kind of server only', () => {
   it('nodes', async () => {
     const tls = selfSignedCertificate();
     await using fakes = await startFakes({ host: '127.0.0.1', node: { tls } });
-    await using resolver = quickResolver({ sentinels: fakes.addresses, node: { tls: { ca: tls.ca } } });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, node: { tls: { ca: tls.ca } } });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     const socket = await resolver.connect(within(20_000));
     expect(socket).toBeInstanceOf(TLSSocket);
@@ -150,13 +150,13 @@ describe('TLS to a plain port', () => {
     'of %s: Redis waits for the rest of a command, and we say what may be wrong',
     async (_, options, code, kind) => {
       await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
-      await using resolver = quickResolver({
+      await using resolver = fastResolver({
         sentinels: cluster.sentinels,
         ...options,
         connectTimeoutMs: 200,
       });
       await eventually(() =>
-        expect(resolver.master(overdue())).rejects.toMatchObject({
+        expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code,
           message: expect.stringContaining(
             `no TLS handshake within 200 ms (if its port is a plain one, leave out \`${kind}.tls\`)`,
@@ -168,9 +168,9 @@ describe('TLS to a plain port', () => {
 
   it('of something that answers', async () => {
     await using server = await startServer((socket) => socket.write('-ERR what?\r\n'));
-    await using resolver = quickResolver({ sentinels: [server], sentinel: { tls: true } });
+    await using resolver = fastResolver({ sentinels: [server], sentinel: { tls: true } });
     await eventually(() =>
-      expect(resolver.master(overdue())).rejects.toMatchObject({
+      expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'PROTOCOL_ERROR',
         message: expect.stringContaining(
           'does not speak TLS; leave out `sentinel.tls` or name its TLS port',
@@ -203,7 +203,7 @@ describe('the server name', () => {
       tls: { key, cert },
     });
     const options = typeof tls === 'object' ? tls : {};
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: [{ host, port: server.port }],
       sentinel: { tls: { ...options, rejectUnauthorized: false } },
       mapAddress: (address) => ({ host: map?.(address.host) ?? address.host, port: address.port }),
@@ -217,21 +217,21 @@ describe('the server name', () => {
     const tls = selfSignedCertificate({ hosts: ['s1.example'] });
     await using fakes = await startFakes({ host: '127.0.0.1', sentinel: { tls } });
     const [address] = fakes.addresses;
-    await using byAddress = quickResolver({ sentinels: fakes.addresses, sentinel: { tls: { ca: tls.ca } } });
+    await using byAddress = fastResolver({ sentinels: fakes.addresses, sentinel: { tls: { ca: tls.ca } } });
     await eventually(() =>
-      expect(byAddress.master(overdue())).rejects.toMatchObject({
+      expect(byAddress.master(expiredSignal())).rejects.toMatchObject({
         code: 'PROTOCOL_ERROR',
         message: expect.stringContaining("does not match certificate's altnames") as string,
       }),
     );
-    await using byName = quickResolver({
+    await using byName = fastResolver({
       sentinels: fakes.addresses.map(({ port }) => ({ host: 's1.example', port })),
       sentinel: { tls: { ca: tls.ca } },
       // As in containers: this machine does not know the name.
       mapAddress: ({ port }) => ({ host: address?.host ?? '', port }),
     });
     expect(await byName.master(within(20_000))).toEqual(addressOnly(fakes.master));
-    await using byOption = quickResolver({
+    await using byOption = fastResolver({
       sentinels: fakes.addresses,
       sentinel: { tls: { ca: tls.ca, servername: 's1.example' } },
     });
@@ -243,7 +243,7 @@ describe('the server name', () => {
     await using fakes = await startFakes({ host: '127.0.0.1', node: { tls } });
     const announced = { host: 'localhost', port: fakes.master.port };
     for (const fake of fakes.sentinels) fake.master = announced;
-    await using resolver = quickResolver({ sentinels: fakes.addresses, node: { tls: { ca: tls.ca } } });
+    await using resolver = fastResolver({ sentinels: fakes.addresses, node: { tls: { ca: tls.ca } } });
     expect(await resolver.master(within(20_000))).toEqual(announced);
     (await resolver.connect(within(20_000))).destroy();
     await eventually(() => expect(at(fakes.sentinels, 0).connections).toBe(1));
@@ -261,9 +261,9 @@ describe('a client certificate', () => {
         host: '127.0.0.1',
         tls: { ...demanding, maxVersion },
       });
-      await using resolver = quickResolver({ sentinels: [server], sentinel: { tls: { ca } } });
+      await using resolver = fastResolver({ sentinels: [server], sentinel: { tls: { ca } } });
       await eventually(() =>
-        expect(resolver.master(overdue())).rejects.toMatchObject({
+        expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code: 'PROTOCOL_ERROR',
           message: expect.stringMatching(
             /refuses our TLS: .*; check `sentinel.tls`, its `cert` and `key`/,
@@ -284,7 +284,7 @@ describe('a client certificate', () => {
       },
       { host: '127.0.0.1', tls: demanding },
     );
-    await using resolver = quickResolver({
+    await using resolver = fastResolver({
       sentinels: [addressOnly(server)],
       sentinel: { tls: { ca, key, cert } },
       mapAddress: (address) => address,

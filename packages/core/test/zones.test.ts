@@ -2,9 +2,9 @@ import { supportsZones } from '@switchmaster/test-support/server-version';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { addressOf, createResolver, FollowingConnection, sameZone } from '../src/index.ts';
-import { addressOnly, leaveNothingBehind, within } from './support.ts';
+import { addressOnly, assertNoLeaks, within } from './support.ts';
 
-leaveNothingBehind();
+assertNoLeaks();
 
 test.runIf(supportsZones)(
   'a reader reads in its zone, elsewhere while that is gone, and there again',

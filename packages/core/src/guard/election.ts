@@ -1,9 +1,9 @@
-import { leave, wait, type Decision } from './decision.ts';
+import { leave, wait, type Decision } from './types.ts';
 import type { Outage } from './outage.ts';
-import type { Nominee } from './nominee.ts';
+import type { LeaderCandidate } from './leader-choice.ts';
 
 /** A vote takes one round trip. If more time has passed, this process stood still. */
-const voteMs = 300;
+const voteTimeoutMs = 300;
 /** How long another elected sentinel has to begin, before there is a new election. */
 const nextVoteMs = 2000;
 
@@ -12,16 +12,22 @@ const nextVoteMs = 2000;
  * sentinels use among themselves. A sentinel has one vote in an epoch, and begins no failover for some time after
  * voting.
  */
-export function election(outage: Outage, { key, id }: Nominee, needed: number, now: number): Decision {
+export function election(
+  outage: Outage,
+  { key, id }: LeaderCandidate,
+  needed: number,
+  now: number,
+): Decision {
   const { ballot } = outage;
   const elect = (epoch: number): Decision =>
     epoch < Number.MAX_SAFE_INTEGER ? { do: 'elect', sentinel: key, id, epoch } : leave('epoch');
   if (ballot?.id !== id) return elect(latestEpoch(outage) + 1);
   const votes = [...ballot.votes.values()];
   const won = votes.filter((vote) => vote?.id === id && vote.epoch >= ballot.epoch).length;
-  const isOpen = now <= ballot.at + voteMs;
+  const isOpen = now <= ballot.at + voteTimeoutMs;
   if (won >= needed && isOpen) return { do: 'order', sentinel: key };
-  if (isOpen && won + ballot.asked - votes.length >= needed) return wait('election', ballot.at + voteMs);
+  if (isOpen && won + ballot.asked - votes.length >= needed)
+    return wait('election', ballot.at + voteTimeoutMs);
   // A sentinel does not vote in a past epoch, and does not tell its current epoch, which all masters share. So the
   // guard searches upwards in doubling steps.
   if (votes.some((vote) => (vote?.epoch ?? 0) < ballot.epoch))
@@ -33,6 +39,9 @@ export function election(outage: Outage, { key, id }: Nominee, needed: number, n
 
 function latestEpoch({ sentinels, ballot }: Outage): number {
   const votes = [...(ballot?.votes.values() ?? [])].map((vote) => vote?.epoch ?? 0);
-  const said = [...sentinels.values()].flatMap(({ answer }) => [answer.configEpoch, answer.vote?.epoch ?? 0]);
-  return Math.max(0, ballot?.epoch ?? 0, ...votes, ...said);
+  const reported = [...sentinels.values()].flatMap(({ answer }) => [
+    answer.configEpoch,
+    answer.vote?.epoch ?? 0,
+  ]);
+  return Math.max(0, ballot?.epoch ?? 0, ...votes, ...reported);
 }

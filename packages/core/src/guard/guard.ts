@@ -1,10 +1,10 @@
 import { sameAddress } from '../address.ts';
 import { isSwitchmasterError } from '../errors.ts';
-import type { Observation, Topology } from '../judgement/topology.ts';
-import type { GuardContext } from './context.ts';
-import { harmlessOrders } from './inquiry.ts';
-import { Patience } from './patience.ts';
-import { Vigil } from './vigil.ts';
+import type { Observation, Topology } from '../topology/topology.ts';
+import type { GuardContext } from './types.ts';
+import { permissionProbes } from './queries.ts';
+import { DownAfterOverride } from './down-after-override.ts';
+import { OutageMonitor } from './outage-monitor.ts';
 
 /**
  * Has the sentinels replace a dead master sooner than they would by themselves. The guard is idle until the resolver
@@ -12,49 +12,54 @@ import { Vigil } from './vigil.ts';
  */
 export class Guard {
   readonly #context: GuardContext;
-  readonly #patience: Patience;
-  #vigil: Vigil | undefined;
+  readonly #downAfterOverride: DownAfterOverride;
+  #outageMonitor: OutageMonitor | undefined;
 
   constructor(context: GuardContext) {
     this.#context = context;
-    this.#patience = new Patience(context);
+    this.#downAfterOverride = new DownAfterOverride(context);
   }
 
   /** Called after each judgement. The guard acts only if the master had confirmed its role before it was lost. */
-  look({ master }: Topology, seen: Observation): void {
-    if (seen.type === 'sentinel' && seen.view.state === 'connected') {
-      this.#checkRights(seen.sentinel);
-      if (!this.#vigil) this.#restore([seen.sentinel]);
+  observe({ master }: Topology, observation: Observation): void {
+    if (observation.type === 'sentinel' && observation.view.state === 'connected') {
+      this.#checkPermissions(observation.sentinel);
+      if (!this.#outageMonitor) this.#restore([observation.sentinel]);
     }
-    const vigil = this.#vigil;
-    if (vigil && (vigil.isOver || !master || !sameAddress(master, vigil.master))) {
+    const monitor = this.#outageMonitor;
+    if (monitor && (monitor.isOver || !master || !sameAddress(master, monitor.master))) {
       this.#end();
       this.#restore(this.#context.sentinels().keys());
     }
-    if (!master || seen.type !== 'role' || !sameAddress(seen.address, master)) return;
-    if (seen.role.kind === 'unreachable')
-      this.#vigil ??= new Vigil(master, this.#context, this.#patience, seen.role.error);
+    if (!master || observation.type !== 'role' || !sameAddress(observation.address, master)) return;
+    if (observation.role.kind === 'unreachable')
+      this.#outageMonitor ??= new OutageMonitor(
+        master,
+        this.#context,
+        this.#downAfterOverride,
+        observation.role.error,
+      );
   }
 
   /** Reports a missing right now, and not only when the master is gone. */
-  #checkRights(sentinel: string): void {
-    this.#context.request(sentinel, harmlessOrders()).catch((error: unknown) => {
+  #checkPermissions(sentinel: string): void {
+    this.#context.request(sentinel, permissionProbes()).catch((error: unknown) => {
       if (isSwitchmasterError(error) && error.code === 'AUTH_REFUSED') this.#context.fail(error);
     });
   }
 
   /** Another guard may have been killed during a failover. */
   #restore(sentinels: Iterable<string>): void {
-    if (!this.#context.settings.dryRun) this.#patience.restore(sentinels);
+    if (!this.#context.settings.dryRun) this.#downAfterOverride.restore(sentinels);
   }
 
   close(): void {
     this.#end();
-    this.#patience.close();
+    this.#downAfterOverride.close();
   }
 
   #end(): void {
-    this.#vigil?.close();
-    this.#vigil = undefined;
+    this.#outageMonitor?.close();
+    this.#outageMonitor = undefined;
   }
 }

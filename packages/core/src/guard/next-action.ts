@@ -1,13 +1,12 @@
 import { sameAddress } from '../address.ts';
-import type { SentinelViews } from '../judgement/consensus.ts';
-import { abstention } from './abstention.ts';
-import { misjudgement } from './misjudgement.ts';
-import { leave, type Decision } from './decision.ts';
+import type { SentinelViews } from '../topology/consensus.ts';
+import { findBlocker } from './blockers.ts';
+import { checkReplicaChoice } from './replica-choice.ts';
+import { leave, type Decision, type GuardSettings } from './types.ts';
 import { election } from './election.ts';
-import { missingProof, isFresh, neededFor, testimonies } from './proof.ts';
-import type { GuardSettings } from './options.ts';
+import { unmetPrecondition, isFresh, votesNeeded, freshReports } from './preconditions.ts';
 import type { Outage } from './outage.ts';
-import { nominee } from './nominee.ts';
+import { chooseLeader } from './leader-choice.ts';
 
 /** What to do about a master that does not answer. The first rule that gives a decision counts. */
 export function nextAction(
@@ -16,21 +15,21 @@ export function nextAction(
   settings: GuardSettings,
   now: number,
 ): Decision {
-  const needed = neededFor(outage, sentinels);
+  const needed = votesNeeded(outage, sentinels);
   return (
-    underWay(outage, now) ??
-    abstention(outage, now) ??
-    missingProof(outage, needed, settings, now) ??
+    failoverInProgress(outage, now) ??
+    findBlocker(outage, now) ??
+    unmetPrecondition(outage, needed, settings, now) ??
     failover(outage, sentinels, needed, settings, now)
   );
 }
 
-function underWay(outage: Outage, now: number): Decision | undefined {
+function failoverInProgress(outage: Outage, now: number): Decision | undefined {
   const answers = [...outage.sentinels.values()]
     .map(({ answer }) => answer)
     .filter((answer) => isFresh(answer, now));
   if (answers.some((answer) => answer.isFailingOver)) return leave('failover');
-  const epoch = Math.max(0, ...testimonies(outage, now).map(([, { answer }]) => answer.configEpoch));
+  const epoch = Math.max(0, ...freshReports(outage, now).map(([, { answer }]) => answer.configEpoch));
   const isReplaced = answers.some(
     ({ master, configEpoch }) => master && !sameAddress(master, outage.master) && configEpoch >= epoch,
   );
@@ -45,10 +44,21 @@ function failover(
   settings: GuardSettings,
   now: number,
 ): Decision {
-  const next = nominee(outage, sentinels, now);
+  const next = chooseLeader(outage, sentinels, now);
   if ('do' in next) return next;
   const answer = outage.sentinels.get(next.key)?.answer;
-  const wrong = answer && misjudgement(outage, answer, now);
+  const wrong = answer && checkReplicaChoice(outage, answer, now);
   if (wrong) return wrong;
   return settings.dryRun ? leave('dry-run') : election(outage, next, needed, now);
+}
+
+const fastPollMs = 50;
+const slowPollMs = 250;
+/** An outage that lasts longer is looked at less often. */
+const fastPollForMs = 5000;
+
+/** When to ask all servers again. A decision that waits for a moment needs answers from right after that moment. */
+export function nextPollAt({ since }: Outage, decision: Decision | undefined, now: number): number {
+  const latest = now + (now - since < fastPollForMs ? fastPollMs : slowPollMs);
+  return decision?.do === 'wait' && decision.until > now ? Math.min(latest, decision.until) : latest;
 }

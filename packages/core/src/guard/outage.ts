@@ -1,5 +1,5 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import type { ReplicaAnswer, SentinelAnswer, Sign, Vote } from './inquiry.ts';
+import type { ReplicaState, SentinelState, Liveness, Vote } from './queries.ts';
 
 /** A time during which the answers did not change. */
 export interface Span {
@@ -7,10 +7,10 @@ export interface Span {
   readonly until: number;
 }
 
-export interface Testimony {
-  readonly answer: SentinelAnswer;
+export interface SentinelReport {
+  readonly answer: SentinelState;
   /** The time without a link to the master. */
-  readonly cut: Span | undefined;
+  readonly linkDown: Span | undefined;
   /** The epoch of the sentinel's last vote when the guard first asked. */
   readonly votedBefore: number;
 }
@@ -38,17 +38,17 @@ export interface Outage {
   /** The time during which the master refused connections: its host is up, and its process is not. */
   readonly refused: Span | undefined;
   /** All maps here are keyed by `addressKey()`. */
-  readonly sentinels: ReadonlyMap<string, Testimony>;
-  readonly replicas: ReadonlyMap<string, ReplicaAnswer>;
+  readonly sentinels: ReadonlyMap<string, SentinelReport>;
+  readonly replicas: ReadonlyMap<string, ReplicaState>;
   readonly ballot: Ballot | undefined;
   /** The sentinels that were told to fail over, and when each has answered. */
-  readonly orders: ReadonlyMap<string, number | undefined>;
+  readonly failoverRequests: ReadonlyMap<string, number | undefined>;
 }
 
-export type Sight =
-  | { readonly type: 'master'; readonly answer: Sign; readonly askedAt: number }
-  | { readonly type: 'sentinel'; readonly sentinel: string; readonly answer: SentinelAnswer }
-  | { readonly type: 'replica'; readonly address: NodeAddress; readonly answer: ReplicaAnswer }
+export type OutageObservation =
+  | { readonly type: 'master'; readonly answer: Liveness; readonly askedAt: number }
+  | { readonly type: 'sentinel'; readonly sentinel: string; readonly answer: SentinelState }
+  | { readonly type: 'replica'; readonly address: NodeAddress; readonly answer: ReplicaState }
   | { readonly type: 'ballot'; readonly id: string; readonly epoch: number; readonly asked: number }
   | {
       readonly type: 'vote';
@@ -69,40 +69,48 @@ export function startOutage(master: NodeAddress, now: number): Outage {
     ballot: undefined,
     sentinels: new Map(),
     replicas: new Map(),
-    orders: new Map(),
+    failoverRequests: new Map(),
   };
 }
 
-export function withSight(outage: Outage, seen: Sight, now: number): Outage {
-  switch (seen.type) {
+export function applyObservation(outage: Outage, observation: OutageObservation, now: number): Outage {
+  switch (observation.type) {
     case 'tick':
       return outage;
     case 'master': {
       const refused =
-        seen.answer === 'refused' ? { since: outage.refused?.since ?? now, until: seen.askedAt } : undefined;
-      return { ...outage, isProbed: true, refused, isOver: seen.answer === 'answers' };
+        observation.answer === 'refused'
+          ? { since: outage.refused?.since ?? now, until: observation.askedAt }
+          : undefined;
+      return { ...outage, isProbed: true, refused, isOver: observation.answer === 'answers' };
     }
     case 'sentinel': {
-      const testimony = hear(outage.sentinels.get(seen.sentinel), seen.answer);
-      return { ...outage, sentinels: new Map(outage.sentinels).set(seen.sentinel, testimony) };
+      const report = updateReport(outage.sentinels.get(observation.sentinel), observation.answer);
+      return { ...outage, sentinels: new Map(outage.sentinels).set(observation.sentinel, report) };
     }
     case 'replica':
-      return { ...outage, replicas: new Map(outage.replicas).set(addressKey(seen.address), seen.answer) };
+      return {
+        ...outage,
+        replicas: new Map(outage.replicas).set(addressKey(observation.address), observation.answer),
+      };
     case 'ballot': {
-      const { id, epoch, asked } = seen;
+      const { id, epoch, asked } = observation;
       const before = outage.ballot?.epoch ?? epoch - 1;
       return { ...outage, ballot: { id, epoch, before, asked, at: now, votes: new Map() } };
     }
     case 'vote': {
       const { ballot } = outage;
-      if (ballot?.epoch !== seen.epoch) return outage;
-      const votes = new Map(ballot.votes).set(seen.sentinel, seen.vote);
+      if (ballot?.epoch !== observation.epoch) return outage;
+      const votes = new Map(ballot.votes).set(observation.sentinel, observation.vote);
       return { ...outage, ballot: { ...ballot, votes } };
     }
     case 'ordered':
-      return { ...outage, orders: new Map(outage.orders).set(seen.sentinel, undefined) };
+      return {
+        ...outage,
+        failoverRequests: new Map(outage.failoverRequests).set(observation.sentinel, undefined),
+      };
     case 'obeyed':
-      return { ...outage, orders: new Map(outage.orders).set(seen.sentinel, now) };
+      return { ...outage, failoverRequests: new Map(outage.failoverRequests).set(observation.sentinel, now) };
   }
 }
 
@@ -110,12 +118,12 @@ export function withSight(outage: Outage, seen: Sight, now: number): Outage {
  * A sentinel dials a lost master each second, and reports a link until the attempt fails. So a sentinel counts as cut
  * off until the master has answered it again.
  */
-function hear(before: Testimony | undefined, answer: SentinelAnswer): Testimony {
-  const since = before?.cut?.since;
-  const isCut = !answer.hasLink || (since !== undefined && answer.silentMs >= answer.at - since);
+function updateReport(before: SentinelReport | undefined, answer: SentinelState): SentinelReport {
+  const since = before?.linkDown?.since;
+  const isLinkDown = !answer.hasLink || (since !== undefined && answer.silentMs >= answer.at - since);
   return {
     answer,
-    cut: isCut ? { since: since ?? answer.at, until: answer.askedAt } : undefined,
+    linkDown: isLinkDown ? { since: since ?? answer.at, until: answer.askedAt } : undefined,
     votedBefore: before?.votedBefore ?? answer.vote?.epoch ?? 0,
   };
 }

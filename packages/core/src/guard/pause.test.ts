@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pauseIn, withPause } from './pause.ts';
+import { decodePause, encodePause } from './pause.ts';
 
 test.each([
   [5000, 30, 1_800_500],
@@ -7,8 +7,8 @@ test.each([
   [200, 1440, 86_400_020],
   [99_990, 60, 3_609_999],
 ])('a pause keeps the %i ms that were there before', (downAfterMs, minutes, value) => {
-  expect(withPause(downAfterMs, minutes)).toBe(value);
-  expect(pauseIn(value)).toEqual({ lengthMs: minutes * 60_000, downAfterMs });
+  expect(encodePause(downAfterMs, minutes)).toBe(value);
+  expect(decodePause(value)).toEqual({ lengthMs: minutes * 60_000, downAfterMs });
 });
 
 test.each([
@@ -16,9 +16,9 @@ test.each([
   [100_000, 30],
   [5000, 9],
 ])('%i ms do not fit into a pause of %i minutes', (downAfterMs, minutes) => {
-  expect(withPause(downAfterMs, minutes)).toBeUndefined();
+  expect(encodePause(downAfterMs, minutes)).toBeUndefined();
 });
 
 test.each([
   200, 5000, 30_000, 60_000, 65_000, 600_000, 1_000_000, 1_800_000, 3_600_000, 10_000_000, 86_400_000,
-])('somebody may have chosen %i', (downAfterMs) => expect(pauseIn(downAfterMs)).toBeUndefined());
+])('somebody may have chosen %i', (downAfterMs) => expect(decodePause(downAfterMs)).toBeUndefined());

@@ -2,21 +2,20 @@ import { isSwitchmasterError } from '../errors.ts';
 import { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
-import type { Sign } from './inquiry.ts';
-import { isRefused } from './refused.ts';
+import { isConnectionRefused, type Liveness } from './queries.ts';
 
 /** Tries a fresh connection without credentials: even `NOAUTH` shows that the master is alive. */
-export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<Sign> {
+export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<Liveness> {
   let connection: Connection | undefined;
   try {
     connection = await Connection.open({ ...endpoint, credentials: {} }, signal);
     await connection.request('PING');
     return 'answers';
   } catch (error) {
-    if (isRefused(error)) return 'refused';
-    const spoke =
+    if (isConnectionRefused(error)) return 'refused';
+    const replied =
       error instanceof ReplyError || (isSwitchmasterError(error) && error.code === 'PROTOCOL_ERROR');
-    return spoke ? 'answers' : 'silent';
+    return replied ? 'answers' : 'silent';
   } finally {
     connection?.destroy();
   }

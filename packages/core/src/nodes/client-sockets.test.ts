@@ -25,7 +25,7 @@ describe('the lines to a node one of which proved dead', () => {
     sockets.add(silent);
     sockets.add(busy);
     sockets.add(elsewhere);
-    sockets.cutSilent(A, 10);
+    sockets.destroyIdle(A, 10);
     expect(silent.destroyed).toBe(false);
     busy.hear(5);
     await vi.waitFor(() => expect(silent.destroyed).toBe(true));
@@ -37,8 +37,8 @@ describe('the lines to a node one of which proved dead', () => {
     const [one, other] = [socketTo(A), socketTo(B)];
     sockets.add(one);
     sockets.add(other);
-    sockets.cutSilent(A, 10);
-    sockets.cutSilent(B, 10);
+    sockets.destroyIdle(A, 10);
+    sockets.destroyIdle(B, 10);
     await vi.waitFor(() => expect([one.destroyed, other.destroyed]).toEqual([true, true]));
   });
 
@@ -47,8 +47,8 @@ describe('the lines to a node one of which proved dead', () => {
     const [one, later] = [socketTo(A), socketTo(A)];
     closed.add(one);
     open.add(later);
-    closed.cutSilent(A, 10);
-    open.cutSilent(A, 10);
+    closed.destroyIdle(A, 10);
+    open.destroyIdle(A, 10);
     closed.close();
     await vi.waitFor(() => expect(later.destroyed).toBe(true));
     expect(one.destroyed).toBe(false);

@@ -13,7 +13,7 @@ export class ClientSockets {
   /** One listener for all sockets, to save memory. Node.js calls it with the socket as `this`. */
   readonly #forget: (this: Socket) => void;
   /** The planned checks, by address of the node. */
-  readonly #looks = new Map<string, () => void>();
+  readonly #idleChecks = new Map<string, () => void>();
 
   constructor() {
     const open = this.#open;
@@ -31,43 +31,43 @@ export class ClientSockets {
    * The resolver's own connection to this node is dead, though the node answers. Clients' sockets that receive nothing
    * for another `silentMs` are dead as well: they are destroyed, so that the clients dial again.
    */
-  cutSilent(address: NodeAddress, silentMs: number): void {
+  destroyIdle(address: NodeAddress, idleMs: number): void {
     const key = addressKey(address);
-    const heard = [...this.#open].flatMap((socket) => {
-      const leadsTo = addressOf(socket);
-      return leadsTo && sameAddress(leadsTo, address) ? [{ socket, bytesRead: socket.bytesRead }] : [];
+    const candidates = [...this.#open].flatMap((socket) => {
+      const peer = addressOf(socket);
+      return peer && sameAddress(peer, address) ? [{ socket, bytesRead: socket.bytesRead }] : [];
     });
-    this.#looks.get(key)?.();
-    const look = after(silentMs, () => {
-      this.#looks.delete(key);
-      for (const { socket, bytesRead } of heard) {
-        if (socket.bytesRead === bytesRead) socket.destroy(deadConnection(address));
+    this.#idleChecks.get(key)?.();
+    const cancel = after(idleMs, () => {
+      this.#idleChecks.delete(key);
+      for (const { socket, bytesRead } of candidates) {
+        if (socket.bytesRead === bytesRead) socket.destroy(deadConnectionError(address));
       }
     });
-    this.#looks.set(key, look);
+    this.#idleChecks.set(key, cancel);
   }
 
   /** Another node listens at this address now, and all open sockets lead to the old one. */
-  cut(address: NodeAddress): void {
+  destroyAll(address: NodeAddress): void {
     for (const socket of [...this.#open]) {
-      const leadsTo = addressOf(socket);
-      if (leadsTo && sameAddress(leadsTo, address)) socket.destroy(leftBehind(address));
+      const peer = addressOf(socket);
+      if (peer && sameAddress(peer, address)) socket.destroy(addressReusedError(address));
     }
   }
 
   /** The sockets stay open: they belong to the clients. */
   close(): void {
-    for (const cancel of this.#looks.values()) cancel();
-    this.#looks.clear();
+    for (const cancel of this.#idleChecks.values()) cancel();
+    this.#idleChecks.clear();
   }
 }
 
-function deadConnection(address: NodeAddress): SwitchmasterError {
-  const what = `the connection to ${formatAddress(address)} is dead: the node answers others, and nothing came here`;
-  return new SwitchmasterError('MASTER_UNREACHABLE', what);
+function deadConnectionError(address: NodeAddress): SwitchmasterError {
+  const message = `the connection to ${formatAddress(address)} is dead: the node answers others, and nothing came here`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message);
 }
 
-function leftBehind(address: NodeAddress): SwitchmasterError {
-  const what = `${formatAddress(address)} leads to another node now; this connection is with one that is a replica`;
-  return new SwitchmasterError('ROLE_MISMATCH', what);
+function addressReusedError(address: NodeAddress): SwitchmasterError {
+  const message = `${formatAddress(address)} leads to another node now; this connection is with one that is a replica`;
+  return new SwitchmasterError('ROLE_MISMATCH', message);
 }

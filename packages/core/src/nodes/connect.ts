@@ -1,13 +1,19 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
-import { after, pause, stayAwake } from '../clock.ts';
-import { isPassing, type SwitchmasterError } from '../errors.ts';
-import { linkSignals, throwIfAborted } from '../waiting.ts';
+import { after, sleep, keepProcessAlive } from '../clock.ts';
+import { isTransient, type SwitchmasterError } from '../errors.ts';
+import { linkSignals, throwIfAborted } from '../waiters.ts';
 import { backoff } from '../wire/backoff.ts';
 import { markAddress } from '../wire/socket-address.ts';
-import { findPlaceToRead } from './find-place-to-read.ts';
-import type { Preference } from './preference.ts';
-import { reachMaster, type ConnectRole, type Found, type Missed, type Source } from './source.ts';
+import { selectReadNode } from './select-read-node.ts';
+import type { ReplicaSelector } from './replica-selector.ts';
+import {
+  dialMaster,
+  type ConnectRole,
+  type DialSuccess,
+  type DialFailure,
+  type DialContext,
+} from './dial-context.ts';
 
 /** For clients that count their attempts: `connect()` fails when a plain client's attempt would fail. */
 export interface Attempt {
@@ -18,92 +24,100 @@ export interface Attempt {
 }
 
 /** Which node to connect to. */
-export interface Wanted {
+export interface DialRequest {
   readonly role: ConnectRole;
   /** Chooses among the replicas. */
-  readonly prefer?: Preference | undefined;
+  readonly prefer?: ReplicaSelector | undefined;
   readonly attempt?: Attempt | undefined;
 }
 
 /** Dials until a node with the right role answers; see {@link Resolver.connect}. */
 export async function connect(
-  source: Source,
-  wanted: Wanted,
+  context: DialContext,
+  request: DialRequest,
   userSignal: AbortSignal | undefined,
 ): Promise<Socket> {
-  const { signal, unlink } = linkSignals(userSignal, source.closing);
-  const letSleep = stayAwake();
+  const { signal, unlink } = linkSignals(userSignal, context.closing);
+  const releaseProcess = keepProcessAlive();
   try {
-    const found = wanted.attempt
-      ? await attempt(source, wanted, wanted.attempt, signal)
-      : await untilFound(source, wanted, signal);
-    const socket = markAddress(found.connection.detach(), found.address);
-    source.handOut(socket, wanted.role);
+    const result = request.attempt
+      ? await attempt(context, request, request.attempt, signal)
+      : await dialWithRetries(context, request, signal);
+    const socket = markAddress(result.connection.detach(), result.address);
+    context.trackSocket(socket, request.role);
     return socket;
   } finally {
-    letSleep();
+    releaseProcess();
     unlink();
   }
 }
 
 /** Dials the named node without waiting for a confirmation. The timeout runs only while the node is silent. */
 async function attempt(
-  source: Source,
-  wanted: Wanted,
+  context: DialContext,
+  request: DialRequest,
   { silentMs, waits }: Attempt,
   userSignal: AbortSignal,
-): Promise<Found> {
-  const silence = new AbortController();
-  const late = (): void => silence.abort(new DOMException('it gave no answer in time', 'TimeoutError'));
-  const { signal, unlink } = linkSignals(userSignal, silence.signal);
-  let stopClock: (() => void) | undefined;
-  let told: string | undefined;
-  const look = (): NodeAddress | undefined => {
-    const why = source.whyNoneNamed();
-    if (why && why.message !== told) waits?.(why);
-    told = why?.message;
-    const node = source.nodeToTry();
-    if (node && !why && silentMs) stopClock ??= after(silentMs, late);
+): Promise<DialSuccess> {
+  const timeout = new AbortController();
+  const onTimeout = (): void => timeout.abort(new DOMException('it gave no answer in time', 'TimeoutError'));
+  const { signal, unlink } = linkSignals(userSignal, timeout.signal);
+  let cancelTimeout: (() => void) | undefined;
+  let lastMessage: string | undefined;
+  const checkTarget = (): NodeAddress | undefined => {
+    const why = context.noMasterError();
+    if (why && why.message !== lastMessage) waits?.(why);
+    lastMessage = why?.message;
+    const node = context.nodeToTry();
+    if (node && !why && silentMs) cancelTimeout ??= after(silentMs, onTimeout);
     else {
-      stopClock?.();
-      stopClock = undefined;
+      cancelTimeout?.();
+      cancelTimeout = undefined;
     }
     return node;
   };
-  const watched: Source = {
-    ...source,
-    master: () => source.wait(look, signal),
-    placesToRead: () => {
-      look();
-      return source.placesToRead();
+  const attemptContext: DialContext = {
+    ...context,
+    master: () => context.wait(checkTarget, signal),
+    readCandidates: () => {
+      checkTarget();
+      return context.readCandidates();
     },
   };
   try {
-    return await untilFound(watched, wanted, signal);
+    return await dialWithRetries(attemptContext, request, signal);
   } finally {
-    stopClock?.();
+    cancelTimeout?.();
     unlink();
   }
 }
 
-async function untilFound(source: Source, wanted: Wanted, signal: AbortSignal): Promise<Found> {
+async function dialWithRetries(
+  context: DialContext,
+  request: DialRequest,
+  signal: AbortSignal,
+): Promise<DialSuccess> {
   let failure: SwitchmasterError | undefined;
-  const diagnose = (): SwitchmasterError => failure ?? source.diagnose();
+  const diagnose = (): SwitchmasterError => failure ?? context.diagnose();
   for (let delay = backoff({ initialMs: 10, maxMs: 500 }); ; delay = delay.next()) {
     throwIfAborted(signal, diagnose);
-    const found = await find(source, wanted, signal);
-    if (found.connection) return found;
+    const result = await dialOnce(context, request, signal);
+    if (result.connection) return result;
     throwIfAborted(signal, diagnose);
-    failure = found.error;
-    const node = wanted.attempt && failure && !isPassing(failure) && source.nodeToTry();
+    failure = result.error;
+    const node = request.attempt && failure && !isTransient(failure) && context.nodeToTry();
     // While no sentinel names a node, a plain client would go on trying.
-    if (node && failure && !source.whyNoneNamed()) throw source.explain(node, failure);
-    await pause(delay.delayMs, signal);
+    if (node && failure && !context.noMasterError()) throw context.explain(node, failure);
+    await sleep(delay.delayMs, signal);
   }
 }
 
-async function find(source: Source, { role, prefer }: Wanted, signal: AbortSignal): Promise<Found | Missed> {
+async function dialOnce(
+  context: DialContext,
+  { role, prefer }: DialRequest,
+  signal: AbortSignal,
+): Promise<DialSuccess | DialFailure> {
   return role === 'master'
-    ? await reachMaster(source, await source.master(signal), signal)
-    : await findPlaceToRead(source, prefer, signal);
+    ? await dialMaster(context, await context.master(signal), signal)
+    : await selectReadNode(context, prefer, signal);
 }

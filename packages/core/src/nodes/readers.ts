@@ -7,39 +7,39 @@ export class Readers {
   readonly #sockets = new Map<string, { readonly address: NodeAddress; count: number }>();
   readonly #onChange: (nodes: readonly NodeAddress[]) => void;
   /** One listener for all sockets, to save memory. Node.js calls it with the socket as `this`. */
-  readonly #left: (this: Socket) => void;
+  readonly #onClose: (this: Socket) => void;
 
   constructor(onChange: (nodes: readonly NodeAddress[]) => void) {
     this.#onChange = onChange;
-    const leave = (socket: Socket): void => this.#leave(socket);
-    this.#left = function left() {
-      leave(this);
+    const remove = (socket: Socket): void => this.#remove(socket);
+    this.#onClose = function onClose() {
+      remove(this);
     };
   }
 
   add(socket: Socket): void {
     const address = addressOf(socket);
     if (address === undefined) return;
-    socket.on('close', this.#left);
+    socket.on('close', this.#onClose);
     const known = this.#sockets.get(addressKey(address));
     if (known) known.count += 1;
     else {
       this.#sockets.set(addressKey(address), { address, count: 1 });
-      this.#tell();
+      this.#notify();
     }
   }
 
-  #leave(socket: Socket): void {
+  #remove(socket: Socket): void {
     const address = addressOf(socket);
     const known = address && this.#sockets.get(addressKey(address));
     if (known === undefined) return;
     known.count -= 1;
     if (known.count > 0) return;
     this.#sockets.delete(addressKey(known.address));
-    this.#tell();
+    this.#notify();
   }
 
-  #tell(): void {
+  #notify(): void {
     this.#onChange([...this.#sockets.values()].map(({ address }) => address));
   }
 }

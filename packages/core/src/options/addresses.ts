@@ -8,7 +8,7 @@ import {
   type ServerKind,
 } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { invalid, kindOf, show } from '../invalid.ts';
+import { invalid, kindOf, show } from '../validate.ts';
 import { isUrl, parseDeploymentUrl, splitAddresses, type DeploymentUrl } from './url.ts';
 
 /** Where a deployment is: the checked value of `sentinels`, `nodes` or `url`. */
@@ -20,11 +20,11 @@ export interface Location {
 }
 
 /** Reads addresses, texts of them or a URL. Without a URL, `kind` says which servers listen there. */
-export function checkLocation(given: unknown, option: string, kind: ServerKind): Location {
+export function parseLocation(value: unknown, option: string, kind: ServerKind): Location {
   // A URL may have been split at its commas.
-  const text = Array.isArray(given) && typeof given[0] === 'string' ? given.join(',') : given;
+  const text = Array.isArray(value) && typeof value[0] === 'string' ? value.join(',') : value;
   if (typeof text !== 'string' || !isUrl(text))
-    return { kind, addresses: checkAddresses(given, option, kind) };
+    return { kind, addresses: parseAddresses(value, option, kind) };
   const url = parseDeploymentUrl(text, option);
   return { kind: url.kind, addresses: url.addresses, url };
 }
@@ -34,8 +34,8 @@ export const expectedAddresses: Readonly<Record<ServerKind, string>> = {
   node: "one or more nodes' addresses, such as ['localhost:6379']",
 };
 
-function checkAddresses(given: unknown, option: string, kind: ServerKind): NodeAddress[] {
-  const list: unknown = typeof given === 'string' ? splitAddresses(given) : given;
+function parseAddresses(value: unknown, option: string, kind: ServerKind): NodeAddress[] {
+  const list: unknown = typeof value === 'string' ? splitAddresses(value) : value;
   // A trailing comma leaves an empty text, and a text in a list may have commas itself.
   const all = Array.isArray(list)
     ? list.flatMap((one: unknown) => (typeof one === 'string' ? one.split(/[\s,]*,[\s,]*/) : [one]))
@@ -43,24 +43,24 @@ function checkAddresses(given: unknown, option: string, kind: ServerKind): NodeA
   const addresses = all.filter((one) => typeof one !== 'string' || one.trim() !== '');
   if (addresses.length === 0)
     throw invalid(option, expectedAddresses[kind], Array.isArray(list) ? 'none' : show(list));
-  return addresses.map((one, index) => checkAddress(one, `${option}[${index}]`, kind));
+  return addresses.map((one, index) => parseAddressOption(one, `${option}[${index}]`, kind));
 }
 
-function checkAddress(address: unknown, option: string, kind: ServerKind = 'sentinel'): NodeAddress {
-  if (typeof address === 'string') return checkAddressText(address.trim(), option, defaultPorts[kind]);
-  const given = (address ?? {}) as { readonly host?: unknown; readonly port?: unknown };
-  const host = typeof given.host === 'string' ? given.host.trim().replace(/^\[(.*)\]$/, '$1') : given.host;
+function parseAddressOption(address: unknown, option: string, kind: ServerKind = 'sentinel'): NodeAddress {
+  if (typeof address === 'string') return parseAddressString(address.trim(), option, defaultPorts[kind]);
+  const value = (address ?? {}) as { readonly host?: unknown; readonly port?: unknown };
+  const host = typeof value.host === 'string' ? value.host.trim().replace(/^\[(.*)\]$/, '$1') : value.host;
   const port =
-    typeof given.port === 'string' && /^\s*\d+\s*$/.test(given.port) ? Number(given.port) : given.port;
+    typeof value.port === 'string' && /^\s*\d+\s*$/.test(value.port) ? Number(value.port) : value.port;
   if (typeof host !== 'string' || !isHost(host))
-    throw invalid(`${option}.host`, 'a host name or IP address', flawOf(host));
+    throw invalid(`${option}.host`, 'a host name or IP address', describeInvalidHost(host));
   if (typeof port !== 'number' || !isPort(port))
     throw invalid(`${option}.port`, 'a port from 1 to 65535', show(port));
   return Object.freeze({ host, port });
 }
 
 /** Describes a wrong host without its text, which may have a password. */
-function flawOf(host: unknown): string {
+function describeInvalidHost(host: unknown): string {
   if (!host) return show(host);
   if (typeof host !== 'string') return kindOf(host);
   if (isUrl(host)) return 'a URL; give it as `url`';
@@ -72,7 +72,7 @@ function flawOf(host: unknown): string {
 }
 
 /** Reads `'host'` or `'host:port'`. */
-export function checkAddressText(text: string, option: string, defaultPort: number): NodeAddress {
+export function parseAddressString(text: string, option: string, defaultPort: number): NodeAddress {
   try {
     return parseAddress(text, defaultPort);
   } catch (cause) {
@@ -82,21 +82,21 @@ export function checkAddressText(text: string, option: string, defaultPort: numb
 
 export type AddressMap = (address: NodeAddress) => NodeAddress;
 
-const same: AddressMap = (address) => address;
+const identity: AddressMap = (address) => address;
 /** Resolvers with the same function share what they know, so each function is wrapped only once. */
-const checkedMaps = new WeakMap<AddressMap, AddressMap>();
+const wrappedMaps = new WeakMap<AddressMap, AddressMap>();
 
-export function checkMap(map: AddressMap | undefined): AddressMap {
-  if (map === undefined) return same;
+export function parseAddressMap(map: AddressMap | undefined): AddressMap {
+  if (map === undefined) return identity;
   if (typeof map !== 'function') throw invalid('mapAddress', 'a function from address to address', show(map));
-  const checked: AddressMap = checkedMaps.get(map) ?? ((address) => checkMapped(map, address));
-  checkedMaps.set(map, checked);
+  const checked: AddressMap = wrappedMaps.get(map) ?? ((address) => mapAndValidate(map, address));
+  wrappedMaps.set(map, checked);
   return checked;
 }
 
-function checkMapped(map: AddressMap, address: NodeAddress): NodeAddress {
+function mapAndValidate(map: AddressMap, address: NodeAddress): NodeAddress {
   const call = `mapAddress(${formatAddress(address)})`;
-  return checkAddress(callMap(map, address, call), call);
+  return parseAddressOption(callMap(map, address, call), call);
 }
 
 function callMap(map: (address: NodeAddress) => unknown, { host, port }: NodeAddress, call: string): unknown {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { createResolver } from '../index.ts';
-import { connectRole } from './client.ts';
+import { parseRole } from './client.ts';
 
 test('a client that says nothing wants the master', () => {
-  expect([undefined, 'master', 'replica'].map(connectRole)).toEqual(['master', 'master', 'replica']);
+  expect([undefined, 'master', 'replica'].map(parseRole)).toEqual(['master', 'master', 'replica']);
 });
 
 test.each(['slave', 'Replica', 'replicas', '', null])('%o is no role, and gives no master', async (role) => {

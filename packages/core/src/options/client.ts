@@ -1,18 +1,18 @@
 import { SwitchmasterError } from '../errors.ts';
-import { count, duration, invalid, kindOf, knownKeys, oneOf } from '../invalid.ts';
-import type { Preference } from '../nodes/preference.ts';
-import type { ConnectRole } from '../nodes/source.ts';
+import { count, duration, invalid, kindOf, knownKeys, oneOf } from '../validate.ts';
+import type { ReplicaSelector } from '../nodes/replica-selector.ts';
+import type { ConnectRole } from '../nodes/dial-context.ts';
 
 /**
  * Which kind of node a client wants, the master by default.
  *
  * @throws SwitchmasterError `INVALID_OPTION` for any other word: a client that only reads must not get the master.
  */
-export function connectRole(role: unknown): 'master' | 'replica' {
+export function parseRole(role: unknown): 'master' | 'replica' {
   return oneOf(role, 'role', ['master', 'replica']);
 }
 
-export function checkPreference(prefer: Preference | undefined): Preference | undefined {
+export function parseReplicaSelector(prefer: ReplicaSelector | undefined): ReplicaSelector | undefined {
   if (prefer === undefined || typeof prefer === 'function') return prefer;
   throw invalid('prefer', 'a function, such as `leastLag`', kindOf(prefer));
 }
@@ -28,8 +28,8 @@ export interface DurableOptions {
 export type Durability = Required<{ readonly [Key in keyof DurableOptions]: number }>;
 
 /** @throws SwitchmasterError `INVALID_OPTION`. */
-export function checkDurable(durable: DurableOptions, role: ConnectRole): Durability {
-  expectMaster(role, 'durable');
+export function parseDurable(durable: DurableOptions, role: ConnectRole): Durability {
+  assertMasterRole(role, 'durable');
   knownKeys(durable, '`durable`', ['replicas', 'timeoutMs']);
   return {
     replicas: count(durable.replicas, 'durable.replicas', 1),
@@ -38,7 +38,7 @@ export function checkDurable(durable: DurableOptions, role: ConnectRole): Durabi
 }
 
 /** How a client that writes to the master reads from replicas. */
-export interface ReadsOptions {
+export interface ReadReplicasOptions {
   /** For how long after a write of its own a client reads from the master, in milliseconds. Default: 1000. */
   readonly afterWriteMs?: number | undefined;
 }
@@ -48,14 +48,14 @@ export interface ReadsOptions {
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
-export function checkReads(reads: ReadsOptions | true, role: ConnectRole): number {
-  expectMaster(role, 'readReplicas');
+export function parseReadReplicas(reads: ReadReplicasOptions | true, role: ConnectRole): number {
+  assertMasterRole(role, 'readReplicas');
   const options = reads === true ? {} : reads;
   knownKeys(options, '`readReplicas`', ['afterWriteMs']);
   return duration(options.afterWriteMs, 'readReplicas.afterWriteMs', 1000);
 }
 
-function expectMaster(role: ConnectRole, option: string): void {
+function assertMasterRole(role: ConnectRole, option: string): void {
   const message = `\`${option}\` is for the master: leave it out beside \`role\``;
   if (role === 'replica') throw new SwitchmasterError('INVALID_OPTION', message);
 }

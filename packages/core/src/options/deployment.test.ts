@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { isSwitchmasterError } from '../errors.ts';
 import { createSentinelSet, isSentinelSet } from '../index.ts';
-import type { ResolverOptions, SentinelSetOptions } from './contract.ts';
-import { checkResolverOptions, checkSetOptions } from './deployment.ts';
+import type { ResolverOptions, SentinelSetOptions } from './types.ts';
+import { parseResolverOptions, parseSetOptions } from './deployment.ts';
 
 const least = { name: 'mymaster', sentinels: ['s1'] };
 
 /** Takes what the types would refuse: not every caller has types. */
-const check = (options: object): ReturnType<typeof checkResolverOptions> =>
-  checkResolverOptions(options as ResolverOptions);
-const checkSet = (options: object): ReturnType<typeof checkSetOptions> =>
-  checkSetOptions(options as SentinelSetOptions);
+const check = (options: object): ReturnType<typeof parseResolverOptions> =>
+  parseResolverOptions(options as ResolverOptions);
+const checkSet = (options: object): ReturnType<typeof parseSetOptions> =>
+  parseSetOptions(options as SentinelSetOptions);
 
 function refusalOf(run: () => unknown): string {
   try {
@@ -28,7 +28,7 @@ it('a name may have the blanks and line ends of the text that it was read from',
 
 describe('defaults', () => {
   it('of a resolver', () => {
-    const { authority, mapAddress, ...options } = check(least);
+    const { source, mapAddress, ...options } = check(least);
     expect(options).toEqual({
       name: 'mymaster',
       node: { credentials: {}, tls: undefined, lookup: undefined },
@@ -45,7 +45,7 @@ describe('defaults', () => {
       },
     });
     expect(mapAddress({ host: 'r1', port: 6379 })).toEqual({ host: 'r1', port: 6379 });
-    expect(authority).toMatchObject({ kind: 'sentinel', pingIntervalMs: 500 });
+    expect(source).toMatchObject({ kind: 'sentinel', pingIntervalMs: 500 });
   });
 
   it('of a sentinel set', () => {
@@ -126,13 +126,13 @@ describe('sentinels may be given as', () => {
       ],
     ],
   ])('%s', (_, sentinels, expected) => {
-    expect(check({ name: 'mymaster', sentinels }).authority).toMatchObject({ addresses: expected });
+    expect(check({ name: 'mymaster', sentinels }).source).toMatchObject({ addresses: expected });
   });
 
   it('a set that is shared, also one of another copy of this package', async () => {
     await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
     expect(isSentinelSet(set)).toBe(true);
-    expect(check({ name: 'mymaster', sentinels: set }).authority).toBe(set);
+    expect(check({ name: 'mymaster', sentinels: set }).source).toBe(set);
     expect(isSentinelSet({ sentinels: [] })).toBe(false);
     expect(isSentinelSet(undefined)).toBe(false);
   });
@@ -153,7 +153,7 @@ describe('a deployment without Sentinel', () => {
   ])('is given as %o', (deployment, expected) => {
     expect(check(deployment as object)).toMatchObject({
       name: 'localhost:6379',
-      authority: { kind: 'node', ...expected },
+      source: { kind: 'node', ...expected },
     });
   });
 
@@ -232,7 +232,7 @@ describe('a URL', () => {
   it('says of TLS whether sentinels speak it, and not whether nodes do', () => {
     expect(check({ sentinels: 'rediss+sentinel://s1/mymaster' })).toMatchObject({
       node: { tls: undefined },
-      authority: { server: { tls: {} } },
+      source: { server: { tls: {} } },
     });
   });
 });
@@ -252,7 +252,7 @@ describe('a server is talked to', () => {
   ])('%s', (_, server, expected) => {
     const checked = check({ ...least, node: server, sentinel: server });
     expect(checked.node).toEqual(expected);
-    expect(checked.authority).toMatchObject({ server: expected });
+    expect(checked.source).toMatchObject({ server: expected });
   });
 });
 

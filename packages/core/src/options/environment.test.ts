@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { type EnvironmentKey, optionsFromEnv, variablesFor } from './environment.ts';
-import { checkResolverOptions } from './deployment.ts';
+import { type EnvironmentKey, optionsFromEnv, envVarNamesFor } from './environment.ts';
+import { parseResolverOptions } from './deployment.ts';
 
 const two = [
   { host: 's1', port: 26379 },
@@ -25,9 +25,9 @@ describe('optionsFromEnv()', () => {
     { REDIS_URL: 'redis+sentinel://s1,s2:5000', REDIS_SENTINEL_NAME: 'mymaster' },
     { SWITCHMASTER_SENTINELS: 's1,s2:5000', SWITCHMASTER_NAME: 'mymaster', REDIS_SENTINELS: 's3' },
   ])('%o', (env) => {
-    expect(checkResolverOptions(optionsFromEnv(env))).toMatchObject({
+    expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject({
       name: 'mymaster',
-      authority: { addresses: two },
+      source: { addresses: two },
     });
   });
 
@@ -51,8 +51,8 @@ describe('optionsFromEnv()', () => {
     { REDIS_HOST: 'localhost:6379' },
     { REDIS_HOST: 'localhost', REDIS_PORT: 'tcp://10.0.0.1:6379' },
   ])('is the plain node of %o, where no sentinels are named', (env) => {
-    expect(checkResolverOptions(optionsFromEnv(env))).toMatchObject({
-      authority: { kind: 'node', addresses: [{ host: 'localhost', port: 6379 }] },
+    expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject({
+      source: { kind: 'node', addresses: [{ host: 'localhost', port: 6379 }] },
     });
   });
 
@@ -76,7 +76,7 @@ describe('optionsFromEnv()', () => {
   });
 
   it('takes the port, the database and TLS that other programs have variables for', () => {
-    const checked = checkResolverOptions(
+    const checked = parseResolverOptions(
       optionsFromEnv({
         REDIS_SENTINEL_HOST: 's1,s2:5000,::1',
         REDIS_SENTINEL_PORT: 'tcp://10.0.0.1:26380',
@@ -86,7 +86,7 @@ describe('optionsFromEnv()', () => {
       }),
     );
     expect(checked).toMatchObject({
-      authority: {
+      source: {
         addresses: [
           { host: 's1', port: 26_380 },
           { host: 's2', port: 5000 },
@@ -101,7 +101,7 @@ describe('optionsFromEnv()', () => {
 
   it('prefers the database of a URL', () => {
     const databaseOf = (url: string): unknown =>
-      checkResolverOptions(optionsFromEnv({ REDIS_URL: url, REDIS_DB: '2' })).database;
+      parseResolverOptions(optionsFromEnv({ REDIS_URL: url, REDIS_DB: '2' })).database;
     expect(databaseOf('redis+sentinel://s1/mymaster/3')).toBe(3);
     expect(databaseOf('redis+sentinel://s1/mymaster')).toBe(2);
     expect(databaseOf('redis://localhost')).toBe(2);
@@ -112,7 +112,7 @@ describe('optionsFromEnv()', () => {
     'redis-sentinel://s1?sentinelMasterId=m',
     'redis+sentinel://:a?b#c@s1/m',
   ])('adds REDIS_DB to %s', (REDIS_URL) => {
-    const checked = checkResolverOptions(optionsFromEnv({ REDIS_URL, REDIS_DB: '2' }));
+    const checked = parseResolverOptions(optionsFromEnv({ REDIS_URL, REDIS_DB: '2' }));
     expect(checked).toMatchObject({ name: 'm', database: 2 });
   });
 
@@ -158,7 +158,7 @@ describe('optionsFromEnv()', () => {
       ([, name]) => name,
     );
     const certificates = /_(CA|CERT|KEY|SERVERNAME)$/;
-    const read = keys.flatMap((key) => variablesFor(key)).filter((name) => !certificates.test(name));
+    const read = keys.flatMap((key) => envVarNamesFor(key)).filter((name) => !certificates.test(name));
     expect(new Set(named.filter((name = '') => !certificates.test(name)))).toEqual(new Set(read));
   });
 });

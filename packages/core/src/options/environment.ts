@@ -1,8 +1,8 @@
 import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { invalid, show } from '../invalid.ts';
-import { checkAddressText, checkLocation, type Location } from './addresses.ts';
-import type { ResolverOptions } from './contract.ts';
+import { invalid, show } from '../validate.ts';
+import { parseAddressString, parseLocation, type Location } from './addresses.ts';
+import type { ResolverOptions } from './types.ts';
 import type { ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
 import { isUrl, splitAddresses } from './url.ts';
@@ -35,7 +35,7 @@ export type EnvironmentKey =
   | `${ServerKind}.${keyof ServerEnvironment}`;
 
 /** The variables of other programs. Ours are `SWITCHMASTER_` and the name of the setting. */
-const common: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
+const commonVariables: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
   name: ['REDIS_SENTINEL_MASTER_NAME', 'REDIS_SENTINEL_NAME', 'REDIS_SENTINEL_MASTER', 'REDIS_MASTER_NAME'],
   url: ['REDIS_URL'],
   sentinels: [
@@ -59,12 +59,12 @@ const common: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
 };
 
 /** The variables for a setting. The first one that is set counts. */
-export function variablesFor(key: EnvironmentKey): readonly string[] {
-  const words = key === 'sentinels' ? 'sentinel' : key.replace('.', '_');
-  const own = `SWITCHMASTER_${words.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}`;
+export function envVarNamesFor(key: EnvironmentKey): readonly string[] {
+  const suffix = key === 'sentinels' ? 'sentinel' : key.replace('.', '_');
+  const own = `SWITCHMASTER_${suffix.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}`;
   return key === 'host' || key === 'port' || key === 'sentinelPort'
-    ? (common[key] ?? [])
-    : [own, ...(common[key] ?? [])];
+    ? (commonVariables[key] ?? [])
+    : [own, ...(commonVariables[key] ?? [])];
 }
 
 /**
@@ -75,8 +75,8 @@ export function variablesFor(key: EnvironmentKey): readonly string[] {
  */
 export function settingsFromEnv(env: Environment = process.env): DeploymentEnvironment {
   return {
-    ...given({
-      name: read(env, 'name', tidy),
+    ...omitUndefined({
+      name: read(env, 'name', trim),
       ...locationInEnv(env),
       database: read(env, 'database', toDatabase),
       mapAddress: read(env, 'mapAddress', setting.mappings),
@@ -100,11 +100,11 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
 export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
   const { name, url, sentinels = url, database, mapAddress, timeoutMs, ...servers } = settingsFromEnv(env);
   if (sentinels === undefined) {
-    const cure = 'set REDIS_SENTINELS to their addresses, such as s1:26379,s2:26379, or REDIS_URL';
-    throw new SwitchmasterError('INVALID_OPTION', `the environment names no sentinels: ${cure}`);
+    const hint = 'set REDIS_SENTINELS to their addresses, such as s1:26379,s2:26379, or REDIS_URL';
+    throw new SwitchmasterError('INVALID_OPTION', `the environment names no sentinels: ${hint}`);
   }
   const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
-  const location = checkLocation(sentinels, variable ?? 'REDIS_HOST', 'sentinel');
+  const location = parseLocation(sentinels, variable ?? 'REDIS_HOST', 'sentinel');
   return {
     sentinels: database === undefined ? sentinels : withDatabase(sentinels, location, database),
     name: location.url?.name ?? name,
@@ -116,13 +116,13 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
 }
 
 function variableIn(env: Environment, key: EnvironmentKey): string | undefined {
-  return variablesFor(key).find((name) => env[name]?.trim());
+  return envVarNamesFor(key).find((name) => env[name]?.trim());
 }
 
 /** A URL of sentinels goes before the URL of a plain node. */
 function urlVariableIn(env: Environment): string | undefined {
   const hasSentinels = (name: string): boolean => /^\s*(redis|valkey)s?[+-]sentinel:/i.test(env[name] ?? '');
-  return variablesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
+  return envVarNamesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
 }
 
 function read<T>(
@@ -138,24 +138,24 @@ function read<T>(
 function locationInEnv(env: Environment): Pick<DeploymentEnvironment, 'url' | 'sentinels'> {
   const port = read(env, 'sentinelPort', toPort);
   const sentinels = read(env, 'sentinels', (text, name) => {
-    if (port === undefined || isUrl(text)) return tidy(text);
-    const addresses = splitAddresses(text).map((one) => checkAddressText(one, name, port));
+    if (port === undefined || isUrl(text)) return trim(text);
+    const addresses = splitAddresses(text).map((one) => parseAddressString(one, name, port));
     return addresses.map(formatAddress).join(',');
   });
   if (sentinels !== undefined) return { sentinels };
   const urlVariable = urlVariableIn(env);
-  if (urlVariable !== undefined) return { url: tidy(env[urlVariable] ?? '') };
+  if (urlVariable !== undefined) return { url: trim(env[urlVariable] ?? '') };
   const host = read(env, 'host', (text, name) =>
-    checkAddressText(tidy(text), name, read(env, 'port', toPort) ?? defaultPorts.node),
+    parseAddressString(trim(text), name, read(env, 'port', toPort) ?? defaultPorts.node),
   );
   return host ? { url: `redis://${formatAddress(host)}` } : {};
 }
 
 function serverIn(env: Environment, kind: ServerKind): ServerEnvironment {
   const texts = setting.serverTexts.map(
-    (key) => [key, read(env, `${kind}.${key}`, key === 'password' ? line : tidy)] as const,
+    (key) => [key, read(env, `${kind}.${key}`, key === 'password' ? firstLine : trim)] as const,
   );
-  return given({ ...Object.fromEntries(texts), tls: read(env, `${kind}.tls`, toSwitch) });
+  return omitUndefined({ ...Object.fromEntries(texts), tls: read(env, `${kind}.tls`, toBoolean) });
 }
 
 /** Only a URL can name a database. The URL's own database stays. */
@@ -168,29 +168,31 @@ function withDatabase(text: string, { addresses, url }: Location, database: numb
 }
 
 function serverOptions(server: ServerEnvironment, kind: ServerKind): ServerOptions | undefined {
-  const nameOf = (key: keyof ServerEnvironment): string => variablesFor(`${kind}.${key}`)[0] ?? key;
+  const nameOf = (key: keyof ServerEnvironment): string => envVarNamesFor(`${kind}.${key}`)[0] ?? key;
   const { username, passwordFile } = server;
-  const password = passwordFile ? line(setting.file(passwordFile, nameOf('passwordFile'))) : server.password;
+  const password = passwordFile
+    ? firstLine(setting.file(passwordFile, nameOf('passwordFile')))
+    : server.password;
   const tls = setting.tls(server, nameOf);
   // A user without a password is left out: the password's variable was probably emptied.
   if (password === undefined) return tls ? { tls } : undefined;
   return { username, password, ...(tls && { tls }) };
 }
 
-function given<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+function omitUndefined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as {
     [K in keyof T]?: Exclude<T[K], undefined>;
   };
 }
 
-const tidy = (text: string): string => text.trim();
+const trim = (text: string): string => text.trim();
 
 /** A password may have blanks of its own. */
-const line = (text: string): string => text.split(/[\r\n]/, 1)[0] ?? '';
+const firstLine = (text: string): string => text.split(/[\r\n]/, 1)[0] ?? '';
 
 /** Where a service is named redis, Kubernetes sets REDIS_PORT to tcp://10.0.0.1:6379. */
 function toPort(text: string, name: string): number {
-  const port = Number(/^\w+:\/\/.*:(\d+)$/.exec(tidy(text))?.[1] ?? text);
+  const port = Number(/^\w+:\/\/.*:(\d+)$/.exec(trim(text))?.[1] ?? text);
   if (isPort(port)) return port;
   throw invalid(name, 'a port from 1 to 65535', show(text));
 }
@@ -200,7 +202,7 @@ function toDatabase(text: string, name: string): number {
   throw invalid(name, 'the number of a database', show(text));
 }
 
-function toSwitch(text: string, name: string): boolean {
+function toBoolean(text: string, name: string): boolean {
   const isOn = setting.onOrOff(text);
   if (isOn === undefined) throw invalid(name, '1 or 0', show(text));
   return isOn;

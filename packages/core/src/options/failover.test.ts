@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { GuardOptions } from '../guard/options.ts';
-import { checkGuard } from './failover.ts';
+import type { GuardOptions } from '../guard/types.ts';
+import { parseGuard } from './failover.ts';
 
 describe('the options of the guard', () => {
   it('are none unless it is asked for', () => {
-    expect(checkGuard(undefined)).toBeUndefined();
-    expect(checkGuard(false)).toBeUndefined();
+    expect(parseGuard(undefined)).toBeUndefined();
+    expect(parseGuard(false)).toBeUndefined();
   });
 
   it('have defaults', () => {
-    expect(checkGuard(true)).toEqual({ graceMs: 200, silentMs: 15_000, dryRun: false });
-    expect(checkGuard({ silentMs: false })?.silentMs).toBeUndefined();
+    expect(parseGuard(true)).toEqual({ graceMs: 200, silentMs: 15_000, dryRun: false });
+    expect(parseGuard({ silentMs: false })?.silentMs).toBeUndefined();
   });
 
   it.each([
@@ -21,6 +21,6 @@ describe('the options of the guard', () => {
     [{ silentMs: true }, '`guard.silentMs`: expected a duration in milliseconds greater than 0, got true'],
     [{ dryRun: 1 }, '`guard.dryRun`: expected true or false, got 1'],
   ])('refuse %o in one sentence', (guard, message) => {
-    expect(() => checkGuard(guard as GuardOptions)).toThrow(message);
+    expect(() => parseGuard(guard as GuardOptions)).toThrow(message);
   });
 });

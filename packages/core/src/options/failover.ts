@@ -1,21 +1,21 @@
-import type { GuardOptions, GuardSettings } from '../guard/options.ts';
-import { duration, flag, invalid, knownKeys, oneOf, show } from '../invalid.ts';
-import type { Settings } from '../judgement/topology.ts';
-import type { ResolverOptions } from './contract.ts';
+import type { GuardOptions, GuardSettings } from '../guard/types.ts';
+import { duration, flag, invalid, knownKeys, oneOf, show } from '../validate.ts';
+import type { Settings } from '../topology/topology.ts';
+import type { ResolverOptions } from './types.ts';
 
 export type FailoverSettings = Omit<Settings, 'minorityAfterMs'>;
 
 /** Checks the options that say when to hold traffic, and when to move. */
-export function checkFailover(options: Omit<ResolverOptions, 'sentinels'>): FailoverSettings {
+export function parseFailoverOptions(options: Omit<ResolverOptions, 'sentinels'>): FailoverSettings {
   return {
     switchOn: oneOf(options.switchOn, 'switchOn', ['promotion', 'announcement']),
-    ...checkHold(options.hold),
+    ...parseHold(options.hold),
     onMinority: oneOf(options.onMinority, 'onMinority', ['continue', 'hold']),
     discoveryTimeoutMs: duration(options.discoveryTimeoutMs, 'discoveryTimeoutMs', 300),
   };
 }
 
-function checkHold(hold: ResolverOptions['hold'] = {}): Pick<Settings, 'holdTimeoutMs' | 'holdLeadMs'> {
+function parseHold(hold: ResolverOptions['hold'] = {}): Pick<Settings, 'holdTimeoutMs' | 'holdLeadMs'> {
   if (hold === null || (hold && typeof hold !== 'object'))
     throw invalid('hold', 'false or { timeoutMs, leadMs }', show(hold));
   const { timeoutMs, leadMs } = hold || {};
@@ -26,7 +26,7 @@ function checkHold(hold: ResolverOptions['hold'] = {}): Pick<Settings, 'holdTime
   };
 }
 
-export function checkGuard(guard: boolean | GuardOptions | undefined): GuardSettings | undefined {
+export function parseGuard(guard: boolean | GuardOptions | undefined): GuardSettings | undefined {
   if (guard === undefined || guard === false) return undefined;
   const options = guard === true ? {} : guard;
   if (typeof options !== 'object' || options === null)

@@ -1,16 +1,16 @@
 import type { LookupFunction } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
 import type { ServerKind } from '../address.ts';
-import { invalid, kindOf, knownKeys } from '../invalid.ts';
+import { invalid, kindOf, knownKeys } from '../validate.ts';
 import {
-  AskedCredentials,
-  asMeant,
+  DynamicCredentials,
+  normalizeCredentials,
   isEmpty,
   type CredentialsProvider,
   type CredentialsSource,
-  type SharedCredentials,
+  type StaticCredentials,
 } from '../wire/credentials.ts';
-import type { CheckedServer } from '../wire/dial.ts';
+import type { ParsedServerOptions } from '../wire/dial.ts';
 import type { DeploymentUrl } from './url.ts';
 
 /** How to connect to sentinels, or to nodes. */
@@ -34,36 +34,36 @@ export interface ServerOptions {
 }
 
 /** For a client that dials nodes by itself: the credentials that are valid now, and the options of TLS. */
-export interface NodeAccess extends SharedCredentials {
+export interface NodeConnectionOptions extends StaticCredentials {
   readonly tls?: ConnectionOptions | undefined;
 }
 
-export const serverNames: readonly string[] = ['username', 'password', 'credentials', 'tls', 'lookup'];
+export const serverOptionNames: readonly string[] = ['username', 'password', 'credentials', 'tls', 'lookup'];
 
 /**
  * Checks `sentinel` or `node`, and fills its gaps from the URL. The URL's user and password are for the nodes, as in other
  * libraries, and for sentinels that accept them. The `s` of `rediss` is for the servers that the URL names.
  */
-export function checkServer(
+export function parseServerOptions(
   option: ServerKind,
   url: DeploymentUrl | undefined,
   server: unknown = {},
-): CheckedServer {
+): ParsedServerOptions {
   if (typeof server !== 'object' || server === null) throw invalid(option, 'an object', kindOf(server));
-  knownKeys(server, `\`${option}\``, serverNames);
+  knownKeys(server, `\`${option}\``, serverOptionNames);
   const { tls, lookup } = server as ServerOptions;
   if (lookup !== undefined && typeof lookup !== 'function')
     throw invalid(`${option}.lookup`, 'a function, as of net.connect()', kindOf(lookup));
-  const own = checkCredentials(server, option);
+  const own = parseCredentials(server, option);
   return {
     credentials: url && isEmpty(own) && !isEmpty(url.credentials) ? url.credentials : own,
-    tls: checkTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
+    tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
   };
 }
 
 /** Errors name only the types of wrong values, since the values may be secrets. */
-function checkCredentials(
+function parseCredentials(
   { username, password, credentials }: ServerOptions,
   option: ServerKind,
 ): CredentialsSource {
@@ -75,19 +75,19 @@ function checkCredentials(
     if (value !== undefined && credentials !== undefined)
       throw invalid(`${option}.${key}`, `nothing beside \`${option}.credentials\``, kindOf(value));
   }
-  if (credentials !== undefined) return checkProvider(credentials, `${option}.credentials`);
-  if (!username || password !== undefined) return asMeant({ username, password });
+  if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`);
+  if (!username || password !== undefined) return normalizeCredentials({ username, password });
   throw invalid(`${option}.password`, `a string, as \`${option}.username\` is given`, kindOf(password));
 }
 
-function checkProvider(credentials: unknown, option: string): AskedCredentials {
+function parseProvider(credentials: unknown, option: string): DynamicCredentials {
   if (typeof credentials === 'function')
-    return new AskedCredentials(credentials as CredentialsProvider, option);
+    return new DynamicCredentials(credentials as CredentialsProvider, option);
   throw invalid(option, 'a function that gives { username, password }', kindOf(credentials));
 }
 
 /** Reads certificates and keys once, so that a wrong one is refused now and not at each connection. */
-function checkTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
+function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
   if (typeof tls !== 'object' || tls === null)
     throw invalid(`${option}.tls`, 'true, false or options of tls.connect()', kindOf(tls));

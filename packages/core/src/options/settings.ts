@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
 import { addressKey, defaultPorts } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { invalid, show } from '../invalid.ts';
-import { checkAddressText, type AddressMap } from './addresses.ts';
+import { invalid, show } from '../validate.ts';
+import { parseAddressString, type AddressMap } from './addresses.ts';
 import { splitAddresses } from './url.ts';
 
 /** How to get in at a kind of server. `ca`, `cert` and `key` are the paths of PEM files. */
@@ -54,8 +54,8 @@ export function mappings(text: string, name: string): Record<string, string> {
 export function addressMap(pairs: Record<string, string>, nameOf: (from: string) => string): AddressMap {
   const map = new Map(
     Object.entries(pairs).map(([from, to]) => [
-      addressKey(checkAddressText(from, nameOf(from), defaultPorts.node)),
-      checkAddressText(to, nameOf(from), defaultPorts.node),
+      addressKey(parseAddressString(from, nameOf(from), defaultPorts.node)),
+      parseAddressString(to, nameOf(from), defaultPorts.node),
     ]),
   );
   return (address) => map.get(addressKey(address)) ?? address;

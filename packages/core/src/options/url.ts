@@ -1,11 +1,11 @@
 import { defaultPorts, parseAddress, type NodeAddress, type ServerKind } from '../address.ts';
-import { invalid } from '../invalid.ts';
-import { asMeant, type Credentials, type SharedCredentials } from '../wire/credentials.ts';
+import { invalid } from '../validate.ts';
+import { normalizeCredentials, type Credentials, type StaticCredentials } from '../wire/credentials.ts';
 
 export interface DeploymentUrl {
   readonly kind: ServerKind;
   readonly addresses: readonly NodeAddress[];
-  readonly credentials: SharedCredentials;
+  readonly credentials: StaticCredentials;
   readonly name: string | undefined;
   readonly database: number | undefined;
   readonly secure: boolean;
@@ -20,7 +20,7 @@ export function isUrl(text: string): boolean {
   return text.includes('://');
 }
 
-const urlShape =
+const urlPattern =
   /^(?:redis|valkey)(?<secure>s?)(?<sentinel>[+-]sentinel)?:\/\/(?:(?<auth>.*)@)?(?<hosts>[^/?#@]+)(?:\/(?<path>[^?#]*))?(?:\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$/i;
 
 /**
@@ -28,7 +28,7 @@ const urlShape =
  * which may have a password.
  */
 export function parseDeploymentUrl(text: string, option: string): DeploymentUrl {
-  const parts = urlShape.exec(text.trim())?.groups;
+  const parts = urlPattern.exec(text.trim())?.groups;
   if (parts === undefined) {
     const expected =
       "a URL like 'redis+sentinel://s1:26379,s2:26379/mymaster', or 'redis://localhost:6379' without Sentinel";
@@ -61,7 +61,10 @@ function parseTarget({ path = '', query, fragment }: Parts, option: string): Tar
   const [number = database, ...rest] = segments;
   if (rest.length > 0 || Object.keys(others).length > 0 || !/^\d*$/.test(number ?? ''))
     throw invalid(option, 'a URL that ends with /name, /name/2 or /name?db=2', 'another end');
-  return { name: name ? unescaped(name, option) : undefined, database: number ? Number(number) : undefined };
+  return {
+    name: name ? percentDecode(name, option) : undefined,
+    database: number ? Number(number) : undefined,
+  };
 }
 
 /** `/2` or `?db=2`. */
@@ -88,12 +91,15 @@ function parseHost(text: string, option: string, kind: ServerKind): NodeAddress 
 function parseAuth(auth: string | undefined, option: string): Credentials {
   if (auth === undefined) return {};
   const colon = auth.indexOf(':');
-  if (colon === -1) return asMeant({ password: unescaped(auth, option) });
+  if (colon === -1) return normalizeCredentials({ password: percentDecode(auth, option) });
   const [username, password] = [auth.slice(0, colon), auth.slice(colon + 1)];
-  return asMeant({ username: unescaped(username, option), password: unescaped(password, option) });
+  return normalizeCredentials({
+    username: percentDecode(username, option),
+    password: percentDecode(password, option),
+  });
 }
 
-function unescaped(text: string, option: string): string {
+function percentDecode(text: string, option: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,20 +1,20 @@
 import { now } from '../clock.ts';
-import { shared } from '../shared.ts';
+import { shared } from '../cross-copy.ts';
 
-interface Plans {
+interface HoldSchedule {
   readonly holds: Map<() => void, number>;
   nextAt: number;
 }
 
 // Other versions of core in the same process use this key too.
-const plans = shared('planned-holds', (): Plans => ({ holds: new Map(), nextAt: Infinity }));
+const schedule = shared('planned-holds', (): HoldSchedule => ({ holds: new Map(), nextAt: Infinity }));
 
 /** Plans a hold: whoever writes at that moment or later calls `hold` first. `Infinity` removes it. */
-export function planHold(hold: () => void, at: number): void {
-  if ((plans.holds.get(hold) ?? Infinity) === at) return;
-  if (at === Infinity) plans.holds.delete(hold);
-  else plans.holds.set(hold, at);
-  plans.nextAt = Math.min(...plans.holds.values());
+export function scheduleHold(hold: () => void, at: number): void {
+  if ((schedule.holds.get(hold) ?? Infinity) === at) return;
+  if (at === Infinity) schedule.holds.delete(hold);
+  else schedule.holds.set(hold, at);
+  schedule.nextAt = Math.min(...schedule.holds.values());
 }
 
 /**
@@ -24,15 +24,15 @@ export function planHold(hold: () => void, at: number): void {
  * @example
  * const write = socket.write;
  * socket.write = (...args) => {
- *   holdWhatIsDue(); // may cork the socket
+ *   applyDueHolds(); // may cork the socket
  *   return write.apply(socket, args);
  * };
  */
-export function holdWhatIsDue(): void {
-  if (plans.nextAt === Infinity || now() < plans.nextAt) return;
-  for (const [hold, at] of [...plans.holds]) {
+export function applyDueHolds(): void {
+  if (schedule.nextAt === Infinity || now() < schedule.nextAt) return;
+  for (const [hold, at] of [...schedule.holds]) {
     if (at > now()) continue;
-    planHold(hold, Infinity);
+    scheduleHold(hold, Infinity);
     hold();
   }
 }

@@ -11,12 +11,12 @@ const release = { ...common, reason: 'aborted', master: A, heldMs: 12 } as const
 const move = { ...common, reason: 'promotion', from: A, to: B, configEpoch: 1, phases: {} } as const;
 
 const channel = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
-let told: [string, object][] = [];
+let calls: [string, object][] = [];
 /** Units share a process: other tests have masters of other names. */
 const tell =
   (what: string) =>
   (message: FailoverMessage): void => {
-    if (message.name === 'traced') told.push([what, message]);
+    if (message.name === 'traced') calls.push([what, message]);
   };
 const subscribers = {
   start: tell('start'),
@@ -27,7 +27,7 @@ const subscribers = {
 };
 
 beforeEach(() => {
-  told = [];
+  calls = [];
   channel.subscribe(subscribers);
 });
 afterEach(() => {
@@ -57,16 +57,16 @@ it.each([
   ['a hold that the resolver did not outlive', [{ type: 'hold', event: hold }], { hold }],
 ] as const)('%s is one failover, told by one object', (_, events, message) => {
   const trace = new FailoverTrace();
-  for (const event of events) trace.tell(event);
+  for (const event of events) trace.record(event);
   trace.close();
-  expect(told.map(([what]) => what)).toEqual(whole);
-  expect(new Set(told.map(([, object]) => object)).size).toBe(1);
-  expect(told[0]?.[1]).toEqual({ name: 'traced', ...message });
+  expect(calls.map(([what]) => what)).toEqual(whole);
+  expect(new Set(calls.map(([, object]) => object)).size).toBe(1);
+  expect(calls[0]?.[1]).toEqual({ name: 'traced', ...message });
 });
 
 it('the first master is none', () => {
   const trace = new FailoverTrace();
-  trace.tell({ type: 'switch', event: { ...move, from: undefined, reason: 'discovery' } });
+  trace.record({ type: 'switch', event: { ...move, from: undefined, reason: 'discovery' } });
   trace.close();
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { tracingChannel } from 'node:diagnostics_channel';
-import type { HoldEvent, ReleaseEvent, SwitchEvent, toEvent } from '../judgement/events.ts';
+import type { HoldEvent, ReleaseEvent, SwitchEvent, toEvent } from '../topology/events.ts';
 
 /**
  * A failover on the tracing channel `switchmaster:failover`: `start` at the hold, `asyncEnd` at the move or release. All
@@ -23,7 +23,7 @@ const channels = tracingChannel<unknown, FailoverMessage>('switchmaster:failover
 export class FailoverTrace {
   #current: FailoverMessage | undefined;
 
-  tell({ type, event }: TracedEvent): void {
+  record({ type, event }: TracedEvent): void {
     if (type === 'hold') this.#current = begin({ name: event.name, hold: event });
     else if (type === 'release') this.#end({ release: event });
     // The first master is no failover.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Follower } from '../judgement/follower.ts';
+import type { Follower } from '../topology/follower.ts';
 import { Followers } from './followers.ts';
 
 const hold = { type: 'hold', reason: 'failover' } as const;
@@ -8,22 +8,22 @@ const release = { type: 'release', reason: 'aborted' } as const;
 
 interface Stage {
   readonly followers: Followers;
-  readonly told: string[];
+  readonly calls: string[];
   readonly errors: unknown[];
   /** A follower that notes what it is told, and then does something. */
   readonly follower: (who: string, meanwhile?: (what: string) => void) => Follower;
 }
 
 function stage(): Stage {
-  const told: string[] = [];
+  const calls: string[] = [];
   const errors: unknown[] = [];
   return {
     followers: new Followers((error) => errors.push(error)),
-    told,
+    calls,
     errors,
     follower: (who, meanwhile = () => {}) => {
       const note = (what: string): void => {
-        told.push(`${who}: ${what}`);
+        calls.push(`${who}: ${what}`);
         meanwhile(what);
       };
       return {
@@ -40,12 +40,12 @@ const turn = (): Promise<void> => Promise.resolve();
 
 describe('followers', () => {
   it('are told of every call, in order, each of them', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     followers.add(follower('a'));
     followers.add(follower('b'));
     await turn();
-    for (const call of [hold, release, hold, move]) followers.tell(call);
-    expect(told).toEqual([
+    for (const call of [hold, release, hold, move]) followers.notify(call);
+    expect(calls).toEqual([
       ...['a: hold failover', 'b: hold failover', 'a: release aborted', 'b: release aborted'],
       ...['a: hold failover', 'b: hold failover', 'a: move B promotion', 'b: move B promotion'],
     ]);
@@ -56,63 +56,63 @@ describe('followers', () => {
     ['after a hold that was released', [hold, release], []],
     ['after a move', [hold, move], []],
     ['before anything happened', [], []],
-  ] as const)('that join %s are told what holds', async (_, calls, expected) => {
-    const { followers, told, follower } = stage();
-    for (const call of calls) followers.tell(call);
+  ] as const)('that join %s are told what holds', async (_, earlier, expected) => {
+    const { followers, calls, follower } = stage();
+    for (const call of earlier) followers.notify(call);
     followers.add(follower('late'));
-    expect(told).toEqual([]);
+    expect(calls).toEqual([]);
     await turn();
-    expect(told).toEqual(expected);
+    expect(calls).toEqual(expected);
   });
 
   it('that join in the turn in which a hold begins are told of it once', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     followers.add(follower('a'));
-    followers.tell(hold);
+    followers.notify(hold);
     await turn();
-    expect(told).toEqual(['a: hold failover']);
+    expect(calls).toEqual(['a: hold failover']);
   });
 
   it('are told nothing after they stopped, not even in the turn in which they joined', async () => {
-    const { followers, told, follower } = stage();
-    followers.tell(hold);
+    const { followers, calls, follower } = stage();
+    followers.notify(hold);
     followers.add(follower('a'))();
     await turn();
-    followers.tell(release);
-    expect(told).toEqual([]);
+    followers.notify(release);
+    expect(calls).toEqual([]);
   });
 
   it('may stop inside a call', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     const stop = followers.add(follower('a', () => stop()));
     followers.add(follower('b'));
     await turn();
-    followers.tell(hold);
-    followers.tell(move);
-    expect(told).toEqual(['a: hold failover', 'b: hold failover', 'b: move B promotion']);
+    followers.notify(hold);
+    followers.notify(move);
+    expect(calls).toEqual(['a: hold failover', 'b: hold failover', 'b: move B promotion']);
   });
 
   it('may stop another one inside a call, which is not told of that call any more', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     followers.add(follower('a', () => stopB()));
     const stopB = followers.add(follower('b'));
     followers.add(follower('c'));
     await turn();
-    followers.tell(hold);
-    expect(told).toEqual(['a: hold failover', 'c: hold failover']);
+    followers.notify(hold);
+    expect(calls).toEqual(['a: hold failover', 'c: hold failover']);
   });
 
   it('may bring another one inside a call, which is told what holds then', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     followers.add(follower('a', (what) => what.startsWith('hold') && followers.add(follower('b'))));
     await turn();
-    followers.tell(hold);
+    followers.notify(hold);
     await turn();
-    expect(told).toEqual(['a: hold failover', 'b: hold failover']);
+    expect(calls).toEqual(['a: hold failover', 'b: hold failover']);
   });
 
   it('that throw are reported and disturb nobody, themselves neither', async () => {
-    const { followers, told, errors, follower } = stage();
+    const { followers, calls, errors, follower } = stage();
     const boom = new Error('boom');
     followers.add(
       follower('a', (what) => {
@@ -121,10 +121,10 @@ describe('followers', () => {
     );
     followers.add(follower('b'));
     await turn();
-    followers.tell(hold);
-    followers.tell(release);
+    followers.notify(hold);
+    followers.notify(release);
     expect(errors).toEqual([boom]);
-    expect(told).toEqual([
+    expect(calls).toEqual([
       'a: hold failover',
       'b: hold failover',
       'a: release aborted',
@@ -133,23 +133,23 @@ describe('followers', () => {
   });
 
   it('that follow twice are told twice, and each undo is its own', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     const a = follower('a');
     const stop = followers.add(a);
     followers.add(a);
     await turn();
-    followers.tell(hold);
+    followers.notify(hold);
     stop();
     stop();
-    followers.tell(release);
-    expect(told).toEqual(['a: hold failover', 'a: hold failover', 'a: release aborted']);
+    followers.notify(release);
+    expect(calls).toEqual(['a: hold failover', 'a: hold failover', 'a: release aborted']);
   });
 
   it('that can say what waits are asked while traffic is held', async () => {
     const { followers, errors, follower } = stage();
     const boom = new Error('boom');
     followers.add(follower('silent'));
-    followers.tell(hold);
+    followers.notify(hold);
     await turn();
     expect(followers.waiting).toBeUndefined();
     for (const commands of [1, 2])
@@ -163,7 +163,7 @@ describe('followers', () => {
     await turn();
     expect(followers.waiting).toEqual({ commands: 3, bytes: 30 });
     expect(errors).toEqual([boom]);
-    followers.tell(release);
+    followers.notify(release);
     expect(followers.waiting).toBeUndefined();
   });
 
@@ -180,20 +180,20 @@ describe('followers', () => {
     const client = new Client();
     followers.add(client);
     await turn();
-    followers.tell(hold);
+    followers.notify(hold);
     expect(client.held).toBe(1);
   });
 
   it('hear no more after clear(), also those that joined in that turn', async () => {
-    const { followers, told, follower } = stage();
+    const { followers, calls, follower } = stage();
     followers.add(follower('a'));
     await turn();
-    followers.tell(hold);
+    followers.notify(hold);
     followers.add(follower('b'));
     followers.clear();
-    followers.tell(move);
+    followers.notify(move);
     await turn();
-    followers.tell(hold);
-    expect(told).toEqual(['a: hold failover']);
+    followers.notify(hold);
+    expect(calls).toEqual(['a: hold failover']);
   });
 });

@@ -1,4 +1,4 @@
-import type { Follower, FollowerCall, Waiting } from '../judgement/follower.ts';
+import type { Follower, FollowerCall, HeldCommands } from '../topology/follower.ts';
 
 interface Member {
   readonly follower: Follower;
@@ -31,7 +31,7 @@ export class Followers {
     };
   }
 
-  tell(call: FollowerCall): void {
+  notify(call: FollowerCall): void {
     this.#held = call.type === 'hold' ? call : undefined;
     for (const member of [...this.#followers]) {
       // An earlier follower may have removed this one.
@@ -41,17 +41,17 @@ export class Followers {
 
   prepare(finishWithinMs: number): void {
     for (const member of [...this.#followers]) {
-      if (this.#followers.has(member)) this.#guarded(() => member.follower.prepare?.(finishWithinMs));
+      if (this.#followers.has(member)) this.#tryCall(() => member.follower.prepare?.(finishWithinMs));
     }
   }
 
   /** Sums up the commands that wait in followers. `undefined` outside a hold, or if no follower reports them. */
-  get waiting(): Waiting | undefined {
+  get waiting(): HeldCommands | undefined {
     if (!this.#held) return undefined;
-    const said: Waiting[] = [];
+    const held: HeldCommands[] = [];
     for (const { follower } of this.#followers)
-      this.#guarded(() => follower.waiting && said.push(follower.waiting));
-    return said[0] && { commands: sum(said, 'commands'), bytes: sum(said, 'bytes') };
+      this.#tryCall(() => follower.waiting && held.push(follower.waiting));
+    return held[0] && { commands: sum(held, 'commands'), bytes: sum(held, 'bytes') };
   }
 
   /** Final: followers that are about to join get no call either. */
@@ -61,22 +61,22 @@ export class Followers {
   }
 
   #call({ follower }: Member, call: FollowerCall): void {
-    this.#guarded(() => {
+    this.#tryCall(() => {
       if (call.type === 'hold') follower.hold(call.reason);
       else if (call.type === 'move') follower.move(call.to, call.reason);
       else follower.release(call.reason);
     });
   }
 
-  #guarded(tell: () => void): void {
+  #tryCall(notify: () => void): void {
     try {
-      tell();
+      notify();
     } catch (error) {
       this.#onError(error);
     }
   }
 }
 
-function sum(all: readonly Waiting[], what: keyof Waiting): number {
+function sum(all: readonly HeldCommands[], what: keyof HeldCommands): number {
   return all.reduce((total, one) => total + one[what], 0);
 }

@@ -1,30 +1,29 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
-import { closingController } from '../closing.ts';
-import { accessBrand, hasBrand, resolverBrand } from '../brand.ts';
+import { createCloseController, Waiters } from '../waiters.ts';
+import { nodeOptionsBrand, hasBrand, resolverBrand } from '../cross-copy.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
-import { WaitingRoom } from '../waiting.ts';
-import type { ResolverEvents } from '../judgement/events.ts';
-import type { Follower, FollowerCall } from '../judgement/follower.ts';
-import type { NodeRole } from '../judgement/node-role.ts';
-import type { Preference } from '../nodes/preference.ts';
-import type { Replica } from '../judgement/sentinel-messages.ts';
-import type { TopologySnapshot } from '../judgement/snapshot.ts';
+import type { ResolverEvents } from '../topology/events.ts';
+import type { Follower, FollowerCall } from '../topology/follower.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import type { ReplicaSelector } from '../nodes/replica-selector.ts';
+import type { Replica } from '../topology/sentinel-messages.ts';
+import type { TopologySnapshot } from '../topology/snapshot.ts';
 import { connect } from '../nodes/connect.ts';
 import { ClientSockets } from '../nodes/client-sockets.ts';
-import type { Source } from '../nodes/source.ts';
+import type { DialContext } from '../nodes/dial-context.ts';
 import { currentCredentials } from '../wire/connection.ts';
-import { checkPreference, connectRole } from '../options/client.ts';
-import type { Deployment, ResolverOptions } from '../options/contract.ts';
-import { checkResolverOptions, type CheckedResolverOptions } from '../options/deployment.ts';
-import type { NodeAccess } from '../options/server.ts';
-import { isSentinelSet } from '../sentinels/contract.ts';
-import { shareAuthority, type Authority, type SharedAuthority } from './authority.ts';
-import type { ConnectOptions, MasterOptions, Resolver } from './contract.ts';
+import { parseReplicaSelector, parseRole } from '../options/client.ts';
+import type { Deployment, ResolverOptions } from '../options/types.ts';
+import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
+import type { NodeConnectionOptions } from '../options/server.ts';
+import { isSentinelSet } from '../sentinels/types.ts';
+import { acquireSource, type TopologySource, type SharedSource } from './topology-source.ts';
+import type { ConnectOptions, MasterOptions, Resolver } from './types.ts';
 import { Followers } from './followers.ts';
-import { MasterWatch } from './master-watch.ts';
+import { MasterMonitor } from './master-monitor.ts';
 
 export type { ConnectOptions, MasterOptions, Resolver };
 
@@ -44,10 +43,10 @@ export type { ConnectOptions, MasterOptions, Resolver };
 export function createResolver(deployment: Deployment): Resolver;
 export function createResolver(options: ResolverOptions): Resolver;
 export function createResolver(options: Deployment): Resolver {
-  return resolverWith(checkResolverOptions(options));
+  return resolverFromParsed(parseResolverOptions(options));
 }
 
-export function resolverWith(options: CheckedResolverOptions): Resolver {
+export function resolverFromParsed(options: ParsedResolverOptions): Resolver {
   return new MasterResolver(options);
 }
 
@@ -60,41 +59,41 @@ class MasterResolver implements Resolver {
   readonly [resolverBrand] = true as const;
   readonly name: string;
   readonly database: number | undefined;
-  readonly prefer: Preference | undefined;
-  readonly #options: CheckedResolverOptions;
-  readonly #shared: SharedAuthority | undefined;
+  readonly prefer: ReplicaSelector | undefined;
+  readonly #options: ParsedResolverOptions;
+  readonly #shared: SharedSource | undefined;
   readonly #emitter = new Emitter<ResolverEvents>();
   readonly #followers: Followers;
-  readonly #waiting = new WaitingRoom();
-  readonly #toldOfFirst = new Set<SwitchmasterError['code']>();
+  readonly #waiters = new Waiters();
+  readonly #reportedStartupErrors = new Set<SwitchmasterError['code']>();
   readonly #sockets = new ClientSockets();
-  readonly #watch: MasterWatch;
-  readonly #undo: (() => void)[];
-  readonly #closing = closingController();
+  readonly #monitor: MasterMonitor;
+  readonly #cleanups: (() => void)[];
+  readonly #closing = createCloseController();
   #lastTopology: TopologySnapshot | undefined;
 
-  constructor(options: CheckedResolverOptions) {
+  constructor(options: ParsedResolverOptions) {
     this.name = options.name;
     this.database = options.database;
     this.prefer = options.prefer;
     this.#options = options;
-    this.#shared = isSentinelSet(options.authority) ? undefined : shareAuthority(options.authority);
-    const authority = this.#shared?.authority ?? (options.authority as unknown as Authority);
+    this.#shared = isSentinelSet(options.source) ? undefined : acquireSource(options.source);
+    const topologySource = this.#shared?.source ?? (options.source as unknown as TopologySource);
     this.#followers = new Followers((error) => this.#fail(error));
-    this.#watch = MasterWatch.of(authority, options);
-    this.#undo = [
-      this.#watch.join({
-        command: (call) => this.#command(call),
+    this.#monitor = MasterMonitor.of(topologySource, options);
+    this.#cleanups = [
+      this.#monitor.join({
+        notifyFollowers: (call) => this.#notifyFollowers(call),
         prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
-        tell: (name, event) => this.#emitter.emit(name, event),
-        unreachable: (error) => this.#tellOfFirst(error),
-        useless: (address, why) =>
-          why === 'elsewhere'
-            ? this.#sockets.cut(address)
-            : this.#sockets.cutSilent(address, options.commandTimeoutMs / 2),
-        judged: () => this.#waiting.check(),
+        emit: (name, event) => this.#emitter.emit(name, event),
+        onNodeUnreachable: (error) => this.#reportStartupError(error),
+        onStaleSockets: (address, why) =>
+          why === 'address-reused'
+            ? this.#sockets.destroyAll(address)
+            : this.#sockets.destroyIdle(address, options.commandTimeoutMs / 2),
+        onUpdate: () => this.#waiters.check(),
       }),
-      authority.on('sentinel', (event) => {
+      topologySource.on('sentinel', (event) => {
         this.#emitter.emit('sentinel', event);
         if (event.error) this.#emitter.emit('error', event.error);
       }),
@@ -102,12 +101,12 @@ class MasterResolver implements Resolver {
   }
 
   get topology(): TopologySnapshot {
-    return this.#lastTopology ?? this.#watch.snapshot;
+    return this.#lastTopology ?? this.#monitor.snapshot;
   }
 
   master({ signal, waitForName = false }: MasterOptions = {}): Promise<NodeAddress> {
-    return this.#waiting.wait(
-      () => this.#ready(waitForName),
+    return this.#waiters.wait(
+      () => this.#writableMaster(waitForName),
       signal,
       () => this.#diagnose(),
     );
@@ -128,12 +127,12 @@ class MasterResolver implements Resolver {
     attempt,
     waitForName = false,
   }: ConnectOptions = {}): Promise<Socket> {
-    const wanted = { role: connectRole(role), prefer: checkPreference(prefer) ?? this.prefer, attempt };
+    const wanted = { role: parseRole(role), prefer: parseReplicaSelector(prefer) ?? this.prefer, attempt };
     if (waitForName) await this.master({ signal, waitForName });
-    return connect(this.#source(), wanted, signal);
+    return connect(this.#dialContext(), wanted, signal);
   }
 
-  async [accessBrand](): Promise<NodeAccess> {
+  async [nodeOptionsBrand](): Promise<NodeConnectionOptions> {
     const { node, credentialsTimeoutMs } = this.#options;
     const source = { credentials: node.credentials, credentialsTimeoutMs };
     return { ...(await currentCredentials(source, this.#closing.signal)), tls: node.tls };
@@ -145,8 +144,8 @@ class MasterResolver implements Resolver {
   }
 
   suspect(address: NodeAddress, error?: unknown): void {
-    const type = isWantOfReplicas(error) ? 'lacks-replicas' : 'suspect';
-    if (!this.#isClosed) this.#watch.observe({ type, address });
+    const type = isNoReplicasError(error) ? 'lacks-replicas' : 'suspect';
+    if (!this.#isClosed) this.#monitor.observe({ type, address });
   }
 
   on<Name extends keyof ResolverEvents>(
@@ -165,9 +164,9 @@ class MasterResolver implements Resolver {
     this.#closing.abort(this.#closedError());
     this.#followers.clear();
     this.#sockets.close();
-    this.#lastTopology = Object.freeze({ ...this.#watch.snapshot, phase: 'closed' });
-    for (const undo of this.#undo) undo();
-    this.#waiting.rejectAll(this.#closedError());
+    this.#lastTopology = Object.freeze({ ...this.#monitor.snapshot, phase: 'closed' });
+    for (const cleanup of this.#cleanups) cleanup();
+    this.#waiters.rejectAll(this.#closedError());
     this.#emitter.emit('topology', this.#lastTopology);
     this.#emitter.clear();
     await this.#shared?.release();
@@ -178,42 +177,42 @@ class MasterResolver implements Resolver {
   }
 
   /** Made for each call of `connect()`, since every client has a resolver and would keep these functions. */
-  #source(): Source {
+  #dialContext(): DialContext {
     return {
       closing: this.#closing.signal,
       master: (signal) => this.master({ signal }),
-      isOpen: (address) => !this.#isClosed && this.#watch.isOpen(address),
-      openMaster: () => this.#ready(),
-      nodeToTry: () => this.#watch.nodeToTry(),
-      whyNoneNamed: () => this.#watch.whyNoneNamed(),
-      wait: (look, signal) => this.#waiting.wait(look, signal, () => this.#diagnose()),
-      placesToRead: () => this.#watch.placesToRead(),
-      endpoint: (address) => this.#watch.endpoint(address, this.#options),
-      handOut: (socket, role) => {
+      isWritable: (address) => !this.#isClosed && this.#monitor.isWritable(address),
+      writableMaster: () => this.#writableMaster(),
+      nodeToTry: () => this.#monitor.nodeToTry(),
+      noMasterError: () => this.#monitor.noMasterError(),
+      wait: (check, signal) => this.#waiters.wait(check, signal, () => this.#diagnose()),
+      readCandidates: () => this.#monitor.readCandidates(),
+      endpoint: (address) => this.#monitor.endpoint(address, this.#options),
+      trackSocket: (socket, role) => {
         this.#sockets.add(socket);
-        if (role === 'replica') this.#watch.readers.add(socket);
+        if (role === 'replica') this.#monitor.readers.add(socket);
       },
       suspect: (address) => this.suspect(address),
-      explain: (address, error) => this.#watch.explain(address, error),
-      learn: (address, role) => this.#learn(address, role),
+      explain: (address, error) => this.#monitor.explain(address, error),
+      recordRole: (address, role) => this.#recordRole(address, role),
       diagnose: () => this.#diagnose(),
     };
   }
 
-  #ready(waitForName = false): NodeAddress | undefined {
+  #writableMaster(waitForName = false): NodeAddress | undefined {
     if (this.#isClosed) throw this.#closedError();
     try {
-      return this.#watch.openMaster();
+      return this.#monitor.writableMaster();
     } catch (error) {
       if (waitForName && isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') return undefined;
       throw error;
     }
   }
 
-  #learn(address: NodeAddress, role: NodeRole): void {
+  #recordRole(address: NodeAddress, role: NodeRole): void {
     if (this.#isClosed) return;
     if (!this.topology.master) this.suspect(address);
-    this.#watch.observe({ type: 'role', address, role });
+    this.#monitor.observe({ type: 'role', address, role });
   }
 
   get #isClosed(): boolean {
@@ -221,24 +220,25 @@ class MasterResolver implements Resolver {
   }
 
   #diagnose(): SwitchmasterError {
-    return this.#isClosed ? this.#closedError() : this.#watch.diagnose();
+    return this.#isClosed ? this.#closedError() : this.#monitor.diagnose();
   }
 
   #closedError(): SwitchmasterError {
     return new SwitchmasterError('CLOSED', `the resolver of '${this.name}' was closed`);
   }
 
-  #command(call: FollowerCall): void {
-    const ended = call.type !== 'hold' && this.#emitter.hears('resume') ? this.#followers.waiting : undefined;
-    this.#followers.tell(call);
-    if (ended) this.#emitter.emit('resume', Object.freeze({ name: this.name, ...ended, at: now() }));
+  #notifyFollowers(call: FollowerCall): void {
+    const held =
+      call.type !== 'hold' && this.#emitter.hasListeners('resume') ? this.#followers.waiting : undefined;
+    this.#followers.notify(call);
+    if (held) this.#emitter.emit('resume', Object.freeze({ name: this.name, ...held, at: now() }));
   }
 
   /** Until there is a first master, this error is the only news for callers that wait. */
-  #tellOfFirst(cause: Error): void {
+  #reportStartupError(cause: Error): void {
     const error = asSwitchmasterError(cause, 'MASTER_UNREACHABLE');
-    if (this.topology.master || this.#toldOfFirst.has(error.code)) return;
-    this.#toldOfFirst.add(error.code);
+    if (this.topology.master || this.#reportedStartupErrors.has(error.code)) return;
+    this.#reportedStartupErrors.add(error.code);
     this.#fail(error);
   }
 
@@ -247,6 +247,6 @@ class MasterResolver implements Resolver {
   }
 }
 
-function isWantOfReplicas(error: unknown): boolean {
+function isNoReplicasError(error: unknown): boolean {
   return error instanceof Error && /\bNOREPLICAS\b/.test(error.message);
 }

@@ -1,13 +1,13 @@
-import { after, afterReplies, now } from '../clock.ts';
+import { after, afterIo, now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { questionsAbout, sentinelLives } from '../judgement/questions.ts';
-import { parseReport, type Report } from '../judgement/sentinel-messages.ts';
+import { masterQueries, sentinelPingQuery } from '../topology/queries.ts';
+import { parseReport, type Report } from '../topology/sentinel-messages.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
-import { isRefusal, type Command } from '../wire/command.ts';
+import { isAuthError, type Command } from '../wire/command.ts';
 import type { Connection } from '../wire/connection.ts';
-import { nameOf, type Endpoint } from '../wire/dial.ts';
+import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import type { ReplyError, Reply } from '../wire/resp/reply.ts';
-import { Session } from './session.ts';
+import { SentinelSession } from './session.ts';
 
 export interface LinkOptions {
   readonly pingIntervalMs: number;
@@ -30,7 +30,7 @@ export interface LinkListener {
  */
 type State =
   | { readonly kind: 'connecting' }
-  | { readonly kind: 'connected'; readonly session: Session; readonly stopPinging: () => void }
+  | { readonly kind: 'connected'; readonly session: SentinelSession; readonly stopPinging: () => void }
   | { readonly kind: 'waiting'; readonly cancel: () => void }
   | { readonly kind: 'closed' };
 
@@ -54,24 +54,24 @@ export class Link {
   }
 
   /** Whether the sentinel publishes events. If not, it has to be asked. */
-  get hearsEvents(): boolean {
-    return this.#state.kind === 'connected' && this.#state.session.hearsEvents;
+  get isSubscribed(): boolean {
+    return this.#state.kind === 'connected' && this.#state.session.isSubscribed;
   }
 
   /** Asks for one master name. An error ends the link only if the connection itself is at fault. */
   async report(name: string): Promise<Report> {
     if (this.#state.kind !== 'connected') throw this.#notConnected();
     const { session } = this.#state;
-    await session.listen();
+    await session.retrySubscribe();
     const connection = session.commands;
-    const questions = questionsAbout(name);
-    const replies = await this.endpoint.access.ask(connection, questions);
+    const queries = masterQueries(name);
+    const replies = await this.endpoint.fallbacks.run(connection, queries);
     try {
       return parseReport(replies);
     } catch (error) {
-      const refused = isRefusal(error) && questions[replies.indexOf(error)];
-      if (refused) throw connection.refused(error, refused.wordings[0]);
-      const message = `${nameOf(this.endpoint)} gave no usable answer about \`${name}\`: ${connection.said(error as Error)}`;
+      const refused = isAuthError(error) && queries[replies.indexOf(error)];
+      if (refused) throw connection.rejectionError(error, refused.variants[0]);
+      const message = `${describeEndpoint(this.endpoint)} gave no usable answer about \`${name}\`: ${connection.redact(error as Error)}`;
       throw new SwitchmasterError('PROTOCOL_ERROR', message);
     }
   }
@@ -81,8 +81,8 @@ export class Link {
     if (this.#state.kind !== 'connected') throw this.#notConnected();
     const connection = this.#state.session.commands;
     const replies = await connection.requestAll(commands);
-    const at = replies.findIndex(isRefusal);
-    if (at >= 0) throw connection.refused(replies[at] as ReplyError, commands[at] ?? []);
+    const at = replies.findIndex(isAuthError);
+    if (at >= 0) throw connection.rejectionError(replies[at] as ReplyError, commands[at] ?? []);
     return replies;
   }
 
@@ -92,33 +92,37 @@ export class Link {
   }
 
   close(): void {
-    this.#enter({ kind: 'closed' });
+    this.#setState({ kind: 'closed' });
     this.#closing.abort();
   }
 
   #notConnected(): SwitchmasterError {
-    return new SwitchmasterError('SENTINELS_UNREACHABLE', `${nameOf(this.endpoint)} is not connected`);
+    return new SwitchmasterError(
+      'SENTINELS_UNREACHABLE',
+      `${describeEndpoint(this.endpoint)} is not connected`,
+    );
   }
 
   async #connect(): Promise<void> {
-    this.#enter({ kind: 'connecting' });
+    this.#setState({ kind: 'connecting' });
     try {
-      const session = await Session.open(this.endpoint, this.#closing.signal, (channel, payload) =>
+      const session = await SentinelSession.open(this.endpoint, this.#closing.signal, (channel, payload) =>
         this.#listener.message(channel, payload),
       );
       if (this.#state.kind === 'closed') return session.close();
       this.#connectedAt = now();
-      this.#enter({ kind: 'connected', session, stopPinging: this.#keepPinging(session) });
+      this.#setState({ kind: 'connected', session, stopPinging: this.#startPinging(session) });
       this.#listener.connected(session.id);
-      for (const line of session.lines) line.onClose((error) => this.#lose(session, error));
+      for (const connection of session.connections)
+        connection.onClose((error) => this.#onDisconnect(session, error));
     } catch (error) {
       this.#retry(error as Error);
     }
   }
 
-  #lose(session: Session, error: Error): void {
+  #onDisconnect(session: SentinelSession, error: Error): void {
     if (this.#state.kind !== 'connected' || this.#state.session !== session) return;
-    this.#lastSeenAt = Math.min(...session.lines.map(({ lastByteAt }) => lastByteAt));
+    this.#lastSeenAt = Math.min(...session.connections.map(({ lastByteAt }) => lastByteAt));
     // The backoff starts anew only after a connection that has lasted.
     if (now() - this.#connectedAt >= this.#options.backoff.maxMs)
       this.#backoff = backoff(this.#options.backoff);
@@ -129,13 +133,13 @@ export class Link {
     if (this.#state.kind === 'closed') return;
     const cancel = after(this.#backoff.delayMs, () => void this.#connect());
     this.#backoff = this.#backoff.next();
-    this.#enter({ kind: 'waiting', cancel });
+    this.#setState({ kind: 'waiting', cancel });
     this.#listener.lost(error, this.#lastSeenAt);
   }
 
   /** A sentinel that hangs keeps its sockets open. Only an unanswered `PING` shows it. */
-  #keepPinging({ lines }: Session): () => void {
-    const stops = lines.map((line) => this.#pingWhenSilent(line));
+  #startPinging({ connections }: SentinelSession): () => void {
+    const stops = connections.map((connection) => this.#pingWhenIdle(connection));
     return () => stops.forEach((stop) => stop());
   }
 
@@ -143,25 +147,25 @@ export class Link {
    * Sends a `PING` when the sentinel has been silent for the ping interval. Only one is under way at a time: after a
    * standstill of the process or a jump of the clock, there would be one for each interval.
    */
-  #pingWhenSilent(line: Connection): () => void {
+  #pingWhenIdle(connection: Connection): () => void {
     const { pingIntervalMs } = this.#options;
     let cancel = (): void => {};
-    let asked = false;
+    let isPingPending = false;
     const ping = async (): Promise<void> => {
-      asked = true;
-      await this.endpoint.access.ask(line, [sentinelLives]).catch(() => {});
-      asked = false;
+      isPingPending = true;
+      await this.endpoint.fallbacks.run(connection, [sentinelPingQuery]).catch(() => {});
+      isPingPending = false;
     };
-    const look = (): void => {
-      const leftMs = line.lastByteAt + pingIntervalMs - now();
-      if (leftMs <= 0 && !asked) void ping();
-      cancel = afterReplies(leftMs > 0 ? Math.ceil(leftMs) : pingIntervalMs, look);
+    const check = (): void => {
+      const leftMs = connection.lastByteAt + pingIntervalMs - now();
+      if (leftMs <= 0 && !isPingPending) void ping();
+      cancel = afterIo(leftMs > 0 ? Math.ceil(leftMs) : pingIntervalMs, check);
     };
-    look();
+    check();
     return () => cancel();
   }
 
-  #enter(state: State): void {
+  #setState(state: State): void {
     const before = this.#state;
     if (before.kind === 'closed') return;
     this.#state = state;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Link } from './link.ts';
-import { newEntry, tellsNoEvents } from './sentinel-entry.ts';
+import { newEntry, needsPolling } from './sentinel-entry.ts';
 
 it.each([
   { state: 'connected', hearsEvents: true, incomplete: [], isUntold: false },
@@ -11,12 +11,10 @@ it.each([
   { state: 'lost', hearsEvents: false, incomplete: ['mine'], isUntold: false },
 ] as const)(
   'a sentinel that is $state, with events $hearsEvents and incomplete about $incomplete, has to be asked: $isUntold',
-  ({ state, hearsEvents, incomplete, isUntold }) => {
+  ({ state, hearsEvents: isSubscribed, incomplete, isUntold }) => {
     const address = { host: 'sentinel', port: 26379 };
-    const link = { hearsEvents } as Link;
+    const link = { isSubscribed } as Link;
     const entry = newEntry({ key: 'sentinel:26379', address, origin: 'configured', link, id: undefined });
-    expect(tellsNoEvents({ ...entry, state, incomplete: new Set<string>(incomplete) }, 'mine')).toBe(
-      isUntold,
-    );
+    expect(needsPolling({ ...entry, state, incomplete: new Set<string>(incomplete) }, 'mine')).toBe(isUntold);
   },
 );

@@ -1,15 +1,15 @@
-import { asLasting, SwitchmasterError } from '../errors.ts';
-import { sentinelEvents, sentinelId } from '../judgement/questions.ts';
-import { CHANNELS, longestId } from '../judgement/sentinel-messages.ts';
-import { isUnanswered } from '../wire/command.ts';
+import { markPermanent, SwitchmasterError } from '../errors.ts';
+import { sentinelEventsQuery, sentinelIdQuery } from '../topology/queries.ts';
+import { CHANNELS, maxIdLength } from '../topology/sentinel-messages.ts';
+import { isUnsupportedOrDenied } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
-import { nameOf, type Endpoint } from '../wire/dial.ts';
+import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
 
 export type OnMessage = (channel: string, payload: string) => void;
 
 /** The connections to one sentinel: a single one with RESP3, and a second one for events with RESP2. */
-export class Session {
+export class SentinelSession {
   readonly id: string | undefined;
   readonly commands: Connection;
   readonly #endpoint: Endpoint;
@@ -19,18 +19,18 @@ export class Session {
   #events: Connection | undefined;
 
   /** Subscribes before the first question, so that no event is missed between the answer and the subscription. */
-  static async open(endpoint: Endpoint, signal: AbortSignal, onMessage: OnMessage): Promise<Session> {
+  static async open(endpoint: Endpoint, signal: AbortSignal, onMessage: OnMessage): Promise<SentinelSession> {
     const commands = await Connection.open(endpoint, signal);
     let events = commands;
     try {
       const isResp3 = await commands.hello();
       if (!isResp3) await commands.authenticate();
-      const id = await askId(commands, endpoint);
+      const id = await queryId(commands, endpoint);
       if (!isResp3) {
         events = await Connection.open(endpoint, signal);
         await events.authenticate();
       }
-      const session = new Session(endpoint, commands, { id, isResp3, onMessage });
+      const session = new SentinelSession(endpoint, commands, { id, isResp3, onMessage });
       await session.#subscribe(events);
       return session;
     } catch (error) {
@@ -53,44 +53,45 @@ export class Session {
   }
 
   /** Whether the sentinel publishes events. */
-  get hearsEvents(): boolean {
+  get isSubscribed(): boolean {
     return this.#events !== undefined;
   }
 
-  get lines(): readonly Connection[] {
+  get connections(): readonly Connection[] {
     return [...new Set([this.commands, this.#events ?? this.commands])];
   }
 
   /** Subscribes if the right may have been granted meanwhile. */
-  async listen(): Promise<void> {
+  async retrySubscribe(): Promise<void> {
     if (this.#isResp3 && !this.#events) await this.#subscribe(this.commands);
   }
 
   close(): void {
-    for (const line of this.lines) line.destroy();
+    for (const connection of this.connections) connection.destroy();
   }
 
-  async #subscribe(line: Connection): Promise<void> {
-    const { access } = this.#endpoint;
-    const command = access.wordingOf(sentinelEvents);
-    const refusal = command && (await line.subscribe(CHANNELS, this.#onMessage));
-    if (command && !refusal) this.#events = line;
-    else if (line !== this.commands) line.destroy();
-    if (refusal && !isUnanswered(refusal)) throw line.refused(refusal, command);
-    if (refusal) access.refuse(line, sentinelEvents, command, refusal);
+  async #subscribe(connection: Connection): Promise<void> {
+    const { fallbacks } = this.#endpoint;
+    const command = fallbacks.commandFor(sentinelEventsQuery);
+    const errorReply = command && (await connection.subscribe(CHANNELS, this.#onMessage));
+    if (command && !errorReply) this.#events = connection;
+    else if (connection !== this.commands) connection.destroy();
+    if (errorReply && !isUnsupportedOrDenied(errorReply))
+      throw connection.rejectionError(errorReply, command);
+    if (errorReply) fallbacks.markDenied(connection, sentinelEventsQuery, command, errorReply);
   }
 }
 
-async function askId(connection: Connection, endpoint: Endpoint): Promise<string | undefined> {
-  const { access } = endpoint;
-  const command = access.wordingOf(sentinelId);
+async function queryId(connection: Connection, endpoint: Endpoint): Promise<string | undefined> {
+  const { fallbacks } = endpoint;
+  const command = fallbacks.commandFor(sentinelIdQuery);
   if (!command) return undefined;
   const [reply] = await connection.requestAll([command]);
-  if (isUnanswered(reply)) {
-    if (await isNode(connection)) throw asLasting(noSentinel(endpoint));
-    access.refuse(connection, sentinelId, command, reply);
+  if (isUnsupportedOrDenied(reply)) {
+    if (await isNode(connection)) throw markPermanent(notASentinelError(endpoint));
+    fallbacks.markDenied(connection, sentinelIdQuery, command, reply);
   }
-  return typeof reply === 'string' && reply.length <= longestId ? reply : undefined;
+  return typeof reply === 'string' && reply.length <= maxIdLength ? reply : undefined;
 }
 
 /** Whether the server is a Redis node, which does not know any `SENTINEL` command. */
@@ -99,7 +100,7 @@ async function isNode(connection: Connection): Promise<boolean> {
   return reply instanceof ReplyError && /unknown command/i.test(reply.message);
 }
 
-function noSentinel(endpoint: Endpoint): SwitchmasterError {
-  const message = `${nameOf(endpoint)} is a Redis node and no sentinel; name the sentinels' port (26379 by default)`;
+function notASentinelError(endpoint: Endpoint): SwitchmasterError {
+  const message = `${describeEndpoint(endpoint)} is a Redis node and no sentinel; name the sentinels' port (26379 by default)`;
   return new SwitchmasterError('PROTOCOL_ERROR', message);
 }

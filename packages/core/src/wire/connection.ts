@@ -2,13 +2,13 @@ import type { Socket } from 'node:net';
 import { TLSSocket, type PeerCertificate } from 'node:tls';
 import { deadline, now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
-import type { Question, Restriction } from './access.ts';
-import { AskedCredentials, type SharedCredentials } from './credentials.ts';
-import { dial, nameOf, problemOfTls, type Endpoint } from './dial.ts';
-import { Quota } from './quota.ts';
-import { commandName, isRefusal, isUnanswered, isUnasked, type Command } from './command.ts';
-import { notLetIn, restriction, warnOfUnasked } from './refusal.ts';
-import { asDecoded, asSaid } from './said.ts';
+import type { Query, Restriction } from './permissions.ts';
+import { DynamicCredentials, type StaticCredentials } from './credentials.ts';
+import { dial, describeEndpoint, describeTlsError, type Endpoint } from './dial.ts';
+import { RateLimiter } from './rate-limiter.ts';
+import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
+import { handshakeError, restriction, warnPasswordUnused } from './auth-errors.ts';
+import { redactDecoderError, redactServerText } from './redact.ts';
 import { Decoder, type Sink } from './resp/decoder.ts';
 import { encodePipeline } from './resp/encoder.ts';
 import { ReplyError, type Push, type Reply } from './resp/reply.ts';
@@ -16,9 +16,9 @@ import { ReplyError, type Push, type Reply } from './resp/reply.ts';
 interface PendingReply {
   readonly expected: number;
   /** The command has several confirmations, but a single reply if it fails. */
-  readonly errorEnds: boolean;
+  readonly endsOnError: boolean;
   readonly replies: Reply[];
-  readonly inTime: () => void;
+  readonly cancelDeadline: () => void;
   resolve(replies: Reply[]): void;
   reject(error: Error): void;
 }
@@ -31,13 +31,13 @@ export class Connection {
   /** When the last byte came. */
   lastByteAt: number = now();
   readonly #endpoint: Endpoint;
-  readonly #credentials: SharedCredentials;
+  readonly #credentials: StaticCredentials;
   readonly #socket: Socket;
   readonly #decoder: Decoder;
   readonly #signal: AbortSignal;
-  readonly #waiting: PendingReply[] = [];
-  readonly #pushes: Quota = new Quota(maxPushesPerSecond);
-  #heard = false;
+  readonly #pending: PendingReply[] = [];
+  readonly #pushes: RateLimiter = new RateLimiter(maxPushesPerSecond);
+  #hasReceivedData = false;
   #closedBy: Error | undefined;
   #onClose: (error: Error) => void = () => {};
   #onPush: ((push: Push) => void) | undefined;
@@ -53,23 +53,23 @@ export class Connection {
 
   private constructor(
     endpoint: Endpoint,
-    credentials: SharedCredentials,
+    credentials: StaticCredentials,
     socket: Socket,
     signal: AbortSignal,
   ) {
     this.#endpoint = endpoint;
     this.#credentials = credentials;
     this.#socket = socket;
-    const sink: Sink = { reply: (reply) => this.#settle(reply), push: (push) => this.#take(push) };
+    const sink: Sink = { reply: (reply) => this.#handleReply(reply), push: (push) => this.#handlePush(push) };
     this.#decoder = new Decoder(sink);
     this.#signal = signal;
-    signal.addEventListener('abort', this.#aborted);
+    signal.addEventListener('abort', this.#onAbort);
     if (signal.aborted) this.destroy();
-    socket.on('data', this.#read).on('close', this.#closed).on('error', this.#failed);
+    socket.on('data', this.#onData).on('close', this.#onSocketClose).on('error', this.#onSocketError);
   }
 
   /** The IP address and port of the peer. */
-  get place(): string | undefined {
+  get peer(): string | undefined {
     const { remoteAddress, remotePort } = this.#socket;
     return remoteAddress && `${remoteAddress} ${remotePort}`;
   }
@@ -100,7 +100,7 @@ export class Connection {
   ): Promise<ReplyError | undefined> {
     const command = ['SUBSCRIBE', ...channels];
     this.#onPush = ({ kind, items: [channel, payload] }) => {
-      if (kind === 'subscribe') this.#settle('OK');
+      if (kind === 'subscribe') this.#handleReply('OK');
       if (kind === 'message' && typeof channel === 'string' && typeof payload === 'string') {
         onMessage(channel, payload);
       }
@@ -117,48 +117,48 @@ export class Connection {
     const command = ['AUTH', ...user, password];
     const [reply] = await this.requestAll([command]);
     if (!(reply instanceof ReplyError)) return;
-    if (isShared && isUnasked(reply)) return;
+    if (isShared && isNoPasswordSet(reply)) return;
     // The reply to the next command shows whether the sentinel needs other credentials.
-    if (this.#mayRetryWithoutCredentials(this.#credentials) && isRefusal(reply)) return;
-    if (!isUnasked(reply)) throw this.refused(reply, command);
-    warnOfUnasked(this.#endpoint);
+    if (this.#mayRetryWithoutCredentials(this.#credentials) && isAuthError(reply)) return;
+    if (!isNoPasswordSet(reply)) throw this.rejectionError(reply, command);
+    warnPasswordUnused(this.#endpoint);
   }
 
   /**
    * `HELLO 3`, which authenticates as well. Returns whether the server speaks RESP3. If not, call `authenticate()`.
    */
-  async hello(credentials: SharedCredentials = this.#credentials): Promise<boolean> {
+  async hello(credentials: StaticCredentials = this.#credentials): Promise<boolean> {
     const { username = 'default', password } = credentials;
     const auth = password === undefined ? [] : ['AUTH', username, password];
     const command = ['HELLO', 3, ...auth, 'SETNAME', 'switchmaster'];
     const [reply] = await this.requestAll([command]);
     if (!(reply instanceof ReplyError)) return true;
     const error: unknown = reply;
-    if (isUnanswered(error) || isUnasked(reply)) return false;
+    if (isUnsupportedOrDenied(error) || isNoPasswordSet(reply)) return false;
     // Some servers answer NOAUTH although `HELLO` had the password.
     if (password !== undefined && reply.code === 'NOAUTH') return false;
-    if (this.#mayRetryWithoutCredentials(credentials) && isRefusal(reply)) return this.hello({});
-    throw this.refused(reply, command);
+    if (this.#mayRetryWithoutCredentials(credentials) && isAuthError(reply)) return this.hello({});
+    throw this.rejectionError(reply, command);
   }
 
   /** Never for a node: the client would run as `default`, with permissions that its own user may not have. */
-  #mayRetryWithoutCredentials({ isShared = false }: SharedCredentials): boolean {
+  #mayRetryWithoutCredentials({ isShared = false }: StaticCredentials): boolean {
     return isShared && this.#endpoint.kind === 'sentinel';
   }
 
   /** The error for a command that the peer refused. */
-  refused(reply: ReplyError, command: Command): SwitchmasterError {
-    return notLetIn(this.#endpoint, reply, command, this.said(reply));
+  rejectionError(reply: ReplyError, command: Command): SwitchmasterError {
+    return handshakeError(this.#endpoint, reply, command, this.redact(reply));
   }
 
   /** The message about a question that the peer does not answer. */
-  restriction(question: Question, reply: ReplyError): Restriction {
-    return restriction(this.#endpoint, question, reply);
+  restriction(query: Query, reply: ReplyError): Restriction {
+    return restriction(this.#endpoint, query, reply);
   }
 
   /** The peer's words, for an error message. */
-  said(error: Error): string {
-    return asSaid(error.message, this.#credentials);
+  redact(error: Error): string {
+    return redactServerText(error.message, this.#credentials);
   }
 
   /** Calls `listener` once when the connection ends, or at once if it has ended. */
@@ -170,84 +170,95 @@ export class Connection {
   /** Hands the socket to the caller, without any listener of this class. */
   detach(): Socket {
     const socket = this.#socket;
-    this.#signal.removeEventListener('abort', this.#aborted);
-    socket.off('data', this.#read).off('close', this.#closed).off('error', this.#failed);
+    this.#signal.removeEventListener('abort', this.#onAbort);
+    socket.off('data', this.#onData).off('close', this.#onSocketClose).off('error', this.#onSocketError);
     socket.ref();
-    this.#closedBy = new SwitchmasterError('CLOSED', `${nameOf(this.#endpoint)}: the socket was handed over`);
+    this.#closedBy = new SwitchmasterError(
+      'CLOSED',
+      `${describeEndpoint(this.#endpoint)}: the socket was handed over`,
+    );
     return socket;
   }
 
   destroy(error?: Error): void {
-    this.#finish(error ?? new SwitchmasterError('CLOSED', `${nameOf(this.#endpoint)}: connection closed`));
+    this.#finish(
+      error ?? new SwitchmasterError('CLOSED', `${describeEndpoint(this.#endpoint)}: connection closed`),
+    );
     this.#socket.destroy();
   }
 
-  #send(commands: readonly Command[], expected: number, errorEnds: boolean): Promise<Reply[]> {
+  #send(commands: readonly Command[], expected: number, endsOnError: boolean): Promise<Reply[]> {
     if (this.#closedBy) return Promise.reject(this.#closedBy);
     return new Promise((resolve, reject) => {
       const { commandTimeoutMs } = this.#endpoint;
-      const inTime = deadline(commandTimeoutMs, () => {
+      const cancelDeadline = deadline(commandTimeoutMs, () => {
         const what = [...new Set(commands.map(commandName))].join(', ');
-        const message = `${nameOf(this.#endpoint)} did not answer ${what} within ${commandTimeoutMs} ms`;
+        const message = `${describeEndpoint(this.#endpoint)} did not answer ${what} within ${commandTimeoutMs} ms`;
         this.destroy(new SwitchmasterError('TIMED_OUT', message));
       });
-      this.#waiting.push({ expected, errorEnds, replies: [], inTime, resolve, reject });
+      this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
       this.#socket.write(encodePipeline(commands));
     });
   }
 
-  readonly #read = (chunk: Buffer): void => {
+  readonly #onData = (chunk: Buffer): void => {
     this.lastByteAt = now();
-    this.#heard = true;
+    this.#hasReceivedData = true;
     try {
       this.#decoder.write(chunk);
     } catch (cause) {
       const { message } = cause as Error;
-      const why = asDecoded(message, this.#credentials);
-      const text = `${nameOf(this.#endpoint)} does not speak the Redis protocol: ${why}`;
+      const why = redactDecoderError(message, this.#credentials);
+      const text = `${describeEndpoint(this.#endpoint)} does not speak the Redis protocol: ${why}`;
       this.destroy(new SwitchmasterError('PROTOCOL_ERROR', text, why === message ? { cause } : undefined));
     }
   };
 
-  readonly #aborted = (): void => this.destroy();
-  readonly #failed = (cause: Error): void => this.#finish(this.#lost(cause.message, cause));
-  readonly #closed = (): void => this.#finish(this.#lost('the peer closed the connection'));
+  readonly #onAbort = (): void => this.destroy();
+  readonly #onSocketError = (cause: Error): void =>
+    this.#finish(this.#connectionLostError(cause.message, cause));
+  readonly #onSocketClose = (): void =>
+    this.#finish(this.#connectionLostError('the peer closed the connection'));
 
-  #lost(why: string, cause?: Error): SwitchmasterError {
+  #connectionLostError(why: string, cause?: Error): SwitchmasterError {
     const { kind, tls } = this.#endpoint;
-    const ofTls = cause && problemOfTls(kind, cause);
-    if (ofTls)
-      return new SwitchmasterError('PROTOCOL_ERROR', `${nameOf(this.#endpoint)} ${ofTls}`, { cause });
-    const hint = !this.#heard && !tls ? ` (if it expects TLS, set \`${kind}.tls\`)` : '';
+    const tlsProblem = cause && describeTlsError(kind, cause);
+    if (tlsProblem)
+      return new SwitchmasterError('PROTOCOL_ERROR', `${describeEndpoint(this.#endpoint)} ${tlsProblem}`, {
+        cause,
+      });
+    const hint = !this.#hasReceivedData && !tls ? ` (if it expects TLS, set \`${kind}.tls\`)` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-    return new SwitchmasterError(code, `${nameOf(this.#endpoint)} was lost: ${why}${hint}`, { cause });
+    return new SwitchmasterError(code, `${describeEndpoint(this.#endpoint)} was lost: ${why}${hint}`, {
+      cause,
+    });
   }
 
-  #take(push: Push): void {
+  #handlePush(push: Push): void {
     if (!this.#pushes.take(now()))
       throw new Error(`more than ${maxPushesPerSecond} pushes came within a second`);
     this.#onPush?.(push);
   }
 
-  #settle(reply: Reply): void {
-    if (this.#onPush && isMessage(reply)) return this.#take({ kind: reply[0], items: reply.slice(1) });
-    const first = this.#waiting[0];
+  #handleReply(reply: Reply): void {
+    if (this.#onPush && isMessage(reply)) return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
+    const first = this.#pending[0];
     if (first === undefined) throw new Error('a reply came that nobody asked for');
     first.replies.push(reply);
-    const ended = first.errorEnds && reply instanceof ReplyError;
+    const ended = first.endsOnError && reply instanceof ReplyError;
     if (first.replies.length < first.expected && !ended) return;
-    this.#waiting.shift();
-    first.inTime();
+    this.#pending.shift();
+    first.cancelDeadline();
     first.resolve(first.replies);
   }
 
   #finish(error: Error): void {
     if (this.#closedBy) return;
     this.#closedBy = error;
-    this.#signal.removeEventListener('abort', this.#aborted);
-    for (const waiting of this.#waiting.splice(0)) {
-      waiting.inTime();
-      waiting.reject(error);
+    this.#signal.removeEventListener('abort', this.#onAbort);
+    for (const pending of this.#pending.splice(0)) {
+      pending.cancelDeadline();
+      pending.reject(error);
     }
     this.#onClose(error);
   }
@@ -262,8 +273,8 @@ function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]]
 export async function currentCredentials(
   { credentials, credentialsTimeoutMs }: Pick<Endpoint, 'credentials' | 'credentialsTimeoutMs'>,
   signal: AbortSignal,
-): Promise<SharedCredentials> {
-  return credentials instanceof AskedCredentials
-    ? await credentials.ask(credentialsTimeoutMs, signal)
+): Promise<StaticCredentials> {
+  return credentials instanceof DynamicCredentials
+    ? await credentials.get(credentialsTimeoutMs, signal)
     : credentials;
 }

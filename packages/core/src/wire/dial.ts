@@ -2,13 +2,13 @@ import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'n
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
 import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { deadline } from '../clock.ts';
-import { asPassing, SwitchmasterError } from '../errors.ts';
-import { Access } from './access.ts';
+import { markTransient, SwitchmasterError } from '../errors.ts';
+import { CommandFallbacks } from './permissions.ts';
 import type { CredentialsSource } from './credentials.ts';
-import { deliver, readBuffer, takeOut } from './read-buffer.ts';
+import { pushChunk, readBuffer, copyChunk } from './read-buffer.ts';
 
 /** How to get in at the sentinels, or at the nodes. */
-export interface CheckedServer {
+export interface ParsedServerOptions {
   readonly credentials: CredentialsSource;
   readonly tls: ConnectionOptions | undefined;
   /** Looks host names up, at each connection. It may be the user's function, and throw. */
@@ -16,7 +16,7 @@ export interface CheckedServer {
 }
 
 /** The settings that all connections of a deployment share. */
-export interface Dialling {
+export interface DialOptions {
   /** The address to dial, computed at each connection. It may be the user's function, and throw. */
   readonly mapAddress: (address: NodeAddress) => NodeAddress;
   readonly connectTimeoutMs: number;
@@ -25,33 +25,33 @@ export interface Dialling {
 }
 
 /** A server, and how to connect to it. */
-export interface Endpoint extends CheckedServer, Dialling {
+export interface Endpoint extends ParsedServerOptions, DialOptions {
   readonly kind: ServerKind;
   /** The announced address, which identifies the server. */
   readonly address: NodeAddress;
   /** Which commands the server refuses. */
-  readonly access: Access;
+  readonly fallbacks: CommandFallbacks;
   /** There is no Sentinel, and the address may lead to another node later. */
-  readonly isAlone?: boolean;
+  readonly isStandalone?: boolean;
 }
 
 /** The endpoint at an announced address, by the options for servers of its kind. */
 export function endpointAt(
   address: NodeAddress,
   kind: ServerKind,
-  server: CheckedServer,
-  { mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs }: Dialling,
-  access: Access = new Access(),
+  server: ParsedServerOptions,
+  { mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs }: DialOptions,
+  fallbacks: CommandFallbacks = new CommandFallbacks(),
 ): Endpoint {
   const timeouts = { connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs };
-  return { kind, address, mapAddress, ...server, ...timeouts, access };
+  return { kind, address, mapAddress, ...server, ...timeouts, fallbacks };
 }
 
 /** `sentinel s1:26379`, for messages. */
-export function nameOf(endpoint: Endpoint): string {
+export function describeEndpoint(endpoint: Endpoint): string {
   const announced = formatAddress(endpoint.address);
-  const dialled = formatAddress(targetOf(endpoint) ?? endpoint.address);
-  return `${endpoint.kind} ${announced}${dialled === announced ? '' : ` (dialled at ${dialled})`}`;
+  const dialed = formatAddress(targetOf(endpoint) ?? endpoint.address);
+  return `${endpoint.kind} ${announced}${dialed === announced ? '' : ` (dialled at ${dialed})`}`;
 }
 
 function targetOf({ address, mapAddress }: Endpoint): NodeAddress | undefined {
@@ -67,18 +67,18 @@ export async function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Soc
   const socket = open(endpoint, endpoint.mapAddress(endpoint.address));
   socket.unref().setNoDelay(true).setKeepAlive(true, 5000);
   return new Promise((resolve, reject) => {
-    const inTime = deadline(endpoint.connectTimeoutMs, () =>
-      fail(new Error(late(endpoint, socket)), asPassing),
+    const cancelDeadline = deadline(endpoint.connectTimeoutMs, () =>
+      fail(new Error(timeoutMessage(endpoint, socket)), markTransient),
     );
     const aborted = (): void => fail(new Error('no longer needed'));
     const settle = (): void => {
-      inTime();
+      cancelDeadline();
       signal.removeEventListener('abort', aborted);
     };
     const fail = (cause: Error, mark = (error: SwitchmasterError): Error => error): void => {
       settle();
       socket.destroy();
-      reject(mark(unreachable(endpoint, socket, cause)));
+      reject(mark(dialError(endpoint, socket, cause)));
     };
     const failed = (cause: Error): void => fail(cause);
     const closed = (): void => fail(new Error('connection closed before it was ready'));
@@ -99,8 +99,8 @@ function ignore(): void {}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress): Socket {
   const { address, tls, lookup } = endpoint;
-  const onread = { buffer: readBuffer, callback: (length: number) => deliver(socket, takeOut(length)) };
-  const target = { host, port, onread, ...(lookup && { lookup: guarded(lookup) }) };
+  const onread = { buffer: readBuffer, callback: (length: number) => pushChunk(socket, copyChunk(length)) };
+  const target = { host, port, onread, ...(lookup && { lookup: safeLookup(lookup) }) };
   const socket: Socket = tls
     ? connectTls({ ...target, ...serverName(host, address.host), ...tls })
     : connectTcp(target);
@@ -108,7 +108,7 @@ function open(endpoint: Endpoint, { host, port }: NodeAddress): Socket {
 }
 
 /** If `lookup` throws, `connect()` throws, and no listener hears of it. So its error goes to the callback. */
-function guarded(lookup: LookupFunction): LookupFunction {
+function safeLookup(lookup: LookupFunction): LookupFunction {
   return (host, options, callback) => {
     try {
       lookup(host, options, callback);
@@ -125,34 +125,38 @@ function serverName(...hosts: readonly string[]): { servername?: string } {
 }
 
 /** A plain server takes the first bytes of TLS for the start of a command, and waits for the rest. */
-function late({ kind, tls, connectTimeoutMs }: Endpoint, socket: Socket): string {
+function timeoutMessage({ kind, tls, connectTimeoutMs }: Endpoint, socket: Socket): string {
   if (!tls || socket.connecting) return `no connection within ${connectTimeoutMs} ms`;
   return `no TLS handshake within ${connectTimeoutMs} ms (if its port is a plain one, leave out \`${kind}.tls\`)`;
 }
 
-function unreachable(endpoint: Endpoint, socket: Socket, cause: Error): SwitchmasterError {
+function dialError(endpoint: Endpoint, socket: Socket, cause: Error): SwitchmasterError {
   const { kind } = endpoint;
-  const why = certificateProblem(kind, socket, cause) ?? problemOfTls(kind, cause);
+  const why = describeCertificateError(kind, socket, cause) ?? describeTlsError(kind, cause);
   if (why !== undefined) {
-    return new SwitchmasterError('PROTOCOL_ERROR', `${nameOf(endpoint)} ${why}`, { cause });
+    return new SwitchmasterError('PROTOCOL_ERROR', `${describeEndpoint(endpoint)} ${why}`, { cause });
   }
   const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-  return new SwitchmasterError(code, `${nameOf(endpoint)} cannot be reached: ${whyOf(cause)}`, { cause });
+  return new SwitchmasterError(
+    code,
+    `${describeEndpoint(endpoint)} cannot be reached: ${causeMessage(cause)}`,
+    { cause },
+  );
 }
 
 /** If a name has several addresses, the error has no message, but an error for each of them. */
-function whyOf(cause: Error): string {
+function causeMessage(cause: Error): string {
   if (!(cause instanceof AggregateError)) return cause.message;
   return cause.errors.map((error: unknown) => (error as Error).message).join(', ');
 }
 
-function certificateProblem(kind: ServerKind, socket: Socket, cause: Error): string | undefined {
+function describeCertificateError(kind: ServerKind, socket: Socket, cause: Error): string | undefined {
   if (!(socket instanceof TLSSocket && (socket.authorizationError as unknown))) return undefined;
   return `shows a certificate that is not accepted: ${cause.message}; check \`${kind}.tls\`, its \`ca\` and \`servername\``;
 }
 
 /** The problem with TLS, if any. With TLS 1.3, a server refuses a client's certificate after the handshake. */
-export function problemOfTls(kind: ServerKind, cause: Error): string | undefined {
+export function describeTlsError(kind: ServerKind, cause: Error): string | undefined {
   const { code = '', reason = cause.message } = cause as NodeJS.ErrnoException & { readonly reason?: string };
   if (code !== 'EPROTO' && !code.startsWith('ERR_SSL')) return undefined;
   if (code.includes('_ALERT_'))

@@ -3,7 +3,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { deliver, readBuffer, takeOut } from './read-buffer.ts';
+import { pushChunk, readBuffer, copyChunk } from './read-buffer.ts';
 
 /** A pair of connected sockets, of which the near one reads as ours do. */
 async function connectPair(): Promise<{ near: Socket; far: Socket }> {
@@ -11,7 +11,7 @@ async function connectPair(): Promise<{ near: Socket; far: Socket }> {
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const accepted = once(server, 'connection');
-  const onread = { buffer: readBuffer, callback: (length: number) => deliver(near, takeOut(length)) };
+  const onread = { buffer: readBuffer, callback: (length: number) => pushChunk(near, copyChunk(length)) };
   const near: Socket = connect({ host: '127.0.0.1', port, onread });
   const [far] = (await accepted) as [Socket];
   server.close();
@@ -30,10 +30,10 @@ test('what one socket has read is its own, whatever others read', async () => {
 
 test('bytes that find no listener are kept, and come before later ones', async () => {
   const stream = new Readable({ read() {} }).resume();
-  deliver(stream, Buffer.from('first '));
+  pushChunk(stream, Buffer.from('first '));
   const heard: string[] = [];
   stream.on('data', (chunk) => heard.push(String(chunk)));
-  deliver(stream, Buffer.from('second'));
+  pushChunk(stream, Buffer.from('second'));
   stream.push(null);
   await once(stream, 'end');
   expect(heard.join('')).toBe('first second');

@@ -6,7 +6,7 @@ import type { Readable } from 'node:stream';
  */
 export const readBuffer: Buffer = Buffer.allocUnsafeSlow(64 * 1024);
 
-export function takeOut(length: number): Buffer {
+export function copyChunk(length: number): Buffer {
   const chunk = Buffer.allocUnsafe(length);
   if (length > fewBytes) readBuffer.copy(chunk, 0, 0, length);
   else for (let at = 0; at < length; at++) chunk[at] = readBuffer[at] ?? 0;
@@ -22,7 +22,7 @@ const fewBytes = 64;
  * @example
  * connection.on('data', (chunk) => deliver(socket, chunk) || connection.pause());
  */
-export function deliver(stream: Readable, chunk: Buffer): boolean {
+export function pushChunk(stream: Readable, chunk: Buffer): boolean {
   const flows = stream.readableFlowing === true && stream.readableLength === 0 && !stream.readableEncoding;
   return (flows && stream.emit('data', chunk)) || stream.push(chunk);
 }

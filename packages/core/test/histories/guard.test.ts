@@ -1,18 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { nextAction } from '../../src/guard/next-action.ts';
-import type { Decision } from '../../src/guard/decision.ts';
-import type { GuardSettings } from '../../src/guard/options.ts';
-import { withSight, startOutage, type Sight } from '../../src/guard/outage.ts';
-import type { ListedReplica, ReplicaAnswer, SentinelAnswer, Vote } from '../../src/guard/inquiry.ts';
-import type { SentinelViews, SentinelView } from '../../src/judgement/consensus.ts';
-import { A, B, C, keyOf, trio } from './history.ts';
+import type { Decision, GuardSettings } from '../../src/guard/types.ts';
+import { applyObservation, startOutage, type OutageObservation } from '../../src/guard/outage.ts';
+import type { ListedReplica, ReplicaState, SentinelState, Vote } from '../../src/guard/queries.ts';
+import type { SentinelViews, SentinelView } from '../../src/topology/consensus.ts';
+import { A, B, C, keyOf, threeSentinels } from './history.ts';
 
 /*
  * The rules of the guard, as histories: observations of the lost master A with their milliseconds, and the reaction.
  * B and C are its replicas; s1 to s3 are the sentinels, in the order of their turns.
  */
 
-type See = (now: number) => Sight;
+type See = (now: number) => OutageObservation;
 
 const master =
   (answer: 'answers' | 'refused' | 'silent'): See =>
@@ -35,7 +34,7 @@ const listed = (address: typeof B, seen: Partial<ListedReplica> = {}): ListedRep
 
 /** By default a sentinel that has lost the master, and that could fail over. */
 const says =
-  (sentinel: string, said: Partial<SentinelAnswer> = {}): See =>
+  (sentinel: string, said: Partial<SentinelState> = {}): See =>
   (now) => ({
     type: 'sentinel',
     sentinel: keyOf(sentinel),
@@ -64,7 +63,7 @@ const says =
 
 /** By default a replica that has lost its link, and has all data. */
 const replica =
-  (address: typeof B, said: Partial<ReplicaAnswer> = {}): See =>
+  (address: typeof B, said: Partial<ReplicaState> = {}): See =>
   (now) => ({
     type: 'replica',
     address,
@@ -72,7 +71,7 @@ const replica =
       askedAt: now,
       isMaster: false,
       hasLink: false,
-      unheardMs: 0,
+      masterIdleMs: 0,
       priority: 100,
       offset: 1000,
       hasKeys: true,
@@ -89,7 +88,7 @@ const obeyed =
 const votesFor = (sentinel: string, id: string, epoch = 2): See => vote(sentinel, epoch, { id, epoch });
 
 const replicas = [replica(B), replica(C)];
-const allCut = [...trio.map((sentinel) => says(sentinel)), ...replicas];
+const allCut = [...threeSentinels.map((sentinel) => says(sentinel)), ...replicas];
 /** The observations from the loss of a master to the end of its grace. */
 const gone: Step[] = [
   [0, [refused, ...allCut], 'wait grace until 200'],
@@ -112,7 +111,7 @@ const refusal = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
 
 function viewsOf({ lost = [], gone: refusing = [], lostAt = 0 }: History): SentinelViews {
   return new Map(
-    trio.map((name): [string, SentinelView] => {
+    threeSentinels.map((name): [string, SentinelView] => {
       const state = lost.includes(name) || refusing.includes(name) ? 'lost' : 'connected';
       const error = refusing.includes(name) ? refusal : undefined;
       const rest = { configured: true, lastSeenAt: lostAt, report: undefined };
@@ -132,25 +131,29 @@ function play(history: History): string[] {
   const settings = { graceMs: 200, silentMs: 15_000, dryRun: false, ...history.settings };
   let outage = startOutage(A, 0);
   return history.steps.map(([at, seen]) => {
-    for (const see of seen) outage = withSight(outage, see(at), at);
+    for (const see of seen) outage = applyObservation(outage, see(at), at);
     if (outage.isOver) return 'over';
     const sentinels = viewsOf(at < (history.lostAt ?? 0) ? { steps: [] } : history);
     const decision = nextAction(outage, sentinels, settings, at);
     // The guard's action after this decision.
     if (decision.do === 'elect')
-      outage = withSight(outage, { type: 'ballot', id: decision.id, epoch: decision.epoch, asked: 3 }, at);
+      outage = applyObservation(
+        outage,
+        { type: 'ballot', id: decision.id, epoch: decision.epoch, asked: 3 },
+        at,
+      );
     if (decision.do === 'order')
-      outage = withSight(outage, { type: 'ordered', sentinel: decision.sentinel }, at);
+      outage = applyObservation(outage, { type: 'ordered', sentinel: decision.sentinel }, at);
     return inWords(decision);
   });
 }
 
 const elected = (sentinel: string): Vote => ({ id: `id-${sentinel}`, epoch: 2 });
-const withCut = (said: Partial<SentinelAnswer>): See[] => [
-  ...trio.map((one) => says(one, said)),
+const withCut = (said: Partial<SentinelState>): See[] => [
+  ...threeSentinels.map((one) => says(one, said)),
   ...replicas,
 ];
-const withoutS1 = (said: Partial<SentinelAnswer> = {}): See[] => withCut(said).slice(1);
+const withoutS1 = (said: Partial<SentinelState> = {}): See[] => withCut(said).slice(1);
 
 const histories: Record<string, Record<string, History>> = {
   'a master whose process is gone': {
@@ -274,7 +277,7 @@ const histories: Record<string, Record<string, History>> = {
       steps: [
         [
           15_000,
-          [silent, ...withCut({ silentMs: 15_500 }), replica(B, { hasLink: true, unheardMs: 9000 })],
+          [silent, ...withCut({ silentMs: 15_500 }), replica(B, { hasLink: true, masterIdleMs: 9000 })],
           'leave replica-linked',
         ],
       ],
@@ -387,7 +390,7 @@ const histories: Record<string, Record<string, History>> = {
       lostAt: 400,
       steps: [
         ...gone,
-        [202, trio.map((one) => votesFor(one, 'id-s1')), 'order s1'],
+        [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
         [410, [refused, ...withoutS1()], 'wait turn until 2400'],
         [2400, [refused, ...withoutS1()], 'elect s2 in 3'],
       ],
@@ -408,7 +411,7 @@ const histories: Record<string, Record<string, History>> = {
     'is the next one where the first has not begun': {
       steps: [
         ...gone,
-        [202, trio.map((one) => votesFor(one, 'id-s1')), 'order s1'],
+        [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
         [203, [obeyed('s1')], 'wait turn until 120000'],
         [502, [refused, ...allCut], 'elect s2 in 3'],
       ],
@@ -416,13 +419,13 @@ const histories: Record<string, Record<string, History>> = {
     'is none where all have had their turn': {
       steps: [
         ...gone,
-        [202, trio.map((one) => votesFor(one, 'id-s1')), 'order s1'],
+        [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
         [203, [obeyed('s1')], 'wait turn until 120000'],
         [600, [refused, ...allCut], 'elect s2 in 3'],
-        [602, trio.map((one) => votesFor(one, 'id-s2', 3)), 'order s2'],
+        [602, threeSentinels.map((one) => votesFor(one, 'id-s2', 3)), 'order s2'],
         [603, [obeyed('s2')], 'wait turn until 120000'],
         [1000, [refused, ...allCut], 'elect s3 in 4'],
-        [1002, trio.map((one) => votesFor(one, 'id-s3', 4)), 'order s3'],
+        [1002, threeSentinels.map((one) => votesFor(one, 'id-s3', 4)), 'order s3'],
         [1003, [obeyed('s3')], 'wait turn until 120000'],
         [1400, [refused, ...allCut], 'leave no-sentinel'],
       ],
@@ -452,16 +455,16 @@ const histories: Record<string, Record<string, History>> = {
     'is held again in a later epoch where this one is over': {
       steps: [
         ...gone,
-        [202, trio.map((one) => vote(one, 2, undefined)), 'elect s1 in 4'],
-        [203, trio.map((one) => vote(one, 4, undefined)), 'elect s1 in 8'],
+        [202, threeSentinels.map((one) => vote(one, 2, undefined)), 'elect s1 in 4'],
+        [203, threeSentinels.map((one) => vote(one, 4, undefined)), 'elect s1 in 8'],
       ],
     },
     'does not double the epoch': {
       steps: [
         [0, [refused, ...withCut({ configEpoch: 1000 })], 'wait grace until 200'],
         [200, [refused, ...withCut({ configEpoch: 1000 })], 'elect s1 in 1001'],
-        [202, trio.map((one) => vote(one, 1001, undefined)), 'elect s1 in 1003'],
-        [203, trio.map((one) => vote(one, 1003, undefined)), 'elect s1 in 1007'],
+        [202, threeSentinels.map((one) => vote(one, 1001, undefined)), 'elect s1 in 1003'],
+        [203, threeSentinels.map((one) => vote(one, 1003, undefined)), 'elect s1 in 1007'],
       ],
     },
     'is none where no epoch is left': {
@@ -473,7 +476,7 @@ const histories: Record<string, Record<string, History>> = {
     'counts votes only while they are fresh': {
       steps: [
         ...gone,
-        [5000, [refused, ...allCut, ...trio.map((one) => votesFor(one, 'id-s1'))], 'elect s1 in 3'],
+        [5000, [refused, ...allCut, ...threeSentinels.map((one) => votesFor(one, 'id-s1'))], 'elect s1 in 3'],
       ],
     },
   },
@@ -525,8 +528,8 @@ const histories: Record<string, Record<string, History>> = {
     },
     'may be unknown: one that the sentinels reach does not answer us': {
       steps: [
-        [0, [refused, ...trio.map((one) => says(one)), replica(B)], 'wait grace until 200'],
-        [200, [refused, ...trio.map((one) => says(one)), replica(B)], 'leave replica-unseen'],
+        [0, [refused, ...threeSentinels.map((one) => says(one)), replica(B)], 'wait grace until 200'],
+        [200, [refused, ...threeSentinels.map((one) => says(one)), replica(B)], 'leave replica-unseen'],
       ],
     },
     'may be unknown: a sentinel does not list all': {
@@ -556,7 +559,7 @@ const histories: Record<string, Record<string, History>> = {
           200,
           [
             refused,
-            ...trio.map((one) => says(one, { replicas: [listed(B)] })),
+            ...threeSentinels.map((one) => says(one, { replicas: [listed(B)] })),
             replica(B, { offset: undefined }),
             replica(C, { priority: 0 }),
           ],

@@ -1,16 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
-import type { SentinelView } from '../../src/judgement/consensus.ts';
-import { nextDeadline } from '../../src/judgement/decisions.ts';
-import type { FailoverStage, Notice, Peer, SeenReplica } from '../../src/judgement/sentinel-messages.ts';
-import { step } from '../../src/judgement/step.ts';
+import type { SentinelView } from '../../src/topology/consensus.ts';
+import { nextDeadline, step } from '../../src/topology/decisions.ts';
+import type { FailoverStage, Notice, Peer, ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import {
   emptyTopology,
   type Change,
   type Observation,
   type Settings,
   type Topology,
-} from '../../src/judgement/topology.ts';
+} from '../../src/topology/topology.ts';
 
 /*
  * The rules of following a master, as histories: observations with their milliseconds, and their consequences. A, B
@@ -30,10 +29,10 @@ export const keyOf = (sentinel: string): string => addressKey(addressOf(sentinel
 const peersOf = (sentinel: string, of: readonly string[]): Peer[] =>
   of.filter((one) => one !== sentinel).map((one) => ({ id: `id-${one}`, address: addressOf(one) }));
 
-export type See = (now: number) => Observation;
+export type ObservationAt = (now: number) => Observation;
 
 const view =
-  (sentinel: string, state: SentinelView['state'], lastSeenAt?: number): See =>
+  (sentinel: string, state: SentinelView['state'], lastSeenAt?: number): ObservationAt =>
   (now) => ({
     type: 'sentinel',
     sentinel: keyOf(sentinel),
@@ -47,42 +46,48 @@ const view =
       report: undefined,
     },
   });
-export const connecting = (sentinel: string): See => view(sentinel, 'connecting');
-export const connected = (sentinel: string): See => view(sentinel, 'connected');
-export const lost = (sentinel: string, lastSeenAt?: number): See => view(sentinel, 'lost', lastSeenAt);
+export const connecting = (sentinel: string): ObservationAt => view(sentinel, 'connecting');
+export const connected = (sentinel: string): ObservationAt => view(sentinel, 'connected');
+export const lost = (sentinel: string, lastSeenAt?: number): ObservationAt =>
+  view(sentinel, 'lost', lastSeenAt);
 
-interface Said {
+interface ReportFields {
   readonly leading?: boolean;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
   readonly undemoted?: readonly NodeAddress[];
   readonly tickMs?: number;
-  readonly replicas?: readonly SeenReplica[];
+  readonly replicas?: readonly ReportedReplica[];
   /** How long ago the question was sent. The answer is at least as old. */
   readonly askedMsAgo?: number;
 }
 
-export const trio: readonly string[] = ['s1', 's2', 's3'];
-export const quintet: { readonly of: readonly string[] } = { of: ['s1', 's2', 's3', 's4', 's5'] };
-export const says =
-  (sentinel: string, master: NodeAddress | undefined, configEpoch = 1, said: Said = {}): See =>
+export const threeSentinels: readonly string[] = ['s1', 's2', 's3'];
+export const fiveSentinels: { readonly of: readonly string[] } = { of: ['s1', 's2', 's3', 's4', 's5'] };
+export const reports =
+  (
+    sentinel: string,
+    master: NodeAddress | undefined,
+    configEpoch = 1,
+    fields: ReportFields = {},
+  ): ObservationAt =>
   (now) => ({
     type: 'report',
     sentinel: keyOf(sentinel),
-    askedAt: now - (said.askedMsAgo ?? 0),
+    askedAt: now - (fields.askedMsAgo ?? 0),
     report: {
       master,
       configEpoch,
-      leading: said.leading ?? said.failover !== undefined,
-      failover: said.failover,
-      replicas: said.replicas ?? [],
-      undemoted: said.undemoted ?? [],
-      peers: peersOf(sentinel, said.of ?? trio),
-      tickMs: said.tickMs,
+      leading: fields.leading ?? fields.failover !== undefined,
+      failover: fields.failover,
+      replicas: fields.replicas ?? [],
+      undemoted: fields.undemoted ?? [],
+      peers: peersOf(sentinel, fields.of ?? threeSentinels),
+      tickMs: fields.tickMs,
     },
   });
 export const stage =
-  (sentinel: string, at: FailoverStage, candidate: NodeAddress, lateMs = 0): See =>
+  (sentinel: string, at: FailoverStage, candidate: NodeAddress, lateMs = 0): ObservationAt =>
   () => ({
     type: 'notice',
     sentinel: keyOf(sentinel),
@@ -90,26 +95,26 @@ export const stage =
     lateMs,
   });
 export const aborted =
-  (sentinel: string): See =>
+  (sentinel: string): ObservationAt =>
   () => ({ type: 'notice', sentinel: keyOf(sentinel), notice: { kind: 'aborted' } });
 export const isMaster =
-  (address: NodeAddress, offset = 0): See =>
+  (address: NodeAddress, offset = 0): ObservationAt =>
   () => ({ type: 'role', address, role: { kind: 'master', offset } });
 /** A master that reports the number of its replicas, and whether it refuses writes without them. */
 export const hasReplicas =
-  (address: NodeAddress, replicas: number, wantsReplicas?: boolean): See =>
+  (address: NodeAddress, replicas: number, wantsReplicas?: boolean): ObservationAt =>
   () => ({
     ...{ type: 'role', address },
     role: { kind: 'master', offset: 0, replicas, ...(wantsReplicas !== undefined && { wantsReplicas }) },
   });
 /** A master that reports its replication history, and the one that it took over when it was promoted. */
-export const tells =
+export const reportsHistory =
   (
     address: NodeAddress,
     id: string,
     offset: number,
     { changes = offset, before }: { changes?: number; before?: readonly [id: string, offset: number] } = {},
-  ): See =>
+  ): ObservationAt =>
   () => ({
     ...{ type: 'role', address },
     role: {
@@ -118,58 +123,69 @@ export const tells =
     },
   });
 export const refuses =
-  (address: NodeAddress): See =>
+  (address: NodeAddress): ObservationAt =>
   () => ({ type: 'lacks-replicas', address });
 export const isRefused =
-  (server: 'sentinel' | 'node', command: string): See =>
+  (server: 'sentinel' | 'node', command: string): ObservationAt =>
   () => ({ type: 'restriction', restriction: { server, command, right: undefined, message: '' } });
 export const isReplicaOf =
-  (address: NodeAddress, of: NodeAddress | undefined, offset = 0, linkUp = true): See =>
+  (address: NodeAddress, of: NodeAddress | undefined, offset = 0, linkUp = true): ObservationAt =>
   () => ({ type: 'role', address, role: { kind: 'replica', of, linkUp, offset } });
 /** A replica that has no link to its master. */
-export const isAdrift = (address: NodeAddress): See => isReplicaOf(address, A, 0, false);
+export const isUnlinked = (address: NodeAddress): ObservationAt => isReplicaOf(address, A, 0, false);
 export const readFrom =
-  (...nodes: readonly NodeAddress[]): See =>
+  (...nodes: readonly NodeAddress[]): ObservationAt =>
   () => ({ type: 'readers', nodes });
 export const isDown =
-  (address: NodeAddress): See =>
+  (address: NodeAddress): ObservationAt =>
   () => ({ type: 'role', address, role: { kind: 'unreachable', error: new Error('refused') } });
 export const suspect =
-  (address: NodeAddress): See =>
+  (address: NodeAddress): ObservationAt =>
   () => ({ type: 'suspect', address });
 export const forgotten =
-  (sentinel: string): See =>
+  (sentinel: string): ObservationAt =>
   () => ({ type: 'forgotten', sentinel: keyOf(sentinel) });
-export const notes =
-  (sentinel: string, notice: Notice): See =>
+export const publishes =
+  (sentinel: string, notice: Notice): ObservationAt =>
   () => ({ type: 'notice', sentinel: keyOf(sentinel), notice });
-export const tick: See = () => ({ type: 'tick' });
+export const tick: ObservationAt = () => ({ type: 'tick' });
 
-export type History = readonly (readonly [at: number, ...See[]])[];
+export type History = readonly (readonly [at: number, ...ObservationAt[]])[];
 
 /** All sentinels agree on A with config epoch 1, and A confirms it. */
 export const settled: History = [
-  [0, ...trio.map(connecting), ...trio.map(connected), ...trio.map((s) => says(s, A)), isMaster(A)],
+  [
+    0,
+    ...threeSentinels.map(connecting),
+    ...threeSentinels.map(connected),
+    ...threeSentinels.map((s) => reports(s, A)),
+    isMaster(A),
+  ],
 ];
 
 /** The same, and the future leader reports its `hz`. */
-export const ticking: History = [...settled, [50, says('s1', A, 1, { tickMs: 90 })]];
+export const ticking: History = [...settled, [50, reports('s1', A, 1, { tickMs: 90 })]];
 
 /** The same, where each answer takes 40 ms. */
 export const tickingFarAway: History = [
-  [0, ...trio.map(connecting), ...trio.map(connected), ...trio.map((s) => says(s, A, 1, { askedMsAgo: 40 }))],
+  [
+    0,
+    ...threeSentinels.map(connecting),
+    ...threeSentinels.map(connected),
+    ...threeSentinels.map((s) => reports(s, A, 1, { askedMsAgo: 40 })),
+  ],
   [1, isMaster(A)],
-  [50, says('s1', A, 1, { tickMs: 90, askedMsAgo: 40 })],
+  [50, reports('s1', A, 1, { tickMs: 90, askedMsAgo: 40 })],
 ];
 
 /** The leader has chosen B, and promotes it at 200. */
 export const chosen: History = [
   ...ticking,
   [100, stage('s1', 'selected', B)],
-  [101, says('s1', A, 1, { leading: true, tickMs: 100 })],
+  [101, reports('s1', A, 1, { leading: true, tickMs: 100 })],
 ];
 
-export const inStep: History = [...chosen, [103, isMaster(A, 900)], [104, isReplicaOf(B, A, 900)]];
+export const inSync: History = [...chosen, [103, isMaster(A, 900)], [104, isReplicaOf(B, A, 900)]];
 
 export const defaults: Settings = {
   switchOn: 'promotion',
@@ -184,27 +200,30 @@ export const defaults: Settings = {
 const inner: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
 
 /** Plays a history, and ticks in between as the resolver's timer would. */
-export function play(history: History, settings: Partial<Settings> = {}): { did: string[]; end: Topology } {
+export function runHistory(
+  history: History,
+  settings: Partial<Settings> = {},
+): { actions: string[]; end: Topology } {
   let topology = emptyTopology({ ...defaults, ...settings }, 0);
-  const did: string[] = [];
-  const see = (at: number, what: See): void => {
+  const actions: string[] = [];
+  const observe = (at: number, what: ObservationAt): void => {
     const [next, changes] = step(topology, what(at), at);
     topology = next;
-    for (const change of changes) if (!inner.has(change.type)) did.push(`${at} ${inWords(change)}`);
+    for (const change of changes) if (!inner.has(change.type)) actions.push(`${at} ${formatChange(change)}`);
   };
   let now = 0;
   for (const [at, ...seen] of history) {
     for (let due = nextDeadline(topology, now); due < at; due = nextDeadline(topology, now)) {
       now = due;
-      see(now, tick);
+      observe(now, tick);
     }
     now = at;
-    for (const what of seen) see(at, what);
+    for (const what of seen) observe(at, what);
   }
-  return { did, end: topology };
+  return { actions, end: topology };
 }
 
-function inWords(change: Change): string {
+function formatChange(change: Change): string {
   switch (change.type) {
     case 'hold':
       return `hold ${change.reason}`;
@@ -231,17 +250,17 @@ function inWords(change: Change): string {
 interface Case {
   readonly title: string;
   readonly history: History;
-  readonly did: readonly string[];
+  readonly actions: readonly string[];
   readonly settings?: Partial<Settings>;
 }
 
 export function cases(rule: string, table: readonly Case[]): void {
   describe(rule, () => {
-    test.each(table)('$title', ({ history, settings, did }) => {
-      const told = play(history, settings).did.filter((word) =>
+    test.each(table)('$title', ({ history, settings, actions }) => {
+      const actual = runHistory(history, settings).actions.filter((word) =>
         ['stale', 'loss'].every((what) => rule.includes(what) || !word.includes(what)),
       );
-      expect(told).toEqual(did);
+      expect(actual).toEqual(actions);
     });
   });
 }
@@ -256,4 +275,4 @@ export const promoted: History = [
   [160, stage('s1', 'waiting', B), isReplicaOf(B, A)],
   [170, isMaster(B)],
 ];
-export const promotedWords: readonly string[] = [start, '100 hold failover', '170 move A→B promotion'];
+export const promotedChanges: readonly string[] = [start, '100 hold failover', '170 move A→B promotion'];

@@ -1,57 +1,77 @@
-import { A, B, cases, isDown, isMaster, isReplicaOf, promoted, tells, type History } from './history.ts';
+import {
+  A,
+  B,
+  cases,
+  isDown,
+  isMaster,
+  isReplicaOf,
+  promoted,
+  reportsHistory,
+  type History,
+} from './history.ts';
 
 /** B takes over with 500 bytes of A's writes. */
-const taken: History = [...promoted.slice(0, -1), [170, tells(B, 'b', 500, { before: ['a', 500] })]];
-const did = ['0 start A', '100 hold failover', '170 move A→B promotion'];
+const taken: History = [...promoted.slice(0, -1), [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })]];
+const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
 
 cases('the loss of a failover is what only the old master has', [
   {
     title: 'nothing in the normal case',
-    history: [...taken, [200, tells(A, 'a', 500)], [1200, tells(A, 'a', 500)], [10_000, isReplicaOf(A, B)]],
-    did: [...did, '200 loss A 0', '10000 loss A 0, final'],
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 500)],
+      [1200, reportsHistory(A, 'a', 500)],
+      [10_000, isReplicaOf(A, B)],
+    ],
+    actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
   },
   {
     title: 'what others go on to write there is told of, too',
-    history: [...taken, [200, tells(A, 'a', 540)], [1200, tells(A, 'a', 900)], [10_000, isReplicaOf(A, B)]],
-    did: [...did, '200 loss A 40', '1200 loss A 400', '10000 loss A 400, final'],
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 540)],
+      [1200, reportsHistory(A, 'a', 900)],
+      [10_000, isReplicaOf(A, B)],
+    ],
+    actions: [...actions, '200 loss A 40', '1200 loss A 400', '10000 loss A 400, final'],
   },
   {
     title: 'pings for its replicas, and what sentinels say to each other, are no changes',
     history: [
-      ...[...promoted.slice(0, -1), [165, tells(A, 'a', 490, { changes: 7 })] as const],
-      [170, tells(B, 'b', 500, { before: ['a', 500] })],
-      [200, tells(A, 'a', 514, { changes: 7 })],
-      [1200, tells(A, 'a', 900, { changes: 7 })],
+      ...[...promoted.slice(0, -1), [165, reportsHistory(A, 'a', 490, { changes: 7 })] as const],
+      [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })],
+      [200, reportsHistory(A, 'a', 514, { changes: 7 })],
+      [1200, reportsHistory(A, 'a', 900, { changes: 7 })],
       [10_000, isReplicaOf(A, B)],
     ],
-    did: [...did, '200 loss A 0', '10000 loss A 0, final'],
+    actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
   },
   {
     title: 'nobody can say as long as it is gone',
     history: [...taken, [200, isDown(A)], [30_000, isDown(A)], [60_171, isDown(A)]],
-    did: [...did, '200 loss A unknown', '60171 loss A unknown, final'],
+    actions: [...actions, '200 loss A unknown', '60171 loss A unknown, final'],
   },
   {
     title: 'and can when it is back, as it was',
-    history: [...taken, [200, isDown(A)], [5000, tells(A, 'a', 620)], [14_000, isReplicaOf(A, B)]],
-    did: [...did, '200 loss A unknown', '5000 loss A 120', '14000 loss A 120, final'],
+    history: [...taken, [200, isDown(A)], [5000, reportsHistory(A, 'a', 620)], [14_000, isReplicaOf(A, B)]],
+    actions: [...actions, '200 loss A unknown', '5000 loss A 120', '14000 loss A 120, final'],
   },
   {
     title: 'but not when it was restarted: its history is another one',
-    history: [...taken, [200, isDown(A)], [5000, tells(A, 'c', 0)], [14_000, isReplicaOf(A, B)]],
-    did: [...did, '200 loss A unknown', '14000 loss A unknown, final'],
+    history: [...taken, [200, isDown(A)], [5000, reportsHistory(A, 'c', 0)], [14_000, isReplicaOf(A, B)]],
+    actions: [...actions, '200 loss A unknown', '14000 loss A unknown, final'],
   },
   {
     title: 'nor where neither may be asked for it',
     history: [...promoted, [200, isMaster(A)], [10_000, isReplicaOf(A, B)]],
-    did: [...did, '200 loss A unknown', '10000 loss A unknown, final'],
+    actions: [...actions, '200 loss A unknown', '10000 loss A unknown, final'],
   },
   {
     title: 'that of a promotion which is undone is at the one that was promoted',
     history: [
-      ...[...taken, [6000, isReplicaOf(B, A)] as const, [6001, tells(A, 'a', 900)] as const],
-      [6100, tells(B, 'b', 530, { before: ['a', 500] })],
+      ...[...taken, [6000, isReplicaOf(B, A)] as const, [6001, reportsHistory(A, 'a', 900)] as const],
+      [6100, reportsHistory(B, 'b', 530, { before: ['a', 500] })],
     ],
-    did: [...did, '6000 hold demoted', '6001 move B→A demotion', '6100 loss B 30'],
+    actions: [...actions, '6000 hold demoted', '6001 move B→A demotion', '6100 loss B 30'],
   },
 ]);

@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeAddress } from '../../src/address.ts';
-import { placesToRead, replicasOf } from '../../src/judgement/replicas.ts';
-import type { SeenReplica } from '../../src/judgement/sentinel-messages.ts';
+import { readCandidates, replicasOf } from '../../src/topology/replicas.ts';
+import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import {
   A,
   B,
   C,
-  isAdrift,
+  isUnlinked,
   isDown,
   isMaster,
   isReplicaOf,
   letter,
-  play,
+  runHistory,
   promoted,
   readFrom,
-  says,
+  reports,
   settled,
   tick,
-  trio,
+  threeSentinels,
   type History,
-  type See,
+  type ObservationAt,
 } from './history.ts';
 
-const seen = (address: NodeAddress, fields: Partial<SeenReplica> = {}): SeenReplica => ({
+const seen = (address: NodeAddress, fields: Partial<ReportedReplica> = {}): ReportedReplica => ({
   ...{ ...address, healthy: true, isDown: false, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
   ...fields,
 });
@@ -31,17 +31,21 @@ const adrift = { healthy: false } as const;
 const letters = (nodes: readonly NodeAddress[]): string => nodes.map(letter).join('');
 
 /** The states of the replicas B and C by each sentinel. */
-const of = (...views: readonly (readonly [b: Partial<SeenReplica>, c: Partial<SeenReplica>])[]): See[] =>
-  views.map(([b, c], index) => says(trio[index] ?? '', A, 1, { replicas: [seen(B, b), seen(C, c)] }));
+const of = (
+  ...views: readonly (readonly [b: Partial<ReportedReplica>, c: Partial<ReportedReplica>])[]
+): ObservationAt[] =>
+  views.map(([b, c], index) =>
+    reports(threeSentinels[index] ?? '', A, 1, { replicas: [seen(B, b), seen(C, c)] }),
+  );
 const allWell = of([{}, {}], [{}, {}], [{}, {}]);
 
 describe('the replicas that are healthy', () => {
-  const healthy = (...seeing: readonly See[]): string => {
-    const { end } = play([...settled, [10, ...seeing]]);
+  const healthy = (...seeing: readonly ObservationAt[]): string => {
+    const { end } = runHistory([...settled, [10, ...seeing]]);
     return letters(replicasOf(end).filter((replica) => replica.healthy));
   };
 
-  test.each<[string, readonly See[], string]>([
+  test.each<[string, readonly ObservationAt[], string]>([
     ['all, where all is well', allWell, 'BC'],
     ['also one that a single sentinel calls down', of([silent, {}], [{}, {}], [{}, {}]), 'BC'],
     ['not one that most call down', of([silent, {}], [silent, {}], [{}, {}]), 'C'],
@@ -49,24 +53,24 @@ describe('the replicas that are healthy', () => {
     ['but where that is gone', [...of([adrift, {}], [adrift, {}], [adrift, silent]), isDown(A)], 'BC'],
     ['not one that is gone with it', [...of([silent, {}], [silent, {}], [silent, {}]), isDown(A)], 'C'],
     ['one that says so itself', [...of([silent, {}], [silent, {}]), readFrom(B), isReplicaOf(B, A)], 'BC'],
-    ['not one that says otherwise', [...allWell, readFrom(B, C), isAdrift(B), isMaster(C)], ''],
+    ['not one that says otherwise', [...allWell, readFrom(B, C), isUnlinked(B), isMaster(C)], ''],
   ])('are %s', (_, seeing, expected) => {
     expect(healthy(...seeing)).toBe(expected);
   });
 });
 
 test('who looks for a replica tries the healthy ones first, and none that is known to be gone', () => {
-  const places = (...seeing: readonly See[]): string[] => {
-    const { healthy, others } = placesToRead(play([...settled, [10, ...seeing]]).end);
+  const places = (...seeing: readonly ObservationAt[]): string[] => {
+    const { healthy, others } = readCandidates(runHistory([...settled, [10, ...seeing]]).end);
     return [letters(healthy), letters(others)];
   };
   expect(places(...of([adrift, {}], [adrift, {}], [adrift, {}]))).toEqual(['C', 'B']);
   expect(places(...of([silent, {}], [silent, {}], [adrift, {}]))).toEqual(['C', '']);
-  expect(places(...allWell, readFrom(B, C), isDown(B), isAdrift(C))).toEqual(['', 'C']);
+  expect(places(...allWell, readFrom(B, C), isDown(B), isUnlinked(C))).toEqual(['', 'C']);
 });
 
 describe('a node that is read from', () => {
-  const unfit = (history: History): string => letters(play(history).end.unfit);
+  const unfit = (history: History): string => letters(runHistory(history).end.unfit);
   const reading: History = [
     ...settled,
     [10, ...allWell, readFrom(B, C), isReplicaOf(B, A), isReplicaOf(C, A)],
@@ -75,20 +79,26 @@ describe('a node that is read from', () => {
   test.each<[string, History]>([
     ['while all is well', reading],
     ['because sentinels call it down', [...reading, [20, ...of([silent, silent], [silent, silent])]]],
-    ['because no sentinel names it any more', [...reading, [20, ...trio.map((one) => says(one, A))]]],
-    ['because its master is gone', [...reading, [20, isDown(A), isAdrift(B), isAdrift(C)], [60_000, tick]]],
+    [
+      'because no sentinel names it any more',
+      [...reading, [20, ...threeSentinels.map((one) => reports(one, A))]],
+    ],
+    [
+      'because its master is gone',
+      [...reading, [20, isDown(A), isUnlinked(B), isUnlinked(C)], [60_000, tick]],
+    ],
     [
       'because it has yet to follow the next master',
       [
         ...[
           ...reading,
-          [20, isDown(A), isAdrift(C)] as const,
-          [9000, says('s1', B, 2), isMaster(B)] as const,
+          [20, isDown(A), isUnlinked(C)] as const,
+          [9000, reports('s1', B, 2), isMaster(B)] as const,
         ],
-        [9100, isAdrift(C)],
+        [9100, isUnlinked(C)],
       ],
     ],
-    ['because it loses its master for a moment', [...reading, [20, isAdrift(B)], [5000, isAdrift(B)]]],
+    ['because it loses its master for a moment', [...reading, [20, isUnlinked(B)], [5000, isUnlinked(B)]]],
     ['because it is asked for the first time', [...settled, [10, ...allWell, readFrom(B)]]],
   ])('is not left %s', (_, history) => {
     expect(unfit(history)).toBe('');
@@ -97,7 +107,11 @@ describe('a node that is read from', () => {
   test.each<[string, History, string]>([
     ['it is gone', [...reading, [20, isDown(B)]], 'B'],
     ['it is a master now', [...reading, [20, isMaster(B)]], 'B'],
-    ['it has lost a master that is well for long', [...reading, [20, isAdrift(B)], [5020, isAdrift(B)]], 'B'],
+    [
+      'it has lost a master that is well for long',
+      [...reading, [20, isUnlinked(B)], [5020, isUnlinked(B)]],
+      'B',
+    ],
     ['it is the master, and a replica is healthy', [...reading, [20, readFrom(A)]], 'A'],
     ['it was the master', [...reading, [20, readFrom(A)], ...promoted.slice(1), [180, isMaster(A)]], 'A'],
   ])('is left for a better one where %s', (_, history, expected) => {
@@ -105,6 +119,6 @@ describe('a node that is read from', () => {
   });
 
   test('is the master as long as no replica is healthy', () => {
-    expect(unfit([...reading, [20, readFrom(A), isAdrift(B), isAdrift(C)]])).toBe('');
+    expect(unfit([...reading, [20, readFrom(A), isUnlinked(B), isUnlinked(C)]])).toBe('');
   });
 });

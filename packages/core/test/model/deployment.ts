@@ -1,11 +1,11 @@
 import assert from 'node:assert';
-import { Chance } from './chance.ts';
+import { Random } from './random.ts';
 import { VirtualClock } from './clock.ts';
 import type { Failover } from './failover.ts';
 import { Network } from './network.ts';
 import { RedisNode } from './redis-node.ts';
 import { masterName, Sentinel } from './sentinel.ts';
-import { Story } from './story.ts';
+import { Trace } from './trace.ts';
 import type { Timings } from './timings.ts';
 
 export interface Setup {
@@ -20,32 +20,32 @@ export interface Setup {
 }
 
 /** A fault that waits for a step of a failover. */
-export interface Ambush {
+export interface TriggeredFault {
   readonly channel: string;
-  readonly strike: (leader: Sentinel) => void;
+  readonly inject: (leader: Sentinel) => void;
 }
 
 /** A small world: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, … that watch them. */
 export class Deployment {
   readonly clock: VirtualClock = new VirtualClock();
-  readonly chance: Chance;
+  readonly random: Random;
   readonly network: Network;
   readonly nodes: readonly RedisNode[];
   readonly sentinels: readonly Sentinel[];
-  readonly story: Story | undefined;
+  readonly trace: Trace | undefined;
   readonly setup: Setup;
   readonly timings: Timings;
   readonly quorum = 2;
-  onlooker: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
-  readonly #ambushes: Ambush[] = [];
+  observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
+  readonly #triggeredFaults: TriggeredFault[] = [];
   #calm = false;
 
-  constructor(setup: Setup, timings: Timings, seed: number, told: boolean) {
+  constructor(setup: Setup, timings: Timings, seed: number, withTrace: boolean) {
     this.setup = setup;
     this.timings = timings;
-    this.chance = new Chance(seed);
-    this.network = new Network(this.clock, this.chance);
-    this.story = told ? new Story(this.clock) : undefined;
+    this.random = new Random(seed);
+    this.network = new Network(this.clock, this.random);
+    this.trace = withTrace ? new Trace(this.clock) : undefined;
     const nodes = ['A', 'B', 'C', 'D'].slice(0, setup.nodes);
     const sentinels = ['s1', 's2', 's3', 's4', 's5'].slice(0, setup.sentinels);
     this.nodes = nodes.map(
@@ -66,32 +66,32 @@ export class Deployment {
   }
 
   /** The end of a turn: followers that were added follow from then on. */
-  turn(): Promise<void> {
+  flushMicrotasks(): Promise<void> {
     return Promise.resolve();
   }
 
   /** Strikes once, at the next event on this channel. */
-  lie(ambush: Ambush): void {
-    this.#ambushes.push(ambush);
+  addTrigger(fault: TriggeredFault): void {
+    this.#triggeredFaults.push(fault);
   }
 
   /** A sentinel has published something. */
-  heard(sentinel: Sentinel, channel: string): void {
-    const index = this.#ambushes.findIndex((ambush) => ambush.channel === channel);
-    const [ambush] = index < 0 ? [] : this.#ambushes.splice(index, 1);
-    if (ambush === undefined) return;
-    this.clock.after(this.chance.between(0, 30), () => {
-      if (!this.#calm) ambush.strike(sentinel);
+  onEvent(sentinel: Sentinel, channel: string): void {
+    const index = this.#triggeredFaults.findIndex((fault) => fault.channel === channel);
+    const [fault] = index < 0 ? [] : this.#triggeredFaults.splice(index, 1);
+    if (fault === undefined) return;
+    this.clock.after(this.random.between(0, 30), () => {
+      if (!this.#calm) fault.inject(sentinel);
     });
   }
 
   /** No more faults: everything runs, and reaches everything. */
-  calm(): void {
+  clearFaults(): void {
     this.#calm = true;
-    this.#ambushes.length = 0;
+    this.#triggeredFaults.length = 0;
     this.network.heal();
     for (const server of [...this.nodes, ...this.sentinels]) server.revive();
-    this.story?.tell('-', 'the faults stop');
+    this.trace?.log('-', 'the faults stop');
   }
 
   /** The master that all sentinels name, if it has that role and no failover is under way. */
@@ -110,7 +110,7 @@ export class Deployment {
   repair(): void {
     const [first] = [...this.sentinels].sort((a, b) => b.configEpoch - a.configEpoch);
     const master = first?.master ?? 'A';
-    this.story?.tell('operator', `${masterName} is ${master}: REPLICAOF, SENTINEL REMOVE and MONITOR`);
+    this.trace?.log('operator', `${masterName} is ${master}: REPLICAOF, SENTINEL REMOVE and MONITOR`);
     for (const node of this.nodes) node.replicate(node.name === master ? undefined : master);
     for (const sentinel of this.sentinels) sentinel.reset(master);
   }

@@ -1,6 +1,6 @@
-import type { Vote } from '../../src/guard/inquiry.ts';
-import { majorityOf } from '../../src/judgement/consensus.ts';
-import type { FailoverStage } from '../../src/judgement/sentinel-messages.ts';
+import type { Vote } from '../../src/guard/queries.ts';
+import { majorityOf } from '../../src/topology/consensus.ts';
+import type { FailoverStage } from '../../src/topology/sentinel-messages.ts';
 import type { Sentinel } from './sentinel.ts';
 
 type State =
@@ -20,13 +20,13 @@ const stages: Readonly<Partial<Record<State, FailoverStage>>> = {
 
 /** `sentinelSelectSlave()`. Where nobody writes, chance stands in for the offsets. */
 export function selectReplica(sentinel: Sentinel): string | undefined {
-  const { setup, chance } = sentinel.world;
+  const { setup, random } = sentinel.world;
   const validMs = sentinel.watchedMaster.isDown ? 5000 : 30_000;
   const fit = sentinel
     .replicas()
     .filter(({ isUp, priority, infoAgeMs }) => isUp && priority !== 0 && infoAgeMs <= validMs)
     .sort((a, b) => a.priority - b.priority || b.offset - a.offset || (a.runId < b.runId ? -1 : 1));
-  return (setup.writeEveryMs ? fit[0] : chance.pick(fit))?.address.host;
+  return (setup.writeEveryMs ? fit[0] : random.pick(fit))?.address.host;
 }
 
 /** A failover, which its leader takes one state further at each tick. */
@@ -110,18 +110,18 @@ export class Failover {
     this.#enter('send_slaveof_noone');
     this.leader.announce('+selected-slave', this.candidate);
     this.leader.announce('+failover-state-send-slaveof-noone', this.candidate);
-    this.leader.world.onlooker?.chosen(this);
+    this.leader.world.observer?.chosen(this);
   }
 
   #promote(): void {
     const { leader } = this;
-    const { network, onlooker, story } = leader.world;
+    const { network, observer, trace } = leader.world;
     const { node, hasLink } = leader.watch(this.candidate);
     if (!hasLink) return this.#isOverdue() ? this.#abort('-failover-abort-slave-timeout') : undefined;
     this.#enter('wait_promotion');
     const promote = (): void => {
-      story?.tell(node.name, `SLAVEOF NO ONE from ${leader.name}`);
-      if (!node.isMaster) onlooker?.promoted(this);
+      trace?.log(node.name, `SLAVEOF NO ONE from ${leader.name}`);
+      if (!node.isMaster) observer?.promoted(this);
       node.replicate(undefined);
     };
     network.stream(() => node.state !== 'down' && !leader.reaches(node)).push(() => node.receive(promote));

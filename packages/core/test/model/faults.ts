@@ -105,34 +105,37 @@ export interface Clients {
   breakLink(which: number): void;
 }
 
-export function inflict(world: Deployment, clients: Clients, fault: Fault): void {
-  world.story?.tell('fault', inWords(world, fault));
+export function injectFault(world: Deployment, clients: Clients, fault: Fault): void {
+  world.trace?.log('fault', formatFault(world, fault));
   switch (fault.at) {
     case 'node':
-      return strikeNode(world, nameOfNode(world, fault.which), fault.what);
+      return injectNodeFault(world, nameOfNode(world, fault.which), fault.what);
     case 'sentinel':
-      return strikeSentinel(world, clients, fault.which, fault.what);
+      return injectSentinelFault(world, clients, fault.which, fault.what);
     case 'network':
-      return strikeNetwork(world, fault.island, fault.what);
+      return injectNetworkFault(world, fault.island, fault.what);
     case 'client':
-      return strikeClient(world, clients, fault.which, fault.what);
+      return injectClientFault(world, clients, fault.which, fault.what);
     case 'step':
-      return world.lie({ channel: fault.step, strike: (leader) => strikeAtStep(world, leader, fault) });
+      return world.addTrigger({
+        channel: fault.step,
+        inject: (leader) => injectAtStep(world, leader, fault),
+      });
   }
 }
 
-function strikeNode(world: Deployment, name: string, what: string): void {
+function injectNodeFault(world: Deployment, name: string, what: string): void {
   const node = world.node(name);
   if (what === 'crash') node.crash();
   else if (what === 'freeze') node.freeze();
   else if (what === 'thaw') node.thaw();
   else if (what === 'kill clients') node.killClients();
   else if (what === 'promote') node.replicate(undefined);
-  else if (what === 'demote') node.replicate(world.chance.pick(world.nodes)?.name);
+  else if (what === 'demote') node.replicate(world.random.pick(world.nodes)?.name);
   else node.restart(what === 'restart as master');
 }
 
-function strikeSentinel(world: Deployment, clients: Clients, nth: number, what: string): void {
+function injectSentinelFault(world: Deployment, clients: Clients, nth: number, what: string): void {
   const which = nth % world.sentinels.length;
   const sentinel = world.sentinels[which];
   if (sentinel === undefined) return;
@@ -144,24 +147,24 @@ function strikeSentinel(world: Deployment, clients: Clients, nth: number, what: 
   else if (what === 'monitor anew') sentinel.reset(sentinel.master);
   else if (what === 'break its connection') clients.breakLink(which);
   else if (what === 'cut off from the client') world.network.cut(client, sentinel.name);
-  else sentinel.restart(what === 'restart' ? 0 : world.chance.between(1, 6));
+  else sentinel.restart(what === 'restart' ? 0 : world.random.between(1, 6));
 }
 
-function strikeNetwork(world: Deployment, island: readonly boolean[], what: string): void {
-  if (what === 'partition') world.network.partition(everybody(world).filter((_, index) => island[index]));
+function injectNetworkFault(world: Deployment, island: readonly boolean[], what: string): void {
+  if (what === 'partition') world.network.partition(allProcesses(world).filter((_, index) => island[index]));
   else if (what === 'heal') world.network.heal();
   else if (what === 'lossy') world.network.lossy = true;
   else world.network.slow = true;
 }
 
-function strikeClient(world: Deployment, clients: Clients, nth: number, what: string): void {
+function injectClientFault(world: Deployment, clients: Clients, nth: number, what: string): void {
   if (what === 'join') clients.join();
   else if (what === 'leave') clients.leave(nth);
   else if (what === 'throw') clients.throw();
   else clients.suspect(nameOfNode(world, nth));
 }
 
-function strikeAtStep(
+function injectAtStep(
   world: Deployment,
   leader: Sentinel,
   { whom, what, step }: Extract<Fault, { at: 'step' }>,
@@ -169,7 +172,7 @@ function strikeAtStep(
   const struck =
     whom === 'leader' ? leader.name : whom === 'master' ? leader.master : leader.failover?.candidate;
   if (!struck) return;
-  world.story?.tell('fault', `${step} of ${leader.name}: ${what} ${struck}`);
+  world.trace?.log('fault', `${step} of ${leader.name}: ${what} ${struck}`);
   const target = whom === 'leader' ? leader : world.node(struck);
   if (what === 'crash') target.crash();
   else if (what === 'freeze') target.freeze();
@@ -177,7 +180,7 @@ function strikeAtStep(
   else leader.reset(undefined);
 }
 
-function everybody(world: Deployment): string[] {
+function allProcesses(world: Deployment): string[] {
   return [client, ...world.nodes, ...world.sentinels].map((one) =>
     typeof one === 'string' ? one : one.name,
   );
@@ -187,14 +190,14 @@ function nameOfNode(world: Deployment, nth: number): string {
   return world.nodes[nth % world.nodes.length]?.name ?? '';
 }
 
-function inWords(world: Deployment, fault: Fault): string {
+function formatFault(world: Deployment, fault: Fault): string {
   switch (fault.at) {
     case 'node':
       return `${fault.what}: ${nameOfNode(world, fault.which)}`;
     case 'sentinel':
       return `${fault.what}: s${(fault.which % world.sentinels.length) + 1}`;
     case 'network': {
-      const island = everybody(world).filter((_, index) => fault.island[index]);
+      const island = allProcesses(world).filter((_, index) => fault.island[index]);
       return fault.what === 'partition' ? `partition: ${island.join(' ')}` : fault.what;
     }
     case 'client':

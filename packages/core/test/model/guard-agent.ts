@@ -1,11 +1,14 @@
 import { addressKey, sameAddress } from '../../src/address.ts';
-import type { nextAction as realDecide } from '../../src/guard/next-action.ts';
-import type { Decision } from '../../src/guard/decision.ts';
-import type { SentinelAnswer } from '../../src/guard/inquiry.ts';
-import type { GuardSettings } from '../../src/guard/options.ts';
-import { withSight, startOutage, type Outage, type Sight } from '../../src/guard/outage.ts';
-import { nextLook } from '../../src/guard/next-look.ts';
-import type { SentinelViews } from '../../src/judgement/consensus.ts';
+import { nextPollAt, type nextAction as realDecide } from '../../src/guard/next-action.ts';
+import type { Decision, GuardSettings } from '../../src/guard/types.ts';
+import type { SentinelState } from '../../src/guard/queries.ts';
+import {
+  applyObservation,
+  startOutage,
+  type Outage,
+  type OutageObservation,
+} from '../../src/guard/outage.ts';
+import type { SentinelViews } from '../../src/topology/consensus.ts';
 import type { Deployment } from './deployment.ts';
 import type { RedisNode } from './redis-node.ts';
 import type { Sentinel } from './sentinel.ts';
@@ -83,7 +86,7 @@ export class GuardAgent {
       ((!isOpen || node.state === 'frozen') && clock.now - node.since > answerMs);
     if (!isLost || this.#outage || (isOpen && node.state === 'up')) return;
     this.#outage = startOutage(node.address, clock.now);
-    this.#look();
+    this.#poll();
   }
 
   #end(): void {
@@ -91,31 +94,36 @@ export class GuardAgent {
     this.#cancel();
   }
 
-  #look(): void {
+  #poll(): void {
     const outage = this.#outage;
     if (outage === undefined) return;
     const { clock, sentinels } = this.#world;
-    this.#ask('master', () => this.#probe(this.#world.node(outage.master.host)));
+    this.#queryOnce('master', () => this.#probe(this.#world.node(outage.master.host)));
     for (const sentinel of sentinels) {
       if (this.#lost.has(sentinel.name)) continue;
       const askedAt = clock.now;
-      this.#ask(sentinel.name, () =>
+      this.#queryOnce(sentinel.name, () =>
         this.#exchange(
           sentinel,
           () => answerOf(sentinel, askedAt),
           (answer) => {
             this.#asking.delete(sentinel.name);
-            this.#see({ type: 'sentinel', sentinel: keyOf(sentinel), answer: { ...answer, at: clock.now } });
+            this.#observe({
+              type: 'sentinel',
+              sentinel: keyOf(sentinel),
+              answer: { ...answer, at: clock.now },
+            });
           },
         ),
       );
     }
     for (const node of this.#world.nodes)
-      if (!sameAddress(node.address, outage.master)) this.#ask(node.name, () => this.#askReplica(node));
-    this.#see({ type: 'tick' });
+      if (!sameAddress(node.address, outage.master))
+        this.#queryOnce(node.name, () => this.#queryReplica(node));
+    this.#observe({ type: 'tick' });
   }
 
-  #ask(whom: string, question: () => void): void {
+  #queryOnce(whom: string, question: () => void): void {
     if (this.#asking.has(whom)) return;
     this.#asking.add(whom);
     question();
@@ -131,13 +139,13 @@ export class GuardAgent {
       clock.after(answer === 'silent' ? answerMs : network.latencyMs(), () =>
         this.#run(() => {
           this.#asking.delete('master');
-          this.#see({ type: 'master', answer, askedAt });
+          this.#observe({ type: 'master', answer, askedAt });
         }),
       );
     });
   }
 
-  #askReplica(node: RedisNode): void {
+  #queryReplica(node: RedisNode): void {
     const { clock, network } = this.#world;
     const askedAt = clock.now;
     network.later(() => {
@@ -147,9 +155,9 @@ export class GuardAgent {
         this.#run(() => {
           this.#asking.delete(node.name);
           if (!isOpen || state !== 'up') return;
-          const unheardMs = hasLink && node.of ? clock.now - this.#world.node(node.of).since : 0;
-          const answer = { askedAt, isMaster, hasLink, unheardMs, priority, offset, hasKeys: true };
-          this.#see({ type: 'replica', address: node.address, answer });
+          const masterIdleMs = hasLink && node.of ? clock.now - this.#world.node(node.of).since : 0;
+          const answer = { askedAt, isMaster, hasLink, masterIdleMs, priority, offset, hasKeys: true };
+          this.#observe({ type: 'replica', address: node.address, answer });
         }),
       );
     });
@@ -179,10 +187,10 @@ export class GuardAgent {
     network.later(arrive);
   }
 
-  #see(seen: Sight): void {
+  #observe(seen: OutageObservation): void {
     if (this.#outage === undefined) return;
     const { now } = this.#world.clock;
-    this.#outage = withSight(this.#outage, seen, now);
+    this.#outage = applyObservation(this.#outage, seen, now);
     if (this.#outage.isOver) return this.#end();
     const decision = this.#outage.isProbed
       ? this.#decide(this.#outage, this.#views(), this.settings, now)
@@ -190,34 +198,34 @@ export class GuardAgent {
     if (decision?.do === 'elect') return this.#elect(decision);
     if (decision?.do === 'order') return this.#order(decision.sentinel);
     this.#cancel();
-    this.#cancel = this.#world.clock.after(nextLook(this.#outage, decision, now) - now, () =>
-      this.#run(() => this.#look()),
+    this.#cancel = this.#world.clock.after(nextPollAt(this.#outage, decision, now) - now, () =>
+      this.#run(() => this.#poll()),
     );
   }
 
   #elect({ id, epoch }: Extract<Decision, { do: 'elect' }>): void {
     const voters = this.#world.sentinels.filter(({ name }) => !this.#lost.has(name));
-    this.#world.story?.tell(this.name, `elects ${id} in ${epoch}`);
-    this.#see({ type: 'ballot', id, epoch, asked: voters.length });
+    this.#world.trace?.log(this.name, `elects ${id} in ${epoch}`);
+    this.#observe({ type: 'ballot', id, epoch, asked: voters.length });
     for (const sentinel of voters) {
       this.#exchange(
         sentinel,
         () => sentinel.castVote({ id, epoch }),
-        (vote) => this.#see({ type: 'vote', sentinel: keyOf(sentinel), epoch, vote }),
+        (vote) => this.#observe({ type: 'vote', sentinel: keyOf(sentinel), epoch, vote }),
       );
     }
   }
 
   #order(key: string): void {
     const sentinel = this.#world.sentinels.find((one) => keyOf(one) === key) as Sentinel;
-    this.#world.story?.tell(this.name, `orders ${sentinel.name}`);
+    this.#world.trace?.log(this.name, `orders ${sentinel.name}`);
     this.#ordered(this);
     this.#exchange(
       sentinel,
       () => sentinel.forceFailover(),
-      () => this.#see({ type: 'obeyed', sentinel: key }),
+      () => this.#observe({ type: 'obeyed', sentinel: key }),
     );
-    this.#see({ type: 'ordered', sentinel: key });
+    this.#observe({ type: 'ordered', sentinel: key });
   }
 
   #views(): SentinelViews {
@@ -239,7 +247,7 @@ export class GuardAgent {
 
 const keyOf = ({ address }: Sentinel): string => addressKey(address);
 
-function answerOf(sentinel: Sentinel, askedAt: number): SentinelAnswer {
+function answerOf(sentinel: Sentinel, askedAt: number): SentinelState {
   const { now, world, configEpoch, isTilted, vote } = sentinel;
   const { hasLink, lastOkAt, downSince } = sentinel.watchedMaster;
   const { downAfterMs, failoverTimeoutMs } = world.timings;

@@ -3,7 +3,7 @@ import { nextAction } from '../../src/guard/next-action.ts';
 import { Deployment, type Setup } from './deployment.ts';
 import { weighted } from './faults.ts';
 import { GuardAgent, type Decide } from './guard-agent.ts';
-import { GuardReferee } from './guard-referee.ts';
+import { GuardInvariantChecker } from './guard-invariants.ts';
 import { realTimings, type Timings } from './timings.ts';
 
 type GuardFault =
@@ -31,7 +31,7 @@ export interface GuardHistory {
   readonly seed: number;
 }
 
-const everybody = ['A', 'B', 'C', 's1', 's2', 's3', 'g1', 'g2'];
+const allProcesses = ['A', 'B', 'C', 's1', 's2', 's3', 'g1', 'g2'];
 const anyFault: fc.Arbitrary<GuardFault> = fc.oneof(
   weighted(5, 'lag', { replica: fc.constantFrom('B', 'C'), lagMs: fc.nat(900) }),
   weighted(6, 'nodes', {
@@ -42,8 +42,8 @@ const anyFault: fc.Arbitrary<GuardFault> = fc.oneof(
   weighted(3, 'sentinels', { which: fc.nat(4), what: fc.constantFrom('crash', 'freeze', 'revive') }),
   weighted(2, 'leader', { step: fc.constantFrom('+selected-slave', '+failover-state-wait-promotion') }),
   weighted(3, 'guard', { which: fc.nat(1), what: fc.constantFrom('pause', 'resume') }),
-  weighted(2, 'partition', { island: fc.subarray(everybody) }),
-  weighted(2, 'cut', { one: fc.constantFrom(...everybody), other: fc.constantFrom(...everybody) }),
+  weighted(2, 'partition', { island: fc.subarray(allProcesses) }),
+  weighted(2, 'cut', { one: fc.constantFrom(...allProcesses), other: fc.constantFrom(...allProcesses) }),
   weighted(3, 'network', { what: fc.constantFrom('slow', 'lossy', 'heal') }),
 );
 
@@ -67,15 +67,15 @@ export const guardHistories: fc.Arbitrary<GuardHistory> = fc.record({
 });
 
 /** Plays a history, and throws if a promise is broken. With `told`, returns the story instead. */
-export async function playGuard(
+export async function runGuardHistory(
   { setup, timings, faults, silentMs, seed }: GuardHistory,
   decide: Decide = nextAction,
-  told = false,
+  withTrace = false,
 ): Promise<string[]> {
   const withWrites = { ...setup, wantsReplicas: false, writeEveryMs: 10 };
-  const world = new Deployment(withWrites, { ...realTimings, ...timings }, seed, told);
-  const referee = new GuardReferee(world);
-  world.onlooker = referee;
+  const world = new Deployment(withWrites, { ...realTimings, ...timings }, seed, withTrace);
+  const referee = new GuardInvariantChecker(world);
+  world.observer = referee;
   const settings = { graceMs: 200, silentMs, dryRun: false };
   const guards = ['g1', 'g2'].map(
     (name) => new GuardAgent(world, name, settings, decide, (agent) => referee.ordered(agent)),
@@ -83,15 +83,15 @@ export async function playGuard(
   world.clock.advance(3000);
   for (const { afterMs, fault } of faults) {
     world.clock.advance(afterMs);
-    world.story?.tell('fault', JSON.stringify(fault));
-    strike(world, guards, fault);
+    world.trace?.log('fault', JSON.stringify(fault));
+    injectFault(world, guards, fault);
   }
   world.clock.advance(5000);
-  if (referee.broken && !told) throw new Error(referee.broken);
-  return world.story?.lines ?? [];
+  if (referee.broken && !withTrace) throw new Error(referee.broken);
+  return world.trace?.lines ?? [];
 }
 
-function strike(world: Deployment, guards: readonly GuardAgent[], fault: GuardFault): void {
+function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: GuardFault): void {
   const { network, clock } = world;
   const master = world.nodes.find((node) => node.isMaster && node.state === 'up');
   switch (fault.at) {
@@ -106,9 +106,9 @@ function strike(world: Deployment, guards: readonly GuardAgent[], fault: GuardFa
       return void clock.after(fault.lagMs, () => master?.crash());
     case 'leader':
       // No guard can keep a sentinel that has missed the election from replacing a dead leader: see docs/guard.md.
-      return world.lie({
+      return world.addTrigger({
         channel: fault.step,
-        strike: (leader) => {
+        inject: (leader) => {
           if (world.sentinels.every(({ vote }) => vote)) leader.crash();
         },
       });

@@ -2,13 +2,13 @@ import { isFullRun } from '@switchmaster/test-support/test-level';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Decide } from './guard-agent.ts';
-import { guardHistories, playGuard } from './guard-history.ts';
+import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { guardMutants } from './guard-mutants.ts';
 
 /** The message of the first broken promise. */
 async function search(numRuns: number, seed: number, decide?: Decide): Promise<string | undefined> {
   const property = fc.asyncProperty(guardHistories, async (history) => {
-    await playGuard(history, decide);
+    await runGuardHistory(history, decide);
   });
   const { errorInstance } = await fc.check(property, { numRuns, seed, endOnFailure: true });
   return errorInstance instanceof Error ? errorInstance.message : undefined;

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { Settings } from '../../src/judgement/topology.ts';
+import type { Settings } from '../../src/topology/topology.ts';
 import { Deployment, type Setup } from './deployment.ts';
-import { faults, inflict, type Clients, type TimedFault } from './faults.ts';
-import { Referee } from './referee.ts';
+import { faults, injectFault, type Clients, type TimedFault } from './faults.ts';
+import { InvariantChecker } from './invariants.ts';
 import { ModelResolver, realSubject, type Subject } from './resolver.ts';
 import { linkTimings } from './sentinel-link.ts';
 import { shortTimings } from './timings.ts';
@@ -35,7 +35,7 @@ export const histories: fc.Arbitrary<History> = fc.record({
 });
 
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
-const calm = {
+const recovery = {
   stepMs: 500,
   /** A history ends when the sentinels and the resolver have agreed for this long. */
   restMs: 3000,
@@ -47,55 +47,55 @@ const calm = {
 } as const;
 
 /** Plays a history, and throws if a promise is broken. With `told`, returns the story instead. */
-export async function play(
+export async function runHistory(
   history: History,
   subject: Subject = realSubject,
-  told = false,
+  withTrace = false,
 ): Promise<string[]> {
-  const world = new Deployment(history.setup, shortTimings, history.seed, told);
-  const referee = new Referee(world.story);
+  const world = new Deployment(history.setup, shortTimings, history.seed, withTrace);
+  const checker = new InvariantChecker(world.trace);
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
   const fixed = { discoveryTimeoutMs: 300, holdLeadMs: 10, minorityAfterMs };
   const all: Settings = { ...fixed, ...history.settings };
-  const resolver = new ModelResolver(world, all, history.resp3, subject, referee);
-  const clients = clientsOf(world, resolver, referee);
+  const resolver = new ModelResolver(world, all, history.resp3, subject, checker);
+  const clients = clientsOf(world, resolver, checker);
   try {
     clients.join();
     for (const { afterMs, fault } of history.faults) {
-      await world.turn();
+      await world.flushMicrotasks();
       clients.arrive();
       world.clock.advance(afterMs);
-      referee.check();
-      inflict(world, clients, fault);
+      checker.check();
+      injectFault(world, clients, fault);
     }
-    await world.turn();
+    await world.flushMicrotasks();
     clients.arrive();
-    settle(world, resolver, referee);
-    referee.check();
+    settle(world, resolver, checker);
+    checker.check();
   } catch (error) {
-    if (world.story === undefined) throw error;
-    world.story.tell('!', (error as Error).message);
+    if (world.trace === undefined) throw error;
+    world.trace.log('!', (error as Error).message);
   }
-  return world.story?.lines ?? [];
+  return world.trace?.lines ?? [];
 }
 
 /** The faults are over: the sentinels come to agree, and soon after them the resolver and its followers. */
-function settle(world: Deployment, resolver: ModelResolver, referee: Referee): void {
-  world.calm();
+function settle(world: Deployment, resolver: ModelResolver, checker: InvariantChecker): void {
+  world.clearFaults();
   let agreed: { readonly master: string; readonly since: number } | undefined;
   let restingSince: number | undefined;
   const begun = world.clock.now;
   let repairedAt = begun;
-  while (world.clock.now - begun < calm.endMs) {
-    world.clock.advance(calm.stepMs);
-    referee.check();
+  while (world.clock.now - begun < recovery.endMs) {
+    world.clock.advance(recovery.stepMs);
+    checker.check();
     const { now } = world.clock;
     const master = world.agreedMaster();
     if (master !== agreed?.master) agreed = master === undefined ? undefined : { master, since: now };
     if (agreed === undefined) {
       restingSince = undefined;
-      if (now - repairedAt < calm.repairAfterMs) continue;
+      if (now - repairedAt < recovery.repairAfterMs) continue;
       repairedAt = now;
       world.repair();
       continue;
@@ -103,10 +103,10 @@ function settle(world: Deployment, resolver: ModelResolver, referee: Referee): v
     const { topology } = resolver;
     const isThere = topology.master?.host === agreed.master && topology.verified && !topology.hold;
     restingSince = isThere ? (restingSince ?? now) : undefined;
-    if (restingSince !== undefined && now - Math.max(restingSince, agreed.since) >= calm.restMs) return;
-    if (!isThere && now - agreed.since > calm.graceMs) {
+    if (restingSince !== undefined && now - Math.max(restingSince, agreed.since) >= recovery.restMs) return;
+    if (!isThere && now - agreed.since > recovery.graceMs) {
       const state = `${topology.master?.host ?? 'nowhere'}${topology.hold ? `, held for ${topology.hold.id}` : ''}`;
-      return referee.fail('ends on the master', `${agreed.master}, and not ${state}`);
+      return checker.fail('ends on the master', `${agreed.master}, and not ${state}`);
     }
   }
   throw new Error('the model is wrong: the sentinels did not agree');
@@ -115,12 +115,12 @@ function settle(world: Deployment, resolver: ModelResolver, referee: Referee): v
 function clientsOf(
   world: Deployment,
   resolver: ModelResolver,
-  referee: Referee,
+  checker: InvariantChecker,
 ): Clients & { arrive(): void } {
   const joined: { readonly arrive: () => void; readonly leave: () => void }[] = [];
   return {
     join: () => {
-      const member = referee.client(`client ${joined.length + 1}`);
+      const member = checker.client(`client ${joined.length + 1}`);
       const unfollow = resolver.followers.add(member.follower);
       joined.push({
         arrive: () => member.joined(resolver.topology),
@@ -131,7 +131,7 @@ function clientsOf(
       });
     },
     leave: (which) => joined[which % joined.length]?.leave(),
-    throw: () => referee.letThrow(),
+    throw: () => checker.letThrow(),
     suspect: (node) => resolver.observe({ type: 'suspect', address: world.node(node).address }),
     breakLink: (which) => resolver.links[which]?.break(),
     arrive: () => {

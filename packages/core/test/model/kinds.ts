@@ -1,13 +1,13 @@
 import fc from 'fast-check';
-import { nonsense, playNonsense } from './adversary.ts';
-import { guardHistories, playGuard } from './guard-history.ts';
-import { histories, play } from './history.ts';
+import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
+import { guardHistories, runGuardHistory } from './guard-history.ts';
+import { histories, runHistory } from './history.ts';
 import type { Subject } from './resolver.ts';
 
-export interface Found {
+export interface SearchResult {
   readonly numRuns: number;
   /** The shortest failing history that was found. `path` plays it again. */
-  readonly failure: { readonly error: Error; readonly path: string; readonly story: string[] } | undefined;
+  readonly failure: { readonly error: Error; readonly path: string; readonly trace: string[] } | undefined;
 }
 
 export interface Search {
@@ -26,19 +26,25 @@ export const allKinds: readonly ['sentinel', 'nonsense', 'guard'] = [...kinds, '
 export type Kind = (typeof allKinds)[number];
 
 /** Plays histories until a promise is broken. */
-export function search(kind: Kind, options: Search): Promise<Found> {
+export function search(kind: Kind, options: Search): Promise<SearchResult> {
   if (kind === 'guard')
-    return find(guardHistories, (history, _, told) => playGuard(history, undefined, told), options);
-  return kind === 'sentinel' ? find(histories, play, options) : find(nonsense, playNonsense, options);
+    return find(
+      guardHistories,
+      (history, _, withTrace) => runGuardHistory(history, undefined, withTrace),
+      options,
+    );
+  return kind === 'sentinel'
+    ? find(histories, runHistory, options)
+    : find(fuzzHistories, runFuzzHistory, options);
 }
 
 async function find<T>(
   arbitrary: fc.Arbitrary<T>,
-  playOne: (history: T, subject: Subject | undefined, told?: boolean) => Promise<string[]>,
+  runOne: (history: T, subject: Subject | undefined, withTrace?: boolean) => Promise<string[]>,
   { runs, seed, path, subject, shrink = true }: Search,
-): Promise<Found> {
+): Promise<SearchResult> {
   const property = fc.asyncProperty(arbitrary, async (history) => {
-    await playOne(history, subject);
+    await runOne(history, subject);
   });
   const only =
     path === undefined ? { numRuns: runs, endOnFailure: !shrink } : { path, numRuns: 1, endOnFailure: true };
@@ -47,6 +53,6 @@ async function find<T>(
   const error =
     details.errorInstance instanceof Error ? details.errorInstance : new Error('it failed without an error');
   const [history] = details.counterexample ?? [];
-  const story = history === undefined ? [] : await playOne(history, subject, true);
-  return { numRuns: details.numRuns, failure: { error, path: details.counterexamplePath ?? '', story } };
+  const trace = history === undefined ? [] : await runOne(history, subject, true);
+  return { numRuns: details.numRuns, failure: { error, path: details.counterexamplePath ?? '', trace } };
 }

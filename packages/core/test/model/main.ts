@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { allKinds, kinds, search, type Kind } from './kinds.ts';
 
-interface Choice {
+interface RunOptions {
   readonly runs: number;
   readonly seed: number;
   readonly kind?: Kind;
@@ -19,28 +19,28 @@ const runsPerPart = 5000;
 const argv = process.argv.slice(2);
 const { runs, seed, path, ...choice } = createCommand()
   .parse(argv[0] === '--' ? argv.slice(1) : argv, { from: 'user' })
-  .opts<Choice>();
+  .opts<RunOptions>();
 const chosen = choice.kind ? [choice.kind] : kinds;
 
 if (choice.part || path !== undefined) {
-  for (const kind of chosen) if (!(await play(kind))) process.exitCode = 1;
+  for (const kind of chosen) if (!(await run(kind))) process.exitCode = 1;
 } else {
-  for (const kind of chosen) if (!(await playInParts(kind))) process.exitCode = 1;
+  for (const kind of chosen) if (!(await runInParts(kind))) process.exitCode = 1;
 }
 
-async function play(kind: Kind): Promise<boolean> {
+async function run(kind: Kind): Promise<boolean> {
   const { failure } = await search(kind, { runs, seed, path });
   if (failure === undefined) {
     if (path !== undefined) process.stdout.write(`${kind}: that history breaks no promise\n`);
     return true;
   }
   const replay = `pnpm model --kind ${kind} --seed ${seed} --path ${failure.path}`;
-  process.stdout.write([...failure.story, '', failure.error.message, `Again: ${replay}`].join('\n') + '\n');
+  process.stdout.write([...failure.trace, '', failure.error.message, `Again: ${replay}`].join('\n') + '\n');
   return false;
 }
 
 /** Each part has its own process and seed, so a failure can be played again without the other parts. */
-async function playInParts(kind: Kind): Promise<boolean> {
+async function runInParts(kind: Kind): Promise<boolean> {
   const begun = performance.now();
   let next = 0;
   let isWell = true;

@@ -2,7 +2,7 @@ import { isFullRun } from '@switchmaster/test-support/test-level';
 import { describe, expect, test } from 'vitest';
 import { kinds, search } from './kinds.ts';
 import { mutants } from './mutants.ts';
-import { invariants } from './referee.ts';
+import { invariants } from './invariants.ts';
 
 describe('the model', () => {
   // `pnpm model` plays as many as it is asked to.
@@ -13,7 +13,7 @@ describe('the model', () => {
     'finds no broken promise: %s',
     async (kind, runs) => {
       const { failure } = await search(kind, { runs, seed: 20 });
-      expect(failure?.story.join('\n')).toBeUndefined();
+      expect(failure?.trace.join('\n')).toBeUndefined();
       // It is all computing: on a busy machine it takes many times as long.
     },
     240_000,
@@ -38,7 +38,7 @@ describe('the model', () => {
     if (subject === undefined) throw new Error('no mutant');
     const first = await search('sentinel', { runs: 50, seed: 3, subject });
     const again = await search('sentinel', { runs: 50, seed: 3, subject, path: first.failure?.path });
-    expect(first.failure?.story.length).toBeGreaterThan(0);
-    expect(again.failure?.story).toEqual(first.failure?.story);
+    expect(first.failure?.trace.length).toBeGreaterThan(0);
+    expect(again.failure?.trace).toEqual(first.failure?.trace);
   });
 });

@@ -1,9 +1,9 @@
 import { sameAddress, type NodeAddress } from '../../src/address.ts';
-import type { Follower } from '../../src/judgement/follower.ts';
+import type { Follower } from '../../src/topology/follower.ts';
 import { Followers } from '../../src/resolver/followers.ts';
-import { step } from '../../src/judgement/step.ts';
-import type { Change, Observation, Topology } from '../../src/judgement/topology.ts';
-import type { Invariant } from './referee.ts';
+import { step } from '../../src/topology/decisions.ts';
+import type { Change, Observation, Topology } from '../../src/topology/topology.ts';
+import type { Invariant } from './invariants.ts';
 import { realSubject, type Subject } from './resolver.ts';
 
 /** The code under test, broken in one way on purpose, and the promise that it then breaks. */
@@ -16,27 +16,27 @@ export interface Mutant {
 type Step = typeof step;
 
 /** Looks at what was decided, and may decide otherwise. */
-const judgingBy = (judge: Step): Subject => ({ ...realSubject, step: judge });
+const withStep = (judge: Step): Subject => ({ ...realSubject, step: judge });
 
 /** Switches a rule off by ignoring its effect. */
 const without = (isMeant: (change: Change, before: Topology) => boolean): Subject =>
-  judgingBy((before, seen, now) => {
+  withStep((before, seen, now) => {
     const [after, changes] = step(before, seen, now);
     return changes.some((change) => isMeant(change, before)) ? [before, []] : [after, changes];
   });
 
-const telling = (rewrite: (change: Change) => Change[]): Subject =>
-  judgingBy((before, seen, now) => {
+const rewritingChanges = (rewrite: (change: Change) => Change[]): Subject =>
+  withStep((before, seen, now) => {
     const [after, changes] = step(before, seen, now);
     return [after, changes.flatMap(rewrite)];
   });
 
-const seeing = (rewrite: (seen: Observation, before: Topology) => Observation): Subject =>
-  judgingBy((before, seen, now) => step(before, rewrite(seen, before), now));
+const rewritingObservations = (rewrite: (seen: Observation, before: Topology) => Observation): Subject =>
+  withStep((before, seen, now) => step(before, rewrite(seen, before), now));
 
 /** As if this node had just said `master`. */
-const believing = (candidateIn: (seen: Observation) => NodeAddress | undefined): Subject =>
-  judgingBy((before, seen, now) => {
+const assumingMaster = (candidateIn: (seen: Observation) => NodeAddress | undefined): Subject =>
+  withStep((before, seen, now) => {
     const [after, changes] = step(before, seen, now);
     const address = candidateIn(seen);
     if (address === undefined) return [after, changes];
@@ -44,7 +44,7 @@ const believing = (candidateIn: (seen: Observation) => NodeAddress | undefined):
     return [believed, [...changes, ...more]];
   });
 
-class DeafToUnfollow extends Followers {
+class IgnoresUnfollow extends Followers {
   override add(follower: Follower): () => void {
     super.add(follower);
     return () => {};
@@ -55,19 +55,19 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a notification is taken for the fact',
     breaks: 'no move without ROLE',
-    subject: believing((seen) =>
+    subject: assumingMaster((seen) =>
       seen.type === 'notice' && seen.notice.kind === 'failover' ? seen.notice.candidate : undefined,
     ),
   },
   {
     what: 'what a sentinel names is taken for the fact',
     breaks: 'no move without ROLE',
-    subject: believing((seen) => (seen.type === 'report' ? seen.report.master : undefined)),
+    subject: assumingMaster((seen) => (seen.type === 'report' ? seen.report.master : undefined)),
   },
   {
     what: 'a move is not told',
     breaks: 'one master',
-    subject: telling((change) => (change.type === 'move' && change.from ? [] : [change])),
+    subject: rewritingChanges((change) => (change.type === 'move' && change.from ? [] : [change])),
   },
   {
     what: 'no alarm is ever set',
@@ -82,27 +82,27 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'occasions are forgotten, so that each is held for again',
     breaks: 'holds end',
-    subject: judgingBy((before, seen, now) => step({ ...before, occasions: [] }, seen, now)),
+    subject: withStep((before, seen, now) => step({ ...before, holdCauses: [] }, seen, now)),
   },
   {
     what: 'a release is not told',
     breaks: 'calls in order',
-    subject: telling((change) => (change.type === 'release' ? [] : [change])),
+    subject: rewritingChanges((change) => (change.type === 'release' ? [] : [change])),
   },
   {
     what: 'a hold is told twice',
     breaks: 'calls in order',
-    subject: telling((change) => (change.type === 'hold' ? [change, change] : [change])),
+    subject: rewritingChanges((change) => (change.type === 'hold' ? [change, change] : [change])),
   },
   {
     what: 'followers hear on after they stopped',
     breaks: 'nothing after unfollow',
-    subject: { ...realSubject, followers: (onError) => new DeafToUnfollow(onError) },
+    subject: { ...realSubject, followers: (onError) => new IgnoresUnfollow(onError) },
   },
   {
     what: 'the config epoch is that of whoever spoke last',
     breaks: 'epochs only go up',
-    subject: judgingBy((before, seen, now) => {
+    subject: withStep((before, seen, now) => {
       const configEpoch = seen.type === 'report' ? seen.report.configEpoch : before.configEpoch;
       return step({ ...before, configEpoch }, seen, now);
     }),
@@ -123,12 +123,14 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'reports are not read once there is a master',
     breaks: 'ends on the master',
-    subject: seeing((seen, { master }) => (master && seen.type === 'report' ? { type: 'tick' } : seen)),
+    subject: rewritingObservations((seen, { master }) =>
+      master && seen.type === 'report' ? { type: 'tick' } : seen,
+    ),
   },
   {
     what: 'readers leave whatever a sentinel calls down',
     breaks: 'readers stay',
-    subject: judgingBy((before, seen, now) => {
+    subject: withStep((before, seen, now) => {
       const [after, changes] = step(before, seen, now);
       const seenReplicas = [...after.sentinels.values()].flatMap(({ report }) => report?.replicas ?? []);
       const isDown = (address: NodeAddress): boolean =>
@@ -139,13 +141,14 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a loss is told again after the last word',
     breaks: 'one last word',
-    subject: judgingBy((before, seen, now) => {
+    subject: withStep((before, seen, now) => {
       const [after, changes] = step(before, seen, now);
-      const { succession, master } = after;
-      if (!succession?.loss?.isFinal || master === undefined || seen.type !== 'role') return [after, changes];
+      const { masterChange, master } = after;
+      if (!masterChange?.loss?.isFinal || master === undefined || seen.type !== 'role')
+        return [after, changes];
       return [
         after,
-        [...changes, { type: 'loss', from: succession.from, to: master, loss: succession.loss }],
+        [...changes, { type: 'loss', from: masterChange.from, to: master, loss: masterChange.loss }],
       ];
     }),
   },

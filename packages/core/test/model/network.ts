@@ -1,4 +1,4 @@
-import type { Chance } from './chance.ts';
+import type { Random } from './random.ts';
 import type { VirtualClock } from './clock.ts';
 
 /** The process that the resolver runs in; sentinels and nodes go by their own names. */
@@ -10,13 +10,13 @@ export class Network {
   lossy = false;
   slow = false;
   readonly #clock: VirtualClock;
-  readonly #chance: Chance;
+  readonly #random: Random;
   #island: ReadonlySet<string> = new Set();
   readonly #cut = new Set<string>();
 
-  constructor(clock: VirtualClock, chance: Chance) {
+  constructor(clock: VirtualClock, random: Random) {
     this.#clock = clock;
-    this.#chance = chance;
+    this.#random = random;
   }
 
   isOpen(a: string, b: string): boolean {
@@ -41,7 +41,7 @@ export class Network {
   }
 
   latencyMs(): number {
-    return this.#chance.between(1, this.slow ? 300 : 12);
+    return this.#random.between(1, this.slow ? 300 : 12);
   }
 
   later(arrive: () => void): void {
@@ -50,9 +50,9 @@ export class Network {
 
   /** A message that may be overtaken, lost or repeated. */
   send(from: string, to: string, arrive: () => void): void {
-    if (!this.isOpen(from, to) || (this.lossy && this.#chance.oneIn(3))) return;
+    if (!this.isOpen(from, to) || (this.lossy && this.#random.oneIn(3))) return;
     this.later(arrive);
-    if (this.lossy && this.#chance.oneIn(4)) this.later(arrive);
+    if (this.lossy && this.#random.oneIn(4)) this.later(arrive);
   }
 
   /** One direction of a connection: in order, each thing once, late while the way is blocked. */

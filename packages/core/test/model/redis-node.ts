@@ -1,4 +1,4 @@
-import type { NodeRole } from '../../src/judgement/node-role.ts';
+import type { NodeRole } from '../../src/topology/node-role.ts';
 import type { Deployment } from './deployment.ts';
 import { Server } from './server.ts';
 
@@ -23,7 +23,7 @@ export class RedisNode extends Server {
     super(world, name, nodePort);
     this.of = of;
     this.priority = priority;
-    this.runId = `${world.chance.between(0, 99)}${name}`;
+    this.runId = `${world.random.between(0, 99)}${name}`;
   }
 
   get isMaster(): boolean {

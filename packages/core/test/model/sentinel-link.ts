@@ -1,6 +1,6 @@
 import { addressKey } from '../../src/address.ts';
-import { parseNotice, type Report } from '../../src/judgement/sentinel-messages.ts';
-import type { Observation } from '../../src/judgement/topology.ts';
+import { parseNotice, type Report } from '../../src/topology/sentinel-messages.ts';
+import type { Observation } from '../../src/topology/topology.ts';
 import { backoff } from '../../src/wire/backoff.ts';
 import type { Deployment } from './deployment.ts';
 import { client, type Stream } from './network.ts';
@@ -15,7 +15,7 @@ export const linkTimings = {
 } as const;
 
 /** As `link.ts` has it: on RESP2 events and answers come over two connections, each in its own order. */
-interface Session {
+interface LinkState {
   readonly process: number;
   readonly requests: Stream;
   readonly answers: Stream;
@@ -31,7 +31,7 @@ export class SentinelLink {
   readonly #world: Deployment;
   readonly #resp3: boolean;
   readonly #observe: (observation: Observation) => void;
-  #session: Session | undefined;
+  #session: LinkState | undefined;
   #asking: 'no' | 'once' | 'again' = 'no';
   #backoff = backoff(linkTimings.backoff);
   #lastSeenAt: number;
@@ -48,7 +48,7 @@ export class SentinelLink {
     this.#resp3 = resp3;
     this.#observe = observe;
     this.#lastSeenAt = world.clock.now;
-    this.#tell('connecting');
+    this.#emitState('connecting');
     this.#startOver();
     this.#dial();
   }
@@ -93,7 +93,7 @@ export class SentinelLink {
       !network.isOpen(client, this.sentinel.name) || this.sentinel.state !== 'up';
     const answers = network.stream(isBlocked);
     const events = this.#resp3 ? answers : network.stream(isBlocked);
-    const session: Session = {
+    const session: LinkState = {
       ...{ process: this.sentinel.process, requests: network.stream(isBlocked), answers, events },
       subscriber: (channel, payload) => events.push(() => this.#notice(session, channel, payload)),
       lastByteAt: clock.now,
@@ -102,16 +102,16 @@ export class SentinelLink {
     this.sentinel.subscribers.add(session.subscriber);
     this.#startOver();
     this.#lastSeenAt = clock.now;
-    this.#tell('connected');
+    this.#emitState('connected');
     this.ask();
     clock.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
   #startOver(): void {
-    this.#backoff = backoff({ ...linkTimings.backoff, random: this.#world.chance.fraction });
+    this.#backoff = backoff({ ...linkTimings.backoff, random: this.#world.random.fraction });
   }
 
-  #ping(session: Session): void {
+  #ping(session: LinkState): void {
     if (this.#session !== session) return;
     const { clock, network } = this.#world;
     const isOpen = network.isOpen(client, this.sentinel.name);
@@ -125,14 +125,14 @@ export class SentinelLink {
     clock.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
-  #notice(session: Session, channel: string, payload: string): void {
+  #notice(session: LinkState, channel: string, payload: string): void {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
     const [name, notice] = parseNotice(channel, payload) ?? [];
     if (notice && name === masterName) this.#observe({ type: 'notice', sentinel: this.#key, notice });
   }
 
-  #answered(session: Session, report: Report, askedAt: number): void {
+  #answered(session: LinkState, report: Report, askedAt: number): void {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
     this.#observe({ type: 'report', sentinel: this.#key, report, askedAt });
@@ -141,7 +141,7 @@ export class SentinelLink {
     if (again) this.ask();
   }
 
-  #lose(session: Session): void {
+  #lose(session: LinkState): void {
     if (this.#session !== session) return;
     for (const stream of [session.requests, session.answers, session.events]) stream.close();
     this.sentinel.subscribers.delete(session.subscriber);
@@ -152,12 +152,12 @@ export class SentinelLink {
   }
 
   #retry(): void {
-    this.#tell('lost');
+    this.#emitState('lost');
     this.#world.clock.after(this.#backoff.delayMs, () => this.#dial());
     this.#backoff = this.#backoff.next();
   }
 
-  #tell(state: 'connecting' | 'connected' | 'lost'): void {
+  #emitState(state: 'connecting' | 'connected' | 'lost'): void {
     const { address, id } = { address: this.sentinel.address, id: this.sentinel.name };
     const error = state === 'lost' ? gone : undefined;
     const view = { address, id, configured: true, state, lastSeenAt: this.#lastSeenAt, error };

@@ -1,9 +1,9 @@
-import type { ListedReplica, Vote } from '../../src/guard/inquiry.ts';
+import type { ListedReplica, Vote } from '../../src/guard/queries.ts';
 import type { Deployment } from './deployment.ts';
 import { Failover, selectReplica } from './failover.ts';
 import { nodePort } from './redis-node.ts';
 import { Server } from './server.ts';
-import { WatchedNode } from './watched-node.ts';
+import { MonitoredNode } from './monitored-node.ts';
 
 export const masterName = 'mymaster';
 export const sentinelPort = 26379;
@@ -51,7 +51,7 @@ export class Sentinel extends Server {
   #helloAt = 0;
   #tickedAt = 0;
   #tiltUntil = 0;
-  readonly nodes: Map<string, WatchedNode> = new Map<string, WatchedNode>();
+  readonly nodes: Map<string, MonitoredNode> = new Map<string, MonitoredNode>();
   readonly peers: Map<string, Peer> = new Map<string, Peer>();
   readonly subscribers: Set<Subscriber> = new Set<Subscriber>();
   readonly #files: Configuration[] = [];
@@ -65,7 +65,7 @@ export class Sentinel extends Server {
     return this.now < this.#tiltUntil;
   }
 
-  get watchedMaster(): WatchedNode {
+  get watchedMaster(): MonitoredNode {
     return this.watch(this.master);
   }
 
@@ -74,8 +74,8 @@ export class Sentinel extends Server {
     return this.failover?.isPromoted ? this.failover.candidate : this.master;
   }
 
-  watch(name: string): WatchedNode {
-    const watched = this.nodes.get(name) ?? new WatchedNode(this, this.world.node(name));
+  watch(name: string): MonitoredNode {
+    const watched = this.nodes.get(name) ?? new MonitoredNode(this, this.world.node(name));
     this.nodes.set(name, watched);
     return watched;
   }
@@ -88,7 +88,7 @@ export class Sentinel extends Server {
 
   know(nodes: readonly string[], peers: readonly string[]): void {
     for (const node of nodes) this.watch(node);
-    for (const peer of peers) if (peer !== this.name) this.#meetPeer(peer);
+    for (const peer of peers) if (peer !== this.name) this.#addPeer(peer);
     this.save();
   }
 
@@ -106,9 +106,9 @@ export class Sentinel extends Server {
   }
 
   #publish(channel: string, payload: string): void {
-    this.world.story?.tell(this.name, `${channel} ${payload}`);
+    this.world.trace?.log(this.name, `${channel} ${payload}`);
     for (const subscriber of [...this.subscribers]) subscriber(channel, payload);
-    this.world.heard(this, channel);
+    this.world.onEvent(this, channel);
   }
 
   override crash(): void {
@@ -155,10 +155,10 @@ export class Sentinel extends Server {
   }
 
   #tickAfter(leastMs: number): void {
-    const { clock, chance, timings } = this.world;
-    clock.after(chance.between(leastMs, timings.tickMs), () => {
+    const { clock, random, timings } = this.world;
+    clock.after(random.between(leastMs, timings.tickMs), () => {
       if (this.state === 'up') this.#tick();
-      this.#tickAfter(timings.leastTickMs);
+      this.#tickAfter(timings.minTickMs);
     });
   }
 
@@ -167,10 +167,10 @@ export class Sentinel extends Server {
     if (this.now - this.#tickedAt > tiltAfterMs) this.#tiltUntil = this.now + tiltMs;
     this.#tickedAt = this.now;
     const master = this.watchedMaster;
-    master.look(false);
-    if (!this.isTilted) this.#judgeMaster(master.isDown);
+    master.poll(false);
+    if (!this.isTilted) this.#updateMasterState(master.isDown);
     for (const one of this.nodes.values())
-      if (one !== master) one.look(this.#odown || this.failover !== undefined);
+      if (one !== master) one.poll(this.#odown || this.failover !== undefined);
     if (this.now - this.#helloAt >= helloMs) this.sayHello();
     if (!this.isTilted) this.failover?.advance();
   }
@@ -187,13 +187,13 @@ export class Sentinel extends Server {
     const carriers = [...this.nodes.values()].filter(({ node }) => node.state === 'up' && this.reaches(node));
     for (const other of this.world.sentinels) {
       if (other !== this && carriers.some(({ node }) => other.reaches(node)))
-        this.#send(other, () => other.#hear(hello));
+        this.#send(other, () => other.#receiveHello(hello));
     }
   }
 
-  #hear({ from, currentEpoch, master, configEpoch }: Hello): void {
+  #receiveHello({ from, currentEpoch, master, configEpoch }: Hello): void {
     if (!this.peers.has(from)) {
-      this.#meetPeer(from);
+      this.#addPeer(from);
       this.#publish(
         '+sentinel',
         `sentinel ${from} ${from} ${sentinelPort} @ ${masterName} ${this.master} ${nodePort}`,
@@ -223,7 +223,7 @@ export class Sentinel extends Server {
     if ((this.vote?.epoch ?? 0) < epoch && this.currentEpoch <= epoch) {
       this.vote = { id, epoch: this.currentEpoch };
       if (id !== this.name)
-        this.triedAt = this.now + this.world.chance.between(0, this.world.timings.desyncMs);
+        this.triedAt = this.now + this.world.random.between(0, this.world.timings.desyncMs);
       this.save();
     }
     return this.vote;
@@ -244,11 +244,11 @@ export class Sentinel extends Server {
     }
   }
 
-  #meetPeer(name: string): void {
+  #addPeer(name: string): void {
     this.peers.set(name, { down: false, vote: undefined, answeredAt: -Infinity });
   }
 
-  #judgeMaster(down: boolean): void {
+  #updateMasterState(down: boolean): void {
     if (!down && !this.#odown) return;
     const { timings, quorum } = this.world;
     if (down && this.now - this.#askedAt >= timings.askMs) this.#askPeers();
@@ -267,7 +267,7 @@ export class Sentinel extends Server {
 
   #startFailover(forced: boolean): void {
     this.currentEpoch += 1;
-    this.triedAt = this.now + this.world.chance.between(0, this.world.timings.desyncMs);
+    this.triedAt = this.now + this.world.random.between(0, this.world.timings.desyncMs);
     this.failover = new Failover(this, forced);
     this.save();
     this.announce('+try-failover');

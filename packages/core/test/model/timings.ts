@@ -1,6 +1,6 @@
 /** The periods of `sentinel.c`, in milliseconds. The guard's rules depend on them. */
 export const realTimings = {
-  leastTickMs: 52,
+  minTickMs: 52,
   tickMs: 100,
   pingMs: 1000,
   downAfterMs: 30_000,
@@ -20,7 +20,7 @@ export type Timings = Readonly<typeof realTimings>;
 /** Shorter periods make shorter histories. `eagerInfoMs` stays, since the resolver depends on it. */
 export const shortTimings: Timings = {
   ...realTimings,
-  leastTickMs: 100,
+  minTickMs: 100,
   pingMs: 100,
   downAfterMs: 500,
   infoMs: 3000,

@@ -75,7 +75,7 @@ interface Frame {
 export class Decoder {
   readonly #sink: Sink;
   readonly #limits: Limits;
-  readonly #partial = new Gathered();
+  readonly #partial = new PartialBuffer();
   #state: DecoderState = readingLine;
   #open: Frame[] = [];
   #replyBytes = 0;
@@ -187,11 +187,11 @@ export class Decoder {
         if (start !== end) throw malformed('a null has a content', bytes, from, to);
         return this.#value(null);
       default:
-        return this.#announced(type, lengthOf(type, bytes, start, end));
+        return this.#startValue(type, lengthOf(type, bytes, start, end));
     }
   }
 
-  #announced(type: BulkType | AggregateType, length: number): void {
+  #startValue(type: BulkType | AggregateType, length: number): void {
     if (length === -1) return this.#value(null);
     if (type !== '$' && type !== '=' && type !== '!') return this.#aggregate(type, length);
     if (length > this.#limits.maxBulkBytes) {
@@ -246,17 +246,17 @@ export class Decoder {
   }
 
   #reply(reply: Reply): void {
-    this.#startOver();
+    this.#resetCounters();
     this.#sink.reply(reply);
   }
 
   #push([kind, ...items]: Reply[]): void {
     if (typeof kind !== 'string') throw new ProtocolError('a push does not start with its kind');
-    this.#startOver();
+    this.#resetCounters();
     this.#sink.push({ kind, items });
   }
 
-  #startOver(): void {
+  #resetCounters(): void {
     this.#replyBytes = 0;
     this.#elements = 0;
   }
@@ -270,7 +270,7 @@ export class Decoder {
 }
 
 /** The bytes of a line or bulk that comes in several chunks. The room doubles, so the cost of copying is linear. */
-class Gathered {
+class PartialBuffer {
   bytes: Buffer = Buffer.alloc(0);
   length = 0;
 

@@ -33,26 +33,26 @@ export class MessageCounter {
   /** Reads until `until` messages have ended since the beginning, and returns that position in `bytes`. */
   read(bytes: Uint8Array, from: number = 0, until: number = Infinity): number {
     let at = from;
-    while (at < bytes.length && this.total < until) at = this.#readOn(bytes, at);
+    while (at < bytes.length && this.total < until) at = this.#readNext(bytes, at);
     return at;
   }
 
   /** Reads to the end of one message or push, and returns that position in `bytes`. */
   readOne(bytes: Uint8Array, from: number): number {
     let at = from;
-    do at = this.#readOn(bytes, at);
+    do at = this.#readNext(bytes, at);
     while (at < bytes.length && !this.isBetween);
     return at;
   }
 
-  #readOn(bytes: Uint8Array, from: number): number {
+  #readNext(bytes: Uint8Array, from: number): number {
     return this.#stringBytes > 0 ? this.#skipString(bytes, from) : this.#readLine(bytes, from);
   }
 
   #skipString(bytes: Uint8Array, from: number): number {
     const skipped = Math.min(this.#stringBytes, bytes.length - from);
     this.#stringBytes -= skipped;
-    if (this.#stringBytes === 0) this.#lacks(-1);
+    if (this.#stringBytes === 0) this.#addMissing(-1);
     return from + skipped;
   }
 
@@ -83,26 +83,26 @@ export class MessageCounter {
       case type.string:
       case type.verbatim:
       case type.blobError:
-        if (isNull) this.#lacks(-1);
+        if (isNull) this.#addMissing(-1);
         else this.#stringBytes = count + 2;
         return;
       case type.push:
         this.#isPush = true;
-        return this.#lacks(count - 1);
+        return this.#addMissing(count - 1);
       case type.array:
       case type.set:
-        return this.#lacks(count - 1);
+        return this.#addMissing(count - 1);
       case type.map:
-        return this.#lacks(2 * count - 1);
+        return this.#addMissing(2 * count - 1);
       case type.attributes:
         // Attributes belong to the value that follows.
-        return this.#lacks(2 * count);
+        return this.#addMissing(2 * count);
       default:
-        return this.#lacks(-1);
+        return this.#addMissing(-1);
     }
   }
 
-  #lacks(more: number): void {
+  #addMissing(more: number): void {
     this.#missing += more;
     if (this.#missing > 0) return;
     if (!this.#isPush) this.total++;

@@ -11,10 +11,10 @@ const COLON = 0x3a;
 export function typeAt(bytes: Buffer, at: number): Type {
   const type = String.fromCharCode(bytes[at] as number);
   if (types.includes(type)) return type as Type;
-  throw malformed(whyNoType(type), bytes, at, bytes.length);
+  throw malformed(describeUnknownType(type), bytes, at, bytes.length);
 }
 
-function whyNoType(type: string): string {
+function describeUnknownType(type: string): string {
   if (type === '\x15' || type === '\x16') return 'the peer speaks TLS, not plain RESP';
   if (type === '.' || type === ';') return 'streamed replies are unsupported';
   return 'no RESP type starts like this';

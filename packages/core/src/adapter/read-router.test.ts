@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { RecentWrites, ReadRouter } from './read-router.ts';
+
+it.each([
+  ['get', true],
+  ['mget', true],
+  ['eval_ro', true],
+  ['set', false],
+  ['eval', false],
+  ['scan', false],
+  ['hscan', false],
+  ['xread', false],
+  ['ping', false],
+  ['json.get', false],
+])('%s may be answered by a replica: %s', (name, expected) => {
+  expect(new ReadRouter(new RecentWrites(1000)).leadsToReplica(name)).toBe(expected);
+});
+
+it('a client reads what it has written', () => {
+  let now = 0;
+  const writes = new RecentWrites(1000, () => now);
+  const route = new ReadRouter(writes);
+  const [first, second] = [writes.write(), writes.write()];
+  expect(route.leadsToReplica('get')).toBe(false);
+  first();
+  now = 5000;
+  expect(route.leadsToReplica('get')).toBe(false);
+  second();
+  now = 5999;
+  expect(route.leadsToReplica('get')).toBe(false);
+  now = 6000;
+  expect(route.leadsToReplica('get')).toBe(true);
+});
+
+it('what is read under WATCH comes from the master', () => {
+  const route = new ReadRouter(new RecentWrites(1000));
+  route.leadsToReplica('watch');
+  expect(route.leadsToReplica('get')).toBe(false);
+  route.leadsToReplica('exec');
+  expect(route.leadsToReplica('get')).toBe(true);
+});

@@ -1,0 +1,152 @@
+import { after, afterIo } from '../clock.ts';
+import { isSwitchmasterError } from '../errors.ts';
+import { nextPollDelay, type PollRate } from '../topology/poll-interval.ts';
+import { nodeInfoQueries } from '../topology/queries.ts';
+import { parseReplication, type Replication } from '../topology/replication.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import type { Unreachable } from '../topology/topology.ts';
+import type { Connection } from '../wire/connection.ts';
+import type { Endpoint } from '../wire/dial.ts';
+import { checkRoleOrDeadSocket } from './dead-connection.ts';
+import { openNode } from './node.ts';
+
+/**
+ * Why clients' sockets to a node may be useless.
+ *
+ * - `dead`: the watch's own connection was, though the node answers.
+ * - `address-reused`: another node listens at this address now.
+ */
+export type StaleSocketReason = 'dead' | 'address-reused';
+
+/** Asks one node for its role, again and again, over a connection of its own. */
+export class NodeMonitor {
+  readonly #endpoint: Endpoint;
+  readonly #idleMs: number;
+  readonly #report: (role: NodeRole | Unreachable, peer: string | undefined) => void;
+  readonly #onStaleSockets: (why: StaleSocketReason) => void;
+  #rate: PollRate;
+  #wantsInfo: boolean;
+  #connection: Connection | undefined;
+  #isPolling = false;
+  #pollCount = 0;
+  readonly #closing = new AbortController();
+  #failures = 0;
+  #wasReplica = false;
+  #cancel: () => void = () => {};
+
+  constructor(
+    endpoint: Endpoint,
+    { rate, wantsInfo, idleMs }: { rate: PollRate; wantsInfo: boolean; idleMs: number },
+    report: (role: NodeRole | Unreachable, peer: string | undefined) => void,
+    onStaleSockets: (why: StaleSocketReason) => void,
+  ) {
+    this.#endpoint = endpoint;
+    this.#rate = rate;
+    this.#wantsInfo = wantsInfo;
+    this.#idleMs = idleMs;
+    this.#report = report;
+    this.#onStaleSockets = onStaleSockets;
+    void this.#poll();
+  }
+
+  /** Asks at once if the new pace is faster than the old one. `wantsInfo`: also ask a master for `INFO`. */
+  setRate(rate: PollRate, wantsInfo: boolean): void {
+    this.#wantsInfo = wantsInfo;
+    if (rate === this.#rate) return;
+    const before = this.#delayMs();
+    this.#rate = rate;
+    this.#pollCount = 0;
+    if (this.#delayMs() < before) void this.#poll();
+  }
+
+  close(): void {
+    this.#closing.abort();
+    this.#cancel();
+  }
+
+  async #poll(): Promise<void> {
+    this.#cancel();
+    if (this.#isPolling || this.#closing.signal.aborted) return;
+    this.#isPolling = true;
+    this.#pollCount += 1;
+    const role = await this.#queryRole();
+    this.#isPolling = false;
+    if (this.#closing.signal.aborted) return;
+    this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
+    this.#report(role, this.#connection?.peer);
+    // The report may have changed the rate, or closed this watch.
+    if (this.#closing.signal.aborted || this.#isPolling) return;
+    const wait = this.#rate === 'idle' ? afterIo : after;
+    this.#cancel = wait(this.#delayMs(), () => void this.#poll());
+  }
+
+  async #queryRole(): Promise<NodeRole | Unreachable> {
+    const existing = this.#connection;
+    try {
+      this.#connection ??= this.#pollOnClose(await openNode(this.#endpoint, this.#closing.signal));
+      const connection = this.#connection;
+      const replication = this.#queryReplication(connection);
+      const { role, isDead } = await checkRoleOrDeadSocket(connection, this.#endpoint, this.#closing.signal);
+      if (isDead) {
+        this.#drop();
+        this.#onStaleSockets('dead');
+      }
+      if (this.#endpoint.isStandalone) this.#detectAddressReuse(role);
+      return role.kind === 'master' ? { ...role, ...(await replication) } : role;
+    } catch (error) {
+      // If an old connection breaks, the node may still be well: try a fresh one first.
+      const broke = existing !== undefined && this.#connection === undefined && !isTimeout(error);
+      this.#drop();
+      return broke ? await this.#queryRole() : { kind: 'unreachable', error: error as Error };
+    }
+  }
+
+  async #queryReplication(connection: Connection): Promise<Replication> {
+    if (!this.#wantsInfo) return {};
+    const replies = await this.#endpoint.fallbacks.run(connection, nodeInfoQueries).catch(() => []);
+    return parseReplication(
+      replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n'),
+    );
+  }
+
+  /**
+   * Without Sentinel, another node may have this address after a demotion. Only a fresh connection leads to that
+   * node.
+   */
+  #detectAddressReuse({ kind }: NodeRole): void {
+    if (kind === 'replica') this.#drop();
+    else if (this.#wasReplica) this.#onStaleSockets('address-reused');
+    this.#wasReplica = kind === 'replica';
+  }
+
+  #drop(): void {
+    const connection = this.#connection;
+    this.#connection = undefined;
+    connection?.destroy();
+  }
+
+  /** Reports a connection that breaks between two questions at once. */
+  #pollOnClose(connection: Connection): Connection {
+    connection.onClose(() => {
+      if (this.#connection !== connection) return;
+      this.#connection = undefined;
+      void this.#poll();
+    });
+    return connection;
+  }
+
+  #delayMs(): number {
+    const history = {
+      rate: this.#rate,
+      count: this.#pollCount,
+      failures: this.#failures,
+      idleMs: this.#idleMs,
+    };
+    return nextPollDelay(history, Math.random());
+  }
+}
+
+/** The node has not answered in time. Trying again would delay the news that it hangs. */
+function isTimeout(error: unknown): boolean {
+  return isSwitchmasterError(error) && error.code === 'TIMED_OUT';
+}

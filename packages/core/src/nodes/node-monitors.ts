@@ -1,0 +1,58 @@
+import { addressKey, type NodeAddress } from '../address.ts';
+import type { PollTarget } from '../topology/poll-targets.ts';
+import type { PollRate } from '../topology/poll-interval.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import type { Unreachable } from '../topology/topology.ts';
+import type { Endpoint } from '../wire/dial.ts';
+import { NodeMonitor, type StaleSocketReason } from './node-monitor.ts';
+
+/** Watches exactly the nodes of the watch list. */
+export class NodeMonitors {
+  readonly #monitors = new Map<string, NodeMonitor>();
+  readonly #endpoint: (address: NodeAddress) => Endpoint;
+  readonly #idleMs: number;
+  readonly #report: (address: NodeAddress, role: NodeRole | Unreachable, peer: string | undefined) => void;
+  readonly #onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void;
+
+  constructor(
+    endpoint: (address: NodeAddress) => Endpoint,
+    idleMs: number,
+    report: (address: NodeAddress, role: NodeRole | Unreachable, peer: string | undefined) => void,
+    onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void,
+  ) {
+    this.#endpoint = endpoint;
+    this.#idleMs = idleMs;
+    this.#report = report;
+    this.#onStaleSockets = onStaleSockets;
+  }
+
+  set(list: readonly PollTarget[]): void {
+    const wanted = new Map(list.map((target) => [addressKey(target.address), target]));
+    for (const [key, monitor] of this.#monitors) {
+      if (!wanted.has(key)) this.#stop(key, monitor);
+    }
+    for (const [key, { address, rate, wantsInfo }] of wanted) {
+      const known = this.#monitors.get(key);
+      if (known) known.setRate(rate, wantsInfo);
+      else this.#monitors.set(key, this.#start(address, rate, wantsInfo));
+    }
+  }
+
+  close(): void {
+    for (const [key, monitor] of this.#monitors) this.#stop(key, monitor);
+  }
+
+  #start(address: NodeAddress, rate: PollRate, wantsInfo: boolean): NodeMonitor {
+    return new NodeMonitor(
+      this.#endpoint(address),
+      { rate, wantsInfo, idleMs: this.#idleMs },
+      (role, peer) => this.#report(address, role, peer),
+      (why) => this.#onStaleSockets(address, why),
+    );
+  }
+
+  #stop(key: string, monitor: NodeMonitor): void {
+    this.#monitors.delete(key);
+    monitor.close();
+  }
+}

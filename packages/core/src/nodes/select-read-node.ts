@@ -1,0 +1,95 @@
+import type { NodeAddress } from '../address.ts';
+import { now, sleep } from '../clock.ts';
+import { asSwitchmasterError } from '../errors.ts';
+import type { ReplicaSelector } from './replica-selector.ts';
+import { selectPreferredReplica } from './select-preferred-replica.ts';
+import { queryRole } from './node.ts';
+import {
+  dialAndCheckRole,
+  dialMaster,
+  type DialSuccess,
+  type DialFailure,
+  type DialContext,
+} from './dial-context.ts';
+
+/** How long to wait for a replica that is about to connect to a new master. */
+const syncWait = { forMs: 500, eachMs: 10 } as const;
+
+/** Finds a replica that is in step; without one, the master; and without a master, a replica that still answers. */
+export async function selectReadNode(
+  context: DialContext,
+  prefer: ReplicaSelector | undefined,
+  signal: AbortSignal,
+): Promise<DialSuccess | DialFailure> {
+  if (!knowsReplicas(context)) {
+    const master = await context.master(signal);
+    // The first report of a sentinel names the master and its replicas.
+    if (!knowsReplicas(context)) return await dialMaster(context, master, signal);
+  }
+  const { healthy, others } = context.readCandidates();
+  const preferred = prefer && (await selectPreferredReplica(context, shuffled(healthy), prefer, signal));
+  if (preferred?.connection ?? preferred?.error) return preferred;
+  const replica = await findReplica(context, [...shuffled(healthy), ...others], signal);
+  if (replica.connection && isInSync(replica)) return replica;
+  const master = context.writableMaster();
+  const result = master ? await dialMaster(context, master, signal) : replica;
+  if (!result.connection) return replica;
+  if (result !== replica) replica.connection?.destroy();
+  return result;
+}
+
+function knowsReplicas(context: DialContext): boolean {
+  const { healthy, others } = context.readCandidates();
+  return healthy.length + others.length > 0;
+}
+
+/** The first replica that is in step, or soon will be; without one, the first that answers. */
+async function findReplica(
+  context: DialContext,
+  addresses: readonly NodeAddress[],
+  signal: AbortSignal,
+): Promise<DialSuccess | DialFailure> {
+  let best: DialSuccess | DialFailure = {};
+  for (const address of addresses) {
+    const result = await dialAndCheckRole(context, address, signal);
+    if (!result.connection) best = best.connection ? best : result;
+    else if (isInSync(result)) {
+      best.connection?.destroy();
+      return result;
+    } else if (best.connection || result.role.kind === 'master') result.connection.destroy();
+    else best = result;
+  }
+  return best.connection ? await waitForSync(context, best, signal) : best;
+}
+
+function isInSync({ role }: Pick<DialSuccess, 'role'>): boolean {
+  return role.kind === 'replica' && role.linkUp;
+}
+
+/** Without a master there is nothing to wait for. */
+async function waitForSync(
+  context: DialContext,
+  result: DialSuccess,
+  signal: AbortSignal,
+): Promise<DialSuccess | DialFailure> {
+  const endpoint = context.endpoint(result.address);
+  const until = now() + syncWait.forMs;
+  let { role } = result;
+  while (!isInSync({ role }) && context.writableMaster() && now() < until) {
+    await sleep(syncWait.eachMs, signal);
+    try {
+      role = await queryRole(result.connection, endpoint);
+    } catch (error) {
+      result.connection.destroy();
+      return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };
+    }
+  }
+  return { ...result, role };
+}
+
+function shuffled<T>(list: readonly T[]): T[] {
+  return list
+    .map((value) => ({ value, order: Math.random() }))
+    .toSorted((a, b) => a.order - b.order)
+    .map(({ value }) => value);
+}

@@ -1,0 +1,300 @@
+import { sameAddress, type NodeAddress } from '../address.ts';
+import { after, deadline, now } from '../clock.ts';
+import { publish } from '../emitter.ts';
+import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
+import { Guard } from '../guard/guard.ts';
+import { dialTarget, noMasterError } from '../topology/dial-target.ts';
+import { nextDeadline, step } from '../topology/decisions.ts';
+import { pollTargets } from '../topology/poll-targets.ts';
+import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
+import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
+import { toEvent, type ChangeEvents, type ResolverEvents, type SwitchEvent } from '../topology/events.ts';
+import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
+import type { FollowerCall } from '../topology/follower.ts';
+import { nextHoldAt } from '../topology/holding.ts';
+import { isSameTopology, hasSameInputs, snapshot, type TopologySnapshot } from '../topology/snapshot.ts';
+import { emptyTopology, type Change, type Observation, type Topology } from '../topology/topology.ts';
+import type { StaleSocketReason } from '../nodes/node-monitor.ts';
+import { NodeMonitors } from '../nodes/node-monitors.ts';
+import type { GuardSettings } from '../guard/types.ts';
+import { Readers } from '../nodes/readers.ts';
+import { CommandFallbacks } from '../wire/permissions.ts';
+import { endpointAt, type Endpoint } from '../wire/dial.ts';
+import { FailoverTrace } from './failover-trace.ts';
+import type { ParsedResolverOptions } from '../options/deployment.ts';
+import { scheduleHold } from './due-holds.ts';
+import { monitorKey } from './sharing-key.ts';
+import type { TopologySource } from './topology-source.ts';
+import { expectPromotion, msSinceLastPoll, monitorEventLoop } from './event-loop-lag.ts';
+
+/** The calls of a watch to each of its resolvers. */
+export interface Subscriber {
+  /** For its followers. */
+  notifyFollowers(call: FollowerCall): void;
+  /** See {@link Follower.prepare}. */
+  prepare(finishWithinMs: number): void;
+  /** For its listeners. */
+  emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
+  /** A node could not be asked for its role. */
+  onNodeUnreachable(error: Error): void;
+  /** Sockets that clients have to this node may be of no use. */
+  onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
+  /** An observation was judged, so waiting calls check their condition again. */
+  onUpdate(): void;
+}
+
+/**
+ * Watches one master: every observation is judged by `step` and acted upon, once for all resolvers that would judge
+ * alike. A thousand of them cost a failover no more than one.
+ */
+export class MasterMonitor {
+  readonly #options: ParsedResolverOptions;
+  readonly #source: TopologySource;
+  readonly #subscribers = new Set<Subscriber>();
+  readonly #nodeMonitors: NodeMonitors;
+  readonly #guard: Guard | undefined;
+  /** The connections that were handed out to read from replicas. */
+  readonly readers: Readers = new Readers((nodes) => this.observe({ type: 'readers', nodes }));
+  /** All nodes give a user the same rights. */
+  readonly #fallbacks = new CommandFallbacks((restriction) =>
+    this.observe({ type: 'restriction', restriction }),
+  );
+  readonly #trace = new FailoverTrace();
+  readonly #inbox: Observation[] = [];
+  readonly #unsubscribe: () => void;
+  readonly #unregister: () => void;
+  readonly #stopLagMonitor: () => void;
+  #topology: Topology;
+  #snapshot: TopologySnapshot;
+  /** The hold in force, for resolvers that join during it. */
+  #hold: FollowerCall | undefined;
+  #lastSwitch: SwitchEvent | undefined;
+  readonly #tick = (): void => this.observe({ type: 'tick' });
+  #cancelDeadline: () => void = () => {};
+  #closed = false;
+
+  /** The watch for such options, shared if there is one. It ends when the last member has left. */
+  static of(source: TopologySource, options: ParsedResolverOptions): MasterMonitor {
+    source.assertOpen();
+    const known = monitorsBySource.get(source) ?? new Map<string, MasterMonitor>();
+    monitorsBySource.set(source, known);
+    const key = monitorKey(options);
+    const monitor = known.get(key) ?? new MasterMonitor(source, options, () => known.delete(key));
+    known.set(key, monitor);
+    return monitor;
+  }
+
+  private constructor(source: TopologySource, options: ParsedResolverOptions, unregister: () => void) {
+    const { name } = options;
+    this.#options = options;
+    this.#source = source;
+    const settings = { ...options.settings, minorityAfterMs: source.unreachableAfterMs };
+    this.#topology = emptyTopology(settings, now());
+    this.#snapshot = snapshot(name, this.#topology);
+    this.#nodeMonitors = new NodeMonitors(
+      (address) => this.endpoint(address),
+      options.roleIntervalMs,
+      (address, role, peer) => {
+        if (role.kind === 'unreachable')
+          this.#forEach((subscriber) => subscriber.onNodeUnreachable(role.error));
+        this.observe({ type: 'role', address, role, peer });
+      },
+      (address, why) => this.#forEach((subscriber) => subscriber.onStaleSockets(address, why)),
+    );
+    this.#unregister = unregister;
+    this.#guard = options.guard && this.#createGuard(options.guard);
+    this.#stopLagMonitor = monitorEventLoop();
+    this.#unsubscribe = source.join({
+      name,
+      observe: (observation) =>
+        this.observe(
+          observation.type === 'notice' ? { ...observation, lateMs: msSinceLastPoll() } : observation,
+        ),
+      isMasterUp: () => this.#topology.verified,
+      fail: (error) => this.#fail(error),
+    });
+  }
+
+  get snapshot(): TopologySnapshot {
+    return this.#snapshot;
+  }
+
+  /** Passes all news to a member until it leaves. The member learns of the present master in a microtask. */
+  join(subscriber: Subscriber): () => void {
+    this.#subscribers.add(subscriber);
+    if (this.#hold) subscriber.notifyFollowers(this.#hold);
+    const known = this.#lastSwitch;
+    if (known) queueMicrotask(() => this.#replayState(subscriber, known));
+    return () => {
+      this.#subscribers.delete(subscriber);
+      if (this.#subscribers.size === 0) this.#close();
+    };
+  }
+
+  /** Everything that happens comes through here: judged by `step`, then acted upon. */
+  observe(observation: Observation): void {
+    this.#inbox.push(observation);
+    // A follower or listener may cause the next observation, which waits until this one is dealt with.
+    if (this.#inbox.length > 1) return;
+    for (let next = this.#inbox[0]; next; next = this.#inbox[0]) {
+      try {
+        if (!this.#closed) this.#process(next);
+      } catch (error) {
+        // After an unexpected error the resolver has to go on.
+        this.#fail(error);
+      }
+      this.#inbox.shift();
+    }
+  }
+
+  /** Whether this node is the master, and traffic flows. */
+  isWritable(address: NodeAddress): boolean {
+    const { master, verified, hold } = this.#topology;
+    return master !== undefined && sameAddress(master, address) && verified && !hold;
+  }
+
+  /** The master if traffic may go there now. Throws where waiting for it is pointless. */
+  writableMaster(): NodeAddress | undefined {
+    const { master } = this.#topology;
+    if (master) return this.isWritable(master) ? this.#snapshot.master : undefined;
+    const diagnosis = this.diagnose();
+    if (isFatal(this.#topology, diagnosis)) throw diagnosis;
+    return undefined;
+  }
+
+  nodeToTry(): NodeAddress | undefined {
+    return dialTarget(this.#topology, now());
+  }
+
+  noMasterError(): SwitchmasterError | undefined {
+    return noMasterError(this.#options.name, this.#topology);
+  }
+
+  explain(address: NodeAddress, error: SwitchmasterError): SwitchmasterError {
+    return explain(this.#options.name, this.#topology, address, error);
+  }
+
+  readCandidates(): ReadCandidates {
+    return readCandidates(this.#topology);
+  }
+
+  /** Each member dials with its own options, since members may check certificates differently. */
+  endpoint(address: NodeAddress, { node }: Pick<ParsedResolverOptions, 'node'> = this.#options): Endpoint {
+    const endpoint = endpointAt(address, 'node', node, this.#options, this.#fallbacks);
+    return this.#source.adaptEndpoint?.(endpoint) ?? endpoint;
+  }
+
+  diagnose(): SwitchmasterError {
+    return diagnose(this.#options.name, this.#topology);
+  }
+
+  #process(observation: Observation): void {
+    const at = now();
+    const before = this.#topology;
+    const [topology, changes] = step(before, observation, at);
+    this.#topology = topology;
+    this.#nodeMonitors.set(pollTargets(topology, at));
+    this.#scheduleTick(nextDeadline(topology, at), at);
+    if (!hasSameInputs(topology, before)) this.#refreshSnapshot();
+    for (const change of changes) this.#apply(change, at);
+    if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
+    const withinMs = finishWithinMs(topology, observation);
+    if (withinMs !== undefined) this.#forEach((subscriber) => subscriber.prepare(withinMs));
+    this.#guard?.observe(topology, observation);
+    this.#forEach((subscriber) => subscriber.onUpdate());
+  }
+
+  #apply(change: Change, at: number): void {
+    if (change.type === 'ask') return this.#source.ask(this.#options.name, change.sentinel);
+    if (change.type === 'fault') return this.#fail(this.diagnose());
+    if (change.type === 'hold' || change.type === 'release') this.#notifyFollowers(change);
+    // Followers have nothing to leave when the first master is found.
+    if (change.type === 'move' && change.from) this.#notifyFollowers(change);
+    const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at);
+    if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
+    this.#trace.record(emitted);
+    this.#emit(emitted);
+  }
+
+  #notifyFollowers(call: FollowerCall): void {
+    this.#hold = call.type === 'hold' ? call : undefined;
+    this.#forEach((subscriber) => subscriber.notifyFollowers(call));
+  }
+
+  #emit<Name extends keyof ChangeEvents>(emitted: { type: Name; event: ResolverEvents[Name] }): void {
+    publish(emitted.type, emitted.event);
+    this.#forEach((subscriber) => subscriber.emit(emitted.type, emitted.event));
+  }
+
+  /** For a new member the master was just found, and there was none before it. */
+  #replayState(subscriber: Subscriber, { name, to, configEpoch }: SwitchEvent): void {
+    if (!this.#subscribers.has(subscriber)) return;
+    const phases = Object.freeze({});
+    subscriber.emit('topology', this.#snapshot);
+    for (const restriction of this.#topology.restrictions)
+      subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
+    subscriber.emit(
+      'switch',
+      Object.freeze({ name, from: undefined, to, reason: 'discovery', configEpoch, phases, at: now() }),
+    );
+  }
+
+  #refreshSnapshot(): void {
+    const fresh = snapshot(this.#options.name, this.#topology);
+    const hasChanged = !isSameTopology(fresh, this.#snapshot);
+    this.#snapshot = fresh;
+    if (hasChanged) this.#forEach((subscriber) => subscriber.emit('topology', fresh));
+  }
+
+  #scheduleTick(due: number, at: number): void {
+    this.#cancelDeadline();
+    const holdAt = this.#closed ? Infinity : nextHoldAt(this.#topology);
+    scheduleHold(this.#tick, holdAt);
+    if (due === Infinity || this.#closed) return;
+    // A hold must not be late, so its timer does not wait for sockets to be read.
+    const wait = due === holdAt ? after : deadline;
+    this.#cancelDeadline = wait(Math.ceil(due - at), this.#tick);
+  }
+
+  #createGuard(settings: GuardSettings): Guard {
+    return new Guard({
+      name: this.#options.name,
+      settings,
+      sentinels: () => this.#topology.sentinels,
+      request: (sentinel, commands) => this.#source.request(sentinel, commands),
+      endpoint: (address) => this.endpoint(address),
+      emit: (event) => {
+        publish('guard', event);
+        this.#forEach((subscriber) => subscriber.emit('guard', event));
+      },
+      fail: (error) => this.#fail(error),
+    });
+  }
+
+  #fail(error: unknown): void {
+    const failure = asSwitchmasterError(error, 'PROTOCOL_ERROR');
+    this.#forEach((subscriber) => subscriber.emit('error', failure));
+  }
+
+  #forEach(act: (subscriber: Subscriber) => void): void {
+    for (const subscriber of [...this.#subscribers]) {
+      // A member that was called before may have made this one leave.
+      if (this.#subscribers.has(subscriber)) act(subscriber);
+    }
+  }
+
+  #close(): void {
+    this.#closed = true;
+    this.#cancelDeadline();
+    scheduleHold(this.#tick, Infinity);
+    this.#nodeMonitors.close();
+    this.#guard?.close();
+    this.#trace.close();
+    this.#stopLagMonitor();
+    this.#unsubscribe();
+    this.#unregister();
+  }
+}
+
+/** The watches that can be shared, by {@link monitorKey}. */
+const monitorsBySource = new WeakMap<TopologySource, Map<string, MasterMonitor>>();

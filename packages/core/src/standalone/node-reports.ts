@@ -1,0 +1,70 @@
+import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
+import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
+import type { Replica } from '../topology/sentinel-messages.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import type { Unreachable } from '../topology/topology.ts';
+
+/** The role that a node reported, or the reason why it did not. */
+export interface NodeReport {
+  readonly address: NodeAddress;
+  readonly role: NodeRole | Unreachable;
+}
+
+/**
+ * Finds the master. The present one stays as long as it says `master`. Otherwise the highest offset among the nodes
+ * that say `master` decides, and if there is none, the node that a replica follows.
+ */
+export function selectMaster(
+  reports: readonly NodeReport[],
+  current: NodeAddress | undefined,
+): NodeAddress | undefined {
+  const masters = reports.flatMap(({ address, role }) =>
+    role.kind === 'master' ? [{ address, offset: role.offset }] : [],
+  );
+  const kept = masters.find(({ address }) => current && sameAddress(address, current));
+  const [furthest] = masters.sort((a, b) => b.offset - a.offset);
+  const followed = reports.map(({ role }) => (role.kind === 'replica' && role.linkUp ? role.of : undefined));
+  return (kept ?? furthest)?.address ?? followed.find((master) => master !== undefined);
+}
+
+/** Whether a node itself says that it is the master. */
+export function claimsMaster(reports: readonly NodeReport[], master: NodeAddress): boolean {
+  return reports.some(({ address, role }) => role.kind === 'master' && sameAddress(address, master));
+}
+
+export function listReplicas(reports: readonly NodeReport[]): Replica[] {
+  const replicas = reports.flatMap(({ address, role }) =>
+    role.kind === 'replica' ? [{ address, role }] : [],
+  );
+  const furthest = Math.max(0, ...replicas.map(({ role }) => role.offset));
+  return replicas.map(({ address, role: { linkUp, offset } }) => ({
+    ...address,
+    healthy: linkUp,
+    masterLinkDownMs: 0,
+    offset,
+    lagBytes: furthest - offset,
+    // `ROLE` does not tell the priority. This is the servers' default.
+    priority: 100,
+  }));
+}
+
+const configErrorCodes: ReadonlySet<string> = new Set(['INVALID_OPTION', 'AUTH_REFUSED', 'PROTOCOL_ERROR']);
+
+/** Why there is no master. An error that needs a cure goes before a temporary one. */
+export function noMasterError(reports: readonly NodeReport[]): SwitchmasterError {
+  const errors = reports.flatMap(({ role }) =>
+    role.kind === 'unreachable' ? [asSwitchmasterError(role.error, 'MASTER_UNREACHABLE')] : [],
+  );
+  const configError = errors.find(({ code }) => configErrorCodes.has(code));
+  if (configError) return configError;
+  const replicas = reports.filter(({ role }) => role.kind === 'replica');
+  if (replicas.length > 0) {
+    const who = replicas.map(({ address }) => formatAddress(address)).join(', ');
+    const message = `no master among the nodes: ${who} ${replicas.length > 1 ? 'are replicas' : 'is a replica'}`;
+    return new SwitchmasterError('ROLE_MISMATCH', [message, ...errors.map((one) => one.message)].join('; '));
+  }
+  const [only, ...others] = errors;
+  if (only && others.length === 0) return only;
+  const message = `no node answers: ${errors.map((one) => one.message).join('; ')}`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause: only });
+}

@@ -1,0 +1,196 @@
+import { isIP } from 'node:net';
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { after, now, sleep } from '../clock.ts';
+import { createCloseController } from '../waiters.ts';
+import type { SwitchmasterError } from '../errors.ts';
+import type { SentinelView } from '../topology/consensus.ts';
+import type { Observation } from '../topology/topology.ts';
+import { queryRole, openNode } from '../nodes/node.ts';
+import type { ParsedSetOptions, SourceListener } from '../sentinels/types.ts';
+import { backoff, type Backoff } from '../wire/backoff.ts';
+import type { Connection } from '../wire/connection.ts';
+import { endpointAt, type Endpoint } from '../wire/dial.ts';
+import type { Reply } from '../wire/resp/reply.ts';
+import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
+import { resolveHost } from './resolve-host.ts';
+
+/** The nodes of a deployment without Sentinel, and how to ask them. */
+export interface ParsedNodeSetOptions extends Omit<ParsedSetOptions, 'kind'> {
+  readonly kind: 'node';
+  /** The given addresses. A host name may lead to several nodes, and to others tomorrow. */
+  readonly addresses: readonly NodeAddress[];
+  /** How long to wait for the other nodes once one says `master`. */
+  readonly discoveryTimeoutMs: number;
+}
+
+/** Stands in reports for the address of a sentinel. */
+const reporter = 'nodes';
+
+/**
+ * Replaces the sentinels if there are none: asks all nodes for their role, and reports the master. It asks often
+ * while there is no master or something seems wrong, and rarely otherwise.
+ */
+export class NodeSet {
+  /** There is no majority to lose. */
+  readonly unreachableAfterMs: number = Infinity;
+  readonly #options: ParsedNodeSetOptions;
+  readonly #listeners = new Set<SourceListener>();
+  readonly #closing = createCloseController();
+  /** The host name of each address, since certificates are made out to names. */
+  readonly #hostNames = new Map<string, string>();
+  #lastObservations: readonly Observation[] = [];
+  #master: NodeAddress | undefined;
+  #epoch = 0;
+  #lastErrorMessage: string | undefined;
+  #pending: 'once' | 'again' | undefined;
+  #backoff: Backoff;
+  #cancel: () => void = () => {};
+
+  constructor(options: ParsedNodeSetOptions) {
+    this.#options = options;
+    this.#backoff = backoff(options.backoff);
+    void this.#refresh();
+  }
+
+  assertOpen(): void {}
+
+  /** Tells the watcher everything that is known, and from then on all changes. */
+  join(listener: SourceListener): () => void {
+    this.#listeners.add(listener);
+    for (const observation of this.#lastObservations) listener.observe(observation);
+    return () => this.#listeners.delete(listener);
+  }
+
+  ask(): void {
+    void this.#refresh();
+  }
+
+  /** There is no sentinel that could fail over. */
+  request(): Promise<Reply[]> {
+    return Promise.resolve([]);
+  }
+
+  /** Sentinels have events, and there are none. */
+  on(): () => void {
+    return () => {};
+  }
+
+  close(): Promise<void> {
+    this.#closing.abort();
+    this.#cancel();
+    this.#listeners.clear();
+    return Promise.resolve();
+  }
+
+  /** How dialling differs for a node that no sentinel has named. */
+  adaptEndpoint(endpoint: Endpoint): Endpoint {
+    const servername = this.#hostNames.get(addressKey(endpoint.address));
+    const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
+    return { ...endpoint, tls, isStandalone: true };
+  }
+
+  async #refresh(): Promise<void> {
+    this.#cancel();
+    if (this.#pending) {
+      this.#pending = 'again';
+      return;
+    }
+    this.#pending = 'once';
+    const askedAt = now();
+    const reports = await this.#queryNodes();
+    if (this.#closing.signal.aborted) return;
+    const isRefreshQueued = (this.#pending as string) === 'again';
+    this.#pending = undefined;
+    this.#update(reports, askedAt);
+    const isFound = this.#master !== undefined && claimsMaster(reports, this.#master);
+    const delayMs = isFound
+      ? this.#options.refreshIntervalMs * (0.8 + Math.random() * 0.4)
+      : this.#backoff.delayMs;
+    this.#backoff = isFound ? backoff(this.#options.backoff) : this.#backoff.next();
+    this.#cancel = after(isRefreshQueued ? 0 : delayMs, () => void this.#refresh());
+  }
+
+  #update(reports: readonly NodeReport[], askedAt: number): void {
+    const master = selectMaster(reports, this.#master);
+    if (master && !(this.#master && sameAddress(master, this.#master))) {
+      this.#master = master;
+      this.#epoch += 1;
+    }
+    const error = master ? undefined : noMasterError(reports);
+    this.#lastObservations = [this.#view(error), ...(this.#master ? [this.#report(reports, askedAt)] : [])];
+    for (const listener of [...this.#listeners]) {
+      for (const observation of this.#lastObservations) listener.observe(observation);
+      if (error && error.message !== this.#lastErrorMessage) listener.fail(error);
+    }
+    this.#lastErrorMessage = error?.message;
+  }
+
+  #view(error: SwitchmasterError | undefined): Observation {
+    const [address = { host: 'localhost', port: 6379 }] = this.#options.addresses;
+    const view: SentinelView = {
+      ...{ address, id: undefined, configured: true, state: 'connected', lastSeenAt: now() },
+      ...{ report: undefined, error },
+    };
+    return { type: 'sentinel', sentinel: reporter, view };
+  }
+
+  #report(reports: readonly NodeReport[], askedAt: number): Observation {
+    const report = {
+      ...{ master: this.#master, configEpoch: this.#epoch, replicas: listReplicas(reports) },
+      ...{ leading: false, failover: undefined, undemoted: [], peers: [], tickMs: undefined },
+    };
+    return { type: 'report', sentinel: reporter, report, askedAt };
+  }
+
+  /** Once a node says `master`, the others have only a moment more to answer. */
+  async #queryNodes(): Promise<NodeReport[]> {
+    const reports: NodeReport[] = [];
+    const asked = new Set<string>();
+    const over = new AbortController();
+    let found = (): void => {};
+    const enough = new Promise<void>((resolve) => (found = resolve)).then(() =>
+      sleep(this.#options.discoveryTimeoutMs, over.signal),
+    );
+    const onReport = (report: NodeReport): void => {
+      reports.push(report);
+      if (report.role.kind === 'master') found();
+    };
+    const all = this.#options.addresses.map(async (node) => {
+      const addresses = (await this.#resolveHost(node, onReport)).filter(
+        (one) => !asked.has(addressKey(one)),
+      );
+      for (const one of addresses) asked.add(addressKey(one));
+      await Promise.all(
+        addresses.map(async (address) => onReport({ address, role: await this.#queryRole(address) })),
+      );
+    });
+    await Promise.race([Promise.all(all), enough]);
+    over.abort();
+    return [...reports];
+  }
+
+  async #resolveHost(node: NodeAddress, onReport: (report: NodeReport) => void): Promise<NodeAddress[]> {
+    const { server, connectTimeoutMs } = this.#options;
+    try {
+      const addresses = await resolveHost(node, server.lookup, connectTimeoutMs);
+      if (!isIP(node.host)) for (const one of addresses) this.#hostNames.set(addressKey(one), node.host);
+      return addresses;
+    } catch (error) {
+      onReport({ address: node, role: { kind: 'unreachable', error: error as Error } });
+      return [];
+    }
+  }
+
+  async #queryRole(address: NodeAddress): Promise<NodeReport['role']> {
+    const endpoint = this.adaptEndpoint(endpointAt(address, 'node', this.#options.server, this.#options));
+    let connection: Connection | undefined;
+    try {
+      connection = await openNode(endpoint, this.#closing.signal);
+      return await queryRole(connection, endpoint);
+    } catch (error) {
+      return { kind: 'unreachable', error: error as Error };
+    } finally {
+      connection?.destroy();
+    }
+  }
+}

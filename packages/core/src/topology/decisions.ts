@@ -1,0 +1,222 @@
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { majorityOf, reportedMasters, voters, reportingSentinels } from './consensus.ts';
+import {
+  announced,
+  discoveryDueAt,
+  activeFailover,
+  leaderReportsNoFailover,
+  isReachable,
+  mayBeDemotedAgain,
+  minoritySince,
+  namedByMajority,
+  currentPhases,
+  promotionDueAt,
+  provisionalSince,
+  rivalOfProvisional,
+  hasFreshMasterRole,
+  successorOf,
+} from './selectors.ts';
+import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
+import type { MoveReason } from './follower.ts';
+import { lossOf } from './loss.ts';
+import { holdOrRelease, nextHoldAt } from './holding.ts';
+import { unusableReadNodes } from './replicas.ts';
+import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
+import { pollTargets } from './poll-targets.ts';
+import { record } from './observations.ts';
+
+type Emit = (change: Change) => void;
+type Rule = (topology: Topology, now: number, emit: Emit) => Topology;
+
+/**
+ * If the leader is lost and the sentinels have not agreed this long after a promotion, the leader has told nobody. A
+ * leader asks the promoted replica for `INFO` each second and announces the new role at once, so an announcement comes
+ * within 1.1 s or never.
+ */
+const announcementTimeoutMs = 1500;
+
+/** Applies every rule once: first the rules that settle earlier decisions, then the rules that take new ones. */
+export function decide(topology: Topology, now: number, emit: Emit): Topology {
+  return rules.reduce((current, rule) => rule(current, now, emit), topology);
+}
+
+/** A provisional move is settled by a majority of the reachable sentinels; the config epoch follows theirs. */
+const confirmProvisional: Rule = (t) => {
+  const reporting = reportingSentinels(t.sentinels);
+  const ours = reportedMasters(t.sentinels).find((one) => t.master && sameAddress(one.address, t.master));
+  if (ours === undefined) return t;
+  const agreed = ours.supporters.length * 2 > reporting.length;
+  const reset = t.verified && ours.supporters.length >= majorityOf(voters(t.sentinels).length);
+  const configEpoch = reset || ours.configEpoch > t.configEpoch ? ours.configEpoch : t.configEpoch;
+  return { ...t, configEpoch, provisional: agreed ? undefined : t.provisional };
+};
+
+/** Moves back to the majority's master if the leader gave a promotion up, or was lost before it told anybody. */
+const undoProvisional: Rule = (t, now, emit) => {
+  const rival = rivalOfProvisional(t);
+  if (rival === undefined || t.provisional === undefined) return t;
+  const due = t.provisional.aborted || now >= provisionalSince(t, t.provisional) + announcementTimeoutMs;
+  if (!due || !hasFreshMasterRole(t, rival.address, now)) return t;
+  // Only a few sentinels may be left. They can move followers back, but not lower the epoch.
+  const configEpoch = Math.max(t.configEpoch, rival.configEpoch);
+  return move({ ...t, configEpoch }, rival.address, 'undone', undefined, now, emit);
+};
+
+/**
+ * Moves as soon as the candidate says `master`, a second before the announcement. If a sentinel may demote the
+ * candidate again, the move waits for the announcement.
+ */
+const followPromotion: Rule = (t, now, emit) => {
+  const failover = activeFailover(t);
+  if (t.settings.switchOn === 'announcement' || !failover || failover.leaderLost) return t;
+  const role = t.roles.get(addressKey(failover.candidate));
+  if (failover.promotingSince === undefined || role === undefined || role.at < failover.promotingSince)
+    return t;
+  // A node that tells nothing of its role is the master when it is announced.
+  if (
+    !hasFreshMasterRole(t, failover.candidate, now) ||
+    (role.kind === 'master' && role.detail === 'nothing')
+  )
+    return t;
+  // Without a hold, writes would go to the old master until the announcement.
+  if (t.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(t, failover)) return t;
+  return move(t, failover.candidate, 'promotion', provisionalOn(t, failover.leader, now), now, emit);
+};
+
+/** The highest config epoch names the master, and the master confirms it. */
+const followAnnouncement: Rule = (t, now, emit) => {
+  const best = announced(t, now);
+  if (best === undefined || !hasFreshMasterRole(t, best.address, now)) return t;
+  const agreed = best.supporters.length * 2 > reportingSentinels(t.sentinels).length;
+  const provisional = agreed ? undefined : provisionalOn(t, best.supporters[0] ?? '', now);
+  const reason = t.provisional ? 'undone' : 'announcement';
+  return move({ ...t, configEpoch: best.configEpoch }, best.address, reason, provisional, now, emit);
+};
+
+/** Somebody may demote a master without the sentinels. The demoted node then names its new master. */
+const followDemotion: Rule = (t, now, emit) => {
+  const successor = successorOf(t);
+  return successor && hasFreshMasterRole(t, successor, now)
+    ? move(t, successor, 'demotion', undefined, now, emit)
+    : t;
+};
+
+/** Ends a failover whose leader is lost, or whose abort was missed. */
+const expireFailover: Rule = (t, now) => {
+  const failover = t.failover;
+  if (failover === undefined || t.master === undefined) return t;
+  const denied = leaderReportsNoFailover(t, failover);
+  const silent = failover.leaderLost && now >= failover.since + announcementTimeoutMs;
+  if (!(denied || silent) || !namedByMajority(t, t.master) || !hasFreshMasterRole(t, t.master, now)) return t;
+  return { ...t, failover: undefined, cancelReason: 'confirmed' };
+};
+
+const updateMinority: Rule = (t, now, emit) => {
+  const all = voters(t.sentinels);
+  const reachable = all.filter(isReachable).length;
+  const minority = minoritySince(t) <= now;
+  if (minority !== t.minority) emit({ type: 'minority', minority, reachable, known: all.length });
+  return { ...t, minority };
+};
+
+const updateLacksReplicas: Rule = (t, now) => {
+  const lacksReplicas = refusesWrites(t, now);
+  return lacksReplicas === t.lacksReplicas ? t : { ...t, lacksReplicas };
+};
+
+/** Reports a loss once the replication histories of the old and the new master are known. */
+const reportLoss: Rule = (t, _, emit) => {
+  const { masterChange, master } = t;
+  if (masterChange === undefined || master === undefined || masterChange.loss?.isFinal) return t;
+  const loss = lossOf(t, masterChange);
+  const known = masterChange.loss;
+  if (loss === undefined || (known && known.bytes === loss.bytes && known.isFinal === loss.isFinal)) return t;
+  emit({ type: 'loss', from: masterChange.from, to: master, loss });
+  return { ...t, masterChange: { ...masterChange, loss } };
+};
+
+/** Forgets the answers of nodes that are not asked any more. */
+const pruneRoles: Rule = (t, now) => {
+  const monitored = new Set(pollTargets(t, now).map(({ address }) => addressKey(address)));
+  const kept = [...t.roles].filter(([key]) => monitored.has(key));
+  return kept.length === t.roles.size ? t : { ...t, roles: new Map(kept) };
+};
+
+const updateUnusableReadNodes: Rule = (t, now) => {
+  const unfit = unusableReadNodes(t, now);
+  const isSame = unfit.length === t.unfit.length && unfit.every((one, index) => one === t.unfit[index]);
+  return isSame ? t : { ...t, unfit };
+};
+
+const rules: readonly Rule[] = [
+  confirmProvisional,
+  undoProvisional,
+  followPromotion,
+  followAnnouncement,
+  followDemotion,
+  expireFailover,
+  updateMinority,
+  updateLacksReplicas,
+  holdOrRelease,
+  reportLoss,
+  pruneRoles,
+  updateUnusableReadNodes,
+];
+
+function move(
+  t: Topology,
+  to: NodeAddress,
+  reason: MoveReason,
+  provisional: Provisional | undefined,
+  now: number,
+  emit: Emit,
+): Topology {
+  const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
+  emit({ type: 'move', from: t.master, to, reason, phases });
+  const retired = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
+  return {
+    ...t,
+    master: to,
+    verified: true,
+    provisional,
+    failover: undefined,
+    hold: undefined,
+    holdCauses: [],
+    masterChange: t.master && masterChangeOf(t, t.master, to, now),
+    formerMasters: retired.filter((one) => !sameAddress(one.address, to)),
+    abandoned: reason === 'undone' || reason === 'demotion' ? t.master : undefined,
+    phases,
+  };
+}
+
+function masterChangeOf(t: Topology, from: NodeAddress, to: NodeAddress, now: number): MasterChange {
+  const role = t.roles.get(addressKey(to));
+  const replication = role?.kind === 'master' ? role : {};
+  return { from, since: now, replication, loss: undefined, refusedAt: undefined };
+}
+
+function provisionalOn(t: Topology, leader: string, now: number): Provisional {
+  return { leader, leaderLost: false, aborted: false, since: now, epochBefore: t.configEpoch };
+}
+
+/** When a decision is due though nothing happens; `Infinity` if never. */
+export function nextDeadline(t: Topology, now: number): number {
+  const due = [
+    t.master ? Infinity : discoveryDueAt(t, now),
+    t.hold?.until ?? Infinity,
+    t.provisional ? provisionalSince(t, t.provisional) + announcementTimeoutMs : Infinity,
+    t.failover ? t.failover.since + announcementTimeoutMs : Infinity,
+    t.failover ? promotionDueAt(t, t.failover) : Infinity,
+    nextHoldAt(t),
+    t.lacksReplicas && t.masterChange ? t.masterChange.since + fewReplicasMs : Infinity,
+    t.minority ? Infinity : minoritySince(t),
+  ];
+  return Math.min(...due.filter((at) => at > now));
+}
+
+/** The entry to `topology/`. Returns the topology after an observation, and the changes to act on. */
+export function step(topology: Topology, observation: Observation, now: number): [Topology, Change[]] {
+  const changes: Change[] = [];
+  const emit = (change: Change): void => void changes.push(change);
+  return [decide(record(topology, observation, now, emit), now, emit), changes];
+}

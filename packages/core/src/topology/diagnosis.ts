@@ -1,0 +1,100 @@
+import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../address.ts';
+import {
+  asSwitchmasterError,
+  isPermanent,
+  SwitchmasterError,
+  type SwitchmasterErrorCode,
+} from '../errors.ts';
+import { isPending, reportedMasters } from './consensus.ts';
+import type { Topology } from './topology.ts';
+
+/** The error that says why there is no master. */
+export function diagnose(name: string, t: Topology): SwitchmasterError {
+  const views = [...t.sentinels.values()];
+  if (t.settings.standalone) return diagnoseStandalone(name, t);
+  const answering = views.filter((view) => view.state === 'connected' && view.report);
+  if (answering.length === 0) return diagnoseSentinels(name, t);
+  const [best] = reportedMasters(t.sentinels);
+  const named = best?.address ?? t.master;
+  if (named === undefined) {
+    const asked = list(answering.map((view) => view.address));
+    const message = `no master named '${name}' is known to ${asked}; check \`name\` against \`sentinel monitor\` there`;
+    return new SwitchmasterError('NAME_UNKNOWN', message);
+  }
+  return diagnoseNode(name, t, named);
+}
+
+/** Whether waiting is pointless: everybody has answered, and the answer is that the options are wrong. */
+export function isFatal(t: Topology, diagnosis: SwitchmasterError): boolean {
+  const views = [...t.sentinels.values()];
+  if (t.master !== undefined || views.some(isPending)) return false;
+  if (diagnosis.code === 'NAME_UNKNOWN' || diagnosis.code === 'AUTH_REFUSED') return true;
+  // A sentinel that cannot be reached may come back and know the master.
+  return isPermanent(diagnosis) && views.every(({ error }) => isPermanent(error));
+}
+
+function diagnoseStandalone(name: string, t: Topology): SwitchmasterError {
+  const [named] = reportedMasters(t.sentinels);
+  const [error] = [...t.sentinels.values()].flatMap((view) => view.error ?? []);
+  if (error && t.master === undefined) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  const address = named?.address ?? t.master;
+  const role = address && t.roles.get(addressKey(address));
+  if (role?.kind === 'unreachable') return asSwitchmasterError(role.error, 'MASTER_UNREACHABLE');
+  if (address && role?.kind === 'replica')
+    return new SwitchmasterError('ROLE_MISMATCH', `${formatAddress(address)} says that it is a replica`);
+  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'no node has said yet that it is the master';
+  return new SwitchmasterError('TIMED_OUT', `no verified master '${name}' yet: ${state}`);
+}
+
+const configErrorCodes: ReadonlySet<SwitchmasterErrorCode> = new Set([
+  'INVALID_OPTION',
+  'AUTH_REFUSED',
+  'PROTOCOL_ERROR',
+  'ROLE_MISMATCH',
+]);
+
+/** A lasting error is reported rather than a passing one. */
+function diagnoseSentinels(name: string, t: Topology): SwitchmasterError {
+  const errors = [...t.sentinels.values()].flatMap(({ error }) =>
+    error ? [asSwitchmasterError(error, 'SENTINELS_UNREACHABLE')] : [],
+  );
+  const best = errors.find(({ code }) => configErrorCodes.has(code));
+  if (best) return best;
+  const asked = list([...t.sentinels.values()].map((view) => view.address));
+  const why = errors.length > 0 ? `: ${errors.map(({ message }) => message).join('; ')}` : '';
+  const message = `no sentinel answers for '${name}' (asked ${asked})${why}`;
+  return new SwitchmasterError('SENTINELS_UNREACHABLE', message, { cause: errors[0] });
+}
+
+/** The error that says why the node that the sentinels name cannot be used, and what to do about it. */
+export function explain(name: string, t: Topology, address: NodeAddress, error: Error): SwitchmasterError {
+  if (t.settings.standalone) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  const cause = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+  if (configErrorCodes.has(cause.code)) return cause;
+  // If the master was reached before, its address is not the problem.
+  const hint =
+    t.master && sameAddress(t.master, address)
+      ? ''
+      : '; if it is reached under another address from here (containers, NAT), say so with `mapAddress`';
+  const message = `${describeMaster(name, address)}, gives no answer: ${cause.message}${hint}`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause });
+}
+
+function describeMaster(name: string, address: NodeAddress): string {
+  return `${formatAddress(address)}, which the sentinels name as the master '${name}'`;
+}
+
+function diagnoseNode(name: string, t: Topology, address: NodeAddress): SwitchmasterError {
+  const role = t.roles.get(addressKey(address));
+  const who = describeMaster(name, address);
+  if (role?.kind === 'unreachable') return explain(name, t, address, role.error);
+  if (role?.kind === 'replica') {
+    return new SwitchmasterError('ROLE_MISMATCH', `${who}, says that it is a replica`);
+  }
+  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'it has not confirmed it yet';
+  return new SwitchmasterError('TIMED_OUT', `no verified master '${name}' yet: ${who}: ${state}`);
+}
+
+function list(addresses: readonly NodeAddress[]): string {
+  return addresses.map(formatAddress).join(', ');
+}

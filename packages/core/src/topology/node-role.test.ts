@@ -1,0 +1,91 @@
+import { describe, expect, it } from 'vitest';
+import { ReplyError, type Reply } from '../wire/resp/reply.ts';
+import { parseHello, parseRole } from './node-role.ts';
+
+describe('parseRole', () => {
+  it.each<[string, Reply, number, number]>([
+    ['without replicas', ['master', 0, []], 0, 0],
+    ['with replicas', ['master', 3129659, [['10.0.0.2', '6379', '3129242']]], 3129659, 1],
+    ['with an offset beyond a number', ['master', 9_007_199_254_740_993n, []], 9_007_199_254_740_992, 0],
+    ['without an offset', ['master'], 0, 0],
+  ])('reads a master %s', (_, reply, offset, replicas) => {
+    expect(parseRole(reply)).toEqual({ kind: 'master', offset, replicas });
+  });
+
+  it.each([
+    ['none', false],
+    ['connect', false],
+    ['connecting', false],
+    ['handshake', false],
+    ['sync', false],
+    ['connected', true],
+    ['unknown', false],
+  ])('reads a replica whose link is in the state %s', (state, linkUp) => {
+    expect(parseRole(['slave', '10.0.0.1', 6379, state, 3167038])).toEqual({
+      kind: 'replica',
+      of: { host: '10.0.0.1', port: 6379 },
+      linkUp,
+      offset: 3167038,
+    });
+  });
+
+  it.each<[string, Reply, number]>([
+    ['an empty host', ['slave', '', 6379, 'connect', -1], -1],
+    ['no port', ['slave', '10.0.0.1'], 0],
+    ['port 0', ['slave', '10.0.0.1', 0, 'connect', -1], -1],
+    ['a port that is a text', ['slave', '10.0.0.1', '6379', 'connect', -1], -1],
+  ])('reads a replica with %s as one of nobody', (_, reply, offset) => {
+    expect(parseRole(reply)).toEqual({ kind: 'replica', of: undefined, linkUp: false, offset });
+  });
+
+  it.each<[string, Reply]>([
+    ['a sentinel', ['sentinel', ['mymaster']]],
+    ['an empty list', []],
+    ['a kind that does not exist', ['primary', 0, []]],
+  ])('makes nothing of %s', (_, reply) => {
+    expect(parseRole(reply)).toBeUndefined();
+  });
+
+  it.each<[string, Reply]>([
+    ['null', null],
+    ['a text', 'master'],
+    ['a map', new Map([['role', 'master']])],
+    ['an error', new ReplyError('LOADING Redis is loading the dataset in memory')],
+  ])('throws at %s', (_, reply) => {
+    expect(() => parseRole(reply)).toThrow('expected an array in the reply');
+  });
+});
+
+describe('where ROLE is refused', () => {
+  const info = (...lines: string[]): string => ['# Replication', ...lines, ''].join('\r\n');
+
+  it('INFO replication tells as much', () => {
+    const online = 'ip=10.0.0.2,port=6379,state=online,offset=70,lag=0';
+    const joining = 'ip=10.0.0.3,port=6379,state=wait_bgsave,offset=0,lag=0';
+    expect(
+      parseRole(info('role:master', `slave0:${online}`, `slave1:${joining}`, 'master_repl_offset:70')),
+    ).toEqual({ kind: 'master', offset: 70, replicas: 1 });
+    const link = [
+      'master_host:10.0.0.1',
+      'master_port:6379',
+      'master_link_status:up',
+      'slave_repl_offset:70',
+    ];
+    expect(parseRole(info('role:slave', ...link))).toEqual({
+      ...{ kind: 'replica', of: { host: '10.0.0.1', port: 6379 }, linkUp: true, offset: 70 },
+    });
+  });
+
+  it.each<[string, Reply | undefined, ReturnType<typeof parseHello>]>([
+    ['a master', ['mode', 'standalone', 'role', 'master'], { kind: 'master', offset: 0, detail: 'role' }],
+    [
+      'a replica',
+      new Map([['role', 'replica']]),
+      { kind: 'replica', of: undefined, linkUp: true, offset: 0, detail: 'role' },
+    ],
+    ['a sentinel', ['mode', 'sentinel'], undefined],
+    ['a server without HELLO', undefined, { kind: 'master', offset: 0, detail: 'nothing' }],
+  ])('HELLO tells the role of %s', (_, reply, role) => {
+    expect(parseHello(reply)).toEqual(role);
+  });
+});

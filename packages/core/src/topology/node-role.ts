@@ -1,0 +1,66 @@
+import type { NodeAddress } from '../address.ts';
+import { parseInfo, toAddress, toNumber } from '../wire/resp/fields.ts';
+import { asArray, asMap, type Reply } from '../wire/resp/reply.ts';
+import type { Replication } from './replication.ts';
+
+/** A node's own report of its role. A replica that is up to date has the master's `offset`. */
+export type NodeRole =
+  | ({
+      readonly kind: 'master';
+      readonly offset: number;
+      /** How many replicas are in step with this master. */
+      readonly replicas?: number;
+      readonly detail?: RoleDetail;
+    } & Replication)
+  | {
+      readonly kind: 'replica';
+      readonly of: NodeAddress | undefined;
+      readonly linkUp: boolean;
+      readonly offset: number;
+      readonly detail?: RoleDetail;
+    };
+
+/**
+ * How much a node reveals if it refuses `ROLE`.
+ *
+ * - `role`: only that it is a master, or a replica.
+ * - `nothing`: it counts as a master if the sentinels name it, or if there are none.
+ */
+export type RoleDetail = 'role' | 'nothing';
+
+/** Reads the answer to `ROLE`, or `INFO replication` in its place; `undefined` if it is no data node's. */
+export function parseRole(reply: Reply): NodeRole | undefined {
+  if (typeof reply === 'string' && reply.includes('role:')) return parseReplicationInfo(reply);
+  const [kind, ...rest] = asArray(reply);
+  if (kind === 'master')
+    return { kind, offset: toNumber(rest[0]), replicas: Array.isArray(rest[1]) ? rest[1].length : 0 };
+  if (kind !== 'slave') return undefined;
+  const [host, port, link, offset] = rest;
+  const of = typeof host === 'string' && typeof port === 'number' ? toAddress(host, `${port}`) : undefined;
+  return { kind: 'replica', of, linkUp: link === 'connected', offset: toNumber(offset) };
+}
+
+/** Reads the answer to `HELLO`, if there is one. */
+export function parseHello(reply: Reply | undefined): NodeRole | undefined {
+  const fields = reply === undefined ? new Map<string, string>() : asMap(reply);
+  if (fields.get('mode') === 'sentinel') return undefined;
+  if (fields.get('role') === 'replica')
+    return { kind: 'replica', of: undefined, linkUp: true, offset: 0, detail: 'role' };
+  return { kind: 'master', offset: 0, detail: fields.has('role') ? 'role' : 'nothing' };
+}
+
+function parseReplicationInfo(info: string): NodeRole {
+  const fields = parseInfo(info);
+  if (fields.get('role') !== 'slave') {
+    const replicas = [...fields].filter(
+      ([field, value]) => /^slave\d+$/.test(field) && /state=online/.test(value),
+    );
+    return { kind: 'master', offset: toNumber(fields.get('master_repl_offset')), replicas: replicas.length };
+  }
+  return {
+    kind: 'replica',
+    of: toAddress(fields.get('master_host'), fields.get('master_port')),
+    linkUp: fields.get('master_link_status') === 'up',
+    offset: toNumber(fields.get('slave_repl_offset')),
+  };
+}

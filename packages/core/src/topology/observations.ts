@@ -1,0 +1,258 @@
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import type { Restriction } from '../wire/permissions.ts';
+import type { SentinelView } from './consensus.ts';
+import { resolveAliases, learnAlias } from './aliases.ts';
+import { isMaster, currentPhases } from './selectors.ts';
+import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
+import type { NodeRole } from './node-role.ts';
+import type { Change, Failover, Observation, RoleReport, Topology, Unreachable } from './topology.ts';
+
+type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: number | undefined };
+
+/** Adds an observation to the topology. */
+export function record(
+  t: Topology,
+  observation: Observation,
+  now: number,
+  emit: (change: Change) => void,
+): Topology {
+  switch (observation.type) {
+    case 'sentinel':
+      return recordSentinel(t, observation.sentinel, observation.view);
+    case 'forgotten':
+      return loseLeader(
+        { ...t, sentinels: without(t.sentinels, observation.sentinel) },
+        observation.sentinel,
+      );
+    case 'report':
+      return recordReport(
+        t,
+        observation.sentinel,
+        { ...resolveAliases(t.aliases, observation.report), askedAt: observation.askedAt },
+        now,
+      );
+    case 'notice':
+      // The leader's report changes only at the choice and at the promotion.
+      if (observation.notice.kind !== 'begun' && !isStage(observation.notice, 'promoting', 'waiting'))
+        emit({ type: 'ask', sentinel: observation.sentinel });
+      return recordNotice(t, observation.sentinel, observation.notice, now, observation.lateMs);
+    case 'role':
+      return recordRole(t, observation, now, emit);
+    case 'suspect':
+      emit({ type: 'ask', sentinel: undefined });
+      return isMaster(t, observation.address) ? { ...t, verified: false } : t;
+    case 'lacks-replicas':
+      return isMaster(t, observation.address) && t.masterChange
+        ? { ...t, masterChange: { ...t.masterChange, refusedAt: now } }
+        : t;
+    case 'restriction':
+      return recordRestriction(t, observation.restriction, emit);
+    case 'readers':
+      return { ...t, readers: observation.nodes };
+    case 'tick':
+      return t;
+  }
+}
+
+/** All sentinels have the same rights, and so have all nodes: the first refusal of each command is news. */
+function recordRestriction(t: Topology, restriction: Restriction, emit: (change: Change) => void): Topology {
+  const { server, command } = restriction;
+  if (t.restrictions.some((one) => one.server === server && one.command === command)) return t;
+  emit({ type: 'restricted', restriction });
+  return { ...t, restrictions: [...t.restrictions, restriction] };
+}
+
+function isStage(notice: Notice, ...stages: readonly FailoverStage[]): boolean {
+  return notice.kind === 'failover' && stages.includes(notice.stage);
+}
+
+function recordSentinel(t: Topology, key: string, view: SentinelView): Topology {
+  const known = t.sentinels.get(key);
+  const report = view.state === 'connected' ? (view.report ?? known?.report) : undefined;
+  // A sentinel that reconnects counts as in sight once it has reported.
+  const lastSeenAt = known && known.report === undefined ? known.lastSeenAt : view.lastSeenAt;
+  const sentinels = new Map(t.sentinels).set(key, { ...view, report, lastSeenAt });
+  return view.state === 'connected' ? { ...t, sentinels } : loseLeader({ ...t, sentinels }, key);
+}
+
+function loseLeader(t: Topology, key: string): Topology {
+  return {
+    ...t,
+    failover: t.failover?.leader === key ? { ...t.failover, leaderLost: true } : t.failover,
+    provisional: t.provisional?.leader === key ? { ...t.provisional, leaderLost: true } : t.provisional,
+  };
+}
+
+function recordReport(t: Topology, key: string, report: TimedReport, now: number): Topology {
+  const view = t.sentinels.get(key);
+  if (view === undefined) return t;
+  const roundTripMs = Math.min(now - report.askedAt, view.report?.roundTripMs ?? Infinity);
+  const sentinels = new Map(t.sentinels).set(key, {
+    ...view,
+    report: { ...report, roundTripMs },
+    error: undefined,
+  });
+  const firstNamedAt = t.firstNamedAt ?? (report.master && now);
+  const known = { ...t, sentinels, firstNamedAt, provisional: provisionalAfterReport(t, key, report) };
+  // A link that came up in the middle of a failover has missed the leader's events.
+  if (report.failover === undefined || isStaleFailover(t, key, report)) return known;
+  return recordNotice(known, key, { kind: 'failover', ...report.failover }, now);
+}
+
+/** A leader that is back, and names the master that it promoted, is not lost any more. */
+function provisionalAfterReport(t: Topology, key: string, { master }: Report): Topology['provisional'] {
+  const { provisional } = t;
+  if (provisional?.leader !== key || master === undefined || !isMaster(t, master)) return provisional;
+  return { ...provisional, leaderLost: false };
+}
+
+/** A slow leader keeps naming its candidate, even after a newer failover or the candidate's demotion. */
+function isStaleFailover(t: Topology, key: string, { failover, configEpoch, askedAt }: TimedReport): boolean {
+  if (failover === undefined) return true;
+  // Events and answers may come over two connections, and overtake each other.
+  if (t.abort?.leader === key && askedAt <= t.abort.at) return true;
+  if (t.abandoned && sameAddress(t.abandoned, failover.candidate)) return true;
+  return failover.stage === 'promoted' && configEpoch <= (t.provisional?.epochBefore ?? t.configEpoch);
+}
+
+function recordNotice(t: Topology, key: string, notice: Notice, now: number, lateMs: number = 0): Topology {
+  switch (notice.kind) {
+    case 'failover':
+      return recordFailover(t, key, notice.candidate, notice.stage, now, lateMs);
+    case 'aborted':
+      return {
+        ...t,
+        abort: { leader: key, at: now },
+        failover: t.failover?.leader === key ? undefined : t.failover,
+        cancelReason: t.failover?.leader === key ? 'aborted' : t.cancelReason,
+        provisional: t.provisional?.leader === key ? { ...t.provisional, aborted: true } : t.provisional,
+      };
+    case 'switched':
+      return { ...t, phases: { announcedAt: now, ...t.phases } };
+    case 'down':
+      return { ...t, phases: { downAt: now, ...currentPhases(t) } };
+    case 'begun':
+    case 'changed':
+      return t;
+  }
+}
+
+function recordFailover(
+  t: Topology,
+  leader: string,
+  candidate: NodeAddress,
+  stage: FailoverStage,
+  now: number,
+  lateMs: number,
+): Topology {
+  if (isMaster(t, candidate)) return t;
+  const known = t.failover;
+  const same = known?.leader === leader && sameAddress(known.candidate, candidate);
+  const failover: Failover = {
+    leader,
+    leaderLost: false,
+    candidate,
+    stage,
+    since: same ? known.since : now,
+    chosenAt:
+      (same ? known.chosenAt : undefined) ??
+      (stage === 'selected' ? now - lateMs - oneWayLatencyMs(t, leader) : undefined),
+    promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
+    inSyncAt: same ? known.inSyncAt : undefined,
+  };
+  const phases = same ? t.phases : { ...currentPhases(t), selectedAt: now };
+  const abandoned = t.abandoned && sameAddress(t.abandoned, candidate) ? undefined : t.abandoned;
+  return { ...t, failover, phases, abandoned };
+}
+
+/** A sentinel's messages take half of its shortest round trip to arrive. */
+function oneWayLatencyMs(t: Topology, sentinel: string): number {
+  return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
+}
+
+function recordRole(
+  before: Topology,
+  { address, role, peer }: Observation & { readonly type: 'role' },
+  now: number,
+  emit: (change: Change) => void,
+): Topology {
+  const last = before.roles.get(addressKey(address));
+  const since = last && isSameRole(last, role) ? last.since : now;
+  const roles = new Map(before.roles).set(addressKey(address), {
+    ...role,
+    address,
+    peer: peer ?? last?.peer,
+    at: now,
+    since,
+    lastWriteOffset: lastWriteOffset(last, role),
+  });
+  const t = learnAlias({ ...before, roles }, address);
+  if (!isMaster(t, address)) {
+    const failover = recordCandidateSync(t, address, role, now);
+    const isPromoted = last?.kind === 'replica' && role.kind === 'master';
+    // Whether followers may move at the promotion depends on what the other sentinels think of the candidate.
+    if (failover !== t.failover || isPromoted) emit({ type: 'ask', sentinel: undefined });
+    return recordFormerMaster({ ...t, failover }, address, role, now, emit);
+  }
+  const verified = role.kind === 'master';
+  const wasMaster = last?.kind === 'master';
+  if (wasMaster && !verified) {
+    emit({ type: 'ask', sentinel: undefined });
+    emit({ type: 'fault' });
+  }
+  const phases = role.kind === 'unreachable' ? { downAt: now, ...currentPhases(t) } : t.phases;
+  return { ...t, verified, phases };
+}
+
+function lastWriteOffset(before: RoleReport | undefined, role: NodeRole | Unreachable): number | undefined {
+  if (role.kind !== 'master' || role.history === undefined) return undefined;
+  const isUnchanged =
+    before?.kind === 'master' && before.history?.id === role.history.id && before.changes === role.changes;
+  return isUnchanged && role.changes !== undefined ? before.lastWriteOffset : role.history.offset;
+}
+
+function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boolean {
+  return a.kind === b.kind && (a.kind !== 'replica' || b.kind !== 'replica' || a.linkUp === b.linkUp);
+}
+
+function recordCandidateSync(
+  t: Topology,
+  address: NodeAddress,
+  role: NodeRole | Unreachable,
+  now: number,
+): Topology['failover'] {
+  const { failover } = t;
+  if (failover === undefined || !sameAddress(failover.candidate, address)) return failover;
+  const master = t.master && t.roles.get(addressKey(t.master));
+  if (role.kind !== 'replica' || master?.kind !== 'master' || master.at < failover.since) return failover;
+  // Without offsets, nobody knows whether the candidate has caught up.
+  if (role.detail || master.detail) return failover;
+  return role.offset < master.offset || failover.inSyncAt !== undefined
+    ? failover
+    : { ...failover, inSyncAt: now };
+}
+
+/** How long an unreachable old master is still watched. */
+const forgetFormerMasterAfterMs = 60_000;
+
+function recordFormerMaster(
+  t: Topology,
+  address: NodeAddress,
+  role: NodeRole | Unreachable,
+  now: number,
+  emit: (change: Change) => void,
+): Topology {
+  const retired = t.formerMasters.find((one) => sameAddress(one.address, address));
+  if (retired === undefined || t.master === undefined) return t;
+  const forMs = now - retired.since;
+  const isUnknown = role.kind === 'unreachable' || role.detail === 'nothing';
+  if (role.kind === 'master' && !isUnknown) emit({ type: 'stale-master', address, master: t.master, forMs });
+  const done = role.kind === 'replica' || (isUnknown && forMs > forgetFormerMasterAfterMs);
+  return done ? { ...t, formerMasters: t.formerMasters.filter((one) => one !== retired) } : t;
+}
+
+function without<K, V>(map: ReadonlyMap<K, V>, key: K): Map<K, V> {
+  const copy = new Map(map);
+  copy.delete(key);
+  return copy;
+}

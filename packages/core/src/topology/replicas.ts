@@ -1,0 +1,96 @@
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { reportingSentinels } from './consensus.ts';
+import { isMaster } from './selectors.ts';
+import { maxRows, type Replica, type ReportedReplica } from './sentinel-messages.ts';
+import type { Topology } from './topology.ts';
+
+/**
+ * Each replica as most of the sentinels that list it see it. A replica's own answer overrides the sentinels. While
+ * there is no master, a replica without a link counts as healthy.
+ */
+export function replicasOf(t: Topology): Replica[] {
+  // A faulty sentinel may list many replicas. So replicas that several sentinels list come first.
+  const known = [...viewsOf(t).values()].toSorted((a, b) => b.length - a.length);
+  return known.slice(0, maxRows).map((views) => {
+    const freshest = views.reduce((a, b) => (b.askedAt > a.askedAt ? b : a));
+    const { isDown: _, askedAt: __, ...replica } = freshest;
+    return Object.freeze({ ...replica, healthy: isHealthy(t, replica, views) });
+  });
+}
+
+/** Where a reader may find a replica. */
+export interface ReadCandidates {
+  readonly healthy: readonly NodeAddress[];
+  /** Other replicas that may still answer. */
+  readonly others: readonly NodeAddress[];
+}
+
+export function readCandidates(t: Topology): ReadCandidates {
+  const replicas = replicasOf(t);
+  const views = viewsOf(t);
+  const isGone = (replica: Replica): boolean => {
+    const role = t.roles.get(addressKey(replica));
+    return role
+      ? role.kind !== 'replica'
+      : isMajority(views.get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
+  };
+  return {
+    healthy: replicas.filter(({ healthy }) => healthy).map(addressOnly),
+    others: replicas.filter((replica) => !replica.healthy && !isGone(replica)).map(addressOnly),
+  };
+}
+
+/** How long a replica may be cut off from a healthy master before its readers look for another replica. */
+const maxLinkDownMs = 5000;
+
+/**
+ * The nodes that readers should leave for a better node: lost nodes, former replicas, and the master once a replica is
+ * healthy. A node with readers is always watched, so its own answer counts.
+ */
+export function unusableReadNodes(t: Topology, now: number): NodeAddress[] {
+  return t.readers.filter((address) => {
+    if (isMaster(t, address)) return replicasOf(t).some(({ healthy }) => healthy);
+    const role = t.roles.get(addressKey(address));
+    if (role === undefined) return false;
+    return (
+      role.kind !== 'replica' ||
+      (!role.linkUp && now - Math.max(role.since, masterHealthySince(t)) >= maxLinkDownMs)
+    );
+  });
+}
+
+/** Since when the master has said `master`; `Infinity` while it does not. */
+function masterHealthySince(t: Topology): number {
+  const role = t.master && t.roles.get(addressKey(t.master));
+  return role?.kind === 'master' && t.verified ? role.since : Infinity;
+}
+
+function isHealthy(t: Topology, address: NodeAddress, views: readonly ReportedReplica[]): boolean {
+  const role = t.roles.get(addressKey(address));
+  if (role) return role.kind === 'replica' && (role.linkUp || !t.verified);
+  return !isMajority(views, ({ healthy, isDown }) => !healthy && (isDown === true || t.verified));
+}
+
+function isMajority<T>(views: readonly T[], test: (view: T) => boolean): boolean {
+  return views.filter(test).length * 2 > views.length;
+}
+
+type View = ReportedReplica & { readonly askedAt: number };
+
+/** The sentinels' views of each replica. If any sentinels name our master, only their views count. */
+function viewsOf(t: Topology): Map<string, [View, ...View[]]> {
+  const reports = reportingSentinels(t.sentinels).map(([, report]) => report);
+  const ours = reports.filter((report) => t.master && report.master && sameAddress(report.master, t.master));
+  const views = new Map<string, [View, ...View[]]>();
+  for (const { replicas, askedAt } of ours.length > 0 ? ours : reports) {
+    for (const replica of replicas) {
+      const key = addressKey(replica);
+      if (!isMaster(t, replica)) views.set(key, [{ ...replica, askedAt }, ...(views.get(key) ?? [])]);
+    }
+  }
+  return views;
+}
+
+function addressOnly({ host, port }: NodeAddress): NodeAddress {
+  return Object.freeze({ host, port });
+}

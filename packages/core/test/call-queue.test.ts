@@ -1,0 +1,231 @@
+import { eventually } from '@switchmaster/testing';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import {
+  createClientFactory,
+  type CallTrouble,
+  type ClientFactory,
+  type ClientFactoryOptions,
+  type NodeAddress,
+  type Resolver,
+  type RunOptions,
+} from '../src/index.ts';
+import { addressOnly, at, type Fakes, assertNoLeaks, fastResolver, startFakes } from './support.ts';
+
+assertNoLeaks();
+
+interface Client {
+  readonly address: NodeAddress;
+  closed: boolean;
+}
+
+/** What the servers of a test make of a call. */
+class Trouble extends Error {
+  readonly kind: CallTrouble;
+
+  constructor(kind: CallTrouble) {
+    super(kind);
+    this.kind = kind;
+  }
+}
+
+interface Scene extends AsyncDisposable {
+  readonly fakes: Fakes;
+  readonly resolver: Resolver;
+  readonly clients: ClientFactory<Client>;
+  readonly made: readonly Client[];
+}
+
+async function settle(options: Partial<ClientFactoryOptions<Client>> = {}): Promise<Scene> {
+  const fakes = await startFakes();
+  const resolver = fastResolver({ sentinels: fakes.addresses });
+  const made: Client[] = [];
+  const clients = createClientFactory<Client>(resolver, {
+    create: (address) => {
+      const client = { address, closed: false };
+      made.push(client);
+      return client;
+    },
+    close: (client) => (client.closed = true),
+    diagnose: (error) => (error instanceof Trouble ? error.kind : undefined),
+    ...options,
+  });
+  return {
+    ...{ fakes, resolver, clients, made },
+    async [Symbol.asyncDispose]() {
+      await clients.close();
+      await resolver.close();
+      await fakes[Symbol.asyncDispose]();
+    },
+  };
+}
+
+async function hold({ fakes, resolver }: Scene): Promise<void> {
+  fakes.select(at(fakes.sentinels, 0), fakes.replica);
+  await eventually(() => expect(resolver.topology.phase).toBe('holding'));
+}
+
+function promote({ fakes }: Scene): void {
+  fakes.promote(at(fakes.sentinels, 0), fakes.replica);
+}
+
+const portOf = async ({ address }: Client): Promise<number> => address.port;
+
+/** A call that ends when the test says so. */
+class Open<T> {
+  resolve!: (value: T) => void;
+  reject!: (error: Error) => void;
+  readonly answer: Promise<T> = new Promise((resolve, reject) => {
+    this.resolve = resolve;
+    this.reject = reject;
+  });
+}
+
+describe('the calls of a client factory', () => {
+  it('reach the master, in their order', async () => {
+    await using scene = await settle();
+    const order: number[] = [];
+    const calls = [1, 2, 3].map((number) => scene.clients.run(async () => order.push(number)));
+    await Promise.all(calls);
+    expect(await scene.clients.run(portOf)).toBe(scene.fakes.master.port);
+    expect(order).toEqual([1, 2, 3]);
+  });
+
+  it('wait in a hold, and go to the new master', async () => {
+    await using scene = await settle();
+    const { clients, fakes, made } = scene;
+    await clients.run(portOf);
+    await hold(scene);
+    const order: number[] = [];
+    const waiting = [1, 2, 3].map((number) =>
+      clients.run(async (client) => (order.push(number), portOf(client))),
+    );
+    promote(scene);
+    expect(await Promise.all(waiting)).toEqual([1, 2, 3].map(() => fakes.replica.port));
+    expect(order).toEqual([1, 2, 3]);
+    await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
+  });
+
+  it('are no more at a time than a client takes', async () => {
+    await using scene = await settle({ mostPending: 2 });
+    const calls = [new Open<number>(), new Open<number>(), new Open<number>()];
+    let given = 0;
+    const answers = calls.map(({ answer }) => scene.clients.run(() => (given++, answer)));
+    await eventually(() => expect(given).toBe(2));
+    at(calls, 0).resolve(0);
+    await eventually(() => expect(given).toBe(3));
+    calls.forEach(({ resolve }, i) => resolve(i));
+    expect(await Promise.all(answers)).toEqual([0, 1, 2]);
+  });
+
+  it('throw what the server answers, and are not given again', async () => {
+    await using scene = await settle();
+    let given = 0;
+    const wrong = new Error('WRONGTYPE');
+    const call = scene.clients.run(() => (given++, Promise.reject(wrong)), { repeat: 'lost' });
+    await expect(call).rejects.toBe(wrong);
+    expect(given).toBe(1);
+  });
+
+  it('fail after their patience, and say why', async () => {
+    await using scene = await settle({ patienceMs: 100 });
+    await scene.clients.get();
+    await hold(scene);
+    await expect(scene.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
+  });
+
+  it('fail with what keeps their client from being made', async () => {
+    const create = (): never => {
+      throw new Trouble('lost');
+    };
+    await using scene = await settle({ patienceMs: 300, create });
+    await expect(scene.clients.run(portOf)).rejects.toThrow(/lost|no verified master/);
+  });
+
+  const cases: [trouble: CallTrouble, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
+    ['refused', 'never', 'refused', 1],
+    ['refused', undefined, 'answered', 2],
+    ['lacks-replicas', undefined, 'lacks-replicas', 1],
+    ['lost', undefined, 'lost', 1],
+    ['lost', 'moved', 'lost', 1],
+    ['lost', 'lost', 'answered', 2],
+  ];
+  it.each(cases)('that end as %s, with `repeat: %s`, are %s', async (kind, repeat, outcome, times) => {
+    await using scene = await settle();
+    let given = 0;
+    const call = async (): Promise<string> => {
+      if (++given === 1) throw new Trouble(kind);
+      return 'answered';
+    };
+    const answer = scene.clients.run(call, { repeat }).catch((error: unknown) => (error as Trouble).message);
+    expect([await answer, given]).toEqual([outcome, times]);
+  });
+
+  it('that are refused by the dozen bring no warning of a leak', async () => {
+    await using scene = await settle();
+    const warnings: string[] = [];
+    const note = ({ message }: Error): number => warnings.push(message);
+    process.on('warning', note);
+    onTestFinished(() => void process.off('warning', note));
+    let given = 0;
+    const call = async (): Promise<void> => {
+      if (++given <= 24) throw new Trouble('refused');
+    };
+    await Promise.all(Array.from({ length: 24 }, () => scene.clients.run(call)));
+    expect([given, warnings]).toEqual([48, []]);
+  });
+
+  it('that wait at a master go on at the next one', async () => {
+    await using scene = await settle();
+    const { clients, fakes } = scene;
+    const old = new Open<number>();
+    let given = 0;
+    const call = (client: Client): Promise<number> => (++given === 1 ? old.answer : portOf(client));
+    const answer = clients.run(call, { repeat: 'moved', isWaiting: true });
+    await eventually(() => expect(given).toBe(1));
+    await hold(scene);
+    promote(scene);
+    await eventually(() => expect(scene.made).toHaveLength(2));
+    old.reject(new Trouble('lost'));
+    expect(await answer).toBe(fakes.replica.port);
+  });
+
+  it('leave a client that is silent, which ends with its last call', async () => {
+    await using scene = await settle();
+    const { clients, made } = scene;
+    const slow = new Open<string>();
+    const slowAnswer = clients.run(() => slow.answer);
+    await expect(clients.run(() => Promise.reject(new Trouble('lost')))).rejects.toThrow('lost');
+    expect(await clients.run(portOf)).toBe(scene.fakes.master.port);
+    expect(made.map(({ closed }) => closed)).toEqual([false, false]);
+    slow.resolve('late');
+    expect(await slowAnswer).toBe('late');
+    await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
+  });
+
+  it('fail with the reason for which the factory is closed, and afterwards at once', async () => {
+    await using scene = await settle();
+    await scene.clients.run(portOf);
+    await hold(scene);
+    const waiting = scene.clients.run(portOf);
+    const reason = new Error('closed by the user');
+    await Promise.all([scene.clients.close(reason), expect(waiting).rejects.toBe(reason)]);
+    await expect(scene.clients.run(portOf)).rejects.toMatchObject({ code: 'CLOSED' });
+  });
+});
+
+it('a client that could not be made at the move is made again, though nobody asks for it', async () => {
+  const tried: NodeAddress[] = [];
+  await using scene = await settle({
+    create: (address) => {
+      tried.push(address);
+      if (tried.length === 2) throw new Trouble('lost');
+      return { address, closed: false };
+    },
+  });
+  const { clients, fakes } = scene;
+  await clients.run(portOf);
+  await hold(scene);
+  promote(scene);
+  const to = addressOnly(fakes.replica);
+  await eventually(() => expect(tried).toEqual([addressOnly(fakes.master), to, to]));
+});

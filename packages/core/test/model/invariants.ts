@@ -1,0 +1,341 @@
+import { addressKey, formatAddress, type NodeAddress } from '../../src/address.ts';
+import { majorityOf, voters, reportingSentinels } from '../../src/topology/consensus.ts';
+import type { PollTarget } from '../../src/topology/poll-targets.ts';
+import { fewReplicasMs } from '../../src/topology/few-replicas.ts';
+import { recreatedAfterMs } from '../../src/topology/selectors.ts';
+import type { Follower, HoldReason } from '../../src/topology/follower.ts';
+import type { NodeRole } from '../../src/topology/node-role.ts';
+import type { Change, Observation, Settings, Topology, Unreachable } from '../../src/topology/topology.ts';
+import type { Trace } from './trace.ts';
+
+/** What must hold at all times. */
+export const invariants = [
+  'one master',
+  'no move without ROLE',
+  'holds end',
+  'calls in order',
+  'nothing after unfollow',
+  'epochs only go up',
+  'ends on the master',
+  'readers stay',
+  'one last word',
+] as const;
+export type Invariant = (typeof invariants)[number];
+
+export class Violation extends Error {
+  readonly invariant: Invariant;
+
+  constructor(invariant: Invariant, what: string) {
+    super(`${invariant}: ${what}`);
+    this.invariant = invariant;
+  }
+}
+
+export interface Transition {
+  readonly before: Topology;
+  readonly observation: Observation;
+  readonly after: Topology;
+  readonly changes: readonly Change[];
+  readonly now: number;
+}
+
+/** An older answer to `ROLE` does not count. */
+const freshMs = 250;
+
+/** Causes that last for as long as going on would lose writes, as the documentation says. */
+const unlimited: ReadonlySet<HoldReason> = new Set(['minority', 'leader-lost']);
+
+function limitOf(reason: HoldReason, { holdTimeoutMs }: Settings): number | undefined {
+  return reason === 'few-replicas' && holdTimeoutMs !== undefined ? fewReplicasMs : holdTimeoutMs;
+}
+
+/** The error that followers throw on purpose. Any other error breaks a promise. */
+const refusal = new Error('this follower throws');
+
+/** A client as an adapter moves it. */
+interface Client {
+  readonly name: string;
+  state: 'joining' | 'following' | 'left';
+  master: NodeAddress | undefined;
+  held: boolean;
+  /** Whether the client's next call throws. */
+  throws: boolean;
+}
+
+/** Watches everything that the resolver decides and tells, and says which promise is broken. */
+export class InvariantChecker {
+  readonly #trace: Trace | undefined;
+  readonly #clients: Client[] = [];
+  readonly #answers = new Map<
+    string,
+    { readonly kind: string; readonly linkUp: boolean; readonly at: number }
+  >();
+  /** When the hold for each occasion began. An occasion is over when its hold ends before the deadline. */
+  readonly #heldSince = new Map<string, number>();
+  #violation: Violation | undefined;
+
+  constructor(trace: Trace | undefined) {
+    this.#trace = trace;
+  }
+
+  /** Throws the first broken promise. */
+  check(): void {
+    if (this.#violation) throw this.#violation;
+  }
+
+  fail(invariant: Invariant, what: string): void {
+    if (this.#violation === undefined) this.#trace?.log('!', `${invariant}: ${what}`);
+    this.#violation ??= new Violation(invariant, what);
+  }
+
+  checkTransition(transition: Transition): void {
+    const { observation, changes, now } = transition;
+    this.#logTransition(transition);
+    if (observation.type === 'role') {
+      const { address, role } = observation;
+      this.#answers.set(addressKey(address), { kind: role.kind, linkUp: isLinked(role), at: now });
+    }
+    for (const change of changes) if (change.type === 'move') this.#checkMove(change, now);
+    this.#checkChain(transition);
+    this.#checkEpoch(transition);
+    this.#checkHold(transition);
+    this.#checkReaders(transition);
+    this.#checkLoss(transition);
+    for (const client of this.#clients)
+      if (client.state === 'following') this.#checkClient(client, transition);
+  }
+
+  /** The master and the candidate must be watched, and no alarm may lie in the past. */
+  checkPollTargets(t: Topology, watched: readonly PollTarget[], deadline: number, now: number): void {
+    const keys = watched.map(({ address }) => addressKey(address));
+    if (new Set(keys).size !== keys.length)
+      this.fail('ends on the master', `watched twice: ${keys.join(' ')}`);
+    if (t.master && !keys.includes(addressKey(t.master)))
+      this.fail('ends on the master', 'the master is not watched');
+    if (deadline <= now) this.fail('holds end', `an alarm for ${deadline} at ${now}`);
+  }
+
+  client(name: string): { readonly follower: Follower; joined(topology: Topology): void; left(): void } {
+    const client: Client = { name, state: 'joining', master: undefined, held: false, throws: false };
+    this.#clients.push(client);
+    const call = (what: string, isInOrder: boolean, then: () => void): void => {
+      this.#trace?.log(name, what);
+      if (client.state === 'left') this.fail('nothing after unfollow', `${name} was told to ${what}`);
+      if (!isInOrder)
+        this.fail('calls in order', `${name} was told to ${what}, ${client.held ? '' : 'not '}held`);
+      then();
+      if (!client.throws) return;
+      client.throws = false;
+      throw refusal;
+    };
+    const setHeld = (held: boolean): void => void (client.held = held);
+    return {
+      follower: {
+        hold: (reason) => call(`hold (${reason})`, !client.held, () => setHeld(true)),
+        release: (reason) => call(`release (${reason})`, client.held, () => setHeld(false)),
+        move: (to, reason) =>
+          call(`move to ${formatAddress(to)} (${reason})`, true, () => {
+            setHeld(false);
+            client.master = to;
+          }),
+      },
+      joined: (topology) => {
+        if (client.state === 'joining')
+          Object.assign(client, { state: 'following', master: topology.master });
+      },
+      left: () => void (client.state = 'left'),
+    };
+  }
+
+  letThrow(): void {
+    for (const client of this.#clients) client.throws = true;
+  }
+
+  followerThrew(error: unknown): void {
+    if (error !== refusal) this.fail('calls in order', `a follower threw ${String(error)}`);
+  }
+
+  #logTransition({ observation, changes, after }: Transition): void {
+    if (this.#trace === undefined) return;
+    const told = changes.filter(({ type }) => type !== 'ask' && type !== 'fault');
+    if (observation.type === 'tick' && told.length === 0) return;
+    this.#trace.log('resolver', `← ${formatObservation(observation)}`);
+    for (const change of told) this.#trace.log('resolver', `→ ${formatChange(change)}`);
+    if (told.length > 0) this.#trace.log('resolver', `  config epoch ${after.configEpoch}`);
+  }
+
+  #checkMove({ to }: Extract<Change, { type: 'move' }>, now: number): void {
+    const answer = this.#answers.get(addressKey(to));
+    if (answer?.kind === 'master' && now - answer.at <= freshMs) return;
+    const said = answer ? `said ${answer.kind} ${now - answer.at} ms ago` : 'was never asked';
+    this.fail('no move without ROLE', `${formatAddress(to)} ${said}`);
+  }
+
+  /** A move begins where the last move ended. A judgement has at most one move. */
+  #checkChain({ before, after, changes }: Transition): void {
+    const keyOf = (address: NodeAddress | undefined): string => (address ? addressKey(address) : '-');
+    const moves = changes.filter((change) => change.type === 'move');
+    let at = keyOf(before.master);
+    for (const { from, to } of moves) {
+      if (keyOf(from) !== at || keyOf(to) === at)
+        this.fail('one master', `${keyOf(from)} → ${keyOf(to)} at ${at}`);
+      at = keyOf(to);
+    }
+    if (moves.length > 1) this.fail('one master', `${moves.length} moves at once`);
+    if (at !== keyOf(after.master))
+      this.fail('one master', `${keyOf(after.master)} without a move from ${at}`);
+  }
+
+  #checkEpoch(transition: Transition): void {
+    const { before, after } = transition;
+    if (after.configEpoch >= before.configEpoch || this.#wasRecreated(transition)) return;
+    // One observation may bring both the majority's view of the old master and a new master.
+    const faults = [before.master, after.master].map((master) => this.#whyNoReset(master, after));
+    if (faults.every((fault) => fault !== undefined))
+      this.fail('epochs only go up', `${before.configEpoch} → ${after.configEpoch} ${faults.join(', ')}`);
+  }
+
+  /** A master that is gone for good, while all in sight name another. */
+  #wasRecreated({ before, after, now }: Transition): boolean {
+    const gone = before.master && this.#answers.get(addressKey(before.master));
+    const { master } = after;
+    const named = reportingSentinels(after.sentinels).map(
+      ([, report]) => report.master && addressKey(report.master),
+    );
+    const isForsaken = master !== undefined && named.every((one) => one === addressKey(master));
+    const { downAt = now } = before.phases;
+    return gone?.kind === 'unreachable' && now - downAt >= recreatedAfterMs && isForsaken;
+  }
+
+  #whyNoReset(master: NodeAddress | undefined, { sentinels }: Topology): string | undefined {
+    const key = master && addressKey(master);
+    const supporters = reportingSentinels(sentinels).filter(
+      ([, { master: named }]) => named && addressKey(named) === key,
+    );
+    if (supporters.length < majorityOf(voters(sentinels).length))
+      return `by the word of ${supporters.length}`;
+    const saysMaster = key !== undefined && this.#answers.get(key)?.kind === 'master';
+    return saysMaster ? undefined : 'without ROLE';
+  }
+
+  /** Each occasion is held for once, and no longer than allowed. */
+  #checkHold({ before, after, changes, now }: Transition): void {
+    const { hold, settings } = after;
+    const dueAt = this.#dueAt(before);
+    if (now > dueAt + 1)
+      this.fail('holds end', `'${before.hold?.id ?? ''}' was not looked at for ${now - dueAt} ms`);
+    const isOver = changes.some(
+      ({ type, ...change }) =>
+        type === 'move' || (type === 'release' && !('reason' in change && change.reason === 'deadline')),
+    );
+    if (isOver) this.#heldSince.clear();
+    // A master that says master again may be demoted again: that is another occasion.
+    if (after.verified) this.#heldSince.delete(`demoted ${after.master ? addressKey(after.master) : ''}`);
+    if (hold === undefined) return;
+    if (unlimited.has(hold.reason)) {
+      const stands = hold.reason === 'minority' ? after.minority : after.provisional?.leaderLost === true;
+      if (!stands) this.fail('holds end', `'${hold.reason}' without its cause`);
+      return;
+    }
+    const limitMs = limitOf(hold.reason, settings);
+    if (limitMs === undefined) return this.fail('holds end', 'there should be none');
+    const since = this.#heldSince.get(hold.id) ?? now;
+    this.#heldSince.set(hold.id, since);
+    if (now - since > limitMs) this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
+  }
+
+  /** Readers stay on a replica that says it is in step. */
+  #checkReaders({ after }: Transition): void {
+    for (const address of after.unfit) {
+      const isMaster = after.master && addressKey(after.master) === addressKey(address);
+      if (!isMaster && this.#answers.get(addressKey(address))?.linkUp)
+        this.fail('readers stay', `${formatAddress(address)} is to be left`);
+    }
+  }
+
+  /** No `loss` follows the final one. */
+  #checkLoss({ before, changes }: Transition): void {
+    const isOver = before.masterChange?.loss?.isFinal === true;
+    const isMoved = changes.some(({ type }) => type === 'move');
+    const loss = changes.find((change) => change.type === 'loss');
+    if (loss && isOver && !isMoved) this.fail('one last word', `${loss.loss.bytes ?? 'unknown'} after it`);
+  }
+
+  /** The deadline of the current hold. */
+  #dueAt({ hold, settings }: Topology): number {
+    const since = hold && this.#heldSince.get(hold.id);
+    if (hold === undefined || since === undefined || unlimited.has(hold.reason)) return Infinity;
+    return since + (limitOf(hold.reason, settings) ?? 0);
+  }
+
+  #checkClient(client: Client, { after }: Transition): void {
+    const { master, hold } = after;
+    const isThere = (client.master && addressKey(client.master)) === (master && addressKey(master));
+    // A client that joins before the first discovery starts on the discovered master.
+    if (client.master === undefined) client.master = master;
+    else if (!isThere) this.fail('one master', `${client.name} is on ${formatAddress(client.master)}`);
+    if (client.held !== (hold !== undefined)) {
+      this.fail('calls in order', `${client.name} is ${client.held ? '' : 'not '}held`);
+    }
+  }
+}
+
+function isLinked(role: NodeRole | Unreachable): boolean {
+  return role.kind === 'replica' && role.linkUp;
+}
+
+function formatObservation(seen: Observation): string {
+  switch (seen.type) {
+    case 'sentinel':
+      return `${seen.sentinel} ${seen.view.state}`;
+    case 'forgotten':
+      return `${seen.sentinel} forgotten`;
+    case 'report': {
+      const { master, configEpoch, leading, failover } = seen.report;
+      const leads = leading
+        ? `, leads ${failover ? `${failover.candidate.host} ${failover.stage}` : ''}`
+        : '';
+      return `${seen.sentinel} names ${master?.host ?? 'nobody'} @${configEpoch}${leads}`;
+    }
+    case 'notice': {
+      const { notice } = seen;
+      const candidate = notice.kind === 'failover' ? ` ${notice.candidate.host} ${notice.stage}` : '';
+      return `${seen.sentinel} ${notice.kind}${candidate}`;
+    }
+    case 'role': {
+      const of = seen.role.kind === 'replica' ? ` of ${seen.role.of?.host ?? 'nobody'}` : '';
+      return `${seen.address.host} is ${seen.role.kind}${of}`;
+    }
+    case 'suspect':
+      return `suspects ${seen.address.host}`;
+    case 'lacks-replicas':
+      return `${seen.address.host} lacks replicas`;
+    case 'readers':
+      return `read from: ${seen.nodes.map(({ host }) => host).join(', ')}`;
+    case 'restriction':
+      return `${seen.restriction.server} refuses ${seen.restriction.command}`;
+    case 'tick':
+      return 'tick';
+  }
+}
+
+function formatChange(change: Change): string {
+  switch (change.type) {
+    case 'hold':
+    case 'release':
+      return `${change.type} (${change.reason})`;
+    case 'move':
+      return `move ${change.from?.host ?? '-'} → ${change.to.host} (${change.reason})`;
+    case 'stale-master':
+      return `${change.address.host} is stale`;
+    case 'loss':
+      return `${change.loss.bytes ?? 'unknown'} bytes only at ${change.from.host}`;
+    case 'minority':
+      return change.minority ? 'minority' : 'majority back';
+    case 'restricted':
+      return `${change.restriction.command} is refused`;
+    case 'ask':
+    case 'fault':
+      return change.type;
+  }
+}

@@ -1,0 +1,112 @@
+import { nextPollDelay, type PollRate } from '../../src/topology/poll-interval.ts';
+import type { NodeRole } from '../../src/topology/node-role.ts';
+import type { Unreachable } from '../../src/topology/topology.ts';
+import type { Deployment } from './deployment.ts';
+import { client } from './network.ts';
+import type { RedisNode } from './redis-node.ts';
+
+/** Shorter pauses would add steps to a history, and change no decision. */
+const minDelayMs = 20;
+const idleMs = 1000;
+const answerTimeoutMs = 1000;
+
+const unreachable: Unreachable = { kind: 'unreachable', error: new Error('unreachable') };
+
+interface Poll {
+  readonly since: number;
+  /** The first question was lost with its connection. */
+  readonly isSecond: boolean;
+}
+
+/** What `node-watch.ts` does for one node, without the socket. */
+export class ModelNodeMonitor {
+  readonly #world: Deployment;
+  readonly #node: RedisNode;
+  readonly #report: (role: NodeRole | Unreachable) => void;
+  #rate: PollRate;
+  #pending: Poll | undefined;
+  #times = 0;
+  #failures = 0;
+  #closed = false;
+  #cancel: () => void = () => {};
+  readonly #disconnect: () => void;
+
+  constructor(
+    world: Deployment,
+    node: RedisNode,
+    rate: PollRate,
+    report: (role: NodeRole | Unreachable) => void,
+  ) {
+    this.#world = world;
+    this.#node = node;
+    this.#rate = rate;
+    this.#report = report;
+    this.#disconnect = node.connect(() => this.#broken());
+    this.#poll();
+  }
+
+  setRate(rate: PollRate): void {
+    if (rate === this.#rate) return;
+    const before = this.#delayMs();
+    this.#rate = rate;
+    this.#times = 0;
+    if (this.#delayMs() < before) this.#poll();
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancel();
+    this.#disconnect();
+  }
+
+  #poll(isSecond = false): void {
+    this.#cancel();
+    if (this.#pending || this.#closed) return;
+    const { clock, network } = this.#world;
+    const pending = { since: clock.now, isSecond };
+    this.#pending = pending;
+    this.#times += 1;
+    const attempt = (): void => {
+      if (this.#pending !== pending) return;
+      const isOpen = network.isOpen(client, this.#node.name);
+      const late = clock.now - pending.since >= answerTimeoutMs;
+      const role =
+        isOpen && this.#node.state === 'up'
+          ? this.#node.role
+          : late || (isOpen && this.#node.state === 'down')
+            ? unreachable
+            : undefined;
+      if (role) clock.after(network.latencyMs(), () => this.#answered(pending, role));
+      else clock.after(50, attempt);
+    };
+    clock.after(network.latencyMs(), attempt);
+  }
+
+  /** An unanswered question is repeated once, on a fresh connection. */
+  #broken(): void {
+    const pending = this.#pending;
+    this.#world.clock.after(1, () => {
+      if (pending?.isSecond) return this.#answered(pending, unreachable);
+      if (this.#pending === pending) this.#pending = undefined;
+      this.#poll(pending !== undefined);
+    });
+  }
+
+  #answered(pending: Poll, role: NodeRole | Unreachable): void {
+    if (this.#pending !== pending || this.#closed) return;
+    this.#pending = undefined;
+    this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
+    this.#report(role);
+    // The report may have changed the pace, or closed this watch.
+    if (this.#isIdle()) this.#cancel = this.#world.clock.after(this.#delayMs(), () => this.#poll());
+  }
+
+  #isIdle(): boolean {
+    return !this.#closed && this.#pending === undefined;
+  }
+
+  #delayMs(): number {
+    const asked = { rate: this.#rate, count: this.#times, failures: this.#failures, idleMs };
+    return Math.max(minDelayMs, nextPollDelay(asked, this.#world.random.fraction()));
+  }
+}

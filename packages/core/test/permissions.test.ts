@@ -1,0 +1,174 @@
+import {
+  eventually,
+  startCluster,
+  startFakeNode,
+  startFakeSentinel,
+  type Cluster,
+  type Reply,
+} from '@switchmaster/testing';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { addressOf, createResolver, formatAddress, type ResolverOptions } from '../src/index.ts';
+import { aclRulesOf, userLine } from './permissions.ts';
+import {
+  addressOnly,
+  sendCommand,
+  at,
+  followFailover,
+  assertNoLeaks,
+  loopback,
+  fastResolver,
+  Recorder,
+  within,
+} from './support.ts';
+
+assertNoLeaks();
+
+const toList = (reply: Reply | undefined): readonly Reply[] =>
+  Array.isArray(reply) ? (reply as Reply[]) : [];
+
+const sentinel = { username: 'app', password: 'secret' };
+
+/** The rights that a client without us needs. */
+const needed = {
+  sentinel: ['on', '>secret', '+sentinel|get-master-addr-by-name'],
+  node: ['on', '>secret'],
+} as const;
+
+/** Without this right, another one tells as much. And before Redis 7.0, a new user may read every channel. */
+const replaceable = { sentinel: ['+ping', 'resetchannels'], node: ['+role'] } as const;
+
+/** The rights that improve our guarantees. */
+const optional = (kind: 'sentinel' | 'node'): readonly string[] =>
+  aclRulesOf(kind).filter((rule) => [...needed[kind], ...replaceable[kind]].every((one) => one !== rule));
+
+describe('the documented users with the least rights', () => {
+  let cluster: Cluster;
+  beforeAll(async () => {
+    cluster = await startCluster({
+      ...{ replicas: 1, sentinels: 3 },
+      sentinelUsers: ['user default off', userLine('sentinel', 'app', 'secret')],
+      nodeUsers: ['user default off', userLine('node', 'app', 'secret')],
+    });
+  });
+  afterAll(() => cluster.stop());
+
+  const options = (): ResolverOptions => ({
+    sentinels: cluster.sentinels,
+    ...{ sentinel, node: sentinel },
+    // No deadline may pass, even on a busy machine.
+    ...{ connectTimeoutMs: 5000, commandTimeoutMs: 5000 },
+  });
+  const members = (kind: 'sentinel' | 'node') =>
+    kind === 'sentinel' ? cluster.sentinelHandles : cluster.nodes;
+  const setUser = (kind: 'sentinel' | 'node', ...rules: readonly string[]): Promise<Reply[]> =>
+    Promise.all(members(kind).map((one) => one.command('ACL', 'SETUSER', 'app', ...rules)));
+
+  beforeEach(async () => {
+    for (const kind of ['sentinel', 'node'] as const) await setUser(kind, 'reset', ...aclRulesOf(kind));
+  });
+
+  it('find the master, get a socket, and follow a failover', async () => {
+    await using resolver = createResolver({ name: cluster.name, ...options() });
+    const { events } = new Recorder(resolver);
+    const master = await followFailover(cluster, resolver);
+    const socket = await resolver.connect(within(20_000));
+    expect(addressOf(socket)).toEqual(addressOnly(master));
+    expect(await sendCommand(socket, 'ROLE')).toContain('master');
+    socket.destroy();
+    expect(events.error.filter(({ code }) => code === 'AUTH_REFUSED')).toEqual([]);
+  });
+
+  it('leave nothing in the log of what the servers refused', async () => {
+    for (const member of [...cluster.sentinelHandles, ...cluster.nodes])
+      expect(await member.command('ACL', 'LOG')).toEqual([]);
+  });
+
+  /** The error of a user without this rule. It names the rule, if the server says that a right is missing. */
+  const complaint = (kind: 'sentinel' | 'node', rule: string): RegExp => {
+    if (!rule.startsWith('+')) return new RegExp(`^${kind} \\S+ refused us with WRONGPASS: check `);
+    return new RegExp(
+      `^${kind} \\S+ refused us with NOPERM: the user of \`${kind}.username\` may not .*; it needs .*\`${rule.replace(/[+|]/g, '\\$&')}\``,
+    );
+  };
+
+  it.each(
+    (['sentinel', 'node'] as const).flatMap((kind) => needed[kind].map((rule) => [kind, rule] as const)),
+  )(
+    'are the least: on a %s, without `%s`, it is told what is missing, and welcome as soon as it is there',
+    async (kind, rule) => {
+      const rules = aclRulesOf(kind);
+      await setUser(kind, 'reset', ...rules.filter((one) => one !== rule));
+      try {
+        await using resolver = fastResolver(options());
+        await expect(resolver.master(within(20_000))).rejects.toMatchObject({
+          code: 'AUTH_REFUSED',
+          message: expect.stringMatching(complaint(kind, rule)) as string,
+        });
+        await setUser(kind, 'reset', ...rules);
+        await eventually(() => expect(resolver.topology.verified).toBe(true));
+      } finally {
+        await setUser(kind, 'reset', ...rules);
+      }
+    },
+  );
+
+  it.each(
+    (['sentinel', 'node'] as const).flatMap((kind) => optional(kind).map((rule) => [kind, rule] as const)),
+  )('are more than enough: on a %s, `%s` may be left out, which is told once', async (kind, rule) => {
+    const rules = aclRulesOf(kind);
+    await setUser(kind, 'reset', ...rules.filter((one) => one !== rule));
+    try {
+      await using resolver = fastResolver(options());
+      const { events } = new Recorder(resolver);
+      expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
+      await eventually(() => expect(events.restricted).toHaveLength(1));
+      const [told] = events.restricted;
+      expect(told).toMatchObject({ name: 'mymaster', server: kind });
+      expect(told?.right?.split(' ')).toContain(rule);
+      expect(told?.message).toContain(`the user of \`${kind}.username\` needs \`${told?.right}\``);
+      expect(events.error).toEqual([]);
+    } finally {
+      await setUser(kind, 'reset', ...rules);
+    }
+  });
+
+  it('are not needed by a user without dangerous commands, who follows a failover as well', async () => {
+    await setUser('node', 'reset', 'on', '>secret', '~*', '&*', '+@all', '-@dangerous');
+    await setUser('sentinel', 'reset', 'on', '>secret', '+sentinel|get-master-addr-by-name');
+    await Promise.all(
+      [...members('sentinel'), ...members('node')].map((one) => one.command('ACL', 'LOG', 'RESET')),
+    );
+    await using resolver = createResolver({ name: cluster.name, ...options() });
+    const { events } = new Recorder(resolver);
+    const master = await followFailover(cluster, resolver);
+    const socket = await resolver.connect(within(20_000));
+    expect(addressOf(socket)).toEqual(addressOnly(master));
+    socket.destroy();
+    expect(events.restricted.map(({ server, command }) => `${server} ${command}`).toSorted()).toEqual([
+      ...['node INFO', 'node ROLE', 'sentinel INFO', 'sentinel PING', 'sentinel SENTINEL MASTER'],
+      ...['sentinel SENTINEL MYID', 'sentinel SENTINEL REPLICAS', 'sentinel SENTINEL SENTINELS'],
+      'sentinel SUBSCRIBE',
+    ]);
+    // Each refusal is in the server's log, so the question is not repeated soon.
+    const [log] = await Promise.all(cluster.sentinelHandles.map((one) => one.command('ACL', 'LOG')));
+    expect(Math.max(...toList(log).map((entry) => Number(toList(entry)[1])))).toBeLessThan(4);
+  });
+});
+
+it('an answer that is of no use is told once, however often it comes and in whatever words', async () => {
+  await using master = await startFakeNode({ host: loopback });
+  await using fake = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
+  await using resolver = fastResolver({ sentinels: [fake] });
+  const { events } = new Recorder(resolver);
+  await resolver.master(within(20_000));
+  let asked = 0;
+  fake.reply('sentinel get-master-addr-by-name', () => `-ERR no luck ${++asked}\r\n`);
+  await eventually(() => expect(asked).toBeGreaterThan(4));
+  expect(events.error.map(({ code, message }) => [code, message])).toEqual([
+    [
+      'PROTOCOL_ERROR',
+      `sentinel ${formatAddress(fake)} gave no usable answer about \`mymaster\`: ERR no luck 1`,
+    ],
+  ]);
+  expect(at(events.sentinel, -1).state).toBe('connected');
+});

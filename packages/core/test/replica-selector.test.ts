@@ -1,0 +1,71 @@
+import { eventually } from '@switchmaster/testing';
+import { expect, it } from 'vitest';
+import {
+  addressOf,
+  FollowingConnection,
+  leastLag,
+  sameZone,
+  type NodeAddress,
+  type Preference,
+  type Resolver,
+} from '../src/index.ts';
+import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
+
+assertNoLeaks();
+
+async function readFrom(resolver: Resolver, prefer?: Preference): Promise<unknown> {
+  const socket = await resolver.connect({ role: 'replica', prefer, ...within(20_000) });
+  socket.destroy();
+  return addressOf(socket);
+}
+
+it('a reader in a zone reads there, and elsewhere when the zone is gone', async () => {
+  await using fakes = await startFakes({ replicas: 3 });
+  const [, here, there, nowhere] = fakes.nodes;
+  if (!here || !there || !nowhere) throw new Error('there are three replicas');
+  here.zone = 'a';
+  there.zone = 'b';
+  there.offset = 10;
+  await using resolver = fastResolver({ sentinels: fakes.addresses, prefer: sameZone('a') });
+  for (let n = 0; n < 5; n++) expect(await readFrom(resolver)).toEqual(addressOnly(here));
+  expect(await readFrom(resolver, leastLag)).toEqual(addressOnly(there));
+  await here.close();
+  expect([there, nowhere].map(addressOnly)).toContainEqual(await readFrom(resolver));
+});
+
+it('a client returns to its zone when that is back', async () => {
+  await using fakes = await startFakes({ replicas: 3 });
+  const [, here, there, third] = fakes.nodes;
+  if (!here || !there || !third) throw new Error('there are three replicas');
+  here.zone = 'a';
+  await here.refuse();
+  await using resolver = fastResolver({ sentinels: fakes.addresses, prefer: sameZone('a') });
+  const told: string[] = [];
+  const leave = (to: NodeAddress | undefined): void => void told.push(`leave for ${to?.port}`);
+  const reader = new FollowingConnection(
+    resolver,
+    { role: 'replica' },
+    { hold: () => told.push('hold'), leave },
+  );
+  const socket = await reader.open();
+  expect([there, third].map(addressOnly)).toContainEqual(addressOnly(reader.address ?? here));
+  await here.accept();
+  // Any news makes the client choose again.
+  for (const sentinel of fakes.sentinels) sentinel.replicas = sentinel.replicas.slice(0, 2);
+  await eventually(() => expect(told).toEqual(['hold', `leave for ${here.port}`]));
+  reader.close();
+  socket.destroy();
+});
+
+it('a preference that throws is told, and leaves no connection', async () => {
+  await using fakes = await startFakes();
+  await using resolver = fastResolver({ sentinels: fakes.addresses });
+  const prefer = (): never => {
+    throw new Error('no such zone');
+  };
+  const reading = resolver.connect({ role: 'replica', prefer, attempt: {}, ...within(20_000) });
+  await expect(reading).rejects.toMatchObject({
+    code: 'INVALID_OPTION',
+    message: expect.stringContaining('`prefer` threw: no such zone') as string,
+  });
+});

@@ -1,0 +1,213 @@
+import { once } from 'node:events';
+import type { LookupFunction } from 'node:net';
+import {
+  eventually,
+  selfSignedCertificate,
+  startFakeNode,
+  startFakeSentinel,
+  startProxy,
+  type FakeNode,
+} from '@switchmaster/testing';
+import { describe, expect, it } from 'vitest';
+import {
+  addressOf,
+  createResolver,
+  FollowingConnection,
+  formatAddress,
+  type Deployment,
+  type Resolver,
+} from '../src/index.ts';
+import {
+  addressOnly,
+  sendCommand,
+  deadAddress,
+  fastTimeouts,
+  assertNoLeaks,
+  loopback,
+  expiredSignal,
+  quick,
+  Recorder,
+  within,
+} from './support.ts';
+
+assertNoLeaks();
+
+const set = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue';
+
+/** Opens a connection as adapters do. */
+async function openPatiently(resolver: Resolver): Promise<void> {
+  const connection = new FollowingConnection(
+    resolver,
+    { role: 'master', timeoutMs: 600_000 },
+    { leave() {} },
+  );
+  try {
+    (await connection.open()).destroy();
+  } finally {
+    connection.close();
+  }
+}
+
+/** The node that a write goes to. */
+async function write(resolver: Resolver): Promise<string | undefined> {
+  const socket = await resolver.connect(within(20_000));
+  try {
+    expect(await sendCommand(socket, set)).toBe('+OK');
+    const address = addressOf(socket);
+    return address && formatAddress(address);
+  } finally {
+    socket.destroy();
+  }
+}
+
+const refusal = (reason: string) => (): string =>
+  `-NOPERM User default has no permissions to run ${reason}\r\n`;
+
+describe('one plain node', () => {
+  it.each<[string, (address: string) => Deployment]>([
+    ['a URL in place of options', (address) => `redis://${address}`],
+    ['`url`', (address) => ({ url: `redis://${address}/2` })],
+    ['`nodes`', (address) => ({ nodes: [address] })],
+    ['`nodes` as a text', (address) => ({ nodes: `${address},` })],
+    [
+      'a URL where sentinels are in production',
+      (address) => ({ name: 'm', sentinels: `redis://${address}` }),
+    ],
+  ])('is the master, given as %s', async (_, deployment) => {
+    await using node = await startFakeNode({ host: loopback });
+    await using resolver = createResolver(deployment(formatAddress(node)));
+    expect(await resolver.master(within(20_000))).toEqual(addressOnly(node));
+    expect(await write(resolver)).toBe(formatAddress(node));
+    expect(resolver.topology).toMatchObject({ phase: 'following', sentinels: [], minority: false });
+  });
+
+  it('takes the user and the password of the URL', async () => {
+    await using node = await startFakeNode({ host: loopback, username: 'app', password: 'p@ss' });
+    await using resolver = createResolver(`redis://app:p%40ss@${formatAddress(node)}`);
+    expect(await write(resolver)).toBe(formatAddress(node));
+    await using stranger = createResolver(`redis://${formatAddress(node)}`);
+    await expect(stranger.master()).rejects.toMatchObject({ code: 'AUTH_REFUSED' });
+  });
+
+  it.each([['ROLE'], ['ROLE', 'INFO']])('may refuse %s', async (...refused) => {
+    await using node = await startFakeNode({ host: loopback });
+    for (const command of refused) node.reply(command, refusal(command));
+    await using resolver = createResolver({ nodes: [addressOnly(node)] });
+    expect(await write(resolver)).toBe(formatAddress(node));
+  });
+
+  it('is waited for while it starts', async () => {
+    const address = await deadAddress();
+    await using resolver = createResolver({ ...quick, nodes: [address] });
+    await eventually(() =>
+      expect(resolver.master(within(300))).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' }),
+    );
+    const master = resolver.master(within(20_000));
+    await using node = await startFakeNode(address);
+    expect(await master).toEqual(addressOnly(node));
+  });
+
+  it('that is away ends an attempt of a client, and one that loads its data does not', async () => {
+    await using node = await startFakeNode({ host: loopback });
+    node.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
+    await using loading = createResolver({ ...quick, nodes: [addressOnly(node)] });
+    await using away = createResolver({ ...quick, nodes: [await deadAddress()] });
+    const opening = openPatiently(loading);
+    await expect(openPatiently(away)).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
+    node.reply('ping', undefined);
+    await opening;
+  });
+
+  it('that turns out late to be out of reach ends an attempt of a client', async () => {
+    await using node = await startFakeNode({ host: loopback });
+    const options = { ...quick, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
+    await using resolver = createResolver(options);
+    await expect(openPatiently(resolver)).rejects.toThrow('leave out `node.tls`');
+  });
+
+  it('that is a sentinel ends an attempt of a client', async () => {
+    await using sentinel = await startFakeSentinel({ master: { host: loopback, port: 1 } });
+    await using resolver = createResolver({ ...quick, nodes: [addressOnly(sentinel)] });
+    await expect(openPatiently(resolver)).rejects.toThrow('is a sentinel, not a Redis node');
+  });
+});
+
+describe('several nodes', () => {
+  it('are asked which one is the master, and a failover by hand is followed', async () => {
+    await using a = await startFakeNode({ host: loopback });
+    await using b = await startFakeNode({ host: loopback, role: 'replica', master: a });
+    await using resolver = createResolver({ ...quick, nodes: [formatAddress(b), formatAddress(a)] });
+    const seen = new Recorder(resolver);
+    expect(await resolver.master(within(20_000))).toEqual(addressOnly(a));
+    await eventually(() => expect(resolver.replicas()).toMatchObject([addressOnly(b)]));
+    const reader = await resolver.connect({ role: 'replica', ...within(20_000) });
+    expect(await sendCommand(reader, set)).toMatch(/^-READONLY/);
+    reader.destroy();
+
+    b.promote();
+    a.demote(addressOnly(b));
+    await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(b)));
+    expect(await write(resolver)).toBe(formatAddress(b));
+    expect(seen.calls.at(-1)).toBe(`move ${formatAddress(b)} announcement`);
+    expect(seen.events.switch).toMatchObject([{ reason: 'discovery' }, { from: addressOnly(a) }]);
+  });
+
+  it('without a master among them say so', async () => {
+    await using a = await startFakeNode({ host: loopback, role: 'replica', master: await deadAddress() });
+    a.link = 'connect';
+    await using resolver = createResolver({ ...quick, ...fastTimeouts, nodes: [addressOnly(a)] });
+    await eventually(() =>
+      expect(resolver.master(within(300))).rejects.toThrow(
+        `no master among the nodes: ${formatAddress(a)} is a replica`,
+      ),
+    );
+  });
+});
+
+describe('the address of a managed service', () => {
+  it.each<[string, (old: FakeNode, next: FakeNode) => void]>([
+    ['is a replica now', (old, next) => old.demote(addressOnly(next))],
+    ['still takes itself for the master', () => {}],
+  ])('leads elsewhere after a failover; the old one %s', async (_, demote) => {
+    const hosts = [loopback, loopback.replace(/\d+$/, '2')] as const;
+    await using old = await startFakeNode({ host: hosts[0] });
+    await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
+    let leadsTo: string = hosts[0];
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, leadsTo, 4);
+    await using resolver = createResolver({ ...quick, nodes: `cache.test:${old.port}`, node: { lookup } });
+    expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
+    next.promote();
+    demote(old, next);
+    leadsTo = hosts[1];
+    await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(next)));
+    expect(await write(resolver)).toBe(formatAddress(next));
+  });
+
+  it('is the name that its certificate is checked against', async () => {
+    const tls = selfSignedCertificate({ hosts: ['cache.test'] });
+    await using node = await startFakeNode({ host: loopback, tls });
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
+    const options = { node: { lookup, tls: { ca: tls.ca } }, ...quick };
+    await using resolver = createResolver({ ...options, url: `rediss://cache.test:${node.port}` });
+    expect(await write(resolver)).toBe(formatAddress(node));
+    await using other = createResolver({ ...options, url: `rediss://other.test:${node.port}` });
+    await eventually(() =>
+      expect(other.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
+    );
+  });
+
+  it('stays, and another node listens there: connections to the old one are ended', async () => {
+    await using old = await startFakeNode({ host: loopback });
+    await using next = await startFakeNode({ host: loopback });
+    await using balancer = await startProxy({ host: loopback, to: addressOnly(old) });
+    await using resolver = createResolver({ ...quick, nodes: [addressOnly(balancer)] });
+    const socket = await resolver.connect(within(20_000));
+    const ended = once(socket, 'error', within(20_000));
+    balancer.to = addressOnly(next);
+    // Servers do not keep their clients in this case, but some load balancers do.
+    old.role = 'replica';
+    expect(String(await ended)).toContain('leads to another node now');
+    await write(resolver);
+    expect(next.data.get('key')).toBe('value');
+  });
+});
