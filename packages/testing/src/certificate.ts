@@ -30,7 +30,7 @@ export interface CertificateOptions {
 export function selfSignedCertificate(options: CertificateOptions = {}): ClusterTls {
   const keys = newKeys();
   const cert = certificate(keys.publicKey, authorityName, keys.privateKey, [isAuthority], options);
-  return { key: pemOf(keys.privateKey), cert, ca: cert };
+  return { key: toPem(keys.privateKey), cert, ca: cert };
 }
 
 /**
@@ -47,14 +47,14 @@ export function issueCertificate(authority: ClusterTls, options: CertificateOpti
   const keys = newKeys();
   const issuer = createPrivateKey(authority.key);
   const cert = certificate(keys.publicKey, commonName('switchmaster test member'), issuer, [], options);
-  return { key: pemOf(keys.privateKey), cert, ca: authority.cert };
+  return { key: toPem(keys.privateKey), cert, ca: authority.cert };
 }
 
 function newKeys(): KeyPairKeyObjectResult {
   return generateKeyPairSync('ec', { namedCurve: 'P-256' });
 }
 
-function pemOf(key: KeyObject): string {
+function toPem(key: KeyObject): string {
   return String(key.export({ type: 'pkcs8', format: 'pem' }));
 }
 

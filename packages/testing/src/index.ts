@@ -1,6 +1,6 @@
 export type { Address } from './wire/address.ts';
-export type { Protocol } from './fakes/answer.ts';
-export { type AwakeOptions, type Repeat, whileAwake } from './awake.ts';
+export type { Protocol } from './fakes/reply.ts';
+export { type RetryOnStallOptions, type StallRetry, retryOnStall } from './stalls/retry.ts';
 export { type CertificateOptions, issueCertificate, selfSignedCertificate } from './certificate.ts';
 export { Cluster, type IsolateOptions, type TimeoutOption } from './cluster/cluster.ts';
 export type { ClusterOptions, ClusterTls } from './cluster/cluster-options.ts';
@@ -37,7 +37,7 @@ export {
 export { connectRedis, RedisClient, type RedisClientOptions } from './wire/redis-client.ts';
 export type { ProcessState } from './process/redis-process.ts';
 export { type Reply, ReplyError } from './wire/resp.ts';
-export type { MemberName } from './cluster/roster.ts';
+export type { MemberName } from './cluster/member-registry.ts';
 export { serverBinary } from './process/server-binary.ts';
 export { startCluster } from './cluster/start-cluster.ts';
 export {
@@ -47,4 +47,12 @@ export {
   type TcpProxyOptions,
   type Throttle,
 } from './wire/tcp-proxy.ts';
-export { type LostRun, type ReadMany, Writer, type WriterFigures, type WriterOptions } from './writer.ts';
+export {
+  type LostRun,
+  type ReadMany,
+  type StopOptions,
+  Writer,
+  type WriterStats,
+  type WriterOptions,
+} from './writer.ts';
+export * from './compat/main.ts';

@@ -26,11 +26,11 @@ export function snapshotHandles(): HandleCounts {
  */
 export async function expectNoLeaks(before: HandleCounts, options: WaitOptions = {}): Promise<void> {
   const check = (): void => {
-    const left = Object.entries(snapshotHandles()).flatMap(([kind, count]) => {
-      const more = count - (before[kind] ?? 0);
-      return more > 0 ? [`${more} × ${kind}`] : [];
+    const leaked = Object.entries(snapshotHandles()).flatMap(([kind, count]) => {
+      const extra = count - (before[kind] ?? 0);
+      return extra > 0 ? [`${extra} × ${kind}`] : [];
     });
-    if (left.length > 0) throw new Error(`left over: ${left.join(', ')}`);
+    if (leaked.length > 0) throw new Error(`left over: ${leaked.join(', ')}`);
   };
   await eventually(check, { what: 'handles to be closed', ...options });
 }

@@ -52,7 +52,7 @@ describe('a writer', () => {
     writer.start();
     await writer.more(5);
     await expect(writer.more(1, { timeoutMs: 50 })).rejects.toThrow(/1 to come, 3 under way, 0 failed/);
-    await writer.stop({ patienceMs: 20 });
+    await writer.stop({ timeoutMs: 20 });
     const { acked, hung, longestGapMs } = await writer.check(async (keys) => keys.map((_, i) => String(i)));
     expect({ acked, hung, begun }).toEqual({ acked: 5, hung: 3, begun: 8 });
     expect(longestGapMs).toBeGreaterThanOrEqual(50);

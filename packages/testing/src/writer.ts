@@ -24,7 +24,7 @@ export interface LostRun {
 }
 
 /** What a writer has seen. */
-export interface WriterFigures {
+export interface WriterStats {
   /** Writes that were acknowledged. */
   readonly acked: number;
   /** Writes that were acknowledged and are not on the master. */
@@ -48,12 +48,20 @@ export interface WriterFigures {
 /** Reads the values of keys: `null` for one that is absent. */
 export type ReadMany = (keys: readonly string[]) => Promise<readonly (string | null)[]>;
 
+/** Options of {@link Writer.stop}. */
+export interface StopOptions {
+  /** How long to wait for the writes in flight, in milliseconds. Default: 20000. */
+  readonly timeoutMs?: number | undefined;
+  /** @deprecated Use `timeoutMs`. */
+  readonly patienceMs?: number | undefined;
+}
+
 interface Acknowledgement {
   readonly number: number;
   readonly at: number;
 }
 
-const chunk = 500;
+const keysPerRead = 500;
 
 /**
  * Writes a new key at a steady pace and records every acknowledgement, so that what was acknowledged and lost
@@ -72,7 +80,7 @@ export class Writer {
   readonly #options: WriterOptions;
   readonly #acked: Acknowledgement[] = [];
   readonly #errors = new Set<string>();
-  #begun = 0;
+  #started = 0;
   #pending = 0;
   #failed = 0;
   #longestGapMs = 0;
@@ -124,11 +132,11 @@ export class Writer {
 
   /** Resolves after `count` more acknowledgements: the way to know that writing goes on. */
   async more(count: number, options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    const goal = this.acked + count;
+    const target = this.acked + count;
     const check = (): boolean => {
-      if (this.acked >= goal) return true;
+      if (this.acked >= target) return true;
       throw new Error(
-        `${goal - this.acked} to come, ${this.#pending} under way, ${this.#failed} failed: ${this.#story}`,
+        `${target - this.acked} to come, ${this.#pending} under way, ${this.#failed} failed: ${this.#errorSummary}`,
       );
     };
     await eventually(check, {
@@ -138,20 +146,22 @@ export class Writer {
   }
 
   /** Begins no further write, and resolves when all have their answer or the patience is over. */
-  async stop(options: { readonly patienceMs?: number | undefined } = {}): Promise<void> {
+  async stop(options: StopOptions = {}): Promise<void> {
     clearInterval(this.#timer);
     this.#timer = undefined;
-    const deadline = performance.now() + (options.patienceMs ?? 20_000);
+    // oxlint-disable-next-line typescript/no-deprecated
+    const timeoutMs = options.timeoutMs ?? options.patienceMs ?? 20_000;
+    const deadline = performance.now() + timeoutMs;
     while (this.#pending > 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, 5));
-    if (this.#pending > 0) this.#noteGap();
+    if (this.#pending > 0) this.#recordGap();
   }
 
   /** Looks every acknowledged key up on the master. */
-  async check(read: ReadMany): Promise<WriterFigures> {
+  async check(read: ReadMany): Promise<WriterStats> {
     const lost = new Set<Acknowledgement>();
-    for (let from = 0; from < this.#acked.length; from += chunk) {
-      const acks = this.#acked.slice(from, from + chunk);
+    for (let from = 0; from < this.#acked.length; from += keysPerRead) {
+      const acks = this.#acked.slice(from, from + keysPerRead);
       const values = await read(acks.map(({ number }) => this.#key(number)));
       for (const [i, ack] of acks.entries()) if (values[i] !== String(ack.number)) lost.add(ack);
     }
@@ -163,7 +173,7 @@ export class Writer {
       hung: this.#pending,
       longestGapMs: Math.round(this.#longestGapMs),
       lostForMs: Math.round((lostAt.at(-1) ?? 0) - (lostAt[0] ?? 0)),
-      lostRuns: runs(this.#acked, lost),
+      lostRuns: findLostRuns(this.#acked, lost),
       errors: [...this.#errors],
       acks: this.#acked.map((ack) => ({ atMs: ack.at, lost: lost.has(ack) })),
     };
@@ -175,7 +185,7 @@ export class Writer {
     // Catches up on the writes that a busy machine has missed, but not in one burst.
     this.#due = Math.min(this.#due + ((now - this.#lastTickAt) * perSecond) / 1000, perSecond / 20);
     this.#lastTickAt = now;
-    for (; this.#due >= 1 && this.#pending < maxPending; this.#due--) this.#write(this.#begun++);
+    for (; this.#due >= 1 && this.#pending < maxPending; this.#due--) this.#write(this.#started++);
   }
 
   #write(number: number): void {
@@ -190,13 +200,13 @@ export class Writer {
     await this.#options.set(this.#key(number), String(number));
   }
 
-  #settled(note: () => void): void {
+  #settled(record: () => void): void {
     this.#pending--;
-    note();
+    record();
   }
 
   #acknowledge(number: number): void {
-    this.#noteGap();
+    this.#recordGap();
     this.#acked.push({ number, at: this.#lastAckAt });
   }
 
@@ -205,7 +215,7 @@ export class Writer {
     this.#errors.add(error instanceof Error ? error.message : String(error));
   }
 
-  #noteGap(): void {
+  #recordGap(): void {
     const now = performance.now();
     const gapMs = now - this.#lastAckAt;
     this.#lastAckAt = now;
@@ -214,7 +224,7 @@ export class Writer {
     this.#resumedAt = now;
   }
 
-  get #story(): string {
+  get #errorSummary(): string {
     return [...this.#errors].join('; ') || 'no error';
   }
 
@@ -228,7 +238,7 @@ function tickMs(perSecond = 1000): number {
   return Math.max(1, Math.min(10, Math.floor(1000 / perSecond)));
 }
 
-function runs(acked: readonly Acknowledgement[], lost: ReadonlySet<Acknowledgement>): LostRun[] {
+function findLostRuns(acked: readonly Acknowledgement[], lost: ReadonlySet<Acknowledgement>): LostRun[] {
   const found: LostRun[] = [];
   let run: Acknowledgement[] = [];
   const end = (next?: Acknowledgement): void => {

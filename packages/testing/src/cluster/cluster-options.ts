@@ -65,12 +65,12 @@ export interface ClusterOptions {
   readonly startTimeoutMs?: number | undefined;
 }
 
-type Undefaulted = 'nodePassword' | 'sentinelPassword' | 'tls' | 'hostname';
+type WithoutDefault = 'nodePassword' | 'sentinelPassword' | 'tls' | 'hostname';
 
 /** {@link ClusterOptions} with the defaults filled in. */
 export type ResolvedOptions = {
-  readonly [K in Exclude<keyof ClusterOptions, Undefaulted | 'name'>]-?: NonNullable<ClusterOptions[K]>;
-} & Pick<ClusterOptions, Undefaulted>;
+  readonly [K in Exclude<keyof ClusterOptions, WithoutDefault | 'name'>]-?: NonNullable<ClusterOptions[K]>;
+} & Pick<ClusterOptions, WithoutDefault>;
 
 /** Checks the options and fills in the defaults. */
 export function resolveOptions(
@@ -93,8 +93,8 @@ export function resolveOptions(
       "hostname is one for all, and with `addressing: 'hosts'` every server has a host of its own.",
     );
   }
-  atLeast('replicas', replicas, 0);
-  atLeast('sentinels', sentinels, 1);
+  checkInteger('replicas', replicas, 0);
+  checkInteger('sentinels', sentinels, 1);
   if (names.length === 0 || new Set(names).size !== names.length) {
     throw new Error(`names must hold at least one name and none twice; it is [${names.join(', ')}].`);
   }
@@ -121,8 +121,8 @@ export function resolveOptions(
   };
 }
 
-function atLeast(name: string, value: number, least: number): void {
-  if (!Number.isInteger(value) || value < least) {
-    throw new Error(`${name} must be a whole number from ${least}; it is ${value}.`);
+function checkInteger(name: string, value: number, min: number): void {
+  if (!Number.isInteger(value) || value < min) {
+    throw new Error(`${name} must be a whole number from ${min}; it is ${value}.`);
   }
 }

@@ -138,8 +138,8 @@ describe('Cluster', () => {
       const folder = mkdtempSync(join(tmpdir(), 'cluster-test-'));
       const server = join(folder, 'server');
       // A server that cannot bind at first, and works from then on.
-      const unlucky = `[ -e "${folder}/tried" ] || { touch "${folder}/tried"; echo "bind: Address already in use"; exit 1; }`;
-      writeFileSync(server, `#!/bin/sh\n${unlucky}\nexec "${serverBinary()}" "$@"\n`, { mode: 0o755 });
+      const failOnce = `[ -e "${folder}/tried" ] || { touch "${folder}/tried"; echo "bind: Address already in use"; exit 1; }`;
+      writeFileSync(server, `#!/bin/sh\n${failOnce}\nexec "${serverBinary()}" "$@"\n`, { mode: 0o755 });
       const cluster = await start({ server, replicas: 1, sentinels: 1 });
       expect(existsSync(join(folder, 'tried'))).toBe(true);
       expect(await cluster.master()).toBe(cluster.nodes[0]);
@@ -255,8 +255,8 @@ describe('Cluster', () => {
       const old = await cluster.master();
       await cluster.failover();
       await cluster.masterAfter(old);
-      const later = async (turns: number): Promise<unknown> => {
-        for (let i = 0; i < turns; i += 1) await settings();
+      const later = async (delay: number): Promise<unknown> => {
+        for (let i = 0; i < delay; i += 1) await settings();
         return await cluster.settled();
       };
       await Promise.all([0, 5, 10, 15, 20, 25].map(later));
@@ -302,11 +302,11 @@ describe('Cluster', () => {
       await cluster.restart(cluster.sentinels[0] ?? '');
       const inTilt = async (is: 0 | 1): Promise<void> =>
         expect(await cluster.sentinelCommand(0, 'INFO', 'sentinel')).toContain(`sentinel_tilt:${is}`);
-      const countsAsStill = (ms: number): Promise<unknown> =>
+      const setTiltTrigger = (ms: number): Promise<unknown> =>
         cluster.sentinelCommand(0, 'SENTINEL', 'DEBUG', 'TILT-TRIGGER', ms);
-      await countsAsStill(1).catch(() => skip('Before Redis 7 a sentinel cannot be told.'));
+      await setTiltTrigger(1).catch(() => skip('Before Redis 7 a sentinel cannot be told.'));
       await eventually(() => inTilt(1));
-      await countsAsStill(2000);
+      await setTiltTrigger(2000);
       await eventually(() => inTilt(0), { timeoutMs: 20_000 });
     });
 

@@ -1,16 +1,16 @@
-import { Acquaintance } from './acquaintance.ts';
+import { SentinelDiscovery } from './sentinel-discovery.ts';
 import type { Address } from '../wire/address.ts';
-import { agreedMaster, demoteOld, settledMaster } from './agreement.ts';
+import { agreedMaster, demoteOldMasters, settledMaster } from './agreement.ts';
 import type { ResolvedOptions } from './cluster-options.ts';
 import { eventually } from '../eventually.ts';
-import { Hurry } from './hurry.ts';
+import { FastPolling } from './fast-polling.ts';
 import type { ClusterNode, ClusterSentinel } from './member.ts';
 import type { ClientSide } from './network.ts';
 import { Observer, type ObserverOptions } from './observer.ts';
 import { PlannedFailovers } from './planned-failovers.ts';
-import { lookMs, Questions } from './questions.ts';
+import { pollIntervalMs, PollingClient } from './polling-client.ts';
 import type { Reply } from '../wire/resp.ts';
-import type { MemberName, Roster } from './roster.ts';
+import type { MemberName, MemberRegistry } from './member-registry.ts';
 import { currentGroup } from './sentinel-view.ts';
 import type { Servers } from './servers.ts';
 import type { TcpProxy } from '../wire/tcp-proxy.ts';
@@ -49,21 +49,21 @@ export class Cluster implements AsyncDisposable {
 
   readonly #options: ResolvedOptions;
   readonly #servers: Servers;
-  readonly #roster: Roster;
-  readonly #acquaintance: Acquaintance;
+  readonly #roster: MemberRegistry;
+  readonly #discovery: SentinelDiscovery;
   readonly #observers = new Set<Observer>();
-  readonly #hurry = new Hurry();
+  readonly #fastPolling = new FastPolling();
   readonly #planned = new PlannedFailovers();
   #stopped: Promise<void> | undefined;
 
   /** @internal Use {@link startCluster}. */
-  constructor(options: ResolvedOptions, servers: Servers, roster: Roster) {
+  constructor(options: ResolvedOptions, servers: Servers, roster: MemberRegistry) {
     this.name = options.names[0] ?? '';
     this.names = options.names;
     this.#options = options;
     this.#servers = servers;
     this.#roster = roster;
-    this.#acquaintance = new Acquaintance(roster, options);
+    this.#discovery = new SentinelDiscovery(roster, options);
   }
 
   /** All nodes, in the order in which they were made: of each name the first master, then its replicas. */
@@ -96,10 +96,10 @@ export class Cluster implements AsyncDisposable {
    * @param options `timeoutMs` is enough by default for an election that has to be repeated.
    */
   async master(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
-    using questions = new Questions();
-    return await eventually(() => agreedMaster(questions, this.#roster, name), {
-      timeoutMs: options.timeoutMs ?? this.#electionMs,
-      intervalMs: lookMs,
+    using poller = new PollingClient();
+    return await eventually(() => agreedMaster(poller, this.#roster, name), {
+      timeoutMs: options.timeoutMs ?? this.#electionTimeoutMs,
+      intervalMs: pollIntervalMs,
       what: `a master of ${name}`,
     });
   }
@@ -119,18 +119,18 @@ export class Cluster implements AsyncDisposable {
    */
   async masterAfter(old: MemberName, options: TimeoutOption = {}): Promise<ClusterNode> {
     const { name, address } = this.node(old);
-    using questions = new Questions();
-    const look = async (): Promise<ClusterNode> => {
+    using poller = new PollingClient();
+    const check = async (): Promise<ClusterNode> => {
       try {
-        return await agreedMaster(questions, this.#roster, name, address);
+        return await agreedMaster(poller, this.#roster, name, address);
       } catch (error) {
-        await this.#planned.renew(questions, name, address);
+        await this.#planned.retryIfAborted(poller, name, address);
         throw error;
       }
     };
-    return await eventually(look, {
-      timeoutMs: options.timeoutMs ?? this.#electionMs,
-      intervalMs: lookMs,
+    return await eventually(check, {
+      timeoutMs: options.timeoutMs ?? this.#electionTimeoutMs,
+      intervalMs: pollIntervalMs,
       what: `a master of ${name} other than ${address}`,
     });
   }
@@ -144,16 +144,18 @@ export class Cluster implements AsyncDisposable {
    * @param options `timeoutMs` defaults to 30000; with 0 it only looks, and changes nothing.
    */
   async settled(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
-    using questions = new Questions();
+    using poller = new PollingClient();
     const { timeoutMs = 30_000 } = options;
-    const limits = { timeoutMs, intervalMs: lookMs, what: `${name} to be settled` };
-    const look = (): Promise<ClusterNode> => settledMaster(questions, this.#roster, name);
-    if (timeoutMs === 0) return await eventually(look, limits);
+    const limits = { timeoutMs, intervalMs: pollIntervalMs, what: `${name} to be settled` };
+    const check = (): Promise<ClusterNode> => settledMaster(poller, this.#roster, name);
+    if (timeoutMs === 0) return await eventually(check, limits);
     const settle = async (): Promise<ClusterNode> => {
-      await demoteOld(questions, this.#roster, name);
-      return await look();
+      await demoteOldMasters(poller, this.#roster, name);
+      return await check();
     };
-    return await this.#hurry.during(this.#roster.reachableSentinels(), () => eventually(settle, limits));
+    return await this.#fastPolling.during(this.#roster.reachableSentinels(), () =>
+      eventually(settle, limits),
+    );
   }
 
   /** The nodes of a name that are not its master now. */
@@ -210,7 +212,7 @@ export class Cluster implements AsyncDisposable {
     const timeoutMs = options.timeoutMs ?? 30_000;
     await eventually(() => this.#planned.begin(leader, name), {
       timeoutMs,
-      intervalMs: lookMs,
+      intervalMs: pollIntervalMs,
       what: `${leader.address} to accept a failover of ${name}`,
     });
   }
@@ -234,7 +236,7 @@ export class Cluster implements AsyncDisposable {
     const members = (isList(who) ? who : [who]).map((which) => this.#roster.member(which));
     const { mode = 'blackhole', clients = 'outside' } = options;
     for (const member of members) this.#roster.isolated.add(member);
-    await this.#servers.network.isolate(new Set(members.map((member) => member.place)), mode, clients);
+    await this.#servers.network.isolate(new Set(members.map((member) => member.addresses)), mode, clients);
   }
 
   /** Ends every partition. What was held back is delivered. */
@@ -253,7 +255,7 @@ export class Cluster implements AsyncDisposable {
    * ```
    */
   proxy(which: MemberName): TcpProxy {
-    const proxy = this.#servers.network.proxy(this.#roster.member(which).place);
+    const proxy = this.#servers.network.proxy(this.#roster.member(which).addresses);
     if (!proxy) throw new Error('proxy() needs a cluster that was started with `proxied: true`.');
     return proxy;
   }
@@ -267,20 +269,20 @@ export class Cluster implements AsyncDisposable {
   async startSentinel(which: number | MemberName): Promise<void> {
     const sentinel = this.#roster.sentinel(which);
     await this.#servers.launch(sentinel);
-    await this.#acquaintance.of(sentinel);
+    await this.#discovery.introduceOne(sentinel);
   }
 
   /** Starts one more sentinel. Resolves when it and the others know each other. */
   async addSentinel(): Promise<ClusterSentinel> {
-    const [witness] = this.#roster.reachableSentinels();
-    if (!witness) throw new Error('No sentinel is running that could tell a new one about the master.');
+    const [source] = this.#roster.reachableSentinels();
+    if (!source) throw new Error('No sentinel is running that could tell a new one about the master.');
     const { names, quorum } = this.#options;
-    const groups = await Promise.all(names.map((name) => currentGroup(witness, name, quorum)));
+    const groups = await Promise.all(names.map((name) => currentGroup(source, name, quorum)));
     const sentinel = await this.#servers.sentinel(groups);
     await this.#servers.launch(sentinel);
     this.#roster.sentinels.push(sentinel);
     for (const observer of this.#observers) observer.watchSentinel(sentinel);
-    await this.#acquaintance.of(sentinel);
+    await this.#discovery.introduceOne(sentinel);
     return sentinel;
   }
 
@@ -290,9 +292,9 @@ export class Cluster implements AsyncDisposable {
    */
   async resetSentinels(): Promise<void> {
     const reachable = this.#roster.reachableSentinels();
-    await this.#hurry.during(reachable, async () => {
+    await this.#fastPolling.during(reachable, async () => {
       await Promise.all(reachable.map((sentinel) => sentinel.command('SENTINEL', 'RESET', '*')));
-      await Promise.all(reachable.map((sentinel) => this.#acquaintance.of(sentinel)));
+      await Promise.all(reachable.map((sentinel) => this.#discovery.introduceOne(sentinel)));
     });
   }
 
@@ -340,7 +342,7 @@ export class Cluster implements AsyncDisposable {
 
   /** @internal Resolves when every sentinel could lead a failover. */
   async ready(): Promise<void> {
-    await this.#acquaintance.ofAll();
+    await this.#discovery.introduceAll();
   }
 
   async #stop(): Promise<void> {
@@ -349,7 +351,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   /** Sentinels that vote each for themselves try again after twice the failover timeout. */
-  get #electionMs(): number {
+  get #electionTimeoutMs(): number {
     const { downAfterMs, failoverTimeoutMs } = this.#options;
     return downAfterMs + 2 * failoverTimeoutMs + 20_000;
   }

@@ -1,14 +1,14 @@
 import { formatAddress } from '../wire/address.ts';
 import type { ClusterTls } from './cluster-options.ts';
 import type { Credentials } from './config-file.ts';
-import type { Place } from './place.ts';
+import type { MemberAddresses } from './network.ts';
 import { connectRedis, type RedisClient, type RedisClientOptions } from '../wire/redis-client.ts';
 import type { ProcessState, RedisProcess } from '../process/redis-process.ts';
 import { type Reply, toList } from '../wire/resp.ts';
 
 /** What a cluster gives to its members. */
 export interface MemberOptions {
-  readonly place: Place;
+  readonly addresses: MemberAddresses;
   readonly process: RedisProcess;
   readonly credentials: Credentials | undefined;
   readonly tls: ClusterTls | undefined;
@@ -23,21 +23,26 @@ export abstract class Member {
   /** `host:port`. */
   readonly address: string;
   /** @internal */
-  readonly place: Place;
+  readonly addresses: MemberAddresses;
   /** @internal */
   readonly process: RedisProcess;
   readonly #credentials: Credentials | undefined;
   readonly #tls: ClusterTls | undefined;
 
   /** @internal */
-  constructor({ place, process, credentials, tls }: MemberOptions) {
-    this.host = place.announce.host;
-    this.port = place.announce.port;
-    this.address = formatAddress(place.announce);
-    this.place = place;
+  constructor({ addresses, process, credentials, tls }: MemberOptions) {
+    this.host = addresses.announce.host;
+    this.port = addresses.announce.port;
+    this.address = formatAddress(addresses.announce);
+    this.addresses = addresses;
     this.process = process;
     this.#credentials = credentials;
     this.#tls = tls;
+  }
+
+  /** @deprecated Use `addresses`. */
+  get place(): MemberAddresses {
+    return this.addresses;
   }
 
   /** Undefined while it is stopped. */
@@ -64,7 +69,7 @@ export abstract class Member {
   ): Promise<RedisClient> {
     // Any certificate will do: a test may have given the server a wrong one on purpose.
     const tls = { ...this.#tls, anyCertificate: true };
-    return connectRedis({ ...this.place.listen, ...this.#credentials, ...tls, ...options });
+    return connectRedis({ ...this.addresses.listen, ...this.#credentials, ...tls, ...options });
   }
 
   /**

@@ -59,14 +59,14 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
     const next = await cluster.masterAfter(master);
     const inside = await client(master);
     expect(await inside.command('SET', 'key', 'lost')).toBe('OK');
-    const asker = await client(minority);
-    expect(await asker.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
+    const sentinel = await client(minority);
+    expect(await sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
       master.host,
       String(master.port),
     ]);
     await cluster.heal();
     await eventually(async () =>
-      expect(await asker.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
+      expect(await sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
         next.host,
         String(next.port),
       ]),
@@ -120,7 +120,9 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
   test('clients can be on both sides', async () => {
     await cluster.isolate(master, { clients: 'both' });
     const next = await cluster.masterAfter(master);
-    const heard = await Promise.all([master, next].map(async (node) => (await client(node)).command('PING')));
-    expect(heard).toEqual(['PONG', 'PONG']);
+    const replies = await Promise.all(
+      [master, next].map(async (node) => (await client(node)).command('PING')),
+    );
+    expect(replies).toEqual(['PONG', 'PONG']);
   });
 });

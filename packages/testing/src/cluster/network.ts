@@ -1,7 +1,16 @@
 import type { Address } from '../wire/address.ts';
-import type { Place } from './place.ts';
 import type { Reservations } from '../process/ports.ts';
 import { type ProxyMode, TcpProxy } from '../wire/tcp-proxy.ts';
+
+/** The addresses of a member. */
+export interface MemberAddresses {
+  /** The announced address: that of the proxy, if there is one. */
+  readonly announce: Address;
+  /** Where the server itself listens. */
+  readonly listen: Address;
+  /** The address that its own connections come from, if they can be told apart. */
+  readonly source: string | undefined;
+}
 
 /** How members are told apart: by ports on one host, or by hosts with one port for all. */
 export type Addressing = 'ports' | 'hosts';
@@ -11,13 +20,13 @@ export type ClientSide = 'outside' | 'inside' | 'both';
 
 /** Places that are cut off from the rest, together. */
 interface Partition {
-  readonly inside: ReadonlySet<Place>;
+  readonly inside: ReadonlySet<MemberAddresses>;
   readonly mode: ProxyMode;
   readonly clients: ClientSide;
 }
 
 // Linux answers on all of 127.0.0.0/8; elsewhere only on what was configured.
-const manyLoopbacks: boolean = process.platform === 'linux';
+const hasManyLoopbacks: boolean = process.platform === 'linux';
 const privateHosts = 128;
 
 /** The options of a cluster that concern addresses. */
@@ -32,7 +41,7 @@ export interface NetworkOptions {
 export class Network {
   readonly #reservations: Reservations;
   readonly #options: NetworkOptions;
-  readonly #proxies = new Map<Place, TcpProxy>();
+  readonly #proxies = new Map<MemberAddresses, TcpProxy>();
   readonly #partitions: Partition[] = [];
   readonly #sharedPorts: Partial<Record<'node' | 'sentinel', Promise<number>>> = {};
   #prefix: string | undefined;
@@ -44,23 +53,23 @@ export class Network {
   }
 
   /** Finds a place and starts its proxy, if there are proxies. */
-  async place(kind: 'node' | 'sentinel'): Promise<Place> {
+  async allocate(kind: 'node' | 'sentinel'): Promise<MemberAddresses> {
     this.#members += 1;
     const number = this.#members;
     const { addressing, hostname, proxied } = this.#options;
     const open = addressing === 'hosts' ? await this.#host(kind, number) : await this.#port();
     const announce = { host: hostname ?? open.host, port: open.port };
     if (!proxied) return { announce, listen: open, source: undefined };
-    const place: Place = { announce, ...(await this.#behind(number)) };
-    const proxy = new TcpProxy({ to: place.listen }, (source) => this.#modeBetween(source, place));
-    this.#proxies.set(place, proxy);
+    const addresses: MemberAddresses = { announce, ...(await this.#privateAddresses(number)) };
+    const proxy = new TcpProxy({ to: addresses.listen }, (source) => this.#modeBetween(source, addresses));
+    this.#proxies.set(addresses, proxy);
     await proxy.listen(open);
-    return place;
+    return addresses;
   }
 
   /** Cuts the places inside off from the rest. `drop` resets what is open, and is silent from then on. */
   async isolate(
-    inside: ReadonlySet<Place>,
+    inside: ReadonlySet<MemberAddresses>,
     mode: 'blackhole' | 'drop' | 'refuse',
     clients: ClientSide,
   ): Promise<void> {
@@ -78,8 +87,8 @@ export class Network {
     await this.#refresh();
   }
 
-  proxy(place: Place): TcpProxy | undefined {
-    return this.#proxies.get(place);
+  proxy(addresses: MemberAddresses): TcpProxy | undefined {
+    return this.#proxies.get(addresses);
   }
 
   async close(): Promise<void> {
@@ -99,8 +108,8 @@ export class Network {
   }
 
   /** Another port than the one that is announced, as behind a NAT. */
-  async #behind(number: number): Promise<Omit<Place, 'announce'>> {
-    if (!manyLoopbacks) return { listen: await this.#port(), source: undefined };
+  async #privateAddresses(number: number): Promise<Omit<MemberAddresses, 'announce'>> {
+    if (!hasManyLoopbacks) return { listen: await this.#port(), source: undefined };
     const host = this.#loopback(privateHosts + number);
     return { listen: { host, port: await this.#reservations.port(host) }, source: host };
   }
@@ -111,23 +120,26 @@ export class Network {
   }
 
   async #refresh(): Promise<void> {
-    const sources = ['', ...[...this.#proxies.keys()].map((place) => place.source ?? '')];
-    const refresh = async ([place, proxy]: [Place, TcpProxy]): Promise<void> => {
-      const others = sources.filter((source) => source === '' || source !== place.source);
-      const closed = others.every((source) => this.#modeBetween(source, place) === 'refuse');
+    const sources = ['', ...[...this.#proxies.keys()].map((addresses) => addresses.source ?? '')];
+    const refresh = async ([addresses, proxy]: [MemberAddresses, TcpProxy]): Promise<void> => {
+      const others = sources.filter((source) => source === '' || source !== addresses.source);
+      const closed = others.every((source) => this.#modeBetween(source, addresses) === 'refuse');
       await proxy.setMode(closed ? 'refuse' : 'pass');
     };
     await Promise.all([...this.#proxies].map(refresh));
   }
 
-  #modeBetween(source: string, target: Place): ProxyMode {
-    const from = [...this.#proxies.keys()].find((place) => place.source === source);
-    const wall = this.#partitions.find((partition) => isBetween(partition, from, target));
-    return wall?.mode ?? 'pass';
+  #modeBetween(source: string, target: MemberAddresses): ProxyMode {
+    const from = [...this.#proxies.keys()].find((addresses) => addresses.source === source);
+    return this.#partitions.find((partition) => separates(partition, from, target))?.mode ?? 'pass';
   }
 }
 
-function isBetween({ inside, clients }: Partition, from: Place | undefined, target: Place): boolean {
+function separates(
+  { inside, clients }: Partition,
+  from: MemberAddresses | undefined,
+  target: MemberAddresses,
+): boolean {
   if (from) return inside.has(from) !== inside.has(target);
   return clients !== 'both' && inside.has(target) !== (clients === 'inside');
 }

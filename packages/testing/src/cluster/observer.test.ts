@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { whileAwake } from '../awake.ts';
+import { retryOnStall } from '../stalls/retry.ts';
 import type { Cluster } from './cluster.ts';
 import { startCluster } from './start-cluster.ts';
 import { eventually } from '../eventually.ts';
@@ -24,13 +24,13 @@ describe('Observer', () => {
   });
 
   test('knows every role from the beginning', async () => {
-    await using patient = await cluster.observe({ hungAfterMs: 60_000 });
-    expect(cluster.nodes.map(({ address }) => patient.role(address))).toEqual([
+    await using tolerant = await cluster.observe({ hungAfterMs: 60_000 });
+    expect(cluster.nodes.map(({ address }) => tolerant.role(address))).toEqual([
       'master',
       'replica',
       'replica',
     ]);
-    expect(patient.roleChanges).toHaveLength(3);
+    expect(tolerant.roleChanges).toHaveLength(3);
   });
 
   test('sees nodes hang, die and come back, which is no promotion', async () => {
@@ -53,15 +53,15 @@ describe('Observer', () => {
     const added = await cluster.addSentinel();
     await cluster.stopSentinel(0);
     await cluster.startSentinel(0);
-    const voices = new Set<string>();
+    const publishers = new Set<string>();
     const all = [added, ...cluster.sentinelHandles].map(({ address }) => address);
     await eventually(async () => {
       // Each says that something was set, if somebody listens.
       for (const i of cluster.sentinels.keys()) {
         await cluster.sentinelCommand(i, 'SENTINEL', 'SET', 'mymaster', 'parallel-syncs', 1);
       }
-      for (const { sentinel, channel } of observer.events) if (channel === '+set') voices.add(sentinel);
-      expect(voices).toEqual(new Set(all));
+      for (const { sentinel, channel } of observer.events) if (channel === '+set') publishers.add(sentinel);
+      expect(publishers).toEqual(new Set(all));
     });
   });
 
@@ -80,7 +80,7 @@ describe('Observer', () => {
 });
 
 test('an observer records a failover in the order in which it happens', () =>
-  whileAwake(async () => {
+  retryOnStall(async () => {
     await using cluster = await startCluster();
     await using observer = await cluster.observe();
     const old = await cluster.master();

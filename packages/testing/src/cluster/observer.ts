@@ -6,7 +6,7 @@ import { type Reply, toList } from '../wire/resp.ts';
 export type ObservedRole = 'master' | 'replica' | 'hung' | 'down';
 
 /** When something was seen. */
-interface Moment {
+interface Timestamp {
   /** By `performance.now()` of this process, in milliseconds. */
   readonly atMs: number;
   /** The same moment in milliseconds since 1970. */
@@ -14,7 +14,7 @@ interface Moment {
 }
 
 /** Something that a sentinel has published. */
-export interface SentinelEvent extends Moment {
+export interface SentinelEvent extends Timestamp {
   readonly kind: 'event';
   /** The sentinel's `host:port`. */
   readonly sentinel: string;
@@ -23,7 +23,7 @@ export interface SentinelEvent extends Moment {
 }
 
 /** A node's role has changed. */
-export interface RoleChange extends Moment {
+export interface RoleChange extends Timestamp {
   readonly kind: 'role';
   /** The node's `host:port`. */
   readonly node: string;
@@ -48,8 +48,8 @@ export interface AfterOption {
 }
 
 interface Waiter extends AfterOption {
-  readonly predicate: (seen: Observation) => boolean;
-  readonly resolve: (seen: Observation) => void;
+  readonly predicate: (observation: Observation) => boolean;
+  readonly resolve: (observation: Observation) => void;
 }
 
 /** The pause before an unreachable server is dialled again. */
@@ -69,7 +69,7 @@ export class Observer implements AsyncDisposable {
   readonly #waiters = new Set<Waiter>();
   readonly #clients = new Set<RedisClient>();
   readonly #loops: Promise<void>[] = [];
-  readonly #beginnings: Promise<void>[] = [];
+  readonly #firstResults: Promise<void>[] = [];
   #closed = false;
 
   /** @internal Use `cluster.observe()`. */
@@ -105,16 +105,16 @@ export class Observer implements AsyncDisposable {
    * ```
    */
   async waitFor<T extends Observation>(
-    predicate: ((seen: Observation) => seen is T) | ((seen: Observation) => boolean),
+    predicate: ((observation: Observation) => observation is T) | ((observation: Observation) => boolean),
     options: AfterOption & { readonly timeoutMs?: number | undefined } = {},
   ): Promise<T> {
     const { timeoutMs = 30_000, afterMs = -Infinity } = options;
     const recorded = [...this.#events, ...this.#roleChanges].filter(
-      (seen) => seen.atMs > afterMs && predicate(seen),
+      (observation) => observation.atMs > afterMs && predicate(observation),
     );
     const first = recorded.sort((a, b) => a.atMs - b.atMs)[0];
-    const seen = first ?? (await this.#next(predicate, afterMs, timeoutMs));
-    return seen as T;
+    const observation = first ?? (await this.#next(predicate, afterMs, timeoutMs));
+    return observation as T;
   }
 
   /** When a replica first said that it is a master, by `performance.now()`. Undefined if it has not. */
@@ -133,11 +133,11 @@ export class Observer implements AsyncDisposable {
     options: AfterOption & { readonly name?: string | undefined } = {},
   ): number | undefined {
     const { afterMs = -Infinity, name } = options;
-    const isIt = ({ channel, payload, atMs }: SentinelEvent): boolean =>
+    const matches = ({ channel, payload, atMs }: SentinelEvent): boolean =>
       channel === '+switch-master' &&
       atMs > afterMs &&
       (name === undefined || payload.startsWith(`${name} `));
-    return this.#events.find(isIt)?.atMs;
+    return this.#events.find(matches)?.atMs;
   }
 
   /** Closes all connections. What was recorded stays. */
@@ -155,81 +155,81 @@ export class Observer implements AsyncDisposable {
 
   /** @internal */
   watchNode(node: ClusterNode): void {
-    this.#begin((begun) => this.#probe(node, begun));
+    this.#startLoop((onReady) => this.#probe(node, onReady));
   }
 
   /** @internal */
   watchSentinel(sentinel: ClusterSentinel): void {
-    this.#begin((begun) => this.#listen(sentinel, begun));
+    this.#startLoop((onReady) => this.#listen(sentinel, onReady));
   }
 
   /** @internal Resolves when each member was heard of once. */
   async ready(): Promise<void> {
-    await Promise.all(this.#beginnings);
+    await Promise.all(this.#firstResults);
   }
 
-  #begin(loop: (begun: () => void) => Promise<void>): void {
-    this.#beginnings.push(
+  #startLoop(loop: (onReady: () => void) => Promise<void>): void {
+    this.#firstResults.push(
       new Promise((resolve) => {
         this.#loops.push(loop(resolve).finally(resolve));
       }),
     );
   }
 
-  async #listen(sentinel: ClusterSentinel, begun: () => void): Promise<void> {
+  async #listen(sentinel: ClusterSentinel, onReady: () => void): Promise<void> {
     while (!this.#closed) {
-      let gone = (): void => {};
-      const closed = new Promise<void>((resolve) => (gone = resolve));
+      let onClosed = (): void => {};
+      const closed = new Promise<void>((resolve) => (onClosed = resolve));
       const onMessage = (channel: string, payload: string): void =>
         this.#record({ kind: 'event', ...now(), sentinel: sentinel.address, channel, payload });
-      const client = await this.#connect(sentinel, { onMessage, onClose: () => gone() });
+      const client = await this.#connect(sentinel, { onMessage, onClose: () => onClosed() });
       if (client) {
-        await client.command('PSUBSCRIBE', '*').then(begun, () => client.close());
+        await client.command('PSUBSCRIBE', '*').then(onReady, () => client.close());
         await closed;
         this.#clients.delete(client);
       } else {
-        begun();
-        await pause(retryMs);
+        onReady();
+        await sleep(retryMs);
       }
     }
   }
 
-  async #probe(node: ClusterNode, begun: () => void): Promise<void> {
+  async #probe(node: ClusterNode, onReady: () => void): Promise<void> {
     while (!this.#closed) {
-      const client = await this.#whileWaiting(node, this.#connect(node));
+      const client = await this.#withHangDetection(node, this.#connect(node));
       if (client) {
-        await this.#question(node, client, begun);
+        await this.#pollRole(node, client, onReady);
       } else {
-        this.#is(node, node.state === 'frozen' ? 'hung' : 'down');
-        begun();
-        await pause(retryMs);
+        this.#setRole(node, node.state === 'frozen' ? 'hung' : 'down');
+        onReady();
+        await sleep(retryMs);
       }
     }
   }
 
   /** Returns at once when the connection breaks: a promoted node has just killed its clients. */
-  async #question(node: ClusterNode, client: RedisClient, begun: () => void): Promise<void> {
+  async #pollRole(node: ClusterNode, client: RedisClient, onReady: () => void): Promise<void> {
     while (client.open) {
-      const reply = await this.#whileWaiting(
+      const reply = await this.#withHangDetection(
         node,
         client.command('ROLE').catch(() => undefined),
       );
-      if (reply !== undefined) this.#is(node, roleOf(reply));
-      begun();
-      if (client.open) await pause(this.#pollMs);
+      if (reply !== undefined) this.#setRole(node, roleOf(reply));
+      onReady();
+      if (client.open) await sleep(this.#pollMs);
     }
     this.#clients.delete(client);
-    begun();
+    onReady();
   }
 
-  async #whileWaiting<T>(node: ClusterNode, answer: Promise<T>): Promise<T> {
+  async #withHangDetection<T>(node: ClusterNode, promise: Promise<T>): Promise<T> {
     let immediate: NodeJS.Immediate | undefined;
     // This process may have stood still: it reads an answer that has come before it takes the node for hung.
     const timer = setTimeout(() => {
-      immediate = setImmediate(() => this.#is(node, 'hung'));
+      immediate = setImmediate(() => this.#setRole(node, 'hung'));
     }, this.#hungAfterMs);
     try {
-      return await answer;
+      return await promise;
     } finally {
       clearTimeout(timer);
       clearImmediate(immediate);
@@ -250,22 +250,27 @@ export class Observer implements AsyncDisposable {
     }
   }
 
-  #is(node: ClusterNode, role: ObservedRole): void {
+  #setRole(node: ClusterNode, role: ObservedRole): void {
     const { address } = node;
     if (this.#closed || this.#roles.get(address) === role) return;
     this.#roles.set(address, role);
     this.#record({ kind: 'role', ...now(), node: address, role });
   }
 
-  #record(seen: Observation): void {
-    if (seen.kind === 'event') this.#events.push(seen);
-    else this.#roleChanges.push(seen);
+  #record(observation: Observation): void {
+    if (observation.kind === 'event') this.#events.push(observation);
+    else this.#roleChanges.push(observation);
     for (const waiter of this.#waiters) {
-      if (seen.atMs > (waiter.afterMs ?? -Infinity) && waiter.predicate(seen)) waiter.resolve(seen);
+      if (observation.atMs > (waiter.afterMs ?? -Infinity) && waiter.predicate(observation))
+        waiter.resolve(observation);
     }
   }
 
-  #next(predicate: (seen: Observation) => boolean, afterMs: number, timeoutMs: number): Promise<Observation> {
+  #next(
+    predicate: (observation: Observation) => boolean,
+    afterMs: number,
+    timeoutMs: number,
+  ): Promise<Observation> {
     return new Promise((resolve, reject) => {
       const done = (): void => {
         clearTimeout(timer);
@@ -274,9 +279,9 @@ export class Observer implements AsyncDisposable {
       const waiter: Waiter = {
         predicate,
         afterMs,
-        resolve: (seen) => {
+        resolve: (observation) => {
           done();
-          resolve(seen);
+          resolve(observation);
         },
       };
       const timer = setTimeout(() => {
@@ -303,6 +308,6 @@ function now(): { atMs: number; wallMs: number } {
   return { atMs, wallMs: performance.timeOrigin + atMs };
 }
 
-function pause(ms: number): Promise<void> {
+function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -1,6 +1,6 @@
 import { toList, toText } from '../wire/resp.ts';
 import type { ClusterSentinel } from './member.ts';
-import { Questions } from './questions.ts';
+import { PollingClient } from './polling-client.ts';
 import { masterAddress } from './sentinel-view.ts';
 
 /**
@@ -15,20 +15,20 @@ export class PlannedFailovers {
   >();
 
   async begin(leader: ClusterSentinel, name: string): Promise<void> {
-    using questions = new Questions();
-    const from = await masterAddress(questions, leader, name);
-    await questions.ask(leader, 'SENTINEL', 'FAILOVER', name);
+    using poller = new PollingClient();
+    const from = await masterAddress(poller, leader, name);
+    await poller.command(leader, 'SENTINEL', 'FAILOVER', name);
     this.#leaders.set(name, { leader, from });
   }
 
   /** Asks again if the leader has given up a failover from this master. */
-  async renew(questions: Questions, name: string, from: string): Promise<void> {
+  async retryIfAborted(poller: PollingClient, name: string, from: string): Promise<void> {
     const planned = this.#leaders.get(name);
     if (planned?.from !== from || planned.leader.state !== 'running') return;
     const { leader } = planned;
-    const row = toList(await questions.ask(leader, 'SENTINEL', 'MASTER', name)).map(toText);
+    const row = toList(await poller.command(leader, 'SENTINEL', 'MASTER', name)).map(toText);
     if (row[row.indexOf('flags') + 1]?.includes('failover_in_progress')) return;
-    if ((await masterAddress(questions, leader, name)) !== from) return;
-    await questions.ask(leader, 'SENTINEL', 'FAILOVER', name);
+    if ((await masterAddress(poller, leader, name)) !== from) return;
+    await poller.command(leader, 'SENTINEL', 'FAILOVER', name);
   }
 }

@@ -1,14 +1,14 @@
 import { type Address, formatAddress } from '../wire/address.ts';
 import type { MonitoredGroup } from './config-file.ts';
 import type { ClusterSentinel } from './member.ts';
-import type { Questions } from './questions.ts';
+import type { PollingClient } from './polling-client.ts';
 import { type Reply, toList, toText } from '../wire/resp.ts';
 
 /** The fields of one instance as a sentinel lists them. */
 export type InstanceRow = Readonly<Record<string, string | undefined>>;
 
 /** The state that a sentinel should know before a test goes on. */
-export interface Expectation {
+export interface ExpectedView {
   readonly name: string;
   readonly replicas: readonly Address[];
   readonly others: readonly ClusterSentinel[];
@@ -18,11 +18,11 @@ export interface Expectation {
 
 /** The master's address by one sentinel, or undefined if it does not know the name. */
 export async function masterAddress(
-  questions: Questions,
+  poller: PollingClient,
   sentinel: ClusterSentinel,
   name: string,
 ): Promise<string | undefined> {
-  const [host, port] = toList(await questions.ask(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
+  const [host, port] = toList(await poller.command(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name));
   return host === undefined ? undefined : formatAddress({ host: toText(host), port: Number(port) });
 }
 
@@ -46,7 +46,7 @@ export async function currentGroup(
  * Makes `sentinel` known to `other` by sending its hello directly. On the nodes, a hello is published only every two
  * seconds.
  */
-export async function introduce(
+export async function sendHello(
   sentinel: ClusterSentinel,
   other: ClusterSentinel,
   name: string,
@@ -58,29 +58,29 @@ export async function introduce(
 
 /** Throws until `sentinel` knows the expected state. The message names the difference. */
 export async function checkView(
-  questions: Questions,
+  poller: PollingClient,
   sentinel: ClusterSentinel,
-  expected: Expectation,
+  expected: ExpectedView,
 ): Promise<void> {
   const { name, healthy } = expected;
-  const ask = (...args: readonly string[]): Promise<Reply> => questions.ask(sentinel, ...args);
+  const query = (...args: readonly string[]): Promise<Reply> => poller.command(sentinel, ...args);
   const missing = [
-    ...(healthy ? flagged('the master', toRow(await ask('SENTINEL', 'MASTER', name))) : []),
-    ...missingReplicas(toRows(await ask('SENTINEL', 'REPLICAS', name)), expected),
-    ...missingSentinels(toRows(await ask('SENTINEL', 'SENTINELS', name)), expected),
+    ...(healthy ? problemsOf('the master', toRow(await query('SENTINEL', 'MASTER', name))) : []),
+    ...missingReplicas(toRows(await query('SENTINEL', 'REPLICAS', name)), expected),
+    ...missingSentinels(toRows(await query('SENTINEL', 'SENTINELS', name)), expected),
   ];
   if (missing.length > 0) throw new Error(`Sentinel ${sentinel.address} on ${name}: ${missing.join('; ')}`);
-  if (healthy) await ask('SENTINEL', 'CKQUORUM', name);
+  if (healthy) await query('SENTINEL', 'CKQUORUM', name);
 }
 
 /** Throws while a sentinel has a failover in progress, or names another master. */
-export async function checkCalm(
-  questions: Questions,
+export async function checkStable(
+  poller: PollingClient,
   sentinel: ClusterSentinel,
   name: string,
   master: string,
 ): Promise<void> {
-  const row = toRow(await questions.ask(sentinel, 'SENTINEL', 'MASTER', name));
+  const row = toRow(await poller.command(sentinel, 'SENTINEL', 'MASTER', name));
   const address = formatAddress(addressOf(row));
   const busy = (row['flags'] ?? '')
     .split(',')
@@ -95,11 +95,11 @@ export async function checkCalm(
  * it, and the failover would never end.
  */
 export async function checkDemoted(
-  questions: Questions,
+  poller: PollingClient,
   sentinel: ClusterSentinel,
   name: string,
 ): Promise<void> {
-  const replicas = toRows(await questions.ask(sentinel, 'SENTINEL', 'REPLICAS', name));
+  const replicas = toRows(await poller.command(sentinel, 'SENTINEL', 'REPLICAS', name));
   const isUp = ({ flags = '' }: InstanceRow): boolean => !/s_down|disconnected/.test(flags);
   const undemoted = replicas.find((one) => isUp(one) && one['role-reported'] !== 'slave');
   if (undemoted) {
@@ -108,7 +108,7 @@ export async function checkDemoted(
   }
 }
 
-function missingReplicas(known: readonly InstanceRow[], { replicas, healthy }: Expectation): string[] {
+function missingReplicas(known: readonly InstanceRow[], { replicas, healthy }: ExpectedView): string[] {
   const rows = byAddress(known);
   return replicas.flatMap((replica) => {
     const address = formatAddress(replica);
@@ -116,19 +116,21 @@ function missingReplicas(known: readonly InstanceRow[], { replicas, healthy }: E
     if (!row) return [`replica ${address} is unknown`];
     if (healthy && row['master-link-status'] !== 'ok')
       return [`replica ${address} has no link to the master`];
-    return flagged(`replica ${address}`, row);
+    return problemsOf(`replica ${address}`, row);
   });
 }
 
-function missingSentinels(known: readonly InstanceRow[], { others }: Expectation): string[] {
+function missingSentinels(known: readonly InstanceRow[], { others }: ExpectedView): string[] {
   const rows = byAddress(known);
   return others.flatMap(({ address, id }) => {
     const row = rows.get(address);
-    return row?.['runid'] === id ? flagged(`sentinel ${address}`, row) : [`sentinel ${address} is unknown`];
+    return row?.['runid'] === id
+      ? problemsOf(`sentinel ${address}`, row)
+      : [`sentinel ${address} is unknown`];
   });
 }
 
-function flagged(what: string, row: InstanceRow): string[] {
+function problemsOf(what: string, row: InstanceRow): string[] {
   // An instance has a run id once it has answered INFO.
   if (!row['runid']) return [`${what} has not answered yet`];
   const bad = (row['flags'] ?? '').split(',').filter((flag) => /^(disconnected|s_down|o_down)$/.test(flag));

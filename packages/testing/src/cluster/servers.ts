@@ -13,13 +13,11 @@ import {
 } from './config-file.ts';
 import { launcher } from '../process/launcher.ts';
 import { ClusterNode, ClusterSentinel, type Member } from './member.ts';
-import type { Place } from './place.ts';
-import { Network } from './network.ts';
+import { type MemberAddresses, Network } from './network.ts';
 import { Reservations } from '../process/ports.ts';
 import { RedisProcess } from '../process/redis-process.ts';
 import { isBefore7 } from '../process/server-binary.ts';
 import { ReplyError } from '../wire/resp.ts';
-import { shortenTilt } from './tilt.ts';
 
 /** The port was free when it was picked, and is taken now. */
 export class PortTakenError extends Error {}
@@ -33,7 +31,7 @@ export class Servers {
   readonly #options: ResolvedOptions;
   readonly #folder: string = mkdtempSync(join(tmpdir(), 'switchmaster-'));
   readonly #reservations = new Reservations();
-  readonly #made: Member[] = [];
+  readonly #members: Member[] = [];
   readonly #nodeAuth: Credentials | undefined;
   readonly #sentinelAuth: Credentials | undefined;
   readonly #tls: TlsFiles | undefined;
@@ -43,7 +41,7 @@ export class Servers {
 
   constructor(options: ResolvedOptions) {
     this.#options = options;
-    launcher().own(this.#folder);
+    launcher().removeOnExit(this.#folder);
     this.network = new Network(this.#reservations, options);
     this.#nodeAuth = credentials(options.nodePassword, options.nodeUsers);
     this.#sentinelAuth = credentials(options.sentinelPassword, options.sentinelUsers);
@@ -63,10 +61,10 @@ export class Servers {
   /** A node that is not started yet. */
   async node(name: string, replicaOf?: Address): Promise<ClusterNode> {
     const { nodePassword, nodeUsers, nodeConfig } = this.#options;
-    const place = await this.network.place('node');
+    const addresses = await this.network.allocate('node');
     const config = nodeConfigFile({
-      ...place,
-      source: this.#needsSource ? place.source : undefined,
+      ...addresses,
+      source: this.#needsSource ? addresses.source : undefined,
       replicaOf,
       password: nodePassword,
       users: withAdministrator(nodeUsers, this.#nodeAuth),
@@ -74,9 +72,9 @@ export class Servers {
       tls: this.#tls,
       extra: nodeConfig,
     });
-    const process = this.#process('node', place, config, []);
-    return this.#keep(
-      new ClusterNode(name, { place, process, credentials: this.#nodeAuth, tls: this.#options.tls }),
+    const process = this.#createProcess('node', addresses, config, []);
+    return this.#register(
+      new ClusterNode(name, { addresses, process, credentials: this.#nodeAuth, tls: this.#options.tls }),
     );
   }
 
@@ -84,11 +82,11 @@ export class Servers {
   async sentinel(groups: readonly MonitoredGroup[]): Promise<ClusterSentinel> {
     const { sentinelPassword, sentinelUsers, sentinelConfig, downAfterMs, failoverTimeoutMs, tls } =
       this.#options;
-    const place = await this.network.place('sentinel');
+    const addresses = await this.network.allocate('sentinel');
     const id = randomBytes(20).toString('hex');
     const config = sentinelConfigFile({
-      ...place,
-      source: this.#needsSource ? place.source : undefined,
+      ...addresses,
+      source: this.#needsSource ? addresses.source : undefined,
       id,
       groups,
       downAfterMs,
@@ -100,17 +98,19 @@ export class Servers {
       tls: this.#tls,
       extra: sentinelConfig,
     });
-    const process = this.#process('sentinel', place, config, ['--sentinel']);
-    return this.#keep(new ClusterSentinel(id, { place, process, credentials: this.#sentinelAuth, tls }));
+    const process = this.#createProcess('sentinel', addresses, config, ['--sentinel']);
+    return this.#register(
+      new ClusterSentinel(id, { addresses, process, credentials: this.#sentinelAuth, tls }),
+    );
   }
 
   /** Starts a server and resolves when it answers. */
   async launch(member: Member): Promise<void> {
-    await this.#answered(member);
+    await this.#startAndPing(member);
     if (member instanceof ClusterSentinel) await shortenTilt(member);
   }
 
-  async #answered(member: Member): Promise<void> {
+  async #startAndPing(member: Member): Promise<void> {
     if (this.#closed) throw new Error('The cluster is stopped.');
     await member.process.start();
     const deadline = performance.now() + this.#options.startTimeoutMs;
@@ -121,9 +121,9 @@ export class Servers {
       );
       if (failure === undefined) return;
       if (member.state === 'stopped') throw startError(member, 'ended at once', failure);
-      const late = performance.now() >= deadline;
+      const timedOut = performance.now() >= deadline;
       const denied = failure instanceof ReplyError && /^(NOAUTH|WRONGPASS|NOPERM)$/.test(failure.code);
-      if (late || denied) throw startError(member, 'gave no good answer to PING', failure);
+      if (timedOut || denied) throw startError(member, 'gave no good answer to PING', failure);
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }
@@ -131,24 +131,29 @@ export class Servers {
   /** Kills every server, closes the proxies, removes the folder and gives the ports back. */
   async close(): Promise<void> {
     this.#closed = true;
-    await Promise.all(this.#made.map((member) => member.process.kill()));
+    await Promise.all(this.#members.map((member) => member.process.kill()));
     await this.network.close();
     rmSync(this.#folder, { recursive: true, force: true });
     this.#reservations.release();
   }
 
-  #keep<M extends Member>(member: M): M {
-    this.#made.push(member);
+  #register<M extends Member>(member: M): M {
+    this.#members.push(member);
     return member;
   }
 
-  #process(kind: string, place: Place, config: string, args: readonly string[]): RedisProcess {
-    const file = `${kind}-${this.#made.length + 1}`;
+  #createProcess(
+    kind: string,
+    addresses: MemberAddresses,
+    config: string,
+    args: readonly string[],
+  ): RedisProcess {
+    const file = `${kind}-${this.#members.length + 1}`;
     // Each server has a folder of its own, where a replica keeps the master's data as `dump.rdb`.
     const cwd = join(this.#folder, file);
     mkdirSync(cwd);
     return new RedisProcess({
-      title: `${kind} ${formatAddress(place.announce)}`,
+      title: `${kind} ${formatAddress(addresses.announce)}`,
       command: this.#options.server,
       args: [this.#write(`${file}.conf`, config), ...args],
       cwd,
@@ -161,6 +166,15 @@ export class Servers {
     writeFileSync(path, text, { mode: 0o600 });
     return path;
   }
+}
+
+/**
+ * A sentinel that stood still for two seconds is in TILT mode, in which it takes part in no failover: for 30 s by default,
+ * and here for one.
+ */
+async function shortenTilt(sentinel: ClusterSentinel): Promise<void> {
+  // Sentinels before Redis 7 have no such setting.
+  await sentinel.command('SENTINEL', 'DEBUG', 'TILT-PERIOD', 1000).catch(() => {});
 }
 
 function credentials(password: string | undefined, users: readonly string[]): Credentials | undefined {

@@ -3,7 +3,7 @@ import { type ClusterOptions, type ResolvedOptions, resolveOptions } from './clu
 import { until } from '../eventually.ts';
 import type { ClusterNode } from './member.ts';
 import { toList } from '../wire/resp.ts';
-import { Roster } from './roster.ts';
+import { MemberRegistry } from './member-registry.ts';
 import { PortTakenError, Servers } from './servers.ts';
 
 const startTries = 5;
@@ -51,7 +51,7 @@ async function start(options: ResolvedOptions, servers: Servers): Promise<Cluste
   );
   await Promise.all(sentinels.map((sentinel) => servers.launch(sentinel)));
   const nodes = groups.flatMap(({ master, replicas }) => [master, ...replicas]);
-  const cluster = new Cluster(options, servers, new Roster(nodes, sentinels));
+  const cluster = new Cluster(options, servers, new MemberRegistry(nodes, sentinels));
   await cluster.ready();
   return cluster;
 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { eventually, until } from '../eventually.ts';
 import { expectNoLeaks, snapshotHandles } from '../leaks.ts';
-import type { Scenario, Started, Trial } from './trial.ts';
+import type { Scenario, Started, ScenarioRun } from './scenario.ts';
 
 /** A client may be closed at any moment, and leaves nothing behind. */
 export const closing: readonly Scenario[] = [
-  leavesNothing('a client that is idle or busy is closed', async (t) => {
+  leakFreeScenario('a client that is idle or busy is closed', async (t) => {
     const { client, resolver } = await t.start();
     await client.close();
     const busy = await t.connect(resolver);
@@ -13,29 +13,29 @@ export const closing: readonly Scenario[] = [
     await Promise.all([...replies, busy.close()]);
     return { client: busy, resolver };
   }),
-  leavesNothing('a client is destroyed before it is connected', async (t) => {
+  leakFreeScenario('a client is destroyed before it is connected', async (t) => {
     const resolver = t.resolver({ sentinels: [{ host: '127.0.0.1', port: 1 }] });
     const client = await t.connect(resolver);
-    const never = client.command('SET', 'key', 'value');
+    const pending = client.command('SET', 'key', 'value');
     client.destroy();
-    await assert.rejects(never);
+    await assert.rejects(pending);
     return { client, resolver };
   }),
   {
-    ...leavesNothing('a client is destroyed while there is no master', async (t) => {
+    ...leakFreeScenario('a client is destroyed while there is no master', async (t) => {
       const { client, resolver } = await t.start();
       await t.cluster.kill(await t.cluster.master());
       await until(() => !resolver.topology.verified, { what: 'the loss to be noticed' });
-      const never = client.command('SET', 'key', 'value');
+      const pending = client.command('SET', 'key', 'value');
       client.destroy();
-      await assert.rejects(never);
+      await assert.rejects(pending);
       return { client, resolver };
     }),
     // No replica is promoted meanwhile.
     cluster: { replicas: 0 },
   },
   ...(['hold', 'switch'] as const).map((event) =>
-    leavesNothing(`a client is destroyed at the ${event} of a failover`, async (t) => {
+    leakFreeScenario(`a client is destroyed at the ${event} of a failover`, async (t) => {
       const { client, resolver } = await t.start();
       const writer = t.write(client);
       await writer.more(100);
@@ -50,7 +50,7 @@ export const closing: readonly Scenario[] = [
   ),
 ];
 
-function leavesNothing(title: string, run: (t: Trial) => Promise<Started>): Scenario {
+function leakFreeScenario(title: string, run: (t: ScenarioRun) => Promise<Started>): Scenario {
   return {
     title,
     run: async (t) => {
@@ -58,8 +58,8 @@ function leavesNothing(title: string, run: (t: Trial) => Promise<Started>): Scen
       const { client, resolver } = await run(t);
       await eventually(() => client.isEnded(), { what: 'the client to have ended' });
       await resolver.close();
-      const nobody = async (): Promise<void> => assert.deepEqual(await t.connections(), []);
-      await eventually(nobody, { what: 'every connection to be closed' });
+      const noConnections = async (): Promise<void> => assert.deepEqual(await t.connections(), []);
+      await eventually(noConnections, { what: 'every connection to be closed' });
       await expectNoLeaks(before);
     },
   };

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
 import type { Writer } from '../writer.ts';
-import type { Scenario } from './trial.ts';
+import type { Scenario } from './scenario.ts';
 
 /** Two sentinels that vote each for themselves try again after twice this time. */
-const twoVoters = { failoverTimeoutMs: 2000 };
+const quickReelection = { failoverTimeoutMs: 2000 };
 
 /** The master is lost without a warning. */
 export const crashes: readonly Scenario[] = [
@@ -20,7 +20,7 @@ export const crashes: readonly Scenario[] = [
       await t.cluster.kill(old);
       const master = await t.cluster.masterAfter(old);
       await writer.more(300);
-      t.report({ resumedAfterMs: since(observer.promotedAt(master.address), writer) });
+      t.report({ resumedAfterMs: resumedAfter(observer.promotedAt(master.address), writer) });
       t.assertRecovered(await t.finish(writer, master));
       assert.equal(client.isEnded(), false);
     },
@@ -36,7 +36,7 @@ export const crashes: readonly Scenario[] = [
       await t.cluster.freeze(old);
       const master = await t.cluster.masterAfter(old);
       await writer.more(300);
-      t.report({ resumedAfterMs: since(observer.promotedAt(master.address), writer) });
+      t.report({ resumedAfterMs: resumedAfter(observer.promotedAt(master.address), writer) });
       let switches = 0;
       resolver.on('switch', () => switches++);
       await t.cluster.thaw(old);
@@ -44,7 +44,7 @@ export const crashes: readonly Scenario[] = [
       const another = await t.connect(resolver);
       const late = t.write(another, { prefix: 'late:', perSecond: 200 });
       await late.more(200);
-      t.assertFlawless(await t.finish(late, master, 'a client that came after it woke up'));
+      t.assertLossless(await t.finish(late, master, 'a client that came after it woke up'));
       t.assertRecovered(await t.finish(writer, master));
       assert.equal(switches, 0);
       assert.equal(client.isEnded(), false);
@@ -52,7 +52,7 @@ export const crashes: readonly Scenario[] = [
   },
   {
     title: 'the master and the first sentinel are gone at once',
-    cluster: twoVoters,
+    cluster: quickReelection,
     run: async (t) => {
       const { client } = await t.start();
       const writer = t.write(client);
@@ -66,7 +66,7 @@ export const crashes: readonly Scenario[] = [
   },
   {
     title: 'the first sentinel hangs and the master is killed',
-    cluster: twoVoters,
+    cluster: quickReelection,
     run: async (t) => {
       const { client } = await t.start();
       const writer = t.write(client);
@@ -87,7 +87,7 @@ export const crashes: readonly Scenario[] = [
       const writer = t.write(client);
       await writer.more(200);
       const master = await t.cluster.master();
-      t.cluster.proxy(master).strand((source) => source === '127.0.0.1');
+      t.cluster.proxy(master).blackholeExisting((source) => source === '127.0.0.1');
       await writer.more(200);
       t.assertRecovered(await t.finish(writer, master));
       assert.equal(client.isEnded(), false);
@@ -113,6 +113,6 @@ export const crashes: readonly Scenario[] = [
   },
 ];
 
-function since(promotedAt: number | undefined, writer: Writer): number | undefined {
+function resumedAfter(promotedAt: number | undefined, writer: Writer): number | undefined {
   return promotedAt && Math.round(writer.resumedAt - promotedAt);
 }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Scenario } from './trial.ts';
+import type { Scenario } from './scenario.ts';
 
 /** Roles change without any message of a sentinel. */
 export const demotions: readonly Scenario[] = [
@@ -18,10 +18,10 @@ export const demotions: readonly Scenario[] = [
       // Writes that the old master acknowledged after the first of these commands are lost, whatever a client does.
       const after = t.write(client, { prefix: 'after:' });
       await after.more(500);
-      const figures = await t.finish(after, successor, 'what was written after the demotion');
-      const { lost, failed, hung } = figures;
+      const stats = await t.finish(after, successor, 'what was written after the demotion');
+      const { lost, failed, hung } = stats;
       assert.deepEqual({ lost, hung }, { lost: 0, hung: 0 });
-      if (t.capabilities.refused !== 'rejected') assert.equal(failed, 0, figures.errors.join('; '));
+      if (t.capabilities.refused !== 'rejected') assert.equal(failed, 0, stats.errors.join('; '));
       assert.equal(client.isEnded(), false);
     },
   },

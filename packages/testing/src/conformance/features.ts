@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
-import type { Scenario } from './trial.ts';
+import type { Scenario } from './scenario.ts';
 
 /** Features beside plain commands work on after a failover. */
 export const features: readonly Scenario[] = [
@@ -11,18 +11,18 @@ export const features: readonly Scenario[] = [
     run: async (t) => {
       const { client, resolver } = await t.start();
       const subscriber = await t.connect(resolver);
-      const heard = new Set<string>();
+      const received = new Set<string>();
       assert.ok(subscriber.subscribe);
-      await subscriber.subscribe('news', (message) => heard.add(message));
+      await subscriber.subscribe('news', (message) => received.add(message));
       const old = await t.cluster.master();
       await t.cluster.failover();
       await t.cluster.masterAfter(old);
       // The subscription comes up a moment after the connection, and nobody keeps messages for it.
-      const hears = async (): Promise<void> => {
+      const receives = async (): Promise<void> => {
         await client.command('PUBLISH', 'news', 'after');
-        assert.ok(heard.has('after'));
+        assert.ok(received.has('after'));
       };
-      await eventually(hears, { what: 'a message after the failover' });
+      await eventually(receives, { what: 'a message after the failover' });
     },
   },
   {
@@ -41,8 +41,8 @@ export const features: readonly Scenario[] = [
       await client.command('RPUSH', 'list', 'item');
       // A client may repeat this command by itself, though it rejects others.
       const mayFail = t.capabilities.inFlight === 'rejected';
-      const answer = mayFail ? popped.catch(() => blocked.command('BLPOP', 'list', '0')) : popped;
-      assert.deepEqual(await answer, ['list', 'item']);
+      const reply = mayFail ? popped.catch(() => blocked.command('BLPOP', 'list', '0')) : popped;
+      assert.deepEqual(await reply, ['list', 'item']);
     },
   },
   {
@@ -51,16 +51,16 @@ export const features: readonly Scenario[] = [
     run: async (t) => {
       const { client } = await t.start();
       assert.ok(client.duplicate);
-      const child = t.adopt(await client.duplicate());
+      const child = t.destroyLater(await client.duplicate());
       assert.ok(child.duplicate);
-      const grandchild = t.adopt(await child.duplicate());
+      const grandchild = t.destroyLater(await child.duplicate());
       const writers = [child, grandchild].map((one, i) => t.write(one, { prefix: `${i}:`, perSecond: 300 }));
       await Promise.all(writers.map((writer) => writer.more(50)));
       const old = await t.cluster.master();
       await t.cluster.failover();
       const master = await t.cluster.masterAfter(old);
       await Promise.all(writers.map((writer) => writer.more(100)));
-      for (const writer of writers) t.assertFlawless(await t.finish(writer, master));
+      for (const writer of writers) t.assertLossless(await t.finish(writer, master));
     },
   },
   {

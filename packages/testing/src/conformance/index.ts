@@ -5,7 +5,7 @@ import { features } from './features.ts';
 import { leaders } from './leader.ts';
 import { planned } from './planned.ts';
 import { sentinels } from './sentinels.ts';
-import { Trial, type Scenario } from './trial.ts';
+import { ScenarioRun, type Scenario } from './scenario.ts';
 import type {
   ConformanceHarness,
   ConformanceOptions,
@@ -17,7 +17,7 @@ import type {
 export type {
   ConformanceCapabilities,
   ConformanceClient,
-  ConformanceFigures,
+  ConformanceStats,
   ConformanceHarness,
   ConformanceOptions,
   ConformanceResolver,
@@ -25,8 +25,9 @@ export type {
   ConformanceRunner,
   ConformanceSentinelSet,
 } from './types.ts';
+export type * from '../compat/conformance.ts';
 
-const families: Readonly<Record<string, readonly Scenario[]>> = {
+const groups: Readonly<Record<string, readonly Scenario[]>> = {
   'planned failovers': planned,
   crashes,
   sentinels,
@@ -37,7 +38,7 @@ const families: Readonly<Record<string, readonly Scenario[]>> = {
 };
 
 /** The resolver alone decides these. */
-const ofResolver: ReadonlySet<string> = new Set(['sentinels', 'a lost leader']);
+const resolverOnly: ReadonlySet<string> = new Set(['sentinels', 'a lost leader']);
 
 /** A scenario takes long on a busy machine, though it waits for conditions only. */
 const timeoutMs = 90_000;
@@ -65,17 +66,17 @@ export function adapterConformance<
   harness: ConformanceHarness<Resolver, SentinelSet>,
   options: ConformanceOptions = {},
 ): void {
-  for (const [family, scenarios] of Object.entries(families)) {
-    if (options.scenarios === 'client' && ofResolver.has(family)) continue;
-    const able = scenarios.filter(
+  for (const [group, scenarios] of Object.entries(groups)) {
+    if (options.scenarios === 'client' && resolverOnly.has(group)) continue;
+    const supported = scenarios.filter(
       ({ needs, brief }) =>
         (needs === undefined || options.capabilities?.[needs] !== false) &&
         (brief || options.scenarios !== 'brief'),
     );
-    if (able.length === 0) continue;
-    runner.describe(`${harness.name}: ${family}`, () => {
-      for (const scenario of able) {
-        runner.it(scenario.title, () => Trial.run(scenario, harness, options), timeoutMs);
+    if (supported.length === 0) continue;
+    runner.describe(`${harness.name}: ${group}`, () => {
+      for (const scenario of supported) {
+        runner.it(scenario.title, () => ScenarioRun.run(scenario, harness, options), timeoutMs);
       }
     });
   }

@@ -3,9 +3,9 @@ import type { Address } from '../wire/address.ts';
 import { eventually } from '../eventually.ts';
 import type { ClusterNode } from '../cluster/member.ts';
 import type { Observation, SentinelEvent } from '../cluster/observer.ts';
-import { underWay, type Scenario, type Trial } from './trial.ts';
+import { maxInFlight, type Scenario, type ScenarioRun } from './scenario.ts';
 
-const waiting = '+failover-state-wait-promotion';
+const waitPromotionChannel = '+failover-state-wait-promotion';
 
 /** The sentinel that leads a failover is lost in the middle of it. */
 export const leaders: readonly Scenario[] = [
@@ -15,7 +15,7 @@ export const leaders: readonly Scenario[] = [
       await using observer = await t.cluster.observe({ pollMs: 1000 });
       await loseLeader(t, async () => {
         await t.cluster.failover(t.cluster.name, { via: 0 });
-        await observer.waitFor((seen) => seen.kind === 'event' && seen.channel === waiting);
+        await observer.waitFor((seen) => seen.kind === 'event' && seen.channel === waitPromotionChannel);
         await t.cluster.stopSentinel(0);
       });
     },
@@ -29,7 +29,7 @@ export const leaders: readonly Scenario[] = [
       await loseLeader(t, async () => {
         await t.cluster.kill(await t.cluster.master());
         const isWaiting = (seen: Observation): seen is SentinelEvent =>
-          seen.kind === 'event' && seen.channel === waiting;
+          seen.kind === 'event' && seen.channel === waitPromotionChannel;
         const { sentinel } = await observer.waitFor(isWaiting);
         await t.cluster.stopSentinel(sentinel);
       });
@@ -46,7 +46,7 @@ export const leaders: readonly Scenario[] = [
 ];
 
 /** The sentinel may crash before it sends its answer. Then only its end shows that it had accepted. */
-async function crashLeader(t: Trial, when: string): Promise<void> {
+async function crashLeader(t: ScenarioRun, when: string): Promise<void> {
   const leader = t.sentinel(0);
   await leader.command('SENTINEL', 'SIMULATE-FAILURE', when);
   const crashed = async (): Promise<boolean> => {
@@ -57,7 +57,7 @@ async function crashLeader(t: Trial, when: string): Promise<void> {
 }
 
 /** Ends on the master that the sentinels agree on. */
-async function loseLeader(t: Trial, lose: () => Promise<void>): Promise<void> {
+async function loseLeader(t: ScenarioRun, lose: () => Promise<void>): Promise<void> {
   const { client, resolver } = await t.start();
   const writer = t.write(client);
   await writer.more(300);
@@ -74,10 +74,10 @@ async function loseLeader(t: Trial, lose: () => Promise<void>): Promise<void> {
   };
   const master = await eventually(agreed, { timeoutMs: 30_000, what: 'the resolver to follow the majority' });
   await writer.more(500);
-  const figures = await t.finish(writer, master);
-  const mayFail = t.capabilities.inFlight === 'rejected' ? 2 * underWay : 0;
-  assert.ok(figures.failed <= mayFail, `${figures.failed} writes failed: ${figures.errors.join('; ')}`);
-  assert.equal(figures.hung, 0);
+  const stats = await t.finish(writer, master);
+  const maxFailures = t.capabilities.inFlight === 'rejected' ? 2 * maxInFlight : 0;
+  assert.ok(stats.failed <= maxFailures, `${stats.failed} writes failed: ${stats.errors.join('; ')}`);
+  assert.equal(stats.hung, 0);
   assert.ok(isSame(resolver.topology.master, await t.cluster.master()), 'and stays there');
   assert.equal(client.isEnded(), false);
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
-import type { Scenario } from './trial.ts';
+import type { Scenario } from './scenario.ts';
 
 /** Failovers that somebody asked for: the old master is alive, and nothing needs to be lost. */
 export const planned: readonly Scenario[] = [
@@ -17,8 +17,8 @@ export const planned: readonly Scenario[] = [
       const master = await t.cluster.masterAfter(old);
       await writer.more(300);
       await counter.stop();
-      const figures = await t.finish(writer, master);
-      t.assertFlawless(figures);
+      const stats = await t.finish(writer, master);
+      t.assertLossless(stats);
       assert.equal(
         Number(await master.command('GET', 'counter')),
         counter.acked,
@@ -38,7 +38,7 @@ export const planned: readonly Scenario[] = [
           undo();
           // Some clients write it at once, others when the turn of the event loop ends.
           const early = client.command('SET', 'early', '1');
-          standStill(latestPromotionMs);
+          blockEventLoop(maxPromotionDelayMs);
           resolve(Promise.all([early, client.command('SET', 'late', '1')]));
         });
       });
@@ -65,13 +65,13 @@ export const planned: readonly Scenario[] = [
       const third = await t.failOver(second, 1);
       const late = t.write(client, { prefix: 'late:' });
       await late.more(200);
-      t.assertFlawless(await t.finish(late, third, 'what came after it'));
+      t.assertLossless(await t.finish(late, third, 'what came after it'));
       // The replicas had not yet found the second master, so the third master may lack its writes. And the first leader
       // may demote the third master. Each of these switches ends a connection on which a `WAIT` may be in flight.
       const { failed, hung, errors } = await t.finish(writer, third);
       assert.equal(hung, 0);
-      const story = `${failed} writes failed in ${switches} switches: ${errors.join('; ')}`;
-      assert.ok(failed <= t.mayFail * switches, story);
+      const message = `${failed} writes failed in ${switches} switches: ${errors.join('; ')}`;
+      assert.ok(failed <= t.maxFailures * switches, message);
     },
   },
   {
@@ -86,11 +86,11 @@ export const planned: readonly Scenario[] = [
       let master = await t.cluster.master();
       for (let round = 0; round < 4; round++) {
         master = await t.failOver(master, round % 3);
-        await t.replicated(master);
+        await t.waitForReplicas(master);
         await writer.more(1);
       }
       await writer.more(100);
-      t.assertFlawless(await t.finish(writer, master));
+      t.assertLossless(await t.finish(writer, master));
       // The resolver keeps a connection to an old master until that is demoted.
       await t.cluster.settled();
       const back = async (): Promise<boolean> => (await t.connections()).length <= before;
@@ -111,7 +111,7 @@ export const planned: readonly Scenario[] = [
       await t.cluster.failover('other');
       await t.cluster.masterAfter(other);
       await writer.more(200);
-      t.assertFlawless(await t.finish(writer, await t.cluster.master()));
+      t.assertLossless(await t.finish(writer, await t.cluster.master()));
       assert.deepEqual(seen, []);
       assert.equal(await client.command('CLIENT', 'ID'), id, 'it is the same connection');
     },
@@ -143,10 +143,10 @@ export const planned: readonly Scenario[] = [
 ];
 
 /** The longest time from the choice of a replica to its promotion: a sentinel acts at least ten times a second. */
-const latestPromotionMs = 150;
+const maxPromotionDelayMs = 150;
 
 /** Blocks this process, as garbage collection or the lack of a free core does. */
-function standStill(ms: number): void {
+function blockEventLoop(ms: number): void {
   const end = performance.now() + ms;
   while (performance.now() < end);
 }

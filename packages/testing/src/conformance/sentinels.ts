@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:net';
 import type { Address } from '../wire/address.ts';
 import { eventually, until } from '../eventually.ts';
-import { connectionsTo, type Scenario, type Trial } from './trial.ts';
+import { connectionsTo, type Scenario, type ScenarioRun } from './scenario.ts';
 
 /** Something happens to the sentinels. */
 export const sentinels: readonly Scenario[] = [
@@ -25,7 +25,7 @@ export const sentinels: readonly Scenario[] = [
       await t.cluster.failover();
       const master = await t.cluster.masterAfter(old);
       await writer.more(200);
-      t.assertFlawless(await t.finish(writer, master));
+      t.assertLossless(await t.finish(writer, master));
     },
   },
   {
@@ -44,7 +44,7 @@ export const sentinels: readonly Scenario[] = [
       const after = t.write(client, { prefix: 'after:' });
       await after.more(300);
       assert.notEqual(await client.command('CLIENT', 'ID'), id, 'it is another connection');
-      t.assertFlawless(await t.finish(after, master, 'after the connection was broken'));
+      t.assertLossless(await t.finish(after, master, 'after the connection was broken'));
     },
   },
   {
@@ -68,25 +68,25 @@ export const sentinels: readonly Scenario[] = [
         );
       await until(isBack, { what: 'the returned sentinel to be connected' });
       await writer.more(500);
-      t.assertFlawless(await t.finish(writer, master));
+      t.assertLossless(await t.finish(writer, master));
       assert.equal(switches, 0);
     },
   },
   {
     title: 'cold start with two dead sentinels first in the list',
     run: async (t) => {
-      const gone = await Promise.all([listenSilently(), listenSilently()]);
-      await Promise.all(gone.map(({ stop }) => stop()));
+      const dead = await Promise.all([startSilentServer(), startSilentServer()]);
+      await Promise.all(dead.map(({ stop }) => stop()));
       await startCold(
         t,
-        gone.map(({ address }) => address),
+        dead.map(({ address }) => address),
       );
     },
   },
   {
     title: 'cold start with a hung sentinel first in the list',
     run: async (t) => {
-      const hung = await listenSilently();
+      const hung = await startSilentServer();
       try {
         await startCold(t, [hung.address]);
       } finally {
@@ -111,7 +111,7 @@ export const sentinels: readonly Scenario[] = [
   },
 ];
 
-async function startCold(t: Trial, first: readonly Address[]): Promise<void> {
+async function startCold(t: ScenarioRun, first: readonly Address[]): Promise<void> {
   const client = await t.connect(t.resolver({ sentinels: [...first, ...t.cluster.sentinels] }));
   const startedAt = performance.now();
   assert.equal(await client.command('SET', 'key', 'value'), 'OK');
@@ -119,7 +119,7 @@ async function startCold(t: Trial, first: readonly Address[]): Promise<void> {
 }
 
 /** Accepts connections and says nothing. */
-async function listenSilently(): Promise<{ address: Address; stop: () => Promise<void> }> {
+async function startSilentServer(): Promise<{ address: Address; stop: () => Promise<void> }> {
   const server: Server = createServer((socket) => {
     socket.on('error', () => {}).unref();
     server.once('close', () => socket.destroy());

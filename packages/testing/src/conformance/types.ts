@@ -1,6 +1,6 @@
 import type { Address } from '../wire/address.ts';
 import type { ClusterOptions } from '../cluster/cluster-options.ts';
-import type { WriterFigures } from '../writer.ts';
+import type { WriterStats } from '../writer.ts';
 
 /** The part of a test runner that is used. vitest and Jest have it. */
 export interface ConformanceRunner {
@@ -83,7 +83,7 @@ export interface ConformanceCapabilities {
 }
 
 /** The figures of a scenario. No test depends on a duration. */
-export interface ConformanceFigures extends Partial<WriterFigures> {
+export interface ConformanceStats extends Partial<WriterStats> {
   readonly harness: string;
   readonly scenario: string;
   /** From the first command to its answer, in milliseconds. */
@@ -109,5 +109,5 @@ export interface ConformanceOptions {
    */
   readonly scenarios?: 'all' | 'client' | 'brief' | undefined;
   /** Called with the figures of each scenario that has some. */
-  readonly report?: ((figures: ConformanceFigures) => void) | undefined;
+  readonly report?: ((stats: ConformanceStats) => void) | undefined;
 }

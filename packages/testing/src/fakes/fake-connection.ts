@@ -1,14 +1,14 @@
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { type Answer, encodeAnswer, encodePush, type Protocol } from './answer.ts';
+import { type FakeReply, encodeReply, encodePush, type Protocol } from './reply.ts';
 import { reset } from '../wire/reset.ts';
 import { RespParser } from '../wire/resp.ts';
 
 /** Answers the commands of a connection to a fake server. */
 export interface FakeConnectionOwner {
   /** Returns the bytes of the answer. The next command of the connection waits for them. */
-  answer(connection: FakeConnection, args: readonly string[]): Promise<string>;
-  gone(connection: FakeConnection): void;
+  reply(connection: FakeConnection, args: readonly string[]): Promise<string>;
+  onClose(connection: FakeConnection): void;
 }
 
 /** One client of a fake server. Its commands are answered in order, as a real server does. */
@@ -30,7 +30,7 @@ export class FakeConnection {
     this.authenticated = authenticated;
     this.#socket = socket;
     socket.on('error', () => {});
-    socket.on('close', () => owner.gone(this));
+    socket.on('close', () => owner.onClose(this));
     socket.on('data', (bytes: Buffer) => {
       for (const { value } of this.#parse(bytes)) {
         if (Array.isArray(value)) this.#enqueue(value.map(String), owner);
@@ -43,11 +43,11 @@ export class FakeConnection {
     return this.channels.size + this.patterns.size;
   }
 
-  encode(answer: Answer): string {
-    return encodeAnswer(answer, this.protocol);
+  encode(reply: FakeReply): string {
+    return encodeReply(reply, this.protocol);
   }
 
-  encodePush(items: readonly Answer[]): string {
+  encodePush(items: readonly FakeReply[]): string {
     return encodePush(items, this.protocol);
   }
 
@@ -71,6 +71,6 @@ export class FakeConnection {
   }
 
   #enqueue(args: readonly string[], owner: FakeConnectionOwner): void {
-    this.#last = this.#last.then(async () => this.write(await owner.answer(this, args)));
+    this.#last = this.#last.then(async () => this.write(await owner.reply(this, args)));
   }
 }

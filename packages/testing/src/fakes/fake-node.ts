@@ -1,5 +1,5 @@
 import type { Address } from '../wire/address.ts';
-import { type Answer, Status } from './answer.ts';
+import { type FakeReply, Status } from './reply.ts';
 import { FakeServer, type FakeServerOptions } from './fake-server.ts';
 import { ReplyError } from '../wire/resp.ts';
 
@@ -59,7 +59,7 @@ export class FakeNode extends FakeServer {
     return { mode: 'standalone', role: this.role, ...zone };
   }
 
-  protected override execute(args: readonly string[]): Answer | undefined {
+  protected override execute(args: readonly string[]): FakeReply | undefined {
     const [command = '', key = '', value = ''] = args;
     switch (command.toUpperCase()) {
       case 'ROLE':
@@ -80,7 +80,7 @@ export class FakeNode extends FakeServer {
     }
   }
 
-  #role(): Answer {
+  #role(): FakeReply {
     if (this.role === 'replica') return ['slave', this.master.host, this.master.port, this.link, this.offset];
     const replicas = this.replicas.map(({ host, port }) => [host, String(port), String(this.offset)]);
     return ['master', this.offset, replicas];

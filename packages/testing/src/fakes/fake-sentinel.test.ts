@@ -41,30 +41,33 @@ describe('FakeSentinel', () => {
 
   test('answers for its master, as it is at the time', async () => {
     const sentinel = await fake({ configEpoch: 4, replicas: [replica] });
-    const asker = await client(sentinel);
-    expect(await asker.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
+    const connection = await client(sentinel);
+    expect(await connection.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
       '10.0.0.1',
       '6379',
     ]);
     sentinel.master = replica;
     sentinel.configEpoch = 5;
-    expect(await asker.command('sentinel', 'get-master-addr-by-name', 'mymaster')).toEqual([
+    expect(await connection.command('sentinel', 'get-master-addr-by-name', 'mymaster')).toEqual([
       '10.0.0.2',
       '6379',
     ]);
-    expect(field(await asker.command('SENTINEL', 'MASTER', 'mymaster'), 'config-epoch')).toBe('5');
-    expect(await asker.command('SENTINEL', 'MYID')).toBe(sentinel.id);
+    expect(field(await connection.command('SENTINEL', 'MASTER', 'mymaster'), 'config-epoch')).toBe('5');
+    expect(await connection.command('SENTINEL', 'MYID')).toBe(sentinel.id);
     expect(sentinel.received.map(({ text }) => text)).toContain('SENTINEL MASTER mymaster');
   });
 
   test('watches several masters', async () => {
     const sentinel = await fake({ name: 'one' });
     sentinel.monitor('two', { master: replica });
-    const asker = await client(sentinel);
-    expect(await asker.command('ROLE')).toEqual(['sentinel', ['one', 'two']]);
-    expect(await asker.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'two')).toEqual(['10.0.0.2', '6379']);
+    const connection = await client(sentinel);
+    expect(await connection.command('ROLE')).toEqual(['sentinel', ['one', 'two']]);
+    expect(await connection.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'two')).toEqual([
+      '10.0.0.2',
+      '6379',
+    ]);
     sentinel.forget('two');
-    expect(await asker.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'two')).toBeNull();
+    expect(await connection.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'two')).toBeNull();
     expect(() => sentinel.group('two')).toThrow('watches [one], not two');
   });
 
@@ -74,24 +77,26 @@ describe('FakeSentinel', () => {
       { host: '10.0.1.3', port: 26379 },
     ];
     const sentinel = await fake({ replicas: [{ ...replica, fields: { flags: 'slave,s_down' } }], others });
-    const asker = await client(sentinel);
-    const [row = null] = toList(await asker.command('SENTINEL', 'REPLICAS', 'mymaster'));
+    const connection = await client(sentinel);
+    const [row = null] = toList(await connection.command('SENTINEL', 'REPLICAS', 'mymaster'));
     expect([field(row, 'ip'), field(row, 'flags')]).toEqual(['10.0.0.2', 'slave,s_down']);
-    expect(await asker.command('SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^OK 3 usable Sentinels/);
+    expect(await connection.command('SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^OK 3 usable Sentinels/);
     sentinel.others = others.map((other) => ({ ...other, fields: { flags: 'sentinel,s_down' } }));
-    await expect(asker.command('SENTINEL', 'CKQUORUM', 'mymaster')).rejects.toThrow(/^NOQUORUM 1 usable/);
+    await expect(connection.command('SENTINEL', 'CKQUORUM', 'mymaster')).rejects.toThrow(
+      /^NOQUORUM 1 usable/,
+    );
   });
 
   test('publishes to those who listen, in RESP2', async () => {
     const sentinel = await fake();
-    const heard: string[] = [];
+    const messages: string[] = [];
     const listener = await client(sentinel, {
-      onMessage: (channel, payload) => heard.push(`${channel} ${payload}`),
+      onMessage: (channel, payload) => messages.push(`${channel} ${payload}`),
     });
     await listener.command('PSUBSCRIBE', '+s?itch-*');
     sentinel.publish('+sdown', 'master mymaster 10.0.0.1 6379');
     sentinel.switchMaster(replica);
-    await eventually(() => expect(heard).toEqual(['+switch-master mymaster 10.0.0.1 6379 10.0.0.2 6379']));
+    await eventually(() => expect(messages).toEqual(['+switch-master mymaster 10.0.0.1 6379 10.0.0.2 6379']));
     expect([sentinel.master, sentinel.configEpoch]).toEqual([replica, 1]);
     expect(await listener.command('PING')).toEqual(['pong', '']);
     await expect(listener.command('SENTINEL', 'MASTERS')).rejects.toThrow("Can't execute 'sentinel|masters'");
@@ -99,28 +104,28 @@ describe('FakeSentinel', () => {
 
   test('says of a replica what sentinels say', async () => {
     const sentinel = await fake();
-    const heard: string[] = [];
-    const listener = await client(sentinel, { onMessage: (_, payload) => heard.push(payload) });
+    const messages: string[] = [];
+    const listener = await client(sentinel, { onMessage: (_, payload) => messages.push(payload) });
     await listener.command('SUBSCRIBE', '+selected-slave');
     sentinel.publishReplica('+selected-slave', replica);
     await eventually(() =>
-      expect(heard).toEqual(['slave 10.0.0.2:6379 10.0.0.2 6379 @ mymaster 10.0.0.1 6379']),
+      expect(messages).toEqual(['slave 10.0.0.2:6379 10.0.0.2 6379 @ mymaster 10.0.0.1 6379']),
     );
   });
 
   test('pushes and answers on one connection in RESP3', async () => {
     const sentinel = await fake();
-    const talk = raw(
+    const session = raw(
       sentinel,
       ['HELLO', '3'],
       ['SUBSCRIBE', 'a', 'b'],
       ['SENTINEL', 'MASTER', 'mymaster'],
       ['PING'],
     );
-    await eventually(() => expect(talk.messages).toHaveLength(5));
+    await eventually(() => expect(session.messages).toHaveLength(5));
     expect(sentinel.publish('a', 'text')).toBe(1);
-    await eventually(() => expect(talk.messages).toHaveLength(6));
-    const [hello, first, second, row, pong, message] = talk.messages;
+    await eventually(() => expect(session.messages).toHaveLength(6));
+    const [hello, first, second, row, pong, message] = session.messages;
     expect(hello?.value).toEqual(
       new Map<string, unknown>(
         Object.entries({
@@ -140,37 +145,37 @@ describe('FakeSentinel', () => {
     expect(row?.value).toBeInstanceOf(Map);
     expect(pong?.value).toBe('PONG');
     expect(message).toEqual({ push: true, value: ['message', 'a', 'text'] });
-    talk.close();
+    session.close();
   });
 
   test('an old one does not know HELLO', async () => {
     const sentinel = await fake({ protocol: 2 });
-    const asker = await client(sentinel);
-    await expect(asker.command('HELLO', '3')).rejects.toThrow(
+    const connection = await client(sentinel);
+    await expect(connection.command('HELLO', '3')).rejects.toThrow(
       "ERR unknown command 'HELLO', with args beginning with: '3' ",
     );
   });
 
   test('wants a password', async () => {
     const sentinel = await fake({ username: 'app', password: 'secret' });
-    const asker = await client(sentinel);
-    await expect(asker.command('PING')).rejects.toThrow('NOAUTH');
-    await expect(asker.command('HELLO', '3')).rejects.toThrow('NOAUTH HELLO must be called');
-    await expect(asker.command('AUTH', 'app', 'wrong')).rejects.toThrow('WRONGPASS');
-    await expect(asker.command('AUTH', 'secret')).rejects.toThrow('WRONGPASS');
-    await asker.command('HELLO', '3', 'AUTH', 'app', 'secret', 'SETNAME', 'me');
-    expect(await asker.command('PING')).toBe('PONG');
+    const connection = await client(sentinel);
+    await expect(connection.command('PING')).rejects.toThrow('NOAUTH');
+    await expect(connection.command('HELLO', '3')).rejects.toThrow('NOAUTH HELLO must be called');
+    await expect(connection.command('AUTH', 'app', 'wrong')).rejects.toThrow('WRONGPASS');
+    await expect(connection.command('AUTH', 'secret')).rejects.toThrow('WRONGPASS');
+    await connection.command('HELLO', '3', 'AUTH', 'app', 'secret', 'SETNAME', 'me');
+    expect(await connection.command('PING')).toBe('PONG');
     const other = await client(sentinel, { username: 'app', password: 'secret' });
     expect(await other.command('PING')).toBe('PONG');
   });
 
   test('hangs at one command and what follows it, until it resumes', async () => {
     const sentinel = await fake();
-    const asker = await client(sentinel);
+    const connection = await client(sentinel);
     sentinel.hang('sentinel master');
     const settled: string[] = [];
-    const slow = asker.command('SENTINEL', 'MASTER', 'mymaster').finally(() => settled.push('MASTER'));
-    const ping = asker.command('PING').finally(() => settled.push('PING'));
+    const slow = connection.command('SENTINEL', 'MASTER', 'mymaster').finally(() => settled.push('MASTER'));
+    const ping = connection.command('PING').finally(() => settled.push('PING'));
     const other = await client(sentinel);
     expect(await other.command('SENTINEL', 'MYID')).toBe(sentinel.id);
     expect(settled).toEqual([]);
@@ -181,25 +186,25 @@ describe('FakeSentinel', () => {
 
   test('answers with the bytes it is given, or late', async () => {
     const sentinel = await fake();
-    const asker = await client(sentinel);
+    const connection = await client(sentinel);
     sentinel.reply('sentinel', '-IDONTKNOW at all\r\n');
     sentinel.delay('ping', 5);
-    await expect(asker.command('SENTINEL', 'MASTERS')).rejects.toThrow('IDONTKNOW at all');
+    await expect(connection.command('SENTINEL', 'MASTERS')).rejects.toThrow('IDONTKNOW at all');
     sentinel.reply('sentinel', (args) => `+${args.length}\r\n`);
-    expect(await asker.command('SENTINEL', 'MASTERS')).toBe('2');
+    expect(await connection.command('SENTINEL', 'MASTERS')).toBe('2');
     sentinel.reply('sentinel', undefined);
-    expect(await asker.command('SENTINEL', 'MYID')).toBe(sentinel.id);
-    expect(await asker.command('PING')).toBe('PONG');
+    expect(await connection.command('SENTINEL', 'MYID')).toBe(sentinel.id);
+    expect(await connection.command('PING')).toBe('PONG');
   });
 
   test('drops, refuses and accepts', async () => {
     const sentinel = await fake();
-    const asker = await client(sentinel);
+    const connection = await client(sentinel);
     expect(sentinel.connections).toBe(1);
     await sentinel.refuse();
-    expect(await asker.command('PING')).toBe('PONG');
+    expect(await connection.command('PING')).toBe('PONG');
     sentinel.dropConnections();
-    await eventually(() => expect([asker.open, sentinel.connections]).toEqual([false, 0]));
+    await eventually(() => expect([connection.open, sentinel.connections]).toEqual([false, 0]));
     await expect(client(sentinel)).rejects.toThrow('ECONNREFUSED');
     await sentinel.accept();
     expect(await (await client(sentinel)).command('PING')).toBe('PONG');
@@ -209,12 +214,12 @@ describe('FakeSentinel', () => {
   test('speaks TLS', async () => {
     const tls = selfSignedCertificate();
     const sentinel = await fake({ tls });
-    const asker = await client(sentinel, { ca: tls.ca });
-    expect(await asker.command('PING')).toBe('PONG');
+    const connection = await client(sentinel, { ca: tls.ca });
+    expect(await connection.command('PING')).toBe('PONG');
     const plain = connect(sentinel.port, sentinel.host).on('error', () => {});
     await eventually(() => expect(sentinel.accepted).toBe(2));
     await sentinel.close();
-    await eventually(() => expect(asker.open).toBe(false));
+    await eventually(() => expect(connection.open).toBe(false));
     plain.destroy();
   });
 });
@@ -282,7 +287,7 @@ describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => 
     const faked = raw(fake, ...commands);
     await eventually(() => expect([real.text, faked.text]).toEqual([end, end]));
     // Each server tells HELLO about itself.
-    const answers = ({ bytes }: Talk): string => bytes.replace(/(?<=\r\n)[*%][^]*?(?=-NOPROTO)/, '');
+    const answers = ({ bytes }: RawSession): string => bytes.replace(/(?<=\r\n)[*%][^]*?(?=-NOPROTO)/, '');
     expect(answers(faked)).toBe(answers(real));
     real.close();
     faked.close();
@@ -304,7 +309,7 @@ describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => 
 
 const end = '$7\r\nthe end\r\n';
 
-interface Talk {
+interface RawSession {
   readonly bytes: string;
   /** The last of it. */
   readonly text: string;
@@ -312,7 +317,7 @@ interface Talk {
   close(): void;
 }
 
-function raw({ host, port }: Address, ...commands: readonly (readonly string[])[]): Talk {
+function raw({ host, port }: Address, ...commands: readonly (readonly string[])[]): RawSession {
   const socket = connect(port, host).on('error', () => {});
   const parser = new RespParser();
   const messages: RespMessage[] = [];
@@ -335,7 +340,7 @@ function raw({ host, port }: Address, ...commands: readonly (readonly string[])[
 }
 
 /** The replies with the values of each field left out, and lists in the order of their ports. */
-function shapes({ messages }: Talk): unknown[] {
+function shapes({ messages }: RawSession): unknown[] {
   return messages.slice(1).map(({ value }) => shape(value));
 }
 

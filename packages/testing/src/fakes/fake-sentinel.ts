@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { type Address, formatAddress } from '../wire/address.ts';
-import { type Answer, nullArray, Status } from './answer.ts';
+import { type FakeReply, nullArray, Status } from './reply.ts';
 import type { FakeConnection } from './fake-connection.ts';
 import { FakeServer, type FakeServerOptions } from './fake-server.ts';
 import { ReplyError } from '../wire/resp.ts';
@@ -183,7 +183,7 @@ export class FakeSentinel extends FakeServer {
     return { mode: 'sentinel' };
   }
 
-  protected override execute(args: readonly string[], _connection: FakeConnection): Answer | undefined {
+  protected override execute(args: readonly string[], _connection: FakeConnection): FakeReply | undefined {
     switch ((args[0] ?? '').toUpperCase()) {
       case 'SENTINEL':
         return this.#sentinel((args[1] ?? '').toUpperCase(), args[2]);
@@ -196,15 +196,15 @@ export class FakeSentinel extends FakeServer {
     }
   }
 
-  #sentinel(subcommand: string, name: string | undefined): Answer {
+  #sentinel(subcommand: string, name: string | undefined): FakeReply {
     if (subcommand === 'MYID') return this.id;
     if (subcommand === 'MASTERS' || subcommand === 'PRIMARIES') {
       return [...this.#groups.values()].map((group) => masterRow(group));
     }
-    const answer = ofGroup[subcommand];
-    if (!answer) return new ReplyError(`ERR unknown subcommand '${subcommand}'. Try SENTINEL HELP.`);
+    const handler = groupSubcommands[subcommand];
+    if (!handler) return new ReplyError(`ERR unknown subcommand '${subcommand}'. Try SENTINEL HELP.`);
     const group = this.#groups.get(name ?? '');
-    if (group) return answer(group);
+    if (group) return handler(group);
     return subcommand.startsWith('GET-') ? nullArray : new ReplyError('ERR No such master with that name');
   }
 
@@ -239,10 +239,10 @@ export async function startFakeSentinel(options: FakeSentinelOptions = {}): Prom
   return await new FakeSentinel(options).listen();
 }
 
-const masterAddress = ({ master }: FakeGroup): Answer => [master.host, String(master.port)];
-const replicas = (group: FakeGroup): Answer => group.replicas.map((replica) => replicaRow(replica, group));
+const masterAddress = ({ master }: FakeGroup): FakeReply => [master.host, String(master.port)];
+const replicas = (group: FakeGroup): FakeReply => group.replicas.map((replica) => replicaRow(replica, group));
 
-const ofGroup: Readonly<Record<string, (group: FakeGroup) => Answer>> = {
+const groupSubcommands: Readonly<Record<string, (group: FakeGroup) => FakeReply>> = {
   'GET-MASTER-ADDR-BY-NAME': masterAddress,
   'GET-PRIMARY-ADDR-BY-NAME': masterAddress,
   MASTER: masterRow,
@@ -254,12 +254,12 @@ const ofGroup: Readonly<Record<string, (group: FakeGroup) => Answer>> = {
   FAILOVER: () => new Status('OK'),
 };
 
-function masterRow(group: FakeGroup): Answer {
+function masterRow(group: FakeGroup): FakeReply {
   const { name, master, configEpoch, quorum, replicas: all, others, fields } = group;
   return row(name, master, {
     runid: runId(master),
     flags: 'master',
-    ...probes,
+    ...pingFields,
     'info-refresh': 1000,
     'role-reported': 'master',
     'role-reported-time': 1000,
@@ -273,11 +273,11 @@ function masterRow(group: FakeGroup): Answer {
   });
 }
 
-function replicaRow(replica: FakeReplica, { master }: FakeGroup): Answer {
+function replicaRow(replica: FakeReplica, { master }: FakeGroup): FakeReply {
   return row(`${replica.host}:${replica.port}`, replica, {
     runid: runId(replica),
     flags: 'slave',
-    ...probes,
+    ...pingFields,
     'info-refresh': 1000,
     'role-reported': 'slave',
     'role-reported-time': 1000,
@@ -292,12 +292,12 @@ function replicaRow(replica: FakeReplica, { master }: FakeGroup): Answer {
   });
 }
 
-function otherRow(other: FakeOther): Answer {
+function otherRow(other: FakeOther): FakeReply {
   const id = other.id ?? runId(other);
   return row(id, other, {
     runid: id,
     flags: 'sentinel',
-    ...probes,
+    ...pingFields,
     'last-hello-message': 1000,
     'voted-leader': '?',
     'voted-leader-epoch': 0,
@@ -305,7 +305,7 @@ function otherRow(other: FakeOther): Answer {
   });
 }
 
-const probes: InstanceFields = {
+const pingFields: InstanceFields = {
   'link-pending-commands': 0,
   'link-refcount': 1,
   'last-ping-sent': 0,
@@ -314,12 +314,12 @@ const probes: InstanceFields = {
   'down-after-milliseconds': 1000,
 };
 
-function row(name: string, { host, port }: Address, fields: InstanceFields): Answer {
+function row(name: string, { host, port }: Address, fields: InstanceFields): FakeReply {
   const entries = Object.entries({ name, ip: host, port, ...fields });
   return new Map(entries.map(([field, value]) => [field, String(value)]));
 }
 
-function checkQuorum({ others, quorum }: FakeGroup): Answer {
+function checkQuorum({ others, quorum }: FakeGroup): FakeReply {
   const usable = others.filter(({ fields }) => !/s_down/.test(String(fields?.['flags'] ?? ''))).length + 1;
   const majority = Math.floor((others.length + 1) / 2) + 1;
   if (usable < Math.max(quorum, majority)) {

@@ -1,6 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { type Answer, encodeAnswer, type Protocol, Status } from './answer.ts';
+import { type FakeReply, encodeReply, type Protocol, Status } from './reply.ts';
 import { FakeConnection } from './fake-connection.ts';
 import { ReplyError } from '../wire/resp.ts';
 
@@ -167,7 +167,7 @@ export abstract class FakeServer implements AsyncDisposable {
   }
 
   /** Answers the commands that only this kind of server knows. */
-  protected abstract execute(args: readonly string[], connection: FakeConnection): Answer | undefined;
+  protected abstract execute(args: readonly string[], connection: FakeConnection): FakeReply | undefined;
 
   /** `sentinel`, `standalone`, … for `HELLO`. */
   protected abstract get hello(): Readonly<Record<string, string>>;
@@ -187,13 +187,13 @@ export abstract class FakeServer implements AsyncDisposable {
     const { tls } = this.#options;
     const stream = tls ? new TLSSocket(socket, { ...tls, isServer: true }) : socket;
     const connection = new FakeConnection(this.#accepted, stream, this.#options.password === undefined, {
-      answer: (from, args) => this.#answer(from, args),
-      gone: (from) => this.#connections.delete(from),
+      reply: (from, args) => this.#handle(from, args),
+      onClose: (from) => this.#connections.delete(from),
     });
     this.#connections.add(connection);
   }
 
-  async #answer(connection: FakeConnection, args: readonly string[]): Promise<string> {
+  async #handle(connection: FakeConnection, args: readonly string[]): Promise<string> {
     this.#received.push({ connection: connection.id, args, text: args.join(' ') });
     const rules = this.#rulesFor(args);
     for (const { hanging } of rules) await hanging;
@@ -201,19 +201,19 @@ export abstract class FakeServer implements AsyncDisposable {
     if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs));
     const raw = rules.find((rule) => rule.raw !== undefined)?.raw;
     if (raw !== undefined) return typeof raw === 'string' ? raw : raw(args);
-    return this.#bytes(connection, args);
+    return this.#encodeResult(connection, args);
   }
 
-  #bytes(connection: FakeConnection, args: readonly string[]): string {
+  #encodeResult(connection: FakeConnection, args: readonly string[]): string {
     const command = (args[0] ?? '').toUpperCase();
     if (/^P?(UN)?SUBSCRIBE$/.test(command) && connection.authenticated)
       return subscribe(connection, command, args);
     // HELLO is answered in the protocol that it asks for.
-    const answer = this.#run(connection, command, args);
-    return encodeAnswer(answer, connection.protocol);
+    const reply = this.#run(connection, command, args);
+    return encodeReply(reply, connection.protocol);
   }
 
-  #run(connection: FakeConnection, command: string, args: readonly string[]): Answer {
+  #run(connection: FakeConnection, command: string, args: readonly string[]): FakeReply {
     if (command === 'HELLO' && this.#options.protocol !== 2) return this.#hello(connection, args);
     if (command === 'AUTH') return this.#auth(connection, args.slice(1));
     if (!connection.authenticated) return new ReplyError('NOAUTH Authentication required.');
@@ -223,13 +223,13 @@ export abstract class FakeServer implements AsyncDisposable {
     return this.execute(args, connection) ?? unknownCommand(args);
   }
 
-  #hello(connection: FakeConnection, args: readonly string[]): Answer {
+  #hello(connection: FakeConnection, args: readonly string[]): FakeReply {
     const version = Number(args[1] ?? connection.protocol);
     if (version !== 2 && version !== 3) return new ReplyError('NOPROTO unsupported protocol version');
-    const auth = args.findIndex((word) => word.toUpperCase() === 'AUTH');
+    const auth = args.findIndex((arg) => arg.toUpperCase() === 'AUTH');
     if (auth > 0) {
-      const refused = this.#auth(connection, args.slice(auth + 1, auth + 3));
-      if (refused instanceof ReplyError) return refused;
+      const result = this.#auth(connection, args.slice(auth + 1, auth + 3));
+      if (result instanceof ReplyError) return result;
     }
     if (!connection.authenticated) return new ReplyError(helloNeedsAuth);
     connection.protocol = version;
@@ -240,15 +240,15 @@ export abstract class FakeServer implements AsyncDisposable {
       id: connection.id,
       ...this.hello,
     });
-    return new Map<string, Answer>([...fields, ['modules', []]]);
+    return new Map<string, FakeReply>([...fields, ['modules', []]]);
   }
 
-  #auth(connection: FakeConnection, credentials: readonly string[]): Answer {
+  #auth(connection: FakeConnection, credentials: readonly string[]): FakeReply {
     const { username = 'default', password } = this.#options;
     if (password === undefined && credentials.length === 1) return new ReplyError(authWithoutPassword);
     const [user, secret] = credentials.length === 1 ? ['default', credentials[0]] : credentials;
-    const right = user === username && (password === undefined || secret === password);
-    if (!right) return new ReplyError('WRONGPASS invalid username-password pair or user is disabled.');
+    const isValid = user === username && (password === undefined || secret === password);
+    if (!isValid) return new ReplyError('WRONGPASS invalid username-password pair or user is disabled.');
     connection.authenticated = true;
     return new Status('OK');
   }
@@ -261,8 +261,8 @@ export abstract class FakeServer implements AsyncDisposable {
   }
 
   #rulesFor(args: readonly string[]): Rule[] {
-    const words = args.slice(0, 2).map((word) => word.toUpperCase());
-    const keys = [words.join(' '), words[0] ?? '', '*'];
+    const names = args.slice(0, 2).map((arg) => arg.toUpperCase());
+    const keys = [names.join(' '), names[0] ?? '', '*'];
     return keys.flatMap((key) => this.#rules.get(key) ?? []);
   }
 }
@@ -272,12 +272,12 @@ const helloNeedsAuth =
 const authWithoutPassword =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?';
 
-function ping(connection: FakeConnection, text: string | undefined): Answer {
+function ping(connection: FakeConnection, text: string | undefined): FakeReply {
   if (connection.protocol === 2 && connection.subscriptions > 0) return ['pong', text ?? ''];
   return text ?? new Status('PONG');
 }
 
-function client(connection: FakeConnection, args: readonly string[]): Answer {
+function client(connection: FakeConnection, args: readonly string[]): FakeReply {
   switch ((args[1] ?? '').toUpperCase()) {
     case 'ID':
       return connection.id;
@@ -293,14 +293,14 @@ function client(connection: FakeConnection, args: readonly string[]): Answer {
 
 function subscribe(connection: FakeConnection, command: string, args: readonly string[]): string {
   const set = command.startsWith('P') ? connection.patterns : connection.channels;
-  const leaving = command.includes('UN');
+  const isUnsubscribe = command.includes('UN');
   const named = args.slice(1);
-  const topics = leaving && named.length === 0 ? [...set] : named;
-  const confirm = (topic: Answer): string =>
+  const topics = isUnsubscribe && named.length === 0 ? [...set] : named;
+  const confirm = (topic: FakeReply): string =>
     connection.encodePush([command.toLowerCase(), topic, connection.subscriptions]);
   if (topics.length === 0) return confirm(null);
   const confirmations = topics.map((topic) => {
-    if (leaving) set.delete(topic);
+    if (isUnsubscribe) set.delete(topic);
     else set.add(topic);
     return confirm(topic);
   });

@@ -14,7 +14,7 @@ test('kills what it has started and removes the folder', async () => {
   // The shell is given names that it must not read for itself.
   const folder = mkdtempSync(join(tmpdir(), `launcher $HOME 'quoted' "twice" `));
   const launcher = new Launcher();
-  launcher.own(folder);
+  launcher.removeOnExit(folder);
   const logFile = join(folder, 'log');
   const start = (command: string, ...args: string[]): Promise<Launched> =>
     launcher.start({ command, args, cwd: folder, logFile });

@@ -44,7 +44,7 @@ export interface Launched {
   readonly ended: Promise<void>;
 }
 
-interface Answers {
+interface Callbacks {
   readonly started: (pid: number) => void;
   readonly ended: () => void;
 }
@@ -56,10 +56,10 @@ interface Answers {
  */
 export class Launcher {
   readonly #shell: ChildProcess;
-  readonly #answers = new Map<number, Answers>();
+  readonly #callbacks = new Map<number, Callbacks>();
   readonly #closed: Promise<void>;
   #started = 0;
-  #awaited = 0;
+  #waiters = 0;
 
   constructor() {
     // The shell is detached: a Ctrl-C in the terminal must not end it before it has cleaned up.
@@ -68,17 +68,17 @@ export class Launcher {
       this.#shell.once('error', () => resolve());
       this.#shell.once('close', () => resolve());
     });
-    void this.#closed.then(() => this.#lose());
+    void this.#closed.then(() => this.#onShellExit());
     this.#shell.stdin?.on('error', () => {});
     if (this.#shell.stdout) {
-      createInterface(this.#shell.stdout).on('line', (line) => this.#hear(line));
+      createInterface(this.#shell.stdout).on('line', (line) => this.#onLine(line));
     }
     this.#keepAlive(false);
   }
 
   /** Removes a folder when this process is dead. */
-  own(folder: string): void {
-    this.#tell(`folders="$folders "${quote(quote(folder))}`);
+  removeOnExit(folder: string): void {
+    this.#send(`folders="$folders "${quote(quote(folder))}`);
   }
 
   async start({ command, args, cwd, logFile }: Program): Promise<Launched> {
@@ -87,49 +87,49 @@ export class Launcher {
     const ended = new Promise<void>((resolve) => (end = resolve));
     const started = new Promise<number>((resolve, reject) => {
       const fail = (): void => reject(new Error(`${command} could not be started in ${cwd}.`));
-      this.#answers.set(number, { started: resolve, ended: () => (fail(), end()) });
+      this.#callbacks.set(number, { started: resolve, ended: () => (fail(), end()) });
     });
-    this.#tell(['launch', number, ...[cwd, logFile, command, ...args].map(quote)].join(' '));
-    return { pid: await this.awaited(started), ended };
+    this.#send(['launch', number, ...[cwd, logFile, command, ...args].map(quote)].join(' '));
+    return { pid: await this.waitFor(started), ended };
   }
 
   /** Waits for an answer of the shell. Only such a wait keeps this process alive, and not the shell itself. */
-  async awaited<T>(answer: Promise<T>): Promise<T> {
-    this.#keepAlive(++this.#awaited > 0);
+  async waitFor<T>(promise: Promise<T>): Promise<T> {
+    this.#keepAlive(++this.#waiters > 0);
     try {
-      return await answer;
+      return await promise;
     } finally {
-      this.#keepAlive(--this.#awaited > 0);
+      this.#keepAlive(--this.#waiters > 0);
     }
   }
 
   /** Ends the shell, which kills and removes what is left. */
   async close(): Promise<void> {
     this.#shell.stdin?.end();
-    await this.awaited(this.#closed);
+    await this.waitFor(this.#closed);
   }
 
-  #tell(line: string): void {
+  #send(line: string): void {
     this.#shell.stdin?.write(`${line}\n`);
   }
 
-  #hear(line: string): void {
+  #onLine(line: string): void {
     const [number, pid] = line.split(' ').map(Number);
-    const answers = this.#answers.get(number ?? 0);
-    if (pid !== undefined) return answers?.started(pid);
-    this.#answers.delete(number ?? 0);
-    answers?.ended();
+    const callbacks = this.#callbacks.get(number ?? 0);
+    if (pid !== undefined) return callbacks?.started(pid);
+    this.#callbacks.delete(number ?? 0);
+    callbacks?.ended();
   }
 
-  #lose(): void {
-    for (const { ended } of this.#answers.values()) ended();
-    this.#answers.clear();
+  #onShellExit(): void {
+    for (const { ended } of this.#callbacks.values()) ended();
+    this.#callbacks.clear();
   }
 
-  #keepAlive(is: boolean): void {
+  #keepAlive(enabled: boolean): void {
     const { stdin, stdout } = this.#shell;
     for (const one of [this.#shell, stdin, stdout] as unknown as (NodeJS.Timeout | null)[]) {
-      if (is) one?.ref();
+      if (enabled) one?.ref();
       else one?.unref();
     }
   }

@@ -16,17 +16,17 @@ const tries = 200;
  */
 export class Reservations {
   readonly #folder: string = join(tmpdir(), `switchmaster-reserved-${userInfo().uid}`);
-  readonly #held = new Set<string>();
+  readonly #reserved = new Set<string>();
 
   /** Reserves a port on which nobody listens at any of `hosts`. */
   async port(...hosts: readonly string[]): Promise<number> {
     for (let i = 0; i < tries; i++) {
       const port = random(firstPort, lastPort);
       const name = `port-${port}`;
-      if (!this.#hold(name)) continue;
+      if (!this.#reserve(name)) continue;
       const free = await Promise.all(hosts.map((host) => isFree(host, port)));
       if (free.every(Boolean)) return port;
-      this.#drop(name);
+      this.#unreserve(name);
     }
     throw new Error(`No free port was found between ${firstPort} and ${lastPort} in ${tries} tries.`);
   }
@@ -35,30 +35,31 @@ export class Reservations {
   network(): string {
     for (let i = 0; i < tries; i++) {
       const name = `127.${random(1, 254)}.${random(0, 254)}.`;
-      if (this.#hold(name)) return name;
+      if (this.#reserve(name)) return name;
     }
     throw new Error(`No free loopback network was found in ${tries} tries.`);
   }
 
   /** Releases everything. */
   release(): void {
-    for (const name of this.#held) this.#drop(name);
+    for (const name of this.#reserved) this.#unreserve(name);
     try {
-      for (const name of readdirSync(this.#folder)) if (isStale(join(this.#folder, name))) this.#drop(name);
+      for (const name of readdirSync(this.#folder))
+        if (isStale(join(this.#folder, name))) this.#unreserve(name);
       rmdirSync(this.#folder);
     } catch {
       // Another cluster holds a port or an address there.
     }
   }
 
-  #hold(name: string): boolean {
+  #reserve(name: string): boolean {
     mkdirSync(this.#folder, { recursive: true });
     const path = join(this.#folder, name);
     if (!existsSync(path) || isStale(path)) {
       rmSync(path, { force: true });
       try {
         writeFileSync(path, String(process.pid), { flag: 'wx' });
-        this.#held.add(name);
+        this.#reserved.add(name);
         return true;
       } catch (error) {
         // Another process has just made the same reservation, or has removed the empty folder.
@@ -68,9 +69,9 @@ export class Reservations {
     return false;
   }
 
-  #drop(name: string): void {
+  #unreserve(name: string): void {
     rmSync(join(this.#folder, name), { force: true });
-    this.#held.delete(name);
+    this.#reserved.delete(name);
   }
 }
 

@@ -43,7 +43,7 @@ export class RedisProcess {
     const launched = this.#launched;
     if (!launched) return;
     signal(launched.pid, 'SIGKILL');
-    await launcher().awaited(launched.ended);
+    await launcher().waitFor(launched.ended);
   }
 
   /** `SIGSTOP`. Resolves when the process stands still. */
@@ -52,7 +52,7 @@ export class RedisProcess {
     if (pid === undefined) throw new Error(`${this.#options.title} is not running, so it cannot be frozen.`);
     signal(pid, 'SIGSTOP');
     this.#state = 'frozen';
-    if (process.platform === 'linux') await until(() => standsStill(pid), { intervalMs: 1, what: 'SIGSTOP' });
+    if (process.platform === 'linux') await until(() => isStopped(pid), { intervalMs: 1, what: 'SIGSTOP' });
   }
 
   /** `SIGCONT`. */
@@ -99,7 +99,7 @@ function signal(pid: number, name: NodeJS.Signals): void {
   }
 }
 
-function standsStill(pid: number): boolean {
+function isStopped(pid: number): boolean {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   // The name in parentheses may have spaces, so the state follows the last parenthesis.
   return stat.charAt(stat.lastIndexOf(')') + 2) === 'T';

@@ -34,7 +34,7 @@ interface Pending {
 }
 
 /** Longer than a standstill of a busy machine. */
-const patienceMs = 10_000;
+const defaultTimeoutMs = 10_000;
 
 const messageKinds = new Set(['message', 'pmessage']);
 
@@ -81,12 +81,12 @@ export class RedisClient implements Disposable {
   command(...args: readonly (string | number)[]): Promise<Reply> {
     return new Promise((resolve, reject) => {
       if (this.#failure) return reject(this.#failure);
-      const { timeoutMs = patienceMs } = this.#options;
-      const overdue = (): void =>
+      const { timeoutMs = defaultTimeoutMs } = this.#options;
+      const onTimeout = (): void =>
         this.#fail(
           new Error(`${formatAddress(this.#options)} gave no reply to ${args[0]} within ${timeoutMs} ms`),
         );
-      const timer = timeoutMs > 0 ? setTimeout(overdue, timeoutMs) : undefined;
+      const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : undefined;
       this.#pending.push({ resolve, reject, timer });
       this.#socket.write(encodeCommand(args));
     });
@@ -155,7 +155,7 @@ export async function connectRedis(options: RedisClientOptions): Promise<RedisCl
 }
 
 function dial(options: RedisClientOptions): Promise<Socket> {
-  const { host, port, ca, cert, key, anyCertificate = false, timeoutMs = patienceMs } = options;
+  const { host, port, ca, cert, key, anyCertificate = false, timeoutMs = defaultTimeoutMs } = options;
   // The certificate is only checked against the authority, since all nodes have the same name and different ports.
   const socket = ca
     ? connectTls({
@@ -170,9 +170,9 @@ function dial(options: RedisClientOptions): Promise<Socket> {
       socket.destroy();
       reject(error);
     };
-    const overdue = (): void =>
+    const onTimeout = (): void =>
       fail(new Error(`${formatAddress(options)} did not accept within ${timeoutMs} ms`));
-    const timer = timeoutMs > 0 ? setTimeout(overdue, timeoutMs) : undefined;
+    const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : undefined;
     socket.once('error', fail);
     socket.once(ca ? 'secureConnect' : 'connect', () => {
       clearTimeout(timer);

@@ -96,7 +96,7 @@ describe('TcpProxy', () => {
     const client = await dial(proxy);
     client.socket.write('a');
     await eventually(() => expect(client.text).toBe('a'));
-    proxy.strand();
+    proxy.blackholeExisting();
     client.socket.write('b');
     const late = await dial(proxy);
     late.socket.write('late');

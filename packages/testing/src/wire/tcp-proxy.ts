@@ -56,7 +56,7 @@ export class TcpProxy implements AsyncDisposable {
   /** Delivers bytes in drips, or not if it is undefined. */
   throttle: Throttle | undefined;
 
-  readonly #links = new Set<Link>();
+  readonly #connections = new Set<ProxiedConnection>();
   readonly #server: Server;
   readonly #modeOf: ((source: string) => ProxyMode) | undefined;
   #mode: ProxyMode;
@@ -89,7 +89,7 @@ export class TcpProxy implements AsyncDisposable {
 
   /** How many connections are open. */
   get connections(): number {
-    return this.#links.size;
+    return this.#connections.size;
   }
 
   /** Listens at an address. {@link startProxy} does it. */
@@ -114,7 +114,7 @@ export class TcpProxy implements AsyncDisposable {
 
   /** Disconnects everybody once, with a reset. New connections are welcome. */
   cut(): void {
-    for (const link of this.#links) link.destroy();
+    for (const connection of this.#connections) connection.destroy();
   }
 
   /**
@@ -123,13 +123,18 @@ export class TcpProxy implements AsyncDisposable {
    *
    * @param which By the address that a connection comes from. Default: all.
    */
-  strand(which: (source: string) => boolean = () => true): void {
-    for (const link of this.#links) if (which(link.source)) link.strand();
+  blackholeExisting(which: (source: string) => boolean = () => true): void {
+    for (const connection of this.#connections) if (which(connection.source)) connection.blackholeExisting();
+  }
+
+  /** @deprecated Use {@link blackholeExisting}. */
+  strand(which?: (source: string) => boolean): void {
+    this.blackholeExisting(which);
   }
 
   /** Applies the mode to each connection, since the mode may depend on the connection's source. */
   async refresh(): Promise<void> {
-    for (const link of this.#links) link.apply(this.modeOf(link.source));
+    for (const connection of this.#connections) connection.apply(this.modeOf(connection.source));
     if (this.#mode === 'refuse') await this.#stopListening();
     else if (!this.#server.listening) await this.listen(this.#listening);
   }
@@ -151,9 +156,9 @@ export class TcpProxy implements AsyncDisposable {
   }
 
   #accept(socket: Socket): void {
-    const link = new Link(socket, this, () => this.#links.delete(link));
-    this.#links.add(link);
-    link.apply(this.modeOf(link.source));
+    const connection = new ProxiedConnection(socket, this, () => this.#connections.delete(connection));
+    this.#connections.add(connection);
+    connection.apply(this.modeOf(connection.source));
   }
 
   #stopListening(): Promise<void> {
@@ -178,38 +183,38 @@ export async function startProxy(options: TcpProxyOptions): Promise<TcpProxy> {
 }
 
 /** One accepted connection and the one that it leads to, which is made when the first byte may pass. */
-class Link {
+class ProxiedConnection {
   readonly source: string;
   readonly #client: Socket;
   readonly #proxy: TcpProxy;
-  readonly #onGone: () => void;
+  readonly #onClose: () => void;
   #upstream: Socket | undefined;
-  #flows: Flow[] = [];
+  #pipes: Pipe[] = [];
   #passing = false;
-  #gone = false;
+  #closed = false;
   #broken = false;
-  #stranded = false;
+  #blackholed = false;
 
-  constructor(client: Socket, proxy: TcpProxy, onGone: () => void) {
+  constructor(client: Socket, proxy: TcpProxy, onClose: () => void) {
     this.source = client.remoteAddress ?? '';
     this.#client = client;
     this.#proxy = proxy;
-    this.#onGone = onGone;
+    this.#onClose = onClose;
     this.#watch(client);
   }
 
   apply(mode: ProxyMode): void {
     if (mode === 'refuse' || (mode === 'pass' && this.#broken)) return this.destroy();
-    if (this.#stranded) return;
+    if (this.#blackholed) return;
     this.#passing = mode === 'pass';
     if (this.#passing) this.#upstream ??= this.#dial();
-    for (const flow of this.#flows) flow.setOpen(this.#passing);
+    for (const pipe of this.#pipes) pipe.setOpen(this.#passing);
   }
 
-  strand(): void {
-    this.#stranded = true;
+  blackholeExisting(): void {
+    this.#blackholed = true;
     this.#passing = false;
-    for (const flow of this.#flows) flow.stop();
+    for (const pipe of this.#pipes) pipe.stop();
     for (const socket of [this.#client, this.#upstream]) {
       // The proxy drops what is sent, as a network does.
       socket?.removeAllListeners('data').resume();
@@ -218,20 +223,20 @@ class Link {
   }
 
   destroy(): void {
-    if (this.#gone) return;
-    this.#gone = true;
-    for (const flow of this.#flows) flow.stop();
+    if (this.#closed) return;
+    this.#closed = true;
+    for (const pipe of this.#pipes) pipe.stop();
     reset(this.#client);
     if (this.#upstream) reset(this.#upstream);
-    this.#onGone();
+    this.#onClose();
   }
 
   #dial(): Socket {
     const upstream = connect({ ...this.#proxy.to, allowHalfOpen: true, noDelay: true });
     this.#watch(upstream);
-    this.#flows = [
-      new Flow(this.#client, upstream, this.#proxy),
-      new Flow(upstream, this.#client, this.#proxy),
+    this.#pipes = [
+      new Pipe(this.#client, upstream, this.#proxy),
+      new Pipe(upstream, this.#client, this.#proxy),
     ];
     return upstream;
   }
@@ -240,13 +245,13 @@ class Link {
     // In a partition the other end does not learn that a connection broke. It learns of it after the heal.
     const broken = (): void => {
       this.#broken = true;
-      if (this.#passing || this.#stranded) this.destroy();
+      if (this.#passing || this.#blackholed) this.destroy();
     };
     socket.on('error', broken);
     socket.on('close', () => {
       // This socket has ended both ways, but its last bytes may not have reached the other one yet.
       if (!socket.readableEnded || !socket.writableFinished) broken();
-      else if (this.#flows.every((flow) => flow.done)) this.destroy();
+      else if (this.#pipes.every((pipe) => pipe.done)) this.destroy();
     });
   }
 }
@@ -255,7 +260,7 @@ class Link {
 const maxQueue = 64;
 
 /** One direction of a link. */
-class Flow {
+class Pipe {
   readonly #from: Socket;
   readonly #to: Socket;
   readonly #proxy: TcpProxy;
@@ -269,8 +274,8 @@ class Flow {
     this.#from = from;
     this.#to = to;
     this.#proxy = proxy;
-    from.on('data', (bytes: Buffer) => this.#take(bytes));
-    from.on('end', () => this.#take(null));
+    from.on('data', (bytes: Buffer) => this.#enqueue(bytes));
+    from.on('end', () => this.#enqueue(null));
     to.on('drain', () => this.#pump());
   }
 
@@ -290,14 +295,14 @@ class Flow {
     this.#open = false;
   }
 
-  #take(bytes: Buffer | null): void {
+  #enqueue(bytes: Buffer | null): void {
     this.#queue.push({ bytes, dueMs: performance.now() + this.#proxy.delayMs });
     this.#pump();
   }
 
   #pump(): void {
     if (!this.#timer) this.#deliverDue();
-    this.#applyPressure();
+    this.#applyBackpressure();
   }
 
   #deliverDue(): void {
@@ -305,10 +310,10 @@ class Flow {
       const [head] = this.#queue;
       if (!head) break;
       const waitMs = head.dueMs - performance.now();
-      if (waitMs > 0) return this.#later(waitMs);
+      if (waitMs > 0) return this.#pumpAfter(waitMs);
       this.#deliver(head);
       const { throttle } = this.#proxy;
-      if (throttle) return this.#later(throttle.everyMs ?? 10);
+      if (throttle) return this.#pumpAfter(throttle.everyMs ?? 10);
     }
   }
 
@@ -327,7 +332,7 @@ class Flow {
     }
   }
 
-  #later(waitMs: number): void {
+  #pumpAfter(waitMs: number): void {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       this.#pump();
@@ -335,9 +340,9 @@ class Flow {
   }
 
   /** Stops reading where bytes cannot be passed on, so that the kernel's buffers fill up as on a real network. */
-  #applyPressure(): void {
-    const room = this.#queue.length < maxQueue && !this.#to.writableNeedDrain;
-    if (this.#open && room) this.#from.resume();
+  #applyBackpressure(): void {
+    const hasCapacity = this.#queue.length < maxQueue && !this.#to.writableNeedDrain;
+    if (this.#open && hasCapacity) this.#from.resume();
     else this.#from.pause();
   }
 }

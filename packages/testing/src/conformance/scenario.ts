@@ -1,0 +1,248 @@
+import assert from 'node:assert/strict';
+import type { Address } from '../wire/address.ts';
+import { retryOnStall } from '../stalls/retry.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { startCluster } from '../cluster/start-cluster.ts';
+import type { ClusterOptions } from '../cluster/cluster-options.ts';
+import { eventually } from '../eventually.ts';
+import type { ClusterNode, ClusterSentinel, Member } from '../cluster/member.ts';
+import { Writer, type ReadMany, type WriterStats, type WriterOptions } from '../writer.ts';
+import type {
+  ConformanceCapabilities,
+  ConformanceClient,
+  ConformanceStats,
+  ConformanceHarness,
+  ConformanceOptions,
+  ConformanceResolver,
+  ConformanceSentinelSet,
+} from './types.ts';
+
+/** One fault, and how a client has to react. */
+export interface Scenario {
+  readonly title: string;
+  /** The deployment that the fault happens to. */
+  readonly cluster?: ClusterOptions | undefined;
+  /** The ability that a client needs for this scenario. Without it, the scenario is left out. */
+  readonly needs?: 'pubSub' | 'blocking' | 'duplicate' | 'replicas' | undefined;
+  /** Whether it is also played with `scenarios: 'brief'`. */
+  readonly brief?: true | undefined;
+  readonly run: (run: ScenarioRun) => Promise<void>;
+}
+
+/** How most scenarios begin. */
+export interface Started {
+  readonly resolver: ConformanceResolver;
+  readonly client: ConformanceClient;
+}
+
+/** How many writes may have been under way when a server was lost. No client can know whether they were run. */
+export const maxInFlight = 50;
+
+/** How many writes a process may lose if it stood still. */
+class LostWrites extends Error {
+  readonly count: number;
+
+  constructor(count: number) {
+    super(`${count} acknowledged writes are lost`);
+    this.count = count;
+  }
+}
+
+/** A scenario that is being played: its cluster, and everything that has to be closed after it. */
+export class ScenarioRun {
+  readonly cluster: Cluster;
+  readonly capabilities: ConformanceCapabilities;
+  readonly #scenario: Scenario;
+  readonly #harness: ConformanceHarness;
+  readonly #report: (stats: ConformanceStats) => void;
+  readonly #writers: Writer[] = [];
+  readonly #clients: ConformanceClient[] = [];
+  readonly #resolvers: (ConformanceResolver | ConformanceSentinelSet)[] = [];
+
+  private constructor(
+    scenario: Scenario,
+    harness: ConformanceHarness,
+    { capabilities = {}, report = () => {} }: ConformanceOptions,
+    cluster: Cluster,
+  ) {
+    this.#scenario = scenario;
+    this.#harness = harness;
+    this.#report = report;
+    this.capabilities = capabilities;
+    this.cluster = cluster;
+  }
+
+  static async run(
+    scenario: Scenario,
+    harness: ConformanceHarness,
+    options: ConformanceOptions,
+  ): Promise<void> {
+    await retryOnStall(() => ScenarioRun.#once(scenario, harness, options), {
+      shouldRetry: (error) => error instanceof LostWrites,
+      onRetry: (error, stoodStillMs) => {
+        const lost = error instanceof LostWrites ? error.count : 0;
+        options.report?.({ harness: harness.name, scenario: scenario.title, lost, stoodStillMs });
+      },
+    });
+  }
+
+  static async #once(
+    scenario: Scenario,
+    harness: ConformanceHarness,
+    options: ConformanceOptions,
+  ): Promise<void> {
+    const cluster = await startCluster({ ...options.cluster, ...scenario.cluster });
+    const run = new ScenarioRun(scenario, harness, options, cluster);
+    try {
+      await scenario.run(run);
+    } catch (error) {
+      if (error instanceof Error) error.message += run.#describeState();
+      throw error;
+    } finally {
+      await run.#cleanUp();
+    }
+  }
+
+  /** A resolver and a client of it that is connected. */
+  async start(): Promise<Started> {
+    const resolver = this.resolver();
+    const client = await this.connect(resolver);
+    await client.command('PING');
+    return { resolver, client };
+  }
+
+  resolver(
+    options: { name?: string; sentinels?: readonly Address[] | ConformanceSentinelSet } = {},
+  ): ConformanceResolver {
+    const { name = this.cluster.name, sentinels = this.cluster.sentinels } = options;
+    return this.#closeLater(this.#harness.createResolver({ name, sentinels }));
+  }
+
+  sentinelSet(): ConformanceSentinelSet {
+    return this.#closeLater(this.#harness.createSentinelSet({ sentinels: this.cluster.sentinels }));
+  }
+
+  async connect(
+    resolver: ConformanceResolver,
+    role: 'master' | 'replica' = 'master',
+  ): Promise<ConformanceClient> {
+    return this.destroyLater(await this.#harness.connect(resolver, { role }));
+  }
+
+  /** Ends a client after the scenario. */
+  destroyLater(client: ConformanceClient): ConformanceClient {
+    this.#clients.push(client);
+    return client;
+  }
+
+  write(client: ConformanceClient, options: Partial<WriterOptions> = {}): Writer {
+    const writer = new Writer({ set: (key, value) => client.command('SET', key, value), ...options });
+    this.#writers.push(writer);
+    writer.start();
+    return writer;
+  }
+
+  /** Stops writing, and looks up all writes on the final master. */
+  async finish(writer: Writer, master: ClusterNode, label: string = ''): Promise<WriterStats> {
+    await writer.stop();
+    const stats = await writer.check(readFrom(master));
+    this.report(stats, label);
+    return stats;
+  }
+
+  report(stats: Omit<ConformanceStats, 'harness' | 'scenario'>, label: string = ''): void {
+    const scenario = [this.#scenario.title, label].filter(Boolean).join(': ');
+    this.#report({ harness: this.#harness.name, scenario, ...stats });
+  }
+
+  /** If the old master was alive to finish the open writes, none may be lost, fail or hang. */
+  assertLossless({ lost, failed, hung, errors }: WriterStats): void {
+    assert.deepEqual({ failed, hung, errors }, { failed: 0, hung: 0, errors: [] });
+    if (lost > 0) throw new LostWrites(lost);
+  }
+
+  /** How many of the writes that were under way when a connection broke may fail, by the client's own rule. */
+  get maxFailures(): number {
+    return this.capabilities.inFlight === 'rejected' ? maxInFlight : 0;
+  }
+
+  /** The client decides about the writes that were under way when the master was lost. All others must be there. */
+  assertRecovered({ lost, failed, hung, errors }: WriterStats): void {
+    assert.equal(hung, 0);
+    assert.ok(failed <= this.maxFailures, `${failed} writes failed: ${errors.join('; ')}`);
+    // A killed master loses the writes that no replica has yet.
+    if (lost > maxInFlight) throw new LostWrites(lost);
+  }
+
+  /** Orders a planned failover. If the leader gives up while replicas change masters, it is ordered again. */
+  failOver(old: ClusterNode, leader: number): Promise<ClusterNode> {
+    const attempt = async (): Promise<ClusterNode> => {
+      await this.cluster.failover(old.name, { via: leader });
+      return this.cluster.masterAfter(old, { timeoutMs: 5000 });
+    };
+    return eventually(attempt, { timeoutMs: 30_000, what: `a failover led by sentinel ${leader}` });
+  }
+
+  /** Resolves when every replica is connected to the master, so that none that lags can be promoted. */
+  async waitForReplicas(master: ClusterNode): Promise<void> {
+    const isInSync = async (node: ClusterNode): Promise<boolean> => {
+      const role = await node.command('ROLE');
+      if (!Array.isArray(role) || role[0] !== 'slave') return true;
+      return role[1] === master.host && role[2] === master.port && role[3] === 'connected';
+    };
+    const all = async (): Promise<boolean> =>
+      (await Promise.all(this.cluster.nodes.map(isInSync))).every(Boolean);
+    await eventually(all, { timeoutMs: 20_000, what: 'the replicas to be in step' });
+  }
+
+  sentinel(index: number): ClusterSentinel {
+    const sentinel = this.cluster.sentinelHandles[index];
+    assert.ok(sentinel, `there is no sentinel ${index}`);
+    return sentinel;
+  }
+
+  /** The connections of clients to all servers. */
+  async connections(): Promise<string[]> {
+    const members = [...this.cluster.nodes, ...this.cluster.sentinelHandles];
+    const running = members.filter((member) => member.state === 'running');
+    return (await Promise.all(running.map((member) => connectionsTo(member)))).flat();
+  }
+
+  /** The state of the nodes and resolvers, for the message of a scenario that failed. */
+  #describeState(): string {
+    const topologies = this.#resolvers.flatMap((one) =>
+      'topology' in one ? [JSON.stringify(one.topology)] : [],
+    );
+    return [
+      `\nThe nodes: ${this.cluster.nodes.map(({ address, state }) => `${address} ${state}`).join(', ')}`,
+    ]
+      .concat(topologies)
+      .join('\nThe resolver: ');
+  }
+
+  async #cleanUp(): Promise<void> {
+    await Promise.all(this.#writers.map((writer) => writer.stop({ timeoutMs: 0 })));
+    for (const client of this.#clients) client.destroy();
+    await Promise.all(this.#resolvers.toReversed().map((resolver) => resolver.close()));
+    await this.cluster.stop();
+  }
+
+  #closeLater<T extends ConformanceResolver | ConformanceSentinelSet>(one: T): T {
+    this.#resolvers.push(one);
+    return one;
+  }
+}
+
+function readFrom(node: ClusterNode): ReadMany {
+  return async (keys) => {
+    const values = await node.command('MGET', ...keys);
+    return Array.isArray(values) ? values.map((value) => (value === null ? null : String(value))) : [];
+  };
+}
+
+/** The clients of a server, without the other servers and without the question itself. */
+export async function connectionsTo(member: Member): Promise<string[]> {
+  const reply = await member.command('CLIENT', 'LIST');
+  const list = typeof reply === 'string' ? reply.trim().split('\n') : [];
+  return list.filter((line) => !/ name=sentinel-| flags=\S*[SM]| cmd=client/.test(line));
+}

@@ -1,0 +1,85 @@
+import type { ScanCommand, DifferentialClient, Args } from '../types.ts';
+
+type Replies = readonly (readonly [error: Error | null, reply: unknown])[] | null;
+
+interface Chain {
+  call(...commandArgs: string[]): unknown;
+  exec(): Promise<Replies>;
+}
+
+/** The methods of ioredis 5 and 6 and of iovalkey that the twins call. */
+export interface IoredisLike {
+  call(name: string, ...args: string[]): Promise<unknown>;
+  pipeline(): unknown;
+  multi(options?: { pipeline: false }): unknown;
+  defineCommand(name: string, definition: { lua: string }): void;
+  subscribe(channel: string): Promise<unknown>;
+  on(event: 'error', listener: () => void): unknown;
+  on(event: 'message', listener: (channel: string, message: string) => void): unknown;
+  duplicate(): unknown;
+  quit(): Promise<unknown>;
+  disconnect(): void;
+}
+
+/**
+ * A client of ioredis or iovalkey, for the twins. Resolves when it is ready: a plain ioredis 5 that is given a transaction before that
+ * puts its own INFO into it.
+ */
+export async function ofIoredis(redis: IoredisLike): Promise<DifferentialClient> {
+  redis.on('error', () => {});
+  await redis.call('ping');
+  // ioredis recognises commands such as `SELECT` only in lower case.
+  const call = ([name = '', ...args]: Args): Promise<unknown> => redis.call(name.toLowerCase(), ...args);
+  const run = async (chain: unknown, commands: readonly Args[]): Promise<readonly unknown[] | null> => {
+    for (const commandArgs of commands) (chain as Chain).call(...commandArgs);
+    const replies = await (chain as Chain).exec();
+    return replies?.map(([error, reply]) => error ?? reply) ?? null;
+  };
+  return {
+    command: (...commandArgs) => call(commandArgs),
+    pipeline: async (commands) => (await run(redis.pipeline(), commands)) ?? [],
+    multi: (commands) => run(redis.multi(), commands),
+    inline: async (commands, end, pause) => {
+      await redis.multi({ pipeline: false });
+      try {
+        for (const commandArgs of commands) {
+          await call(commandArgs);
+          await pause();
+        }
+        return await call([end === 'EXEC' ? 'EXEC' : 'DISCARD']);
+      } catch (error) {
+        await call(['DISCARD']).catch(() => {});
+        throw error;
+      }
+    },
+    scan: (command, key, count) => scan(redis, command, key, count),
+    script: (lua, keys, args) => {
+      redis.defineCommand('twinScript', { lua });
+      const { twinScript } = redis as unknown as Record<
+        'twinScript',
+        (...commandArgs: unknown[]) => Promise<unknown>
+      >;
+      return twinScript.call(redis, keys.length, ...keys, ...args);
+    },
+    subscribe: async (channel, onMessage) => {
+      redis.on('message', (_, message) => onMessage(message));
+      await redis.subscribe(channel);
+    },
+    duplicate: async () => ofIoredis(redis.duplicate() as IoredisLike),
+    close: async () => void (await redis.quit()),
+    destroy: () => redis.disconnect(),
+  };
+}
+
+async function* scan(
+  redis: IoredisLike,
+  command: ScanCommand,
+  key: string,
+  count: number,
+): AsyncIterable<unknown> {
+  const streams = redis as unknown as Record<string, (...args: unknown[]) => AsyncIterable<unknown[]>>;
+  const method = `${command.toLowerCase()}Stream`;
+  const pages =
+    command === 'SCAN' ? streams[method]?.({ match: key, count: 2000 }) : streams[method]?.(key, { count });
+  for await (const page of pages ?? []) yield* page;
+}

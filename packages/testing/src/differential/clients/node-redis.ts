@@ -1,0 +1,88 @@
+import { createHash } from 'node:crypto';
+import type { DifferentialClient, Args } from '../types.ts';
+
+interface Chain {
+  addCommand(commandArgs: Args): unknown;
+  exec(): Promise<readonly unknown[]>;
+  execAsPipeline(): Promise<readonly unknown[]>;
+}
+
+/** The parts of node-redis 5 and 6 that the twins use. */
+export interface NodeRedisLike {
+  readonly isOpen: boolean;
+  connect(): Promise<unknown>;
+  sendCommand(commandArgs: string[]): Promise<unknown>;
+  watch(key: string): Promise<unknown>;
+  unwatch(): Promise<unknown>;
+  select(db: number): Promise<unknown>;
+  multi(): unknown;
+  subscribe(channel: string, onMessage: (message: string) => void): Promise<unknown>;
+  duplicate(): unknown;
+  on(event: 'error', listener: () => void): unknown;
+  close(): Promise<unknown>;
+  destroy(): void;
+}
+
+/** Connects a client of `createClient()` of node-redis, for the twins. */
+export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialClient> {
+  client.on('error', () => {});
+  await client.connect();
+  const chain = (commands: readonly Args[]): Chain => {
+    const multi = client.multi() as Chain;
+    for (const commandArgs of commands) multi.addCommand([...commandArgs]);
+    return multi;
+  };
+  // node-redis tracks `WATCH` and `SELECT` only if their methods are called.
+  const command = async ([name, ...args]: Args): Promise<unknown> => {
+    const [first = ''] = args;
+    if (name === 'WATCH') return await client.watch(first);
+    if (name === 'UNWATCH') return await client.unwatch();
+    if (name === 'SELECT') return await client.select(Number(first));
+    return await client.sendCommand([name ?? '', ...args]);
+  };
+  return {
+    command: (...commandArgs) => command(commandArgs),
+    pipeline: (commands) => chain(commands).execAsPipeline(),
+    multi: async (commands) => {
+      try {
+        return await chain(commands).exec();
+      } catch (error) {
+        if ((error as Error).constructor.name === 'WatchError') return null;
+        throw error;
+      }
+    },
+    scan: (name, key, count) => {
+      const iterate = (client as unknown as Record<string, (...args: unknown[]) => AsyncIterable<unknown[]>>)[
+        `${{ SCAN: 'scan', SSCAN: 'sScan', HSCAN: 'hScan', ZSCAN: 'zScan' }[name]}Iterator`
+      ];
+      const args = name === 'SCAN' ? [{ MATCH: key, COUNT: 2000 }] : [key, { COUNT: count }];
+      return elements(iterate?.apply(client, args) ?? []);
+    },
+    script: async (lua, keys, args) => {
+      const rest = [String(keys.length), ...keys, ...args];
+      try {
+        return await client.sendCommand(['EVALSHA', createHash('sha1').update(lua).digest('hex'), ...rest]);
+      } catch (error) {
+        if (!(error as Error).message.startsWith('NOSCRIPT')) throw error;
+        return await client.sendCommand(['EVAL', lua, ...rest]);
+      }
+    },
+    subscribe: async (channel, onMessage) => void (await client.subscribe(channel, onMessage)),
+    duplicate: () => ofNodeRedis(client.duplicate() as NodeRedisLike),
+    close: async () => void (await client.close()),
+    destroy: () => {
+      // In version 5 it throws if there is nothing to end.
+      if (client.isOpen) client.destroy();
+    },
+  };
+}
+
+/** The elements of all pages. Those of hashes and sorted sets have a name and a value. */
+async function* elements(pages: AsyncIterable<unknown[]> | Iterable<unknown[]>): AsyncIterable<unknown> {
+  for await (const page of pages) {
+    for (const one of page) {
+      const { field, value } = { ...(one as { field?: unknown; value?: unknown }) };
+      yield typeof one === 'string' ? one : (field ?? value);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+import { StallMonitor } from '../stalls/retry.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { ClusterNode } from '../cluster/member.ts';
+import { startCluster } from '../cluster/start-cluster.ts';
+import type { RedisClient } from '../wire/redis-client.ts';
+import { Scheduler } from './scheduler.ts';
+import { type Mismatch, ProgramRunner, type RunContext } from './program-runner.ts';
+import type { Program } from './program.ts';
+import type { SideContext } from './session.ts';
+import type {
+  DifferentialClient,
+  DifferentialFault,
+  DifferentialHarness,
+  DifferentialSide,
+} from './types.ts';
+
+/** One way to play a program: the pace decides which step the fault meets. */
+export interface ProgramRun {
+  readonly program: Program;
+  readonly pace: number;
+}
+
+/** What came of a round of performances. */
+export interface BatchResult {
+  /** One entry for each performance. */
+  readonly mismatches: readonly (Mismatch | undefined)[];
+  /** For how long this process stood still at most, from the beginning of the fault. */
+  readonly stalledMs: number;
+}
+
+interface Side {
+  readonly cluster: Cluster;
+  readonly clients: DifferentialSide;
+  readonly context: SideContext;
+}
+
+/** Two deployments, of which one never fails, and the clients of both. */
+export class Fixture implements AsyncDisposable {
+  /** How often each error came. */
+  readonly errors: Map<string, number> = new Map<string, number>();
+  readonly #plain: Side;
+  readonly #subject: Side;
+  readonly #reference: RedisClient;
+  #runCount = 0;
+  /** Repairs the deployment before the next round. The last round needs no repair. */
+  #repairLast: (() => Promise<void>) | undefined;
+
+  private constructor(plain: Side, subject: Side, reference: RedisClient) {
+    this.#plain = plain;
+    this.#subject = subject;
+    this.#reference = reference;
+  }
+
+  static async open(harness: DifferentialHarness): Promise<Fixture> {
+    const [single, cluster] = await Promise.all([
+      startCluster({ replicas: 0, sentinels: 1 }),
+      startCluster({ replicas: 1, sentinels: 3, failoverTimeoutMs: 3000 }),
+    ]);
+    const plain = await openSide(single, (deployment) => harness.plain(deployment), true);
+    const subject = await openSide(cluster, (deployment) => harness.subject(deployment), false);
+    return new Fixture(plain, subject, await (await single.master()).client());
+  }
+
+  /** A client that shows the abilities of both sides. */
+  get client(): DifferentialClient {
+    return this.#plain.context.other;
+  }
+
+  /** Plays all side by side. One fault meets all of them, each at its own step. */
+  async runBatch(runs: readonly ProgramRun[], fault: DifferentialFault): Promise<BatchResult> {
+    const { cluster } = this.#subject;
+    await this.#repairLast?.();
+    const old = await cluster.master();
+    let monitor: StallMonitor | undefined;
+    let injected: Promise<void> | undefined;
+    // The fault strikes when all programs have gone on: between two steps, or in the middle of one.
+    const barrier = new Barrier(() => {
+      monitor = new StallMonitor();
+      injected = sleep(100).then(() => injectFault(fault, cluster, old));
+    });
+    const before = await old.client();
+    let after: Promise<RedisClient> | undefined;
+    const context: Omit<RunContext, 'fault'> = {
+      plain: this.#plain.context,
+      subject: this.#subject.context,
+      scheduler: new Scheduler(),
+      reference: this.#reference,
+      mayLose: fault !== 'planned',
+      currentMaster: async () => {
+        if (!barrier.isOpen) return before;
+        after ??= cluster.masterAfter(old).then((master) => master.client());
+        return await after;
+      },
+      onError: (message) => this.errors.set(message, (this.errors.get(message) ?? 0) + 1),
+    };
+    try {
+      const mismatches = await Promise.all(
+        runs.map(async ({ program, pace }) => {
+          const arrive = barrier.expect();
+          const runner = new ProgramRunner(
+            program,
+            { ...context, fault: arrive },
+            String(this.#runCount++),
+            pace,
+          );
+          return await runner.run().finally(() => void arrive());
+        }),
+      );
+      return { mismatches, stalledMs: monitor?.stop() ?? 0 };
+    } finally {
+      monitor?.stop();
+      await injected;
+      before.close();
+      (await after)?.close();
+      this.#repairLast = () => this.#repair(fault, old);
+    }
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    this.#reference.close();
+    for (const { context, clients, cluster } of [this.#plain, this.#subject]) {
+      context.other.destroy();
+      await clients.close?.();
+      await cluster.stop();
+    }
+  }
+
+  async #repair(fault: DifferentialFault, old: ClusterNode): Promise<void> {
+    const { cluster } = this.#subject;
+    if (fault === 'crash') await cluster.restart(old);
+    if (fault === 'hang') await cluster.thaw(old);
+    const master = await cluster.settled();
+    await Promise.all([this.#reference.command('FLUSHALL'), master.command('FLUSHALL')]);
+  }
+}
+
+async function openSide(
+  cluster: Cluster,
+  make: (
+    deployment: Parameters<DifferentialHarness['plain']>[0],
+  ) => DifferentialSide | Promise<DifferentialSide>,
+  isReference: boolean,
+): Promise<Side> {
+  const { host, port } = await cluster.master();
+  const clients = await make({ name: cluster.name, sentinels: cluster.sentinels, master: { host, port } });
+  const context = { connect: () => clients.connect(), other: await clients.connect(), isReference };
+  return { cluster, clients, context };
+}
+
+async function injectFault(fault: DifferentialFault, cluster: Cluster, master: ClusterNode): Promise<void> {
+  if (fault === 'planned') await cluster.failover();
+  if (fault === 'crash') await cluster.kill(master);
+  if (fault === 'hang') await cluster.freeze(master);
+}
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/** The fault begins when everybody who is expected has arrived. */
+class Barrier {
+  isOpen = false;
+  readonly #opened: Promise<void>;
+  readonly #missing = new Set<object>();
+  #start: () => void = () => {};
+
+  constructor(start: () => void) {
+    this.#opened = new Promise<void>((resolve) => {
+      this.#start = () => {
+        this.isOpen = true;
+        start();
+        resolve();
+      };
+    });
+  }
+
+  /** @returns the function to call on arrival, which resolves when the fault has begun */
+  expect(): () => Promise<void> {
+    const arrive = (): Promise<void> => {
+      if (this.#missing.delete(arrive) && this.#missing.size === 0) this.#start();
+      return this.#opened;
+    };
+    this.#missing.add(arrive);
+    return arrive;
+  }
+}

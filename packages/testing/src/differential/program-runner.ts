@@ -1,0 +1,175 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { RedisClient } from '../wire/redis-client.ts';
+import { compare, outcomeOf, watchAborted, type Outcome } from './outcome.ts';
+import type { Scheduler } from './scheduler.ts';
+import { isWatching, type Program } from './program.ts';
+import { type Random, seededRandom } from '../random.ts';
+import { findExplanation, type LatestExecution, type Execution, readState } from './reference.ts';
+import { ProgramSession, retry, type SideContext } from './session.ts';
+import { kindOf, type Step } from './steps/index.ts';
+
+/** A wrong answer: another one than the plain client gets, or a state that no honest error explains. */
+export interface Mismatch {
+  /** The step. After the last one, what is stored is compared. */
+  readonly at: number;
+  readonly expected: unknown;
+  readonly actual: unknown;
+}
+
+/** Both sides of a stage on which programs are played, and its fault. */
+export interface RunContext {
+  readonly plain: SideContext;
+  readonly subject: SideContext;
+  readonly scheduler: Scheduler;
+  /** Whether what the master acknowledged last may be lost. */
+  readonly mayLose: boolean;
+  /** The server that never fails. */
+  readonly reference: RedisClient;
+  /** Resolves when the fault has begun, which waits for all programs. */
+  fault(): Promise<void>;
+  /** The master. Once the fault has begun, this waits for the new master. */
+  currentMaster(): Promise<RedisClient>;
+  /** Told of each error that is no wrong answer. */
+  onError(message: string): void;
+}
+
+/** An answer that takes longer than this never comes. */
+const stepTimeoutMs = 40_000;
+
+/** One program, side by side. */
+export class ProgramRunner {
+  readonly #program: Program;
+  readonly #context: RunContext;
+  readonly #prefix: string;
+  readonly #pace: Random;
+  readonly #history: Execution[] = [];
+  #isUnwatched = false;
+
+  constructor(program: Program, context: RunContext, name: string, pace: number) {
+    this.#program = program;
+    this.#context = context;
+    this.#prefix = `${name}:`;
+    this.#pace = seededRandom(pace);
+  }
+
+  async run(): Promise<Mismatch | undefined> {
+    const { steps, faultAt } = this.#program;
+    const pause = (): Promise<void> => this.#context.scheduler.pause(this.#pace.below(12));
+    await this.#context.scheduler.pause(0);
+    const [plain, subject] = await Promise.all([
+      ProgramSession.start(this.#context.plain, this.#prefix, pause),
+      ProgramSession.start(this.#context.subject, this.#prefix, pause),
+    ]);
+    try {
+      for (const [at, step] of steps.entries()) {
+        if (at === faultAt) await this.#waitForFault();
+        const mismatch = await this.#compare(at, step, plain, subject).catch((error: unknown) => ({
+          at,
+          expected: 'a client that goes on after an error',
+          actual: String(error),
+        }));
+        if (mismatch) return mismatch;
+        await this.#context.scheduler.pause(this.#pace.below(25));
+      }
+      return await this.#compareStates();
+    } finally {
+      plain.end();
+      subject.end();
+    }
+  }
+
+  async #waitForFault(): Promise<void> {
+    await this.#context.fault();
+    await this.#context.scheduler.pause(this.#pace.below(400));
+  }
+
+  async #compare(
+    at: number,
+    step: Step,
+    plain: ProgramSession,
+    subject: ProgramSession,
+  ): Promise<Mismatch | undefined> {
+    const { run, units } = kindOf(step);
+    const db = 'by' in step && step.by === 'other' ? 0 : plain.db;
+    const runOn = (session: ProgramSession): Promise<readonly Outcome[]> =>
+      run(step, session).catch((error: unknown) => [{ error: String(error) }]);
+    const [expected, actual] = await Promise.all([runOn(plain), withTimeout(runOn(subject))]);
+    const mayAbort = !this.#isUnwatched && isWatching(this.#program, at);
+    if (step.kind === 'watch') this.#isUnwatched = false;
+    const comparisons = expected.map((one, i) =>
+      compare(one, actual[i] ?? actual[0] ?? { reply: null }, mayAbort),
+    );
+    const followsDoubt = (i: number): boolean => comparisons.slice(0, i).includes('doubt');
+    if (comparisons.some((comparison, i) => comparison === 'wrong' && !followsDoubt(i)))
+      return { at, expected, actual };
+    const latest = (units?.(step) ?? []).map((unit, i) => ({
+      ...{ db, unit, inDoubt: comparisons[i] === 'doubt' },
+      repliesMatch: comparisons[i] === 'wrong' ? () => repliesMatch(plain, unit, actual[i]) : undefined,
+      isAborted: [expected[i], actual[i]].some((one) => isWatchAbort(one)),
+    }));
+    const runs = latest.filter(({ isAborted }) => !isAborted);
+    if (!comparisons.includes('doubt')) {
+      this.#history.push(...runs);
+      return undefined;
+    }
+    // A client that leaves expects errors, so they are not counted.
+    for (const one of step.kind === 'leave' ? [] : actual)
+      if ('error' in one) this.#context.onError(one.error);
+    return await this.#resolveUnknownOutcomes(at, runs, plain, subject);
+  }
+
+  /** Gives the steady server the state of the tried one. Complains if the commands in doubt cannot explain that state. */
+  async #resolveUnknownOutcomes(
+    at: number,
+    latest: readonly LatestExecution[],
+    plain: ProgramSession,
+    subject: ProgramSession,
+  ): Promise<Mismatch | undefined> {
+    // After an error, a program begins its transaction anew. A client that has lost its connection may have lost its database.
+    this.#isUnwatched = true;
+    for (const session of [plain, subject]) {
+      await retry(() => session.client.command('UNWATCH'));
+      await retry(() => session.select(session.db));
+    }
+    // The commands of a client that has left may still be on their way, on its old connection.
+    await this.#context.scheduler.pause(100);
+    const state = await readState(await this.#context.currentMaster(), this.#prefix);
+    const { reference, mayLose } = this.#context;
+    const known = await findExplanation(reference, this.#prefix, this.#history, latest, state, mayLose);
+    if (!known) return { at, expected: 'each command run once or not at all', actual: state };
+    this.#history.splice(0, Infinity, ...known);
+    return undefined;
+  }
+
+  async #compareStates(): Promise<Mismatch | undefined> {
+    const expected = await readState(this.#context.reference, this.#prefix);
+    const actual = await readState(await this.#context.currentMaster(), this.#prefix);
+    if (isDeepStrictEqual(expected, actual)) return undefined;
+    return { at: this.#program.steps.length, expected, actual };
+  }
+}
+
+/** In a step with several outcomes, each unit is one command. */
+async function repliesMatch(
+  plain: ProgramSession,
+  [args = []]: Execution['unit'],
+  actual: Outcome | undefined,
+): Promise<boolean> {
+  return isDeepStrictEqual(await outcomeOf(plain.client.command(...plain.withKeys(args))), actual);
+}
+
+async function withTimeout(outcomes: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<readonly Outcome[]>((resolve) => {
+    timer = setTimeout(resolve, stepTimeoutMs, [{ reply: 'none within 40 s' }]);
+  });
+  try {
+    return await Promise.race([outcomes, timeout]);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function isWatchAbort(outcome: Outcome | undefined): boolean {
+  return outcome !== undefined && 'error' in outcome && outcome.error === watchAborted;
+}

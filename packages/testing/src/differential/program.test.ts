@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { isWatching, formatProgram, makeProgram, shrinkCandidates, upTo, type Program } from './program.ts';
+import { kinds, type Step } from './steps/index.ts';
+
+const set = (value: string): Step => ({ kind: 'command', by: 'client', args: ['SET', '@a', value] });
+const watched: Program = {
+  steps: [{ kind: 'watch', key: '@a' }, set('1'), { kind: 'multi', commands: [['GET', '@a']] }],
+  faultAt: 2,
+};
+
+test('a seed stands for a program', () => {
+  expect(makeProgram(7, kinds)).toEqual(makeProgram(7, kinds));
+  expect(makeProgram(7, kinds)).not.toEqual(makeProgram(8, kinds));
+  const made = Array.from({ length: 300 }, (_, seed) =>
+    makeProgram(seed, kinds).steps.map(({ kind }) => kind),
+  );
+  expect(new Set(made.flat())).toEqual(new Set(kinds));
+  expect(makeProgram(7, ['watch']).steps.every(({ kind }) => kind === 'watch')).toBe(true);
+});
+
+test('smaller programs keep the place of the fault', () => {
+  expect(shrinkCandidates(watched)).toEqual([
+    { steps: watched.steps.slice(1), faultAt: 1 },
+    { steps: [watched.steps[0], watched.steps[2]], faultAt: 1 },
+    { steps: watched.steps.slice(0, 2), faultAt: 2 },
+  ]);
+  const multi: Program = {
+    steps: [
+      {
+        kind: 'multi',
+        commands: [
+          ['INCR', '@a'],
+          ['GET', '@a'],
+        ],
+      },
+    ],
+    faultAt: 0,
+  };
+  expect(shrinkCandidates(multi)).toEqual([
+    { steps: [{ kind: 'multi', commands: [['GET', '@a']] }], faultAt: 0 },
+    { steps: [{ kind: 'multi', commands: [['INCR', '@a']] }], faultAt: 0 },
+  ]);
+  expect(upTo(watched, 0)).toEqual({ steps: watched.steps.slice(0, 1), faultAt: 0 });
+});
+
+test('a key is watched until the next transaction', () => {
+  const steps = [...watched.steps, ...watched.steps.slice(2)];
+  expect(steps.map((_, at) => isWatching({ steps, faultAt: 0 }, at))).toEqual([false, true, true, false]);
+});
+
+test('a program reads like a test', () => {
+  expect(formatProgram(watched)).toEqual([
+    `await client.command('WATCH', 'a');`,
+    `await client.command('SET', 'a', '1');`,
+    '// here the fault begins',
+    `await client.multi([['GET', 'a']]);`,
+  ]);
+});

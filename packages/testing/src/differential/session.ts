@@ -1,0 +1,102 @@
+import { withKeys } from './keys.ts';
+import type { DifferentialClient, Args } from './types.ts';
+
+/** The parts that the programs of one side share. */
+export interface SideContext {
+  connect(): Promise<DifferentialClient>;
+  /** A client that all programs use beside their own. */
+  readonly other: DifferentialClient;
+  /** Whether this is the side whose server never fails. */
+  readonly isReference: boolean;
+}
+
+/** One side of a program: its client, and others that it needs for a while. */
+export class ProgramSession {
+  client: DifferentialClient;
+  /** The database of `client`. */
+  db: number = 0;
+  /** Lets some time pass between two commands. */
+  readonly pause: () => Promise<void>;
+  readonly #side: SideContext;
+  readonly #prefix: string;
+  readonly #extraClients = new Set<DifferentialClient>();
+  #uniqueKeys = 0;
+
+  private constructor(
+    side: SideContext,
+    prefix: string,
+    pause: () => Promise<void>,
+    client: DifferentialClient,
+  ) {
+    this.#side = side;
+    this.#prefix = prefix;
+    this.pause = pause;
+    this.client = client;
+  }
+
+  static async start(side: SideContext, prefix: string, pause: () => Promise<void>): Promise<ProgramSession> {
+    return new ProgramSession(side, prefix, pause, await side.connect());
+  }
+
+  get other(): DifferentialClient {
+    return this.#side.other;
+  }
+
+  get isReference(): boolean {
+    return this.#side.isReference;
+  }
+
+  connect(): Promise<DifferentialClient> {
+    return this.#side.connect();
+  }
+
+  withKeys(args: Args): Args {
+    return withKeys(args, this.#prefix);
+  }
+
+  /** A key that no other step uses. */
+  uniqueKey(name: string): string {
+    return `${this.#prefix}${name}${this.#uniqueKeys++}`;
+  }
+
+  /** One more client, in the same database. It is ended with the program. */
+  async extraClient(): Promise<DifferentialClient> {
+    const client = await this.#side.connect();
+    this.#extraClients.add(client);
+    if (this.db !== 0) await client.command('SELECT', String(this.db));
+    return client;
+  }
+
+  /** Ends a client of {@link extraClient} now. */
+  destroyExtra(client: DifferentialClient): void {
+    if (this.#extraClients.delete(client)) client.destroy();
+  }
+
+  /** Goes on with another client, in the same database. */
+  async replace(client: DifferentialClient): Promise<void> {
+    this.client = client;
+    if (this.db !== 0) await this.select(this.db);
+  }
+
+  async select(db: number): Promise<void> {
+    this.db = db;
+    await this.client.command('SELECT', String(db));
+  }
+
+  end(): void {
+    for (const extraClient of this.#extraClients) this.destroyExtra(extraClient);
+    this.client.destroy();
+  }
+}
+
+/** Repeats a call that fails, as a program would that has to go on. */
+export async function retry<T>(run: () => Promise<T>): Promise<T> {
+  for (let triesLeft = 100; ; triesLeft--) {
+    try {
+      return await run();
+    } catch (error) {
+      if (triesLeft === 0) throw error;
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    }
+  }
+}

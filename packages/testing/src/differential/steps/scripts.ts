@@ -1,0 +1,33 @@
+import { outcomeOf } from '../outcome.ts';
+import type { StepKind } from './step.ts';
+
+export interface Script {
+  readonly kind: 'script';
+  readonly by: 'client' | 'other';
+  readonly value: string;
+}
+
+/** Changes two keys, so that a half-run script would be noticed. */
+const lua = `
+redis.call('RPUSH', KEYS[1], ARGV[1])
+return redis.call('INCR', KEYS[2])`;
+
+const keys = ['@list', '@number'];
+
+/** A script that is called by its hash. A new master may not know it. */
+export const script: StepKind<Script> = {
+  generate: (random) => ({
+    kind: 'script',
+    by: random.pick(['client', 'other']),
+    value: String(random.below(9)),
+  }),
+  format: ({ by, value }) => `${by}.script(rpushAndIncr, ['list', 'number'], ['${value}'])`,
+  run: async ({ by, value }, session) => {
+    const client = session[by];
+    const evalArgs = ['EVAL', lua, '2', ...session.withKeys(keys), value];
+    return [
+      await outcomeOf(client.script?.(lua, session.withKeys(keys), [value]) ?? client.command(...evalArgs)),
+    ];
+  },
+  units: ({ value }) => [[['EVAL', lua, '2', ...keys, value]]],
+};

@@ -1,0 +1,66 @@
+import { outcomeOf, watchAborted, type Outcome } from '../outcome.ts';
+import type { InlineEnd, Args } from '../types.ts';
+import { formatCommands, formatArgs } from '../keys.ts';
+import { type StepKind, withoutOne } from './step.ts';
+import { randomCommand } from './random-command.ts';
+
+export interface Watch {
+  readonly kind: 'watch';
+  readonly key: string;
+}
+
+/** From here on, a transaction of the client fails if somebody changes the key. */
+export const watch: StepKind<Watch> = {
+  generate: (random) => ({ kind: 'watch', key: random.pick(['@a', '@b']) }),
+  format: ({ key }) => `client.command(${formatArgs(['WATCH', key])})`,
+  run: async ({ key }, session) => [
+    await outcomeOf(session.client.command(...session.withKeys(['WATCH', key]))),
+  ],
+};
+
+export interface Multi {
+  readonly kind: 'multi';
+  readonly commands: readonly Args[];
+}
+
+export const multi: StepKind<Multi> = {
+  generate: (random) => ({ kind: 'multi', commands: random.array(1, 4, () => randomCommand(random)) }),
+  format: ({ commands }) => `client.multi(${formatCommands(commands)})`,
+  run: async ({ commands }, session) => [
+    nullAsAbort(await outcomeOf(session.client.multi(commands.map((args) => session.withKeys(args))))),
+  ],
+  units: ({ commands }) => [commands],
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+};
+
+export interface Inline {
+  readonly kind: 'inline';
+  readonly end: InlineEnd;
+  readonly commands: readonly Args[];
+}
+
+/** A transaction whose commands are sent one by one, so that a fault may come in the middle. */
+export const inline: StepKind<Inline> = {
+  needs: 'inline',
+  generate: (random) => ({
+    kind: 'inline',
+    end: random.pick(['EXEC', 'EXEC', 'DISCARD', 'RESET']),
+    commands: random.array(2, 5, () => randomCommand(random)),
+  }),
+  format: ({ end, commands }) => `client.inline(${formatCommands(commands)}, '${end}')`,
+  run: async ({ end, commands }, session) => {
+    const { client, pause } = session;
+    const resolved = commands.map((args) => session.withKeys(args));
+    const outcome = nullAsAbort(
+      await outcomeOf(client.inline?.(resolved, end, pause) ?? client.multi(resolved)),
+    );
+    if (end === 'RESET') await session.select(session.db);
+    return [outcome];
+  },
+  units: ({ end, commands }) => (end === 'EXEC' ? [commands] : []),
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+};
+
+function nullAsAbort(outcome: Outcome): Outcome {
+  return 'reply' in outcome && outcome.reply === null ? { error: watchAborted } : outcome;
+}

@@ -1,0 +1,55 @@
+import { startCluster } from '../cluster/start-cluster.ts';
+import { findRegressions } from './regressions.ts';
+import { Probe } from './probe.ts';
+import { scenarios } from './scenarios.ts';
+import type { RunResult, ParityHarness, OptionSet, ParityScenario } from './types.ts';
+
+/** The outcome of a set of options on both sides. */
+export interface ParityResult {
+  readonly title: string;
+  readonly plain: RunResult;
+  readonly subject: RunResult;
+  /** In which respects your client is worse. Empty: equal or better, or different on purpose. */
+  readonly regressions: readonly string[];
+}
+
+/** Plays all sets of options in one situation, each on the plain client and on yours. */
+export async function compareOptions<Options>(
+  harness: ParityHarness<Options>,
+  sets: readonly OptionSet<Options>[],
+  scenario: ParityScenario,
+): Promise<readonly ParityResult[]> {
+  const { cluster: options, before, fault, durationMs, startsLate } = scenarios[scenario];
+  await using cluster = await startCluster(options);
+  await before?.(cluster);
+  const deployment = { name: cluster.name, sentinels: cluster.sentinels };
+  const pairs = sets.map((set, i) => ({
+    set,
+    plain: new Probe(harness.plain(deployment, set.options), `plain${i}:`),
+    subject: new Probe(harness.subject(deployment, set.options), `subject${i}:`),
+  }));
+  const probes = pairs.flatMap(({ plain, subject }) => [plain, subject]);
+  // One client starts at a time, since the work of the others would slow it down. A late start is not awaited.
+  for (const probe of probes) await (startsLate ? Promise.race([probe.start(), sleep(1)]) : probe.start());
+  await sleep(500);
+  for (const probe of probes) probe.markFault();
+  await fault(cluster);
+  await sleep(durationMs);
+  await Promise.all(probes.map((probe) => probe.end()));
+  const master = scenario === 'no master' ? undefined : await (await cluster.settled()).client();
+  try {
+    return await Promise.all(
+      pairs.map(async ({ set, ...pair }) => {
+        const [plain, subject] = await Promise.all([pair.plain.result(master), pair.subject.result(master)]);
+        const regressions = set.differs?.[scenario] === undefined ? findRegressions(plain, subject) : [];
+        return { title: set.title, plain, subject, regressions };
+      }),
+    );
+  } finally {
+    master?.close();
+  }
+}
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}

@@ -1,0 +1,40 @@
+import { retryOnStall } from '../stalls/retry.ts';
+import type { ConformanceRunner } from '../conformance/types.ts';
+import { compareOptions } from './compare.ts';
+import { scenarios } from './scenarios.ts';
+import type { ParityHarness, OptionSet, ParityScenario } from './types.ts';
+
+export { compareOptions, type ParityResult } from './compare.ts';
+export type {
+  RunResult,
+  ParityClient,
+  ParityHarness,
+  OptionSet,
+  SentinelDeployment,
+  ParityScenario,
+} from './types.ts';
+
+/**
+ * Plays sets of options on the plain client and on yours, in each situation: a late start, a planned failover, a crash, a master that
+ * hangs, and none at all. Each time both are closed in the end. Yours has to do as well as the plain one, or better.
+ */
+export function optionParitySuite<Options>(
+  runner: ConformanceRunner,
+  harness: ParityHarness<Options>,
+  sets: readonly OptionSet<Options>[],
+  scenarioNames: readonly ParityScenario[] = Object.keys(scenarios) as ParityScenario[],
+): void {
+  runner.describe(`${harness.name}: options that work with the plain client`, () => {
+    for (const scenario of scenarioNames) {
+      const run = async (): Promise<void> => {
+        const all = await compareOptions(harness, sets, scenario);
+        const worse = all.filter(({ regressions }) => regressions.length > 0);
+        if (worse.length === 0) return;
+        throw new Error(
+          worse.map(({ title, regressions }) => `${title}: ${regressions.join('; ')}`).join('\n'),
+        );
+      };
+      runner.it(scenario, () => retryOnStall(run), 300_000);
+    }
+  });
+}

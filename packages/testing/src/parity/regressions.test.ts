@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { findRegressions } from './regressions.ts';
+import type { RunResult } from './types.ts';
+
+const healthy: RunResult = {
+  startMs: 100,
+  startError: undefined,
+  acknowledged: 100,
+  lost: 0,
+  failed: 0,
+  failsAfterMs: undefined,
+  firstError: undefined,
+  gapMs: 1000,
+  works: true,
+  closeMs: 5,
+};
+const failing: RunResult = { ...healthy, works: false, failed: 200, failsAfterMs: 200, firstError: 'gone' };
+const hanging: RunResult = { ...healthy, works: false, gapMs: 18_000 };
+
+test.each<[what: string, plain: RunResult, subject: RunResult, regressions: string[]]>([
+  ['the same', healthy, healthy, []],
+  ['better', { ...healthy, lost: 50, failed: 40, gapMs: 9000 }, healthy, []],
+  ['both fail at once', failing, { ...failing, failsAfterMs: 900, failed: 300 }, []],
+  ['it waits where plain fails', failing, hanging, ['the first write fails after never, plain after 200 ms']],
+  ['it goes on where plain fails', failing, healthy, []],
+  ['plain never answers', hanging, failing, []],
+  [
+    'it is lost for good',
+    healthy,
+    failing,
+    ['does not work in the end: gone', 'fails 200 writes, plain 0: gone'],
+  ],
+  ['it loses writes', healthy, { ...healthy, lost: 60 }, ['loses 60 writes, plain 0']],
+  ['it pauses', healthy, { ...healthy, gapMs: 9000 }, ['pauses for 9000 ms, plain for 1000 ms']],
+  ['it does not start', healthy, { ...healthy, startError: 'closed' }, ['does not start: closed']],
+  ['it starts late', healthy, { ...healthy, startMs: undefined }, ['starts after never, plain after 100 ms']],
+  [
+    'it does not close',
+    healthy,
+    { ...healthy, closeMs: undefined },
+    ['closes after never, plain after 5 ms'],
+  ],
+])('%s', (_, plain, subject, regressions) => {
+  expect(findRegressions(plain, subject)).toEqual(regressions);
+});

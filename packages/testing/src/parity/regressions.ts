@@ -1,0 +1,45 @@
+import type { RunResult } from './types.ts';
+
+/** How much later your client may be, since a busy machine delays anything. */
+const toleranceMs = 4000;
+
+/** How many more writes may fail, since these may be under way when a server is lost. */
+const maxInFlight = 10;
+
+/** In which respects your client is worse than the plain one. Empty: equal or better. */
+export function findRegressions(plain: RunResult, subject: RunResult): string[] {
+  const regressions: (string | false)[] = [
+    plain.startMs !== undefined &&
+      plain.startError === undefined &&
+      isLater(subject.startMs, plain.startMs) &&
+      `starts after ${formatMs(subject.startMs)}, plain after ${formatMs(plain.startMs)}`,
+    plain.startError === undefined &&
+      subject.startError !== undefined &&
+      `does not start: ${subject.startError}`,
+    plain.works && !subject.works && `does not work in the end: ${subject.firstError ?? 'no error'}`,
+    subject.lost > plain.lost + maxInFlight && `loses ${subject.lost} writes, plain ${plain.lost}`,
+    plain.works &&
+      subject.failed > plain.failed * 1.5 + maxInFlight &&
+      `fails ${subject.failed} writes, plain ${plain.failed}: ${subject.firstError ?? ''}`,
+    plain.failsAfterMs !== undefined &&
+      !plain.works &&
+      !subject.works &&
+      isLater(subject.failsAfterMs, plain.failsAfterMs) &&
+      `the first write fails after ${formatMs(subject.failsAfterMs)}, plain after ${formatMs(plain.failsAfterMs)}`,
+    plain.works &&
+      subject.gapMs > plain.gapMs * 1.5 + toleranceMs &&
+      `pauses for ${formatMs(subject.gapMs)}, plain for ${formatMs(plain.gapMs)}`,
+    plain.closeMs !== undefined &&
+      isLater(subject.closeMs, plain.closeMs) &&
+      `closes after ${formatMs(subject.closeMs)}, plain after ${formatMs(plain.closeMs)}`,
+  ];
+  return regressions.filter((one) => one !== false);
+}
+
+function isLater(subject: number | undefined, plain: number): boolean {
+  return subject === undefined || subject > plain * 1.5 + toleranceMs;
+}
+
+function formatMs(duration: number | undefined): string {
+  return duration === undefined ? 'never' : `${Math.round(duration)} ms`;
+}

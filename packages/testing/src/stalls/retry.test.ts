@@ -1,0 +1,46 @@
+import { afterEach, expect, test } from 'vitest';
+import { retryOnStall } from './retry.ts';
+
+const blockFor = (ms: number): void => {
+  for (const until = performance.now() + ms; performance.now() < until;);
+};
+
+// These trials fail on purpose, so they do not count among the repeated ones.
+afterEach(({ task }) => {
+  Reflect.deleteProperty(task.meta, 'retryReasons');
+});
+
+/** A trial that fails a number of times, and stands still each time. */
+function flakyTest(failures: number): { run: () => Promise<number>; attempts: () => number } {
+  let attempts = 0;
+  const run = async (): Promise<number> => {
+    attempts += 1;
+    blockFor(60);
+    if (attempts <= failures) throw new Error(`failure ${attempts}`);
+    return attempts;
+  };
+  return { run, attempts: () => attempts };
+}
+
+test('a trial is played again where the process stood still, a few times', async () => {
+  const retries: unknown[] = [];
+  const onRetry = (error: unknown, stalledMs: number): void =>
+    void retries.push([String(error), stalledMs >= 40]);
+  expect(await retryOnStall(flakyTest(2).run, { onRetry })).toBe(3);
+  expect(retries).toEqual([
+    ['Error: failure 1', true],
+    ['Error: failure 2', true],
+  ]);
+  const alwaysFails = flakyTest(Infinity);
+  await expect(retryOnStall(alwaysFails.run, { tries: 2 })).rejects.toThrow('failure 2');
+  expect(alwaysFails.attempts()).toBe(2);
+});
+
+test.each([
+  ['the process was awake', { stallMs: Infinity }],
+  ['standing still explains nothing', { shouldRetry: () => false }],
+])('where %s, a failure is one', async (_, options) => {
+  const { run, attempts } = flakyTest(1);
+  await expect(retryOnStall(run, options)).rejects.toThrow('failure 1');
+  expect(attempts()).toBe(1);
+});
