@@ -44,7 +44,7 @@ function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
 class SuitesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rankOf = ({ moduleId }: TestSpecification): number =>
-      /\/test\/(conformance|twins|likeness)/.test(moduleId) ? 0 : 1;
+      /\/test\/(conformance|differential|parity)/.test(moduleId) ? 0 : 1;
     const sorted = await super.sort(files);
     return sorted.toSorted((a, b) => a.project.name.localeCompare(b.project.name) || rankOf(a) - rankOf(b));
   }

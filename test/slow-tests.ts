@@ -23,11 +23,11 @@ export const slowTests: readonly string[] = [
   'packages/core/test/tls-cluster.test.ts',
   'packages/ioredis/test/conformance-ioredis5.test.ts',
   'packages/ioredis/test/conformance-iovalkey.test.ts',
-  'packages/ioredis/test/likeness.test.ts',
+  'packages/ioredis/test/parity.test.ts',
   'packages/node-redis/test/conformance-5.test.ts',
   'packages/node-redis/test/conformance-6-hosts.test.ts',
   'packages/node-redis/test/conformance-options.test.ts',
-  'packages/node-redis/test/likeness.test.ts',
+  'packages/node-redis/test/parity.test.ts',
 
   // Randomized tests and large data.
   'packages/cache-manager/test/bulk.test.ts',
@@ -37,8 +37,8 @@ export const slowTests: readonly string[] = [
   'packages/core/test/model/guard-model.test.ts',
   'packages/core/test/model/model.test.ts',
   'packages/node-redis/test/replies.test.ts',
-  'packages/proxy/test/twins.test.ts',
-  'packages/valkey-glide/test/twins.test.ts',
+  'packages/proxy/test/differential.test.ts',
+  'packages/valkey-glide/test/differential.test.ts',
 
   // The test kit's own fault injection, which most other files exercise anyway.
   'packages/testing/src/cluster/cluster.test.ts',

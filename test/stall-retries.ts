@@ -1,6 +1,6 @@
 /* Records why a test was retried after an event-loop stall. `retry-reporter.ts` prints the reasons. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import type { Repeat } from '@switchmaster/testing';
+import type { StallRetry } from '@switchmaster/testing';
 import { afterAll, TestRunner } from 'vitest';
 
 declare module 'vitest' {
@@ -12,10 +12,10 @@ declare module 'vitest' {
 const channel = 'switchmaster:testing:repeat';
 
 function record(message: unknown): void {
-  const { error, stoodStillMs } = message as Repeat;
+  const { error, stalledMs } = message as StallRetry;
   const [failure] = String(error).split('\n', 1);
   const test = TestRunner.getCurrentTest();
-  if (test) (test.meta.retryReasons ??= []).push(`the event loop stalled for ${stoodStillMs} ms: ${failure}`);
+  if (test) (test.meta.retryReasons ??= []).push(`the event loop stalled for ${stalledMs} ms: ${failure}`);
 }
 
 // Vitest runs this setup file once per test file, and so several times in one process.

@@ -1,4 +1,4 @@
-import { until, whileAwake } from '@switchmaster/testing';
+import { until, retryOnStall } from '@switchmaster/testing';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startExample, type Example, type ExampleOptions } from '../src/example.ts';
@@ -33,7 +33,7 @@ afterAll(async () => {
 });
 
 test('a planned failover moves the master in the picture, and no lane of ours loses or fails a write', () =>
-  whileAwake(async () => {
+  retryOnStall(async () => {
     await board.mended();
     const old = await board.master();
     await board.press('failover');

@@ -1,4 +1,4 @@
-import { eventually, until, whileAwake } from '@switchmaster/testing';
+import { eventually, until, retryOnStall } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { LaneState, Snapshot } from '../src/page/messages.ts';
 import { goOn, lookedUp, ourLanes, ours, press, run, type Running } from './running.ts';
@@ -48,7 +48,7 @@ test('the page begins with a snapshot: our lanes write, the contrasts do not', a
 });
 
 test('a planned failover costs our lanes nothing, and the contrast loses what our lanes keep', () =>
-  whileAwake(
+  retryOnStall(
     async () => {
       const { page } = running;
       const { status } = await page.post('/api/lanes/ioredis-sentinel', {
@@ -75,7 +75,7 @@ test('a planned failover costs our lanes nothing, and the contrast loses what ou
       const contrast = lanes.find(({ name }) => name === 'ioredis-sentinel');
       expect(contrast?.sinceFault.lost).toBeGreaterThan(0);
     },
-    { excuses: (error) => error instanceof TooLate },
+    { shouldRetry: (error) => error instanceof TooLate },
   ));
 
 test('a lane is switched off and on, and has the rate that it is given', async () => {

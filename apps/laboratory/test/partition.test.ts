@@ -1,5 +1,5 @@
 import { isFullRun } from '@switchmaster/test-support/test-level';
-import { whileAwake } from '@switchmaster/testing';
+import { retryOnStall } from '@switchmaster/testing';
 import { expect, test, vi } from 'vitest';
 import { contestant } from '../src/contestants/index.ts';
 import { play } from '../src/trial/play.ts';
@@ -13,7 +13,7 @@ const names = ['switchmaster-ioredis6', 'switchmaster-ioredis6-minority', 'switc
 test.runIf(isFullRun)(
   'a client that is cut off with the old master loses what it writes there, unless it is held or waits for a replica',
   () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       const contestants = names.map(contestant);
       const { accounts, writers } = await play({
         scenario: scenarioNamed('S7b'),

@@ -1,4 +1,4 @@
-import type { LostRun, WriterFigures } from '@switchmaster/testing';
+import type { LostRun, WriterStats } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { faults, type Cost } from '../src/chaos/faults.ts';
 import type { Plan } from '../src/chaos/plan.ts';
@@ -62,7 +62,7 @@ interface Case {
 
 function evidence({ costs = ['master'], runs = [], hung = 0, stoodStillMs = 0 }: Case): Evidence {
   const lost = runs.reduce((sum, { count }) => sum + count, 0);
-  const figures: Omit<WriterFigures, 'acks'> = {
+  const figures: Omit<WriterStats, 'acks'> = {
     acked: 1000,
     lost,
     failed: 0,

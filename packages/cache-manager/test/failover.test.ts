@@ -6,7 +6,7 @@ import {
   snapshotHandles,
   startCluster,
   until,
-  whileAwake,
+  retryOnStall,
   type Cluster,
 } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
@@ -112,7 +112,7 @@ async function loadThrough(fault: (typeof faults)[number]): Promise<Record<strin
 
 // After a standstill, the process may delete before it hears of the new master. That delete may be lost.
 it.each(faults)('caches of every kind are unharmed under load through a %s', (fault) =>
-  whileAwake(async () =>
+  retryOnStall(async () =>
     expect(await loadThrough(fault)).toMatchObject(
       Object.fromEntries(caches.map(([name]) => [name, unharmed])),
     ),
@@ -140,7 +140,7 @@ describe.each(representatives)('with %s', (_, open) => {
   });
 
   it('a planned failover does not open it before the hold, and hardly longer', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       const [cluster, resolver] = await clusterAndResolver();
       const keyv = await open(resolver);
       const happened: string[] = [];

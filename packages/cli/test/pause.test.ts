@@ -43,7 +43,7 @@ describe('a pause of the sentinels', () => {
 
     // The sentinels hear nothing on the connections that they have, as after a power cut.
     const master = await cluster.master();
-    cluster.proxy(master).strand();
+    cluster.proxy(master).blackholeExisting();
     await eventually(async () => {
       const row = (await cluster.sentinelCommand(0, 'SENTINEL', 'MASTER', cluster.name)) as string[];
       expect(Number(row[row.indexOf('last-ping-sent') + 1])).toBeGreaterThan(2500);

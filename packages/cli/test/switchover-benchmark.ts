@@ -6,7 +6,7 @@
  */
 import { loadavg } from 'node:os';
 import { supportsCoordinatedFailover } from '@switchmaster/test-support/server-version';
-import { type Cluster, startCluster, type WriterFigures } from '@switchmaster/testing';
+import { type Cluster, startCluster, type WriterStats } from '@switchmaster/testing';
 import { cli, type ClientName, flagsOf, Load } from './switchover-support.ts';
 
 type Way = (cluster: Cluster) => Promise<void>;
@@ -34,7 +34,7 @@ const ways: Readonly<Record<string, Way>> = {
   }),
 };
 
-async function measure(client: ClientName, name: string, way: Way, number: number): Promise<WriterFigures> {
+async function measure(client: ClientName, name: string, way: Way, number: number): Promise<WriterStats> {
   // A coordinated one is refused with less.
   await using cluster = await startCluster(/coordinated/i.test(name) ? { downAfterMs: 3000 } : {});
   using load = await Load.start(cluster, client, { number });
@@ -54,7 +54,7 @@ const [runs = '10', ...clients] = process.argv.slice(2);
 console.log(`${runs} runs each, min / median / max`);
 for (const client of (clients.length > 0 ? clients : ['ioredis', 'node-redis']) as ClientName[]) {
   for (const [name, way] of Object.entries(ways)) {
-    const figures: WriterFigures[] = [];
+    const figures: WriterStats[] = [];
     for (let number = 0; number < Number(runs); number++)
       figures.push(await measure(client, name, way, number));
     const of = (key: 'acked' | 'lost' | 'failed' | 'hung' | 'longestGapMs'): string =>

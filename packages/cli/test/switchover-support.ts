@@ -1,6 +1,6 @@
 import { createRedis } from '@switchmaster/ioredis';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
-import { type Cluster, type ClusterNode, Writer, type WriterFigures } from '@switchmaster/testing';
+import { type Cluster, type ClusterNode, Writer, type WriterStats } from '@switchmaster/testing';
 import { Redis } from 'ioredis';
 import { createSentinel } from 'redis';
 import type { Context } from '../src/context.ts';
@@ -96,7 +96,7 @@ export class Load implements Disposable {
   }
 
   /** Ends the writing, and looks every acknowledged key up. */
-  async finish(master: ClusterNode): Promise<WriterFigures> {
+  async finish(master: ClusterNode): Promise<WriterStats> {
     await this.writer.stop();
     using client = await master.client();
     return await this.writer.check(async (keys) => {
@@ -105,7 +105,7 @@ export class Load implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    void this.writer.stop({ patienceMs: 0 });
+    void this.writer.stop({ timeoutMs: 0 });
     this.#close();
   }
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { eventually, startCluster, whileAwake } from '@switchmaster/testing';
+import { eventually, startCluster, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import {
   createClientFactory,
@@ -324,7 +324,7 @@ describe('a client factory', () => {
 
 /** A promotion kills the replica's connections, and a plain socket does not reconnect. */
 it('a client that cannot reconnect survives a real failover', () =>
-  whileAwake(async () => {
+  retryOnStall(async () => {
     await using cluster = await startCluster();
     await using resolver = resolverOf(cluster);
     await using clients = createClientFactory(resolver, {

@@ -16,7 +16,7 @@ describe('a dead line', () => {
     const master = await cluster.master();
 
     const closed = new Promise((resolve) => socket.once('close', resolve));
-    cluster.proxy(master).strand((source) => source === '127.0.0.1');
+    cluster.proxy(master).blackholeExisting((source) => source === '127.0.0.1');
     await closed;
 
     expect(faults).toMatchObject([

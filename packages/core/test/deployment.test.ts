@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { eventually, startCluster, whileAwake } from '@switchmaster/testing';
+import { eventually, startCluster, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { addressOf, createResolver, createSentinelSet, formatAddress } from '../src/index.ts';
 import {
@@ -48,7 +48,7 @@ describe('a failover is followed', () => {
   });
 
   it('after all sentinels were replaced, one by one, by new ones on new ports', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using cluster = await startCluster();
       await using resolver = resolverOf(cluster);
       const { calls } = new Recorder(resolver);

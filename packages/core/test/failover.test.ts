@@ -1,4 +1,4 @@
-import { eventually, startCluster, whileAwake, type Observer } from '@switchmaster/testing';
+import { eventually, startCluster, retryOnStall, type Observer } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { createClientFactory, FollowingConnection, formatAddress, type Resolver } from '../src/index.ts';
 import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, write } from './support.ts';
@@ -48,7 +48,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
 
 describe('a failover', () => {
   it('that is planned: hold, then move before any sentinel announces it', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using cluster = await startCluster();
       await using observer = await cluster.observe();
       await using resolver = resolverOf(cluster);
@@ -87,7 +87,7 @@ describe('a failover', () => {
     }));
 
   it('whose leader is 40 ms away: what was counted up to the hold is there afterwards', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using cluster = await startCluster({ proxied: true });
       for (const sentinel of cluster.sentinelHandles) cluster.proxy(sentinel).delayMs = 40;
       await using resolver = resolverOf(cluster);
@@ -102,7 +102,7 @@ describe('a failover', () => {
   it.each(['kill', 'freeze'] as const)(
     'after a %s: the same, and what comes back is followed by nobody',
     (fault) =>
-      whileAwake(async () => {
+      retryOnStall(async () => {
         await using cluster = await startCluster({ downAfterMs });
         await using observer = await cluster.observe();
         await using resolver = resolverOf(cluster);

@@ -1,5 +1,5 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { eventually, type FakeNode, type FakeSentinel, whileAwake } from '@switchmaster/testing';
+import { eventually, type FakeNode, type FakeSentinel, retryOnStall } from '@switchmaster/testing';
 import { afterEach, describe, expect, it } from 'vitest';
 import {
   addressOf,
@@ -344,7 +344,7 @@ describe('while a majority of the sentinels is out of sight', () => {
   };
 
   it("traffic goes on, and the topology says so ('continue')", () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using scene = await settle(fastTimeouts);
       const { resolver, calls, events } = scene;
       await lose(scene);
@@ -360,7 +360,7 @@ describe('while a majority of the sentinels is out of sight', () => {
     }));
 
   it("traffic is held until they are back ('hold')", () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using scene = await settle({ ...fastTimeouts, onMinority: 'hold' });
       const { resolver, calls } = scene;
       await lose(scene);

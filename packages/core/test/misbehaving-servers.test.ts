@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { Socket } from 'node:net';
-import { eventually, whileAwake } from '@switchmaster/testing';
+import { eventually, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../src/index.ts';
 import {
@@ -259,7 +259,7 @@ describe('events', () => {
   });
 
   it('of a switch to nothing, in all earnest, hold for no longer than allowed as well', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await using fakes = await startFakes();
       const nothing = await deadAddress();
       await using resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 200 } });

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
-import { eventually, startCluster, whileAwake, Writer, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, retryOnStall, Writer, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '../src/index.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
@@ -58,7 +58,7 @@ describe('the examples', () => {
   });
 
   it('have a client that loses no write in a planned failover, and fails none', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       const example = examples.find(({ code }) => code.includes('createTinyClient')) as Example;
       const { exports } = await runExample(example, {
         ...{ from, sentinels: cluster.sentinels },

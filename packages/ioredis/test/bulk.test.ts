@@ -1,5 +1,5 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { whileAwake } from '@switchmaster/testing';
+import { retryOnStall } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { cluster, resolverOf, tend } from './support.ts';
@@ -44,5 +44,5 @@ test('a planned failover loses and fails nothing with thousands of commands in f
       expect(Number(await master.command('GET', key))).toBeGreaterThanOrEqual(given);
     }
   };
-  await whileAwake(play, { excuses: () => turns.max / 1e6 > longestTurnMs });
+  await retryOnStall(play, { shouldRetry: () => turns.max / 1e6 > longestTurnMs });
 });

@@ -3,7 +3,7 @@ import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   startCluster,
-  whileAwake,
+  retryOnStall,
   Writer,
   type Cluster,
   type Reply,
@@ -43,7 +43,7 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, cli
     Promise.all(cluster.nodes.map((node) => node.command(...command)));
 
   test('rotate while it writes: each connection has those of its day, and nothing is lost', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await cluster.settled();
       const redis = tend(createRedis(resolver, { client }));
       const { password: old = '' } = current;

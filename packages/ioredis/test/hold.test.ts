@@ -1,6 +1,6 @@
 import { ResolverLease } from '@switchmaster/core';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
-import { eventually, expectNoLeaks, snapshotHandles, whileAwake, Writer } from '@switchmaster/testing';
+import { eventually, expectNoLeaks, snapshotHandles, retryOnStall, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { FollowingConnector } from '../src/connector.ts';
@@ -227,7 +227,7 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
     { db: 3 },
   ];
   test('loses and fails nothing, whatever the options', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       const nodes = await cluster();
       const resolver = resolverOf(nodes);
       const users = policies.map((policy, i) => {

@@ -3,7 +3,7 @@ import {
   expectNoLeaks,
   snapshotHandles,
   startCluster,
-  whileAwake,
+  retryOnStall,
   type Cluster,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -75,7 +75,7 @@ async function withApplications(body: (applications: readonly Started[]) => Prom
 
 describe('a client of each library', () => {
   test('loses nothing and fails nothing in a planned failover', () =>
-    whileAwake(() =>
+    retryOnStall(() =>
       withApplications(async (applications) => {
         const writers = applications.map(({ library, client }) => new Writer(library, client));
         const moreWritten = async (): Promise<void> => {

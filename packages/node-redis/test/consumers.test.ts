@@ -6,7 +6,7 @@ import {
   eventually,
   startCluster,
   until,
-  whileAwake,
+  retryOnStall,
   type Cluster,
   type ClusterNode,
 } from '@switchmaster/testing';
@@ -75,7 +75,7 @@ describe('BullMQ', () => {
       async (__, fault) => {
         const { connection, end } = await connect();
         let tries = 0;
-        const heard = await whileAwake(() => playThrough(`letters-${tries++}`, connection, fault));
+        const heard = await retryOnStall(() => playThrough(`letters-${tries++}`, connection, fault));
         assert.ok(heard > 50);
         end();
       },

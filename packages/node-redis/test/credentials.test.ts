@@ -3,7 +3,7 @@ import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
   eventually,
   startCluster,
-  whileAwake,
+  retryOnStall,
   Writer,
   type Cluster,
   type Reply,
@@ -49,7 +49,7 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
     Promise.all(cluster.nodes.map((node) => node.command(...command)));
 
   test('rotate while it writes: each connection has those of its day, and nothing is lost', () =>
-    whileAwake(async () => {
+    retryOnStall(async () => {
       await cluster.settled();
       const client = follow(library, resolver);
       const errors: Error[] = [];

@@ -9,7 +9,7 @@ import {
   selfSignedCertificate,
   startCluster,
   until,
-  whileAwake,
+  retryOnStall,
   type Cluster,
   type ClusterNode,
 } from '@switchmaster/testing';
@@ -219,7 +219,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     const began = performance.now();
     await turn(1_000_000);
     const slow = Math.ceil((1_000_000 * slowMs) / (performance.now() - began));
-    await whileAwake(async () => {
+    await retryOnStall(async () => {
       await client.set('counter', 0);
       const told = { acked: 0, failed: 0 };
       const load = { on: true };
@@ -246,7 +246,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     const pool = createFollowingPool(library, resolver, {}, { minimum: 2, maximum: 5 }) as Pool;
     pool.on('error', () => {});
     await pool.connect();
-    await whileAwake(async () => {
+    await retryOnStall(async () => {
       let failed = 0;
       let acked = 0;
       const load = { on: true };

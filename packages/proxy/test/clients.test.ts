@@ -10,7 +10,7 @@ import {
   selfSignedCertificate,
   startCluster,
   until,
-  whileAwake,
+  retryOnStall,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createProxy } from '../src/index.ts';
@@ -89,7 +89,7 @@ it('says why there is no master, and what is too much to wait for one', async ()
 });
 
 it('clients authenticate themselves, over TLS on both sides, and stay who they are at another master', () =>
-  whileAwake(async () => {
+  retryOnStall(async () => {
     const { key, cert } = selfSignedCertificate();
     const nodePassword = 'secret';
     await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });

@@ -1,9 +1,9 @@
-import { startCluster, whileAwake } from '@switchmaster/testing';
+import { startCluster, retryOnStall } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { connectAll, readFrom, startProxy, write } from './support.ts';
 
 it('a hundred clients keep their connections and their writes through a planned failover', () =>
-  whileAwake(async () => {
+  retryOnStall(async () => {
     await using cluster = await startCluster();
     await using proxy = await startProxy(cluster);
     const clients = await connectAll(proxy, 100);

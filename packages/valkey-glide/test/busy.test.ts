@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createResolver } from '@switchmaster/core';
 import { isFullRun, runsAllOutages } from '@switchmaster/test-support/test-level';
-import { startCluster, whileAwake, Writer } from '@switchmaster/testing';
+import { startCluster, retryOnStall, Writer } from '@switchmaster/testing';
 import { test } from 'vitest';
 import { createGlideClient } from '../src/index.ts';
 import './quiet.ts';
@@ -35,7 +35,7 @@ test.runIf(isFullRun)(
       assert.deepEqual({ lost, failed, hung, errors }, { lost: 0, failed: 0, hung: 0, errors: [] });
       await master.command('FLUSHALL');
     };
-    for (let i = 0; i < failovers; i++) await whileAwake(failOver);
+    for (let i = 0; i < failovers; i++) await retryOnStall(failOver);
     client.close();
   },
   runsAllOutages ? 600_000 : 60_000,

@@ -1,6 +1,6 @@
 import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
 import type { ConformanceHarness } from '@switchmaster/testing/conformance';
-import { ofGlide, type TwinClient } from '@switchmaster/testing/twins';
+import { ofGlide, type DifferentialClient } from '@switchmaster/testing/differential';
 import * as library from '@valkey/valkey-glide';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
 import './quiet.ts';
@@ -11,7 +11,7 @@ const masterTimeoutMs = 60_000;
 export function follow(
   source: Parameters<typeof createGlideClient>[0],
   options: GlideOptions = {},
-): TwinClient {
+): DifferentialClient {
   return ofGlide(createGlideClient(source, { masterTimeoutMs, ...options }), library);
 }
 

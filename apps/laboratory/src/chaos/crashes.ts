@@ -81,7 +81,7 @@ export async function crashUnder(
   // Past the proxies, without the delay.
   const mapAddress: ResolverOptions['mapAddress'] = (announced) => {
     const isIt = ({ host, port }: ClusterNode): boolean => host === announced.host && port === announced.port;
-    return cluster.nodes.find(isIt)?.place.listen ?? announced;
+    return cluster.nodes.find(isIt)?.addresses.listen ?? announced;
   };
   const victim = await clients[writing.client](
     { name, sentinels: cluster.sentinels, mapAddress },

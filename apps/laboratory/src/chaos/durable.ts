@@ -48,7 +48,7 @@ async function playChoice(name: ClientName, priority: number): Promise<number> {
   const [behind] = await cluster.replicas();
   await behind?.command('CONFIG', 'SET', 'replica-priority', priority);
   const { lost } = await crashUnder(cluster, old, { client: name, durable }, async () => {
-    cluster.proxy(old).strand((source) => source === behind?.place.source);
+    cluster.proxy(old).blackholeExisting((source) => source === behind?.addresses.source);
     await sleep(300);
   });
   return lost;

@@ -53,7 +53,7 @@ export async function playEpisode(players: Players, number: number, plan: Plan):
     }
     const master = await servers.mend();
     await all((writer) => writer.more(50, { timeoutMs: 30_000 }));
-    await all((writer) => writer.stop({ patienceMs: 30_000 }));
+    await all((writer) => writer.stop({ timeoutMs: 30_000 }));
     for (const { name, client, writer } of writers) {
       const { acks: _, ...figures } = await writer.check(client.lookUp ?? ((keys) => valuesOn(master, keys)));
       accounts.push({ client: name, figures });
@@ -62,7 +62,7 @@ export async function playEpisode(players: Players, number: number, plan: Plan):
   } catch (error) {
     found.push(messageOf(error));
   } finally {
-    await all((writer) => writer.stop({ patienceMs: 0 }));
+    await all((writer) => writer.stop({ timeoutMs: 0 }));
   }
   delay.disable();
   const stoodStillMs = Math.round(delay.max / 1e6);

@@ -48,7 +48,7 @@ export class Servers implements AsyncDisposable {
   }
 
   strandClients(node: ClusterNode): void {
-    this.cluster.proxy(node).strand((source) => source === clientSource);
+    this.cluster.proxy(node).blackholeExisting((source) => source === clientSource);
   }
 
   /** Kills a sentinel for good, and starts a new one at another address. */

@@ -1,10 +1,10 @@
-import type { LostRun, WriterFigures } from '@switchmaster/testing';
+import type { LostRun, WriterStats } from '@switchmaster/testing';
 import type { Plan } from './plan.ts';
 
 /** What a client did in an episode. */
 export interface Account {
   readonly client: string;
-  readonly figures: Omit<WriterFigures, 'acks'>;
+  readonly figures: Omit<WriterStats, 'acks'>;
 }
 
 /** What is known of an episode, from outside. */

@@ -1,4 +1,4 @@
-import type { Address, WriterFigures } from '@switchmaster/testing';
+import type { Address, WriterStats } from '@switchmaster/testing';
 import type { Deployment, Move } from '../contestants/contestant.ts';
 
 /** The work of a client. `reads` reads from replicas, the others write. */
@@ -37,7 +37,7 @@ export interface Progress {
 export type TimedMove = (Move | { readonly kind: 'first-ack' }) & { readonly at: number };
 
 /** The fate of a client's writes. */
-export interface Account extends Omit<WriterFigures, 'acks' | 'errors'> {
+export interface Account extends Omit<WriterStats, 'acks' | 'errors'> {
   readonly acks: readonly { readonly at: number; readonly lost: boolean }[];
   /** Messages of the failed writes, and how often each came. */
   readonly errors: Readonly<Record<string, number>>;

@@ -65,7 +65,7 @@ function write(): void {
 }
 
 async function stop(master: Address): Promise<void> {
-  await writer.stop({ patienceMs });
+  await writer.stop({ timeoutMs: patienceMs });
   const stoodStillMs = delay.max / 1e6;
   using connection = await connectRedis({ ...master, timeoutMs: 10_000 });
   const onMaster: ReadMany = async (keys) => (await connection.command('MGET', ...keys)) as (string | null)[];

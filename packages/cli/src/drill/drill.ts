@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Writer, type WriterFigures } from '@switchmaster/testing';
+import { Writer, type WriterStats } from '@switchmaster/testing';
 import type { Client } from './clients/client.ts';
 import type { Fault } from './faults.ts';
 import { type DrillKeys, readMany, ttlSeconds } from './keys.ts';
@@ -23,7 +23,7 @@ export interface DrillOptions {
 }
 
 /** Writes, causes the fault, and looks up every acknowledged key on the final master. */
-export async function drill(options: DrillOptions): Promise<WriterFigures> {
+export async function drill(options: DrillOptions): Promise<WriterStats> {
   const { target, fault, log } = options;
   const writer = createWriter(options);
   try {
@@ -35,7 +35,7 @@ export async function drill(options: DrillOptions): Promise<WriterFigures> {
     await awaitRecovery(options);
     await awaitSteadyWrites(writer, options);
   } finally {
-    await writer.stop({ patienceMs: options.signal.aborted ? 0 : drainTimeoutMs });
+    await writer.stop({ timeoutMs: options.signal.aborted ? 0 : drainTimeoutMs });
   }
   log(`looking ${writer.acked} acknowledged keys up`);
   const address = await target.resolver.master({ signal: AbortSignal.timeout(faultTimeoutMs) });

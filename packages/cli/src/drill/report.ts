@@ -1,5 +1,5 @@
 import { formatAddress, type LossEvent } from '@switchmaster/core';
-import type { WriterFigures } from '@switchmaster/testing';
+import type { WriterStats } from '@switchmaster/testing';
 import type { Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
 import type { ClientName } from './clients/index.ts';
@@ -24,7 +24,7 @@ export interface DrillReport {
 export function drillReport(
   fault: FaultName,
   client: ClientName,
-  stats: WriterFigures,
+  stats: WriterStats,
   loss: LossEvent | undefined,
 ): DrillReport {
   const { acked, lost, failed, hung, longestGapMs, errors } = stats;

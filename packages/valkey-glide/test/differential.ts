@@ -1,5 +1,10 @@
 import { connectRedis } from '@switchmaster/testing';
-import { ofGlide, type TwinClient, type TwinDeployment, type TwinHarness } from '@switchmaster/testing/twins';
+import {
+  ofGlide,
+  type DifferentialClient,
+  type DifferentialDeployment,
+  type DifferentialHarness,
+} from '@switchmaster/testing/differential';
 import * as library from '@valkey/valkey-glide';
 import { follow } from './harness.ts';
 
@@ -7,18 +12,18 @@ import { follow } from './harness.ts';
 const requestTimeout = 10_000;
 
 /** The client, by the name that `pnpm chaos twins --client` takes. */
-export const twins: Readonly<Record<string, TwinHarness>> = {
+export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   glide: {
     name: 'valkey-glide',
     plain: (deployment) => ({ connect: () => plain(deployment) }),
-    tried: ({ name, sentinels }) => ({
+    subject: ({ name, sentinels }) => ({
       connect: async () => follow({ name, sentinels }, { requestTimeout }),
     }),
   },
 };
 
 /** GLIDE's own client. It leaves a command that waits at the server, and would take an item when it has ended. */
-async function plain({ master }: TwinDeployment): Promise<TwinClient> {
+async function plain({ master }: DifferentialDeployment): Promise<DifferentialClient> {
   const { host, port } = master;
   const client = await library.GlideClient.createClient({ addresses: [{ host, port }], requestTimeout });
   const id = await client.clientId();

@@ -1,29 +1,29 @@
 import {
   ofNodeRedis,
   type NodeRedisLike,
-  type TwinHarness,
-  type TwinSide,
-} from '@switchmaster/testing/twins';
+  type DifferentialHarness,
+  type DifferentialSide,
+} from '@switchmaster/testing/differential';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import type { Library } from '../src/start.ts';
 import { follow } from './harness.ts';
 
 /** A plain client of a library, and one that follows the master. */
-function byCode(name: string, library: Library, options: object = {}): TwinHarness {
+function byCode(name: string, library: Library, options: object = {}): DifferentialHarness {
   const { createClient } = library as unknown as {
     createClient: (options: object) => NodeRedisLike;
   };
   return {
     name,
     plain: ({ master }) => duplicates(createClient({ socket: master })),
-    tried: (deployment) =>
+    subject: (deployment) =>
       duplicates(follow(library, { name: deployment.name, sentinels: deployment.sentinels }, options)),
   };
 }
 
 /** To make a client, `createClient()` makes a class, which takes 30 ms. A duplicate has the class of its original. */
-function duplicates(original: object): TwinSide {
+function duplicates(original: object): DifferentialSide {
   const client = original as NodeRedisLike;
   return { connect: () => ofNodeRedis(client.duplicate() as NodeRedisLike) };
 }
@@ -39,7 +39,7 @@ const sets = {
 };
 
 /** All clients, by the name that `pnpm chaos twins --client` takes. */
-export const twins: Readonly<Record<string, TwinHarness>> = Object.fromEntries(
+export const harnesses: Readonly<Record<string, DifferentialHarness>> = Object.fromEntries(
   Object.entries(sets).flatMap(([suffix, options]) =>
     Object.entries(libraries).map(([name, library]) => [
       `${name}${suffix}`,

@@ -1,4 +1,4 @@
-import { ofIoredis, type TwinHarness } from '@switchmaster/testing/twins';
+import { ofIoredis, type DifferentialHarness } from '@switchmaster/testing/differential';
 import { Redis, type RedisOptions } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
@@ -9,11 +9,11 @@ import { adopt } from '../src/register/adopt.ts';
 type Library = typeof Redis;
 
 /** A plain client of a library, and one that follows the master. */
-function byCode(name: string, library: Library): TwinHarness {
+function byCode(name: string, library: Library): DifferentialHarness {
   return {
     name,
     plain: ({ master }) => ({ connect: async () => ofIoredis(new library(master)) }),
-    tried: (deployment) => ({
+    subject: (deployment) => ({
       connect: async () =>
         ofIoredis(
           createRedis({ name: deployment.name, sentinels: deployment.sentinels }, { client: library }),
@@ -23,7 +23,7 @@ function byCode(name: string, library: Library): TwinHarness {
 }
 
 /** The same with the flag, for a class of its own, whose duplicates are of it as well: the library's class stays as it is. */
-function byFlag(name: string, library: Library): TwinHarness {
+function byFlag(name: string, library: Library): DifferentialHarness {
   const Registered = class extends library {
     override duplicate(override?: Partial<RedisOptions>): Redis {
       return new Registered({ ...this.options, ...override } as never);
@@ -32,7 +32,7 @@ function byFlag(name: string, library: Library): TwinHarness {
   adopt(Registered as unknown as RedisClass, name, () => {});
   return {
     ...byCode(`${name} with the flag`, library),
-    tried: (deployment) => ({
+    subject: (deployment) => ({
       connect: async () =>
         ofIoredis(new Registered({ name: deployment.name, sentinels: [...deployment.sentinels] })),
     }),
@@ -46,7 +46,7 @@ const libraries = {
 };
 
 /** All clients, by the name that `pnpm chaos twins --client` takes. */
-export const twins: Readonly<Record<string, TwinHarness>> = Object.fromEntries(
+export const harnesses: Readonly<Record<string, DifferentialHarness>> = Object.fromEntries(
   Object.entries(libraries).flatMap(([name, library]) => [
     [name, byCode(name, library)],
     [`${name}-flag`, byFlag(name, library)],

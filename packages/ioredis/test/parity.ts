@@ -1,4 +1,4 @@
-import type { LikenessHarness, OptionSet } from '@switchmaster/testing/likeness';
+import type { ParityHarness, OptionSet } from '@switchmaster/testing/parity';
 import { Redis, type RedisOptions } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
@@ -40,11 +40,11 @@ export const optionSets: readonly OptionSet<RedisOptions>[] = [
 ];
 
 /** The same options with and without the flag. */
-function byFlag(name: string, library: Library): LikenessHarness<RedisOptions> {
+function byFlag(name: string, library: Library): ParityHarness<RedisOptions> {
   const Registered = class extends library {};
   adopt(Registered as unknown as RedisClass, name, () => {});
   const make =
-    (Client: Library): LikenessHarness<RedisOptions>['plain'] =>
+    (Client: Library): ParityHarness<RedisOptions>['plain'] =>
     (deployment, options) => {
       const { name: master, sentinels } = deployment;
       const redis = new Client({ ...options, name: master, sentinels: [...sentinels] } as object);
@@ -56,10 +56,10 @@ function byFlag(name: string, library: Library): LikenessHarness<RedisOptions> {
         destroy: () => redis.disconnect(),
       };
     };
-  return { name, plain: make(library), tried: make(Registered) };
+  return { name, plain: make(library), subject: make(Registered) };
 }
 
-export const likeness: Readonly<Record<string, LikenessHarness<RedisOptions>>> = {
+export const harnesses: Readonly<Record<string, ParityHarness<RedisOptions>>> = {
   ioredis6: byFlag('ioredis 6 with the flag', Redis),
   ioredis5: byFlag('ioredis 5 with the flag', Redis5 as unknown as Library),
   iovalkey: byFlag('iovalkey with the flag', Valkey as unknown as Library),

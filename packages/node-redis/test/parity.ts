@@ -1,4 +1,4 @@
-import type { LikenessHarness, OptionSet } from '@switchmaster/testing/likeness';
+import type { ParityHarness, OptionSet } from '@switchmaster/testing/parity';
 import * as redis from 'redis';
 import type { Library } from '../src/start.ts';
 import { adopt, type SentinelModule } from '../src/register/adopt.ts';
@@ -40,7 +40,7 @@ export const optionSets: readonly OptionSet<Options>[] = [
 ];
 
 /** The same options with and without the flag. */
-function byFlag(name: string, library: object): LikenessHarness<Options> {
+function byFlag(name: string, library: object): ParityHarness<Options> {
   const { RedisSentinel, ...others } = library as { RedisSentinel: SentinelModule['default'] };
   const { factory } = RedisSentinel;
   // The flag changes a class that stands for the library's, which other tests use as it is.
@@ -52,10 +52,10 @@ function byFlag(name: string, library: object): LikenessHarness<Options> {
     name,
     () => {},
   );
-  return { name, plain: clientsOf(factory), tried: clientsOf(followed.factory) };
+  return { name, plain: clientsOf(factory), subject: clientsOf(followed.factory) };
 }
 
-function clientsOf(factory: SentinelModule['default']['factory']): LikenessHarness<Options>['plain'] {
+function clientsOf(factory: SentinelModule['default']['factory']): ParityHarness<Options>['plain'] {
   return (deployment, own) => {
     const options = { ...own, name: deployment.name, sentinelRootNodes: [...deployment.sentinels] };
     const sentinel = factory(options)(options) as unknown as Sentinel;
@@ -69,6 +69,6 @@ function clientsOf(factory: SentinelModule['default']['factory']): LikenessHarne
   };
 }
 
-export const likeness: Readonly<Record<string, LikenessHarness<Options>>> = {
+export const harnesses: Readonly<Record<string, ParityHarness<Options>>> = {
   'node-redis6': byFlag('node-redis 6 with the flag', redis),
 };

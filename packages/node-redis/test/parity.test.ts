@@ -1,10 +1,10 @@
 import { runsAllOutages, clientsForLevel } from '@switchmaster/test-support/test-level';
-import { adapterLikeness } from '@switchmaster/testing/likeness';
+import { optionParitySuite } from '@switchmaster/testing/parity';
 import { describe, it } from 'vitest';
-import { likeness, optionSets } from './likeness.ts';
+import { harnesses, optionSets } from './parity.ts';
 
-for (const harness of clientsForLevel(Object.values(likeness), runsAllOutages)) {
-  adapterLikeness(
+for (const harness of clientsForLevel(Object.values(harnesses), runsAllOutages)) {
+  optionParitySuite(
     { describe, it },
     harness,
     optionSets,
