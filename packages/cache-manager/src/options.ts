@@ -1,4 +1,5 @@
-import { check, type Deployment, type Resolver } from '@switchmaster/core';
+import type { Deployment, Resolver } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { BreakerSettings } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { JournalSettings } from './journal/journal.ts';
@@ -119,10 +120,10 @@ const names = [
 
 /** Checks everything at once, so that the error comes from the call with the wrong option. */
 export function checkStoreOptions(options: StoreOptions): CheckedStoreOptions {
-  check.knownKeys(options, 'createStore()', names);
+  validate.knownKeys(options, 'createStore()', names);
   const { resolver, client } = options;
   if (!isGiven(resolver) && !isGiven(client)) {
-    throw check.invalid('resolver', 'a resolver, options of one, or a `client` in its place', 'none');
+    throw validate.invalid('resolver', 'a resolver, options of one, or a `client` in its place', 'none');
   }
   return {
     resolver: isGiven(resolver) ? resolver : undefined,
@@ -130,9 +131,9 @@ export function checkStoreOptions(options: StoreOptions): CheckedStoreOptions {
     namespace: checkNamespace(options.namespace ?? 'cache'),
     layout: checkLayout(options.layout, options.namespace),
     ttlMs: checkTtl(options.ttlMs),
-    readTimeoutMs: check.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
-    writeTimeoutMs: check.duration(options.writeTimeoutMs, 'writeTimeoutMs', 500),
-    clearTimeoutMs: check.duration(options.clearTimeoutMs, 'clearTimeoutMs', 5000),
+    readTimeoutMs: validate.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
+    writeTimeoutMs: validate.duration(options.writeTimeoutMs, 'writeTimeoutMs', 500),
+    clearTimeoutMs: validate.duration(options.clearTimeoutMs, 'clearTimeoutMs', 5000),
     breaker: checkBreaker(options.breaker ?? {}),
     journal: checkJournal(options.journal ?? {}),
     memory: checkMemory(options.memory ?? false),
@@ -141,34 +142,34 @@ export function checkStoreOptions(options: StoreOptions): CheckedStoreOptions {
 
 function checkLayout(layout: LayoutName = 'keyv', namespace: string | undefined): LayoutName {
   if (!Object.hasOwn(layouts, layout)) {
-    const choices = Object.keys(layouts).map(check.show);
-    throw check.invalid('layout', choices.join(' or '), check.show(layout));
+    const choices = Object.keys(layouts).map(validate.show);
+    throw validate.invalid('layout', choices.join(' or '), validate.show(layout));
   }
   if (layout !== 'keyv' && isGiven(namespace)) {
-    throw check.invalid(
+    throw validate.invalid(
       'namespace',
       `nothing with the layout '${layout}', whose keys have none`,
-      check.show(namespace),
+      validate.show(namespace),
     );
   }
   return layout;
 }
 
 function checkBreaker(breaker: BreakerOptions): BreakerSettings {
-  check.knownKeys(breaker, '`breaker`', ['failures', 'retryMs', 'maxRetryMs']);
-  const retryMs = check.duration(breaker.retryMs, 'breaker.retryMs', 500);
+  validate.knownKeys(breaker, '`breaker`', ['failures', 'retryMs', 'maxRetryMs']);
+  const retryMs = validate.duration(breaker.retryMs, 'breaker.retryMs', 500);
   return {
-    failures: check.count(breaker.failures, 'breaker.failures', 3),
+    failures: validate.count(breaker.failures, 'breaker.failures', 3),
     retryMs,
-    maxRetryMs: check.duration(breaker.maxRetryMs, 'breaker.maxRetryMs', Math.max(5000, retryMs)),
+    maxRetryMs: validate.duration(breaker.maxRetryMs, 'breaker.maxRetryMs', Math.max(5000, retryMs)),
   };
 }
 
 function checkJournal(journal: JournalOptions): JournalSettings {
-  check.knownKeys(journal, '`journal`', ['maxKeys', 'windowMs']);
+  validate.knownKeys(journal, '`journal`', ['maxKeys', 'windowMs']);
   return {
-    maxKeys: check.count(journal.maxKeys, 'journal.maxKeys', 10_000),
-    windowMs: check.duration(journal.windowMs, 'journal.windowMs', 10_000),
+    maxKeys: validate.count(journal.maxKeys, 'journal.maxKeys', 10_000),
+    windowMs: validate.duration(journal.windowMs, 'journal.windowMs', 10_000),
   };
 }
 
@@ -176,13 +177,13 @@ function checkMemory(memory: boolean | MemoryOptions): MemorySettings | undefine
   if (memory === false) return undefined;
   const { maxEntries, maxBytes, ttlMs, staleIfErrorMs } = memory === true ? {} : memory;
   if (memory !== true)
-    check.knownKeys(memory, '`memory`', ['maxEntries', 'maxBytes', 'ttlMs', 'staleIfErrorMs']);
+    validate.knownKeys(memory, '`memory`', ['maxEntries', 'maxBytes', 'ttlMs', 'staleIfErrorMs']);
   return {
-    maxEntries: check.count(maxEntries, 'memory.maxEntries', 1000),
-    maxBytes: check.count(maxBytes, 'memory.maxBytes', 32 * 1024 * 1024),
-    ttlMs: check.duration(ttlMs, 'memory.ttlMs', 5000),
+    maxEntries: validate.count(maxEntries, 'memory.maxEntries', 1000),
+    maxBytes: validate.count(maxBytes, 'memory.maxBytes', 32 * 1024 * 1024),
+    ttlMs: validate.duration(ttlMs, 'memory.ttlMs', 5000),
     staleIfErrorMs:
-      staleIfErrorMs === 0 ? 0 : check.duration(staleIfErrorMs, 'memory.staleIfErrorMs', 60_000),
+      staleIfErrorMs === 0 ? 0 : validate.duration(staleIfErrorMs, 'memory.staleIfErrorMs', 60_000),
   };
 }
 
@@ -193,5 +194,5 @@ function isGiven<T>(value: T | null | undefined): value is T {
 /** No timer runs for this duration, so it may be long. */
 function checkTtl(value: unknown): number | undefined {
   if (value === undefined || (typeof value === 'number' && value > 0)) return value;
-  throw check.invalid('ttlMs', 'a duration in milliseconds greater than 0', check.show(value));
+  throw validate.invalid('ttlMs', 'a duration in milliseconds greater than 0', validate.show(value));
 }

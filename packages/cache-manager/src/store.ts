@@ -1,4 +1,5 @@
-import { check, createResolver, isResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { createResolver, isResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 import { isLasting, whyNoMaster } from './why-no-master.ts';
@@ -231,10 +232,10 @@ export class SwitchmasterStore {
     if (!Number.isNaN(ttlMs)) return ttlMs;
     if (!this.#hasRefusedTtl) {
       this.#hasRefusedTtl = true;
-      const error = check.invalid(
+      const error = validate.invalid(
         'ttl',
         'a duration in milliseconds',
-        `${check.show(ttl)}: such values never expire`,
+        `${validate.show(ttl)}: such values never expire`,
       );
       process.emitWarning(error.message, 'SwitchmasterWarning');
       this.#emitter.emit('error', error);

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { setting } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
 import { initialState, type Context } from '../src/context.ts';
 import { createProgram } from '../src/main.ts';
@@ -64,7 +64,7 @@ export function renderManual(): string {
   const program = createProgram(nowhere);
   const commands = program.createHelp().visibleCommands(program);
   const documented = commands.filter((command) => command.name() !== 'help');
-  const keys = setting.serverTexts.map((key) => `\`${key}\``).join(', ');
+  const keys = parseSetting.serverTexts.map((key) => `\`${key}\``).join(', ');
   return [
     intro,
     ...documented.map(section),

@@ -1,10 +1,5 @@
-import {
-  createServers,
-  formatAddress,
-  isSwitchmasterError,
-  setting,
-  type ServerOptions,
-} from '@switchmaster/core';
+import { createServers, formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
 import { settingsFromRedisVariables, settingsFromEnvironment, variableOf } from './connection/environment.ts';
 import { fileName, settingsFromFile } from './connection/file.ts';
@@ -136,7 +131,7 @@ async function serverOptions(
   // The password of a URL goes before `auth`.
   const password = settings.password ?? (url?.includes('@') ? undefined : auth);
   const where = (path: SettingPath): string => origins.of(path) ?? path;
-  const tls = asUsage(() => setting.tls(settings, (key) => where(`${kind}.${key}`)));
+  const tls = asUsage(() => parseSetting.tls(settings, (key) => where(`${kind}.${key}`)));
   return {
     username,
     password:
@@ -152,5 +147,5 @@ function addressMap(
   const where = (from: string): string =>
     origins.of('mapAddress', (value) => value instanceof Object && Object.hasOwn(value, from)) ??
     'mapAddress';
-  return asUsage(() => setting.addressMap(mappings, where));
+  return asUsage(() => parseSetting.addressMap(mappings, where));
 }

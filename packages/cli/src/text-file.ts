@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises';
-import { setting } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import { asUsage, UsageError } from './errors.ts';
 
 /** Does not block, since the file may be a pipe. `where` is the flag, variable or key that names the file. */
 export async function readText(file: string, where: string): Promise<string> {
-  const path = asUsage(() => setting.path(file, where));
+  const path = asUsage(() => parseSetting.path(file, where));
   try {
-    return setting.decode(await readFile(path));
+    return parseSetting.decode(await readFile(path));
   } catch (cause) {
     throw new UsageError(`${where}: cannot read the file: ${(cause as Error).message}`, { cause });
   }

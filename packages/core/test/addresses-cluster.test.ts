@@ -56,7 +56,7 @@ async function doorsTo(
   members: readonly Member[],
 ): Promise<{ of(address: NodeAddress): TcpProxy; close(): Promise<void> }> {
   const doors = new Map<string, TcpProxy>();
-  for (const { address, place } of members) doors.set(address, await startProxy({ to: place.listen }));
+  for (const { address, addresses } of members) doors.set(address, await startProxy({ to: addresses.listen }));
   return {
     of: (address) => {
       const door = doors.get(formatAddress(address));
@@ -108,8 +108,8 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
 
 it('announced ports are dialled, whatever ports the servers listen at', async () => {
   await using cluster = await startCluster({ proxied: true, replicas: 1 });
-  for (const { place } of [...cluster.nodes, ...cluster.sentinelHandles])
-    expect(place.listen.port).not.toBe(place.announce.port);
+  for (const { addresses } of [...cluster.nodes, ...cluster.sentinelHandles])
+    expect(addresses.listen.port).not.toBe(addresses.announce.port);
   await using resolver = resolverOf(cluster, { sentinels: cluster.sentinels.slice(0, 1) });
   await resolver.master(within(20_000));
   await allConnected(resolver);

@@ -1,12 +1,7 @@
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import {
-  createResolver,
-  FollowingConnection,
-  formatAddress,
-  isSwitchmasterError,
-  type Resolver,
-} from '../src/index.ts';
+import { createResolver, formatAddress, isSwitchmasterError, type Resolver } from '../src/index.ts';
+import { FollowingConnection } from '../src/adapter/index.ts';
 import {
   addressOnly,
   at,
@@ -33,8 +28,8 @@ function attempt(resolver: Resolver, timeoutMs?: number, role: 'master' | 'repli
   const waits: string[] = [];
   const connection = new FollowingConnection(
     resolver,
-    { role, timeoutMs, endsEarly: true },
-    { waits: ({ code }) => void waits.push(code), leave: () => {} },
+    { role, timeoutMs, failFast: true },
+    { onWaiting: ({ code }) => void waits.push(code), reconnect: () => {} },
   );
   const end = connection.open().then(
     (socket) => {

@@ -2,7 +2,7 @@ import { eventually } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
   createClientFactory,
-  type CallTrouble,
+  type CallFailure,
   type ClientFactory,
   type ClientFactoryOptions,
   type NodeAddress,
@@ -20,9 +20,9 @@ interface Client {
 
 /** What the servers of a test make of a call. */
 class Trouble extends Error {
-  readonly kind: CallTrouble;
+  readonly kind: CallFailure;
 
-  constructor(kind: CallTrouble) {
+  constructor(kind: CallFailure) {
     super(kind);
     this.kind = kind;
   }
@@ -46,7 +46,7 @@ async function settle(options: Partial<ClientFactoryOptions<Client>> = {}): Prom
       return client;
     },
     close: (client) => (client.closed = true),
-    diagnose: (error) => (error instanceof Trouble ? error.kind : undefined),
+    classifyError: (error) => (error instanceof Trouble ? error.kind : undefined),
     ...options,
   });
   return {
@@ -106,7 +106,7 @@ describe('the calls of a client factory', () => {
   });
 
   it('are no more at a time than a client takes', async () => {
-    await using scene = await settle({ mostPending: 2 });
+    await using scene = await settle({ maxPending: 2 });
     const calls = [new Open<number>(), new Open<number>(), new Open<number>()];
     let given = 0;
     const answers = calls.map(({ answer }) => scene.clients.run(() => (given++, answer)));
@@ -127,7 +127,7 @@ describe('the calls of a client factory', () => {
   });
 
   it('fail after their patience, and say why', async () => {
-    await using scene = await settle({ patienceMs: 100 });
+    await using scene = await settle({ masterTimeoutMs: 100 });
     await scene.clients.get();
     await hold(scene);
     await expect(scene.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
@@ -137,11 +137,11 @@ describe('the calls of a client factory', () => {
     const create = (): never => {
       throw new Trouble('lost');
     };
-    await using scene = await settle({ patienceMs: 300, create });
+    await using scene = await settle({ masterTimeoutMs: 300, create });
     await expect(scene.clients.run(portOf)).rejects.toThrow(/lost|no verified master/);
   });
 
-  const cases: [trouble: CallTrouble, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
+  const cases: [trouble: CallFailure, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
     ['refused', 'never', 'refused', 1],
     ['refused', undefined, 'answered', 2],
     ['lacks-replicas', undefined, 'lacks-replicas', 1],
@@ -180,7 +180,7 @@ describe('the calls of a client factory', () => {
     const old = new Open<number>();
     let given = 0;
     const call = (client: Client): Promise<number> => (++given === 1 ? old.answer : portOf(client));
-    const answer = clients.run(call, { repeat: 'moved', isWaiting: true });
+    const answer = clients.run(call, { repeat: 'moved', blocking: true });
     await eventually(() => expect(given).toBe(1));
     await hold(scene);
     promote(scene);

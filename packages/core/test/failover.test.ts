@@ -1,6 +1,7 @@
 import { eventually, startCluster, retryOnStall, type Observer } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { createClientFactory, FollowingConnection, formatAddress, type Resolver } from '../src/index.ts';
+import { createClientFactory, formatAddress, type Resolver } from '../src/index.ts';
+import { FollowingConnection } from '../src/adapter/index.ts';
 import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, write } from './support.ts';
 
 assertNoLeaks();
@@ -27,7 +28,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
   while (!isOver()) {
     let leave = (): void => {};
     const left = new Promise<void>((resolve) => (leave = resolve));
-    const connection = new FollowingConnection(resolver, { role: 'master' }, { leave });
+    const connection = new FollowingConnection(resolver, { role: 'master' }, { reconnect: leave });
     const socket = await connection.open();
     const next = async (): Promise<void> => {
       while (!isOver()) {

@@ -1,14 +1,8 @@
 import { Socket } from 'node:net';
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import {
-  FollowingConnection,
-  formatAddress,
-  ResolverLease,
-  type Follower,
-  type Resolver,
-  type ResolverOptions,
-} from '../src/index.ts';
+import { formatAddress, type Follower, type Resolver, type ResolverOptions } from '../src/index.ts';
+import { FollowingConnection, ResolverLease } from '../src/adapter/index.ts';
 import { at, assertNoLeaks, fastResolver, startFakes, within, type Fakes } from './support.ts';
 
 assertNoLeaks();
@@ -34,7 +28,7 @@ async function settle(
     {
       hold: () => calls.push('hold'),
       release: () => calls.push('release'),
-      leave: (to) => calls.push(`leave for ${to ? formatAddress(to) : 'another'}`),
+      reconnect: (to) => calls.push(`leave for ${to ? formatAddress(to) : 'another'}`),
     },
   );
   return {
@@ -149,7 +143,7 @@ describe('a connection that follows', () => {
   it('of a closed resolver says so when it is opened', async () => {
     await using scene = await settle();
     await scene.resolver.close();
-    const late = new FollowingConnection(scene.resolver, { role: 'master' }, { leave() {} });
+    const late = new FollowingConnection(scene.resolver, { role: 'master' }, { reconnect() {} });
     await expect(late.open()).rejects.toMatchObject({ code: 'CLOSED' });
     late.close();
   });
@@ -173,7 +167,7 @@ describe('a connection whose commands are slow', () => {
     const connection = new FollowingConnection(
       resolver as unknown as Resolver,
       { role: 'master' },
-      { slowestMs, hold: () => calls.push('hold'), release: () => calls.push('release'), leave() {} },
+      { slowestMs, hold: () => calls.push('hold'), release: () => calls.push('release'), reconnect() {} },
     );
     await connection.open();
     return {

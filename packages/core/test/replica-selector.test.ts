@@ -2,18 +2,18 @@ import { eventually } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import {
   addressOf,
-  FollowingConnection,
   leastLag,
   sameZone,
   type NodeAddress,
-  type Preference,
+  type ReplicaSelector,
   type Resolver,
 } from '../src/index.ts';
+import { FollowingConnection } from '../src/adapter/index.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
 
 assertNoLeaks();
 
-async function readFrom(resolver: Resolver, prefer?: Preference): Promise<unknown> {
+async function readFrom(resolver: Resolver, prefer?: ReplicaSelector): Promise<unknown> {
   const socket = await resolver.connect({ role: 'replica', prefer, ...within(20_000) });
   socket.destroy();
   return addressOf(socket);
@@ -45,7 +45,7 @@ it('a client returns to its zone when that is back', async () => {
   const reader = new FollowingConnection(
     resolver,
     { role: 'replica' },
-    { hold: () => told.push('hold'), leave },
+    { hold: () => told.push('hold'), reconnect: leave },
   );
   const socket = await reader.open();
   expect([there, third].map(addressOnly)).toContainEqual(addressOnly(reader.address ?? here));

@@ -9,14 +9,8 @@ import {
   type FakeNode,
 } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import {
-  addressOf,
-  createResolver,
-  FollowingConnection,
-  formatAddress,
-  type Deployment,
-  type Resolver,
-} from '../src/index.ts';
+import { addressOf, createResolver, formatAddress, type Deployment, type Resolver } from '../src/index.ts';
+import { FollowingConnection } from '../src/adapter/index.ts';
 import {
   addressOnly,
   sendCommand,
@@ -39,7 +33,7 @@ async function openPatiently(resolver: Resolver): Promise<void> {
   const connection = new FollowingConnection(
     resolver,
     { role: 'master', timeoutMs: 600_000 },
-    { leave() {} },
+    { reconnect() {} },
   );
   try {
     (await connection.open()).destroy();

@@ -1,7 +1,8 @@
 import { supportsZones } from '@switchmaster/test-support/server-version';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { addressOf, createResolver, FollowingConnection, sameZone } from '../src/index.ts';
+import { addressOf, createResolver, sameZone } from '../src/index.ts';
+import { FollowingConnection } from '../src/adapter/index.ts';
 import { addressOnly, assertNoLeaks, within } from './support.ts';
 
 assertNoLeaks();
@@ -29,7 +30,11 @@ test.runIf(supportsZones)(
     expect(await read()).toEqual(addressOnly(other));
 
     const left: unknown[] = [];
-    const reader = new FollowingConnection(resolver, { role: 'replica' }, { leave: (to) => left.push(to) });
+    const reader = new FollowingConnection(
+      resolver,
+      { role: 'replica' },
+      { reconnect: (to) => left.push(to) },
+    );
     const socket = await reader.open();
     expect(reader.address).toEqual(addressOnly(other));
     await cluster.restart(near);

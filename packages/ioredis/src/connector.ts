@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
-import { isSwitchmasterError, sameAddress, type NodeAddress, type ResolverLease } from '@switchmaster/core';
+import { isSwitchmasterError, sameAddress, type NodeAddress } from '@switchmaster/core';
+import type { ResolverLease } from '@switchmaster/core/adapter';
 import { wrapHooks, type Decider, type Hooks } from './hooks.ts';
 import { rejectWaiting } from './mended.ts';
 import { roleOf, type Role } from './role.ts';

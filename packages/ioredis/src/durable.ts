@@ -1,4 +1,4 @@
-import { DurableWrites, type Durability, type DurableClient } from '@switchmaster/core';
+import { DurableWrites, type Durability, type DurableClient } from '@switchmaster/core/adapter';
 import { leadsElsewhere, type Client } from './client.ts';
 import type { Command } from './command.ts';
 
@@ -80,7 +80,7 @@ class Turns {
   }
 
   #confirmed(command: Command & { [hasTurn]?: true }, name: string): void {
-    const turn = this.#writes.given(name, command[hasTurn]);
+    const turn = this.#writes.track(name, command[hasTurn]);
     if (!turn) return;
     command[hasTurn] = true;
     const resolve = command.resolve.bind(command);

@@ -1,5 +1,5 @@
 import { hasFlag, list } from '@ioredis/commands';
-import { isRead, isWrite } from '@switchmaster/core';
+import { isRead, isWrite } from '@switchmaster/core/adapter';
 import { expect, it } from 'vitest';
 
 /** These may write, and say so in no flag. */

@@ -1,14 +1,12 @@
 import {
-  checkDurable,
-  checkReads,
   isResolver,
-  ResolverLease,
   type Deployment,
   type DurableOptions,
-  type ReadsOptions,
+  type ReadReplicasOptions,
   type Resolver,
   type ServerOptions,
 } from '@switchmaster/core';
+import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
 import type { Redis, RedisOptions } from 'ioredis';
 import { loadIoredis, mend, type Client, type ClientConstructor } from './client.ts';
 import { makeDurable } from './durable.ts';
@@ -19,7 +17,7 @@ import { roleOf } from './role.ts';
 import { refuseSentinelOptions, type Replaced } from './sentinel-options.ts';
 
 export type { Client, ClientConstructor } from './client.ts';
-export type { DurableOptions, ReadsOptions } from '@switchmaster/core';
+export type { DurableOptions, ReadReplicasOptions as ReadReplicasOptions } from '@switchmaster/core';
 
 /** The options that the resolver replaces. */
 type Decided = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | Replaced;
@@ -45,7 +43,7 @@ export interface DurableOption {
 /** Where a client reads. */
 export interface ReadsOption {
   /** Reads from a replica by itself, and for a while after its own writes from the master. Default: always from the master. */
-  readonly readReplicas?: boolean | ReadsOptions | undefined;
+  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 }
 
 /** To be spread into the options of ioredis 5 or 6 or of iovalkey. */
@@ -87,8 +85,8 @@ export function createRedis(
 ): unknown {
   const { client: Constructor = loadIoredis(), role, durable, readReplicas, ...own } = options;
   refuseSentinelOptions(own, Reflect.get(Constructor, 'defaultOptions') as object | undefined);
-  const durability = durable && checkDurable(durable, roleOf(role));
-  const afterWriteMs = readReplicas && checkReads(readReplicas, roleOf(role));
+  const durability = durable && parseDurable(durable, roleOf(role));
+  const afterWriteMs = readReplicas && parseReadReplicas(readReplicas, roleOf(role));
   const { lease, connection } = follow(resolver, role, nodeOf(own));
   const all = {
     ...own,

@@ -1,4 +1,4 @@
-import { sameAddress, type Preference, type ReadableReplica } from '@switchmaster/core';
+import { sameAddress, type ReplicaSelector, type ReadableReplica } from '@switchmaster/core';
 
 /** A replica, as sentinels name it to ioredis. */
 interface Slave {
@@ -18,7 +18,7 @@ interface Preferred extends Slave {
 }
 
 /** Translates `preferredSlaves` of ioredis. If none of the named replicas answers, any other serves. */
-export function preferenceOf(preferred: PreferredSlaves): Preference {
+export function preferenceOf(preferred: PreferredSlaves): ReplicaSelector {
   if (typeof preferred === 'function') return (replicas) => named(preferred(replicas.map(slaveOf)), replicas);
   const inOrder = [preferred].flat().toSorted((a, b) => (a.prio ?? 1) - (b.prio ?? 1));
   return (replicas) => inOrder.flatMap((slave) => named(slave, replicas));

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { PacedWrites } from '@switchmaster/core';
+import { HoldableSocketWriter } from '@switchmaster/core/adapter';
 import type { Command } from './command.ts';
 import { connectorOf } from './connector.ts';
 import type { Connecting } from './handshake.ts';
@@ -19,7 +19,7 @@ const quitting = new WeakSet<Quitting>();
  * at once, as ioredis does without a connection.
  */
 export function quit(client: Quitting, command: Command, send: () => unknown): unknown {
-  const writes = client.status === 'ready' ? PacedWrites.of(client.stream) : undefined;
+  const writes = client.status === 'ready' ? HoldableSocketWriter.of(client.stream) : undefined;
   if (writes?.isHeldIdle && queuedOffline(client).length === 0) {
     client.disconnect();
     command.resolve(Buffer.from('OK'));

@@ -1,4 +1,4 @@
-import { isWrite, OwnWrites, ReadRoute } from '@switchmaster/core';
+import { isWrite, RecentWrites, ReadRouter } from '@switchmaster/core/adapter';
 import { leadsElsewhere, type Client } from './client.ts';
 import type { Command } from './command.ts';
 
@@ -13,8 +13,8 @@ export function readElsewhere<Instance extends Client>(
 ): Instance {
   const sendCommand = client.sendCommand.bind(client);
   const duplicate = client.duplicate.bind(client);
-  const writes = new OwnWrites(afterWriteMs);
-  const route = new ReadRoute(writes);
+  const writes = new RecentWrites(afterWriteMs);
+  const route = new ReadRouter(writes);
   const reader = open();
   client.on('end', () => reader.disconnect());
   reader.on('error', (error) => client.silentEmit('error', error));

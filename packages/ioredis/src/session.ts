@@ -1,12 +1,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  FollowingConnection,
-  type ConnectionOwner,
-  type NodeAddress,
-  type Resolver,
-  type Waiting,
-} from '@switchmaster/core';
+import type { NodeAddress, Resolver, HeldCommands } from '@switchmaster/core';
+import { FollowingConnection, type ConnectionOwner } from '@switchmaster/core/adapter';
 import { preferenceOf } from './preferred-slaves.ts';
 import { speaksTls, type SentinelOptions } from './sentinel-options.ts';
 import { writesOf, type Writes } from './writes.ts';
@@ -54,7 +49,7 @@ export class Session implements ConnectionOwner {
   readonly #resolver: Resolver;
   readonly #connection: FollowingConnection;
   readonly #client: SessionOptions['client'];
-  readonly waits: SessionOptions['waits'];
+  readonly onWaiting: SessionOptions['waits'];
   #state: State = { kind: 'dialling' };
   /** Outlasts the state `open`: a socket that is ending still follows a hold and a move. */
   #writes: Writes | undefined;
@@ -62,10 +57,10 @@ export class Session implements ConnectionOwner {
   constructor(resolver: Resolver, { role, client, waits }: SessionOptions) {
     this.#resolver = resolver;
     this.#client = client;
-    this.waits = waits;
+    this.onWaiting = waits;
     const { connectTimeout: timeoutMs, preferredSlaves } = client;
     const prefer = preferredSlaves ? preferenceOf(preferredSlaves) : undefined;
-    this.#connection = new FollowingConnection(resolver, { role, timeoutMs, prefer, endsEarly: true }, this);
+    this.#connection = new FollowingConnection(resolver, { role, timeoutMs, prefer, failFast: true }, this);
   }
 
   get address(): NodeAddress | undefined {
@@ -76,7 +71,7 @@ export class Session implements ConnectionOwner {
     return this.#state.kind === 'open' ? (this.#writes?.slowestMs ?? 0) : 0;
   }
 
-  get waiting(): Waiting | undefined {
+  get waiting(): HeldCommands | undefined {
     return this.#state.kind === 'open' ? this.#writes?.waiting : undefined;
   }
 
@@ -141,14 +136,14 @@ export class Session implements ConnectionOwner {
     this.#writes?.hold();
     // A held handshake would run into `commandTimeout`, which rejects every queued command. The hold may begin while ioredis
     // writes the handshake: with a destroyed socket, ioredis would queue the rest for the next connection.
-    if (this.#isInHandshake) setImmediate(() => this.#connection.isHeld && this.leave());
+    if (this.#isInHandshake) setImmediate(() => this.#connection.isHeld && this.reconnect());
   }
 
   release(): void {
     this.#writes?.release();
   }
 
-  leave(): void {
+  reconnect(): void {
     if (this.#state.kind === 'open') this.#endFor('moved');
     this.#writes?.socket.destroy();
   }

@@ -1,4 +1,4 @@
-import { PacedWrites } from '@switchmaster/core';
+import { HoldableSocketWriter } from '@switchmaster/core/adapter';
 import type { Command } from './command.ts';
 
 /** The parts of a client that are needed to settle the commands that a connection left without an answer. */
@@ -39,7 +39,7 @@ function settle(this: Unanswered): void {
   const { options, stream, prevCommandQueue: queue } = this;
   const isLeftToUs = Reflect.get(options, 'autoResendUnfulfilledCommands') === false;
   if (!queue || !isLeftToUs) return;
-  const unsent = PacedWrites.of(stream)?.unsent ?? 0;
+  const unsent = HoldableSocketWriter.of(stream)?.unsent ?? 0;
   for (let item = queue.shift(); item; item = queue.shift()) {
     if (queue.length < unsent || isSubscription(item) || item.command.name === 'quit') giveAgain(this, item);
     else item.command.reject(unknownOutcome());

@@ -1,4 +1,4 @@
-import { ResolverLease } from '@switchmaster/core';
+import { ResolverLease } from '@switchmaster/core/adapter';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, expectNoLeaks, snapshotHandles, retryOnStall, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';

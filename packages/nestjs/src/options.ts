@@ -1,12 +1,12 @@
 import type { InjectionToken } from '@nestjs/common';
 import {
-  check,
   isSwitchmasterError,
   SwitchmasterError,
   type Deployment,
-  type Elsewhere,
+  type WithNodesOrUrl,
   type ResolverOptions,
 } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import { isClientRecipe, type ClientRecipe } from './client-recipe.ts';
 import type { EventSink } from './connection/events.ts';
 import { defaultConnectionName } from './tokens.ts';
@@ -48,7 +48,7 @@ export interface SwitchmasterOptions extends ResolverOptions {
 }
 
 /** The same without Sentinel, or with one URL: `nodes` or `url` in the place of `sentinels`. */
-export type SwitchmasterOptionsAnywhere = SwitchmasterOptions | Elsewhere<SwitchmasterOptions>;
+export type SwitchmasterOptionsAnywhere = SwitchmasterOptions | WithNodesOrUrl<SwitchmasterOptions>;
 
 /** Options that Nest needs before the others are known. */
 export interface SwitchmasterExtras {
@@ -72,16 +72,20 @@ export interface CheckedOptions {
 export function checkOptions(options: SwitchmasterOptionsAnywhere): CheckedOptions {
   // A factory may give a URL, and it may have a password.
   if (typeof options !== 'object' || (options as object | null) === null)
-    throw check.invalid('options', 'an object, such as { url, client: ioredis() }', check.kindOf(options));
+    throw validate.invalid(
+      'options',
+      'an object, such as { url, client: ioredis() }',
+      validate.kindOf(options),
+    );
   const { client, startup, startupTimeoutMs, shutdownTimeoutMs, logger, events, ...resolver } = options;
   if (client !== false) checkRecipe(client, 'client', ', or false for a resolver alone');
   return {
     resolver,
     client,
-    startup: check.oneOf(startup, 'startup', ['wait', 'background', 'require']),
-    startupTimeoutMs: check.duration(startupTimeoutMs, 'startupTimeoutMs', 5000),
-    shutdownTimeoutMs: check.duration(shutdownTimeoutMs, 'shutdownTimeoutMs', 2000),
-    logger: check.flag(logger, 'logger', true),
+    startup: validate.oneOf(startup, 'startup', ['wait', 'background', 'require']),
+    startupTimeoutMs: validate.duration(startupTimeoutMs, 'startupTimeoutMs', 5000),
+    shutdownTimeoutMs: validate.duration(shutdownTimeoutMs, 'shutdownTimeoutMs', 2000),
+    logger: validate.flag(logger, 'logger', true),
     events,
   };
 }
@@ -90,20 +94,20 @@ export function checkRecipe(recipe: unknown, option: string, or = ''): void {
   if (isClientRecipe(recipe)) return;
   const libraries =
     'ioredis() of @switchmaster/nestjs/ioredis or nodeRedis() of @switchmaster/nestjs/node-redis';
-  throw check.invalid(option, libraries + or, check.kindOf(recipe));
+  throw validate.invalid(option, libraries + or, validate.kindOf(recipe));
 }
 
 /** The clients that `forFeature()` takes. */
 export function checkClients(clients: unknown): void {
   const isRecipe = isClientRecipe(clients);
   if (typeof clients === 'object' && clients !== null && !Array.isArray(clients) && !isRecipe) return;
-  const got = isRecipe ? 'a client without a name' : check.kindOf(clients);
-  throw check.invalid('clients', 'clients by name, such as { blocking: ioredis() }', got);
+  const got = isRecipe ? 'a client without a name' : validate.kindOf(clients);
+  throw validate.invalid('clients', 'clients by name, such as { blocking: ioredis() }', got);
 }
 
 export function checkName(name: unknown, option: string): void {
   if (typeof name === 'string' && /^[^\s:]+$/.test(name)) return;
-  throw check.invalid(option, 'a name without colons and spaces', check.show(name));
+  throw validate.invalid(option, 'a name without colons and spaces', validate.show(name));
 }
 
 /** The error for a connection name that no module has registered. */

@@ -12,7 +12,13 @@ async function imports(file: URL, seen = new Set<string>()): Promise<Set<string>
   return seen;
 }
 
-const nest = new Set(['@nestjs/common', '@nestjs/core', '@switchmaster/core']);
+const nest = new Set([
+  '@nestjs/common',
+  '@nestjs/core',
+  '@switchmaster/core',
+  '@switchmaster/core/adapter',
+  '@switchmaster/core/internal',
+]);
 
 test.each([
   ['index', []],

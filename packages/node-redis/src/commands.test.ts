@@ -1,4 +1,5 @@
-import { ResolverLease, ScanCursors } from '@switchmaster/core';
+import { ScanCursors } from '@switchmaster/core';
+import { ResolverLease } from '@switchmaster/core/adapter';
 import { expect, it } from 'vitest';
 import { mendCommands } from './commands.ts';
 import { written, type Writer } from './late.ts';

@@ -1,5 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DurableWrites, type Durability, type DurableClient, type WritingTurn } from '@switchmaster/core';
+import {
+  DurableWrites,
+  type Durability,
+  type DurableClient,
+  type WaitBatch,
+} from '@switchmaster/core/adapter';
 import type { Gate } from './gate.ts';
 import { late } from './late.ts';
 import { ownOf } from './own.ts';
@@ -47,9 +52,9 @@ export class Durable implements DurableClient {
   }
 
   /** To be called with each command before it is given. A write has a turn, which confirms it. */
-  begin(name: string): WritingTurn | undefined {
+  begin(name: string): WaitBatch | undefined {
     if (name === 'multi') this.confirm();
-    return this.#writes.given(name);
+    return this.#writes.track(name);
   }
 
   /** A `WAIT` behind a command that blocks would be answered as late. So it follows when the command is answered. */

@@ -1,5 +1,6 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import { OwnWrites, type Deployment, type Resolver } from '@switchmaster/core';
+import type { Deployment, Resolver } from '@switchmaster/core';
+import { RecentWrites } from '@switchmaster/core/adapter';
 import { mendCommands } from './commands.ts';
 import { Durable, durableOf } from './durable.ts';
 import { Gate, gateOf, type Pausable } from './gate.ts';
@@ -78,11 +79,11 @@ function follow(start: Start, options: Options, create: (options: object) => Cli
 }
 
 /** Only a client or pool with `readReplicas` keeps track of its writes. */
-function ownWrites({ afterWriteMs }: Start): OwnWrites | undefined {
-  return afterWriteMs === undefined ? undefined : new OwnWrites(afterWriteMs);
+function ownWrites({ afterWriteMs }: Start): RecentWrites | undefined {
+  return afterWriteMs === undefined ? undefined : new RecentWrites(afterWriteMs);
 }
 
-function mend(client: Client, start: Start, sockets: Sockets, writes: OwnWrites | undefined): Gate {
+function mend(client: Client, start: Start, sockets: Sockets, writes: RecentWrites | undefined): Gate {
   const { library: errors, lease, repeat, role, durability } = start;
   const gate = new Gate(client, sockets);
   mendCommands(client, {

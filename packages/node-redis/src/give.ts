@@ -1,4 +1,4 @@
-import { isWrite } from '@switchmaster/core';
+import { isWrite } from '@switchmaster/core/adapter';
 import { durableOf, type Durable } from './durable.ts';
 import { gateOf, type Gate } from './gate.ts';
 import { nameOf, readName } from './names.ts';

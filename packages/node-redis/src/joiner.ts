@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream';
-import { DirectWriter } from '@switchmaster/core';
+import { DirectWriter } from '@switchmaster/core/adapter';
 import type { Chunk } from './socket.ts';
 
 /** A text of this length leaves at once, so that the server works while the next commands are encoded. */

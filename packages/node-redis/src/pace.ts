@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import type { Writable } from 'node:stream';
 import { setImmediate } from 'node:timers';
-import { Outlet, ScanCursors, waitsByIntent } from '@switchmaster/core';
+import { ScanCursors } from '@switchmaster/core';
+import { InFlightLimiter, isBlockingCommand } from '@switchmaster/core/adapter';
 import { Joiner } from './joiner.ts';
 import { written, type Writer } from './late.ts';
 import type { Chunk } from './socket.ts';
@@ -19,7 +20,7 @@ export interface PaceOwner {
  */
 export class Pace implements Writer {
   readonly #socket: Socket;
-  readonly #outlet = new Outlet(() => this.#goOn());
+  readonly #outlet = new InFlightLimiter(() => this.#goOn());
   /** A handshake is written whole: node-redis does not go on with it when the socket has drained. */
   #isAnswered = false;
   /**
@@ -64,7 +65,7 @@ export class Pace implements Writer {
    * At the start of a hold, sends the rest of a half-sent pipeline. node-redis would reject it at the move.
    */
   finish(): void {
-    if (this.#pipeline.rest === 0 || !this.#outlet.isInTime) return;
+    if (this.#pipeline.rest === 0 || !this.#outlet.canFinishPipeline) return;
     this.#held = 'rest';
     this.#goOn();
     // node-redis writes it at the end of this turn, unless it was cancelled. Nothing else may leave in its place later on.
@@ -128,9 +129,10 @@ export class Pace implements Writer {
   get mustStop(): boolean {
     const batch = this.#batch;
     if (batch.isOver) return true;
-    if (this.#isInTransaction || (batch.endsInWait && batch.sent < Outlet.leastPart)) return false;
+    if (this.#isInTransaction || (batch.endsInWait && batch.sent < InFlightLimiter.minPipelineChunk))
+      return false;
     const { sent, rest } = this.#pipeline;
-    const isWhole = rest > 0 && (sent < Outlet.leastPart || this.#held === 'rest');
+    const isWhole = rest > 0 && (sent < InFlightLimiter.minPipelineChunk || this.#held === 'rest');
     return !isWhole && (this.#held === 'all' || this.#isFull);
   }
 
@@ -138,7 +140,7 @@ export class Pace implements Writer {
     if (!this.#joiner?.hasRoom) return true;
     if (!this.#isAnswered || this.#room > 0) return false;
     this.#tellOutlet();
-    this.#room = this.#outlet.room;
+    this.#room = this.#outlet.capacity;
     return this.#room === 0;
   }
 
@@ -158,7 +160,7 @@ export class Pace implements Writer {
 
   #begin(command: string): void {
     this.#untold++;
-    this.#isUntoldWaiting ||= waitsByIntent(command);
+    this.#isUntoldWaiting ||= isBlockingCommand(command);
     this.#room--;
     this.#batch.sent++;
     if (command === multi) this.#isInTransaction = true;

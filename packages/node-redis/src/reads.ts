@@ -1,4 +1,4 @@
-import { isWrite, ReadRoute, type OwnWrites } from '@switchmaster/core';
+import { isWrite, ReadRouter, type RecentWrites } from '@switchmaster/core/adapter';
 import type { Batch } from './give.ts';
 import { nameOf } from './names.ts';
 import { ownOf } from './own.ts';
@@ -29,13 +29,13 @@ export const readsOf: unique symbol = Symbol('switchmaster.reads');
 /** Sends a client's reads to a second client, the reader. The reader opens and closes with the client. */
 export class Reads {
   readonly reader: Reader;
-  readonly #writes: OwnWrites;
-  readonly #route: ReadRoute;
+  readonly #writes: RecentWrites;
+  readonly #route: ReadRouter;
 
-  constructor(client: Resettable, reader: Reader, writes: OwnWrites) {
+  constructor(client: Resettable, reader: Reader, writes: RecentWrites) {
     this.reader = reader;
     this.#writes = writes;
-    this.#route = new ReadRoute(writes);
+    this.#route = new ReadRouter(writes);
     // While the reader is away, the master answers.
     reader.on('error', () => {});
     const open = (): void => {

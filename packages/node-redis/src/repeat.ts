@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { stillWaiting, type ResolverLease } from '@switchmaster/core';
+import { withRemainingTimeout, type ResolverLease } from '@switchmaster/core/adapter';
 import type { Gate } from './gate.ts';
 import { untilReady, type Connecting } from './ready.ts';
 import { LeftError } from './session.ts';
@@ -61,7 +61,7 @@ export class Repeats {
     const since = performance.now();
     return this.run(
       (isFirst) => give(isFirst ? args : rest(args, performance.now() - since)),
-      () => stillWaiting(args, 0) !== undefined,
+      () => withRemainingTimeout(args, 0) !== undefined,
     );
   }
 
@@ -130,7 +130,7 @@ function never(): boolean {
 }
 
 function rest(args: readonly Chunk[], elapsedMs: number): readonly Chunk[] {
-  return (stillWaiting(args, elapsedMs) as readonly Chunk[] | undefined) ?? args;
+  return (withRemainingTimeout(args, elapsedMs) as readonly Chunk[] | undefined) ?? args;
 }
 
 /** The master was demoted, and has not run the command. */

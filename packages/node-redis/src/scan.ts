@@ -1,4 +1,5 @@
-import { cursorPosition, type ScanCursors } from '@switchmaster/core';
+import type { ScanCursors } from '@switchmaster/core';
+import { cursorPosition } from '@switchmaster/core/adapter';
 import { late } from './late.ts';
 import type { Chunk } from './socket.ts';
 
@@ -30,7 +31,7 @@ export class Page {
     if (this.#refusal) throw this.#refusal;
     if (!this.#cursors || !Array.isArray(reply)) return reply;
     const [next, ...page] = reply as unknown[];
-    const cursor = this.#cursors.toReturn(String(next), this.#given);
+    const cursor = this.#cursors.toClient(String(next), this.#given);
     return [Buffer.isBuffer(next) ? Buffer.from(cursor) : cursor, ...page];
   }
 
@@ -38,7 +39,7 @@ export class Page {
   #toSend(cursors: ScanCursors): string {
     this.#cursors = cursors;
     try {
-      return cursors.toSend(this.#given).padStart(this.#given.length, '0');
+      return cursors.toServer(this.#given).padStart(this.#given.length, '0');
     } catch (error) {
       // An error here would leave the command half written.
       this.#refusal = error as Error;

@@ -1,16 +1,14 @@
 import type { Socket } from 'node:net';
+import { formatAddress, type NodeAddress, type HeldCommands } from '@switchmaster/core';
 import {
-  deliver,
+  pushChunk,
   FollowingConnection,
-  formatAddress,
-  joinLateWriters,
+  registerDeferredWriter,
   type ConnectionOwner,
   type FollowingConnectionOptions,
-  type LateWriter,
-  type NodeAddress,
+  type DeferredWriter,
   type ResolverLease,
-  type Waiting,
-} from '@switchmaster/core';
+} from '@switchmaster/core/adapter';
 import { Pace, type PaceOwner } from './pace.ts';
 import type { Line } from './socket.ts';
 
@@ -19,7 +17,7 @@ export interface SessionOwner {
   /** Whether a connection keeps the process alive. */
   readonly isRef: boolean;
   /** The commands that wait for the end of a hold. Every session is asked, and one of them answers for all. */
-  waiting(session: Session): Waiting | undefined;
+  waiting(session: Session): HeldCommands | undefined;
   /** node-redis is about to write. Returns whether a `WAIT` follows. */
   writes(): boolean;
   /** Traffic is held, or goes on. */
@@ -36,7 +34,7 @@ export class LeftError extends Error {
  * One connection of a client, from the wait for a master to its end: the socket that node-redis has made leads to the one
  * that the resolver has opened.
  */
-export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
+export class Session implements Line, ConnectionOwner, DeferredWriter, PaceOwner {
   readonly #socket: Socket;
   readonly #lease: ResolverLease;
   readonly #owner: SessionOwner;
@@ -59,7 +57,7 @@ export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
     this.#lease = lease;
     this.#owner = owner;
     this.#connection = new FollowingConnection(lease.acquire(this), options, this);
-    this.#stopPauses = options.role === 'master' ? joinLateWriters(this) : () => {};
+    this.#stopPauses = options.role === 'master' ? registerDeferredWriter(this) : () => {};
     this.#pace = new Pace(socket, this);
     void this.#open();
   }
@@ -82,7 +80,7 @@ export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
     return this.#pace.slowestMs;
   }
 
-  get waiting(): Waiting | undefined {
+  get waiting(): HeldCommands | undefined {
     return this.#owner.waiting(this);
   }
 
@@ -142,7 +140,7 @@ export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
     this.#owner.changed();
   }
 
-  leave(to: NodeAddress | undefined): void {
+  reconnect(to: NodeAddress | undefined): void {
     if (!this.#inner) return;
     const why = to ? `${formatAddress(to)} is the node to be on` : 'another node is to be read from';
     this.destroy(new LeftError(`${why}: ${unknownOutcome}`));
@@ -177,7 +175,7 @@ export class Session implements Line, ConnectionOwner, LateWriter, PaceOwner {
   #received(chunk: Buffer): void {
     this.#pace.received(chunk);
     this.#refreshTimeout();
-    if (!deliver(this.#socket, chunk)) this.#inner?.pause();
+    if (!pushChunk(this.#socket, chunk)) this.#inner?.pause();
   }
 
   #lost(): void {

@@ -1,7 +1,8 @@
 import type { Socket } from 'node:net';
 import type { DuplexOptions } from 'node:stream';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import type { FollowingConnectionOptions, ResolverLease, Waiting } from '@switchmaster/core';
+import type { HeldCommands } from '@switchmaster/core';
+import type { FollowingConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
 import type { Durable } from './durable.ts';
 import type { Gate, Traffic } from './gate.ts';
 import { LeftError, Session, type SessionOwner } from './session.ts';
@@ -106,7 +107,7 @@ export class Sockets implements SessionOwner, Traffic {
     }
   }
 
-  waiting(session: Session): Waiting | undefined {
+  waiting(session: Session): HeldCommands | undefined {
     const sessions = [...this.#open];
     const gates = [...this.gates];
     if (session !== sessions[0] || gates.length === 0) return undefined;

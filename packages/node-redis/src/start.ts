@@ -1,16 +1,18 @@
 import {
-  checkDurable,
-  checkReads,
-  connectRole,
-  ResolverLease,
   SwitchmasterError,
   type Deployment,
-  type Durability,
   type DurableOptions,
-  type FollowingConnectionOptions,
-  type ReadsOptions,
+  type ReadReplicasOptions,
   type Resolver,
 } from '@switchmaster/core';
+import {
+  parseDurable,
+  parseReadReplicas,
+  parseRole,
+  ResolverLease,
+  type Durability,
+  type FollowingConnectionOptions,
+} from '@switchmaster/core/adapter';
 import type { Errors } from './commands.ts';
 import type { RepeatOptions } from './repeat.ts';
 import type { SocketOptions } from './sockets.ts';
@@ -23,7 +25,7 @@ export interface MoreOptions {
   /** Acknowledges only writes that replicas have, so that a crash of the master does not take them back; the others are rejected. */
   readonly durable?: DurableOptions | undefined;
   /** Reads from a replica by itself, and for a while after its own writes from the master. Default: always from the master. */
-  readonly readReplicas?: boolean | ReadsOptions | undefined;
+  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 }
 
 /** The client's own options, without those that say where to connect. */
@@ -82,7 +84,7 @@ const graceMs = 1000;
 /** @throws SwitchmasterError `INVALID_OPTION`. */
 export function begin(library: Library, source: Resolver | Deployment, options: Options): Start {
   const { socket, url, username, password, prefer, durable, readReplicas } = options;
-  const role = connectRole(options.role);
+  const role = parseRole(options.role);
   const { tls, host, port, path } = { ...socket };
   if ((url ?? tls ?? host ?? port ?? path) !== undefined) {
     throw new SwitchmasterError(
@@ -91,8 +93,8 @@ export function begin(library: Library, source: Resolver | Deployment, options: 
         'TLS is the option `node: { tls }` of the resolver',
     );
   }
-  const durability = durable && checkDurable(durable, role);
-  const afterWriteMs = readReplicas ? checkReads(readReplicas, role) : undefined;
+  const durability = durable && parseDurable(durable, role);
+  const afterWriteMs = readReplicas ? parseReadReplicas(readReplicas, role) : undefined;
   const lease = new ResolverLease(source, { graceMs, node: { username, password } });
   const repeat = repeatOptions(options.repeat);
   return { library, lease, role, prefer, repeat, durability, afterWriteMs, socket };
@@ -109,7 +111,7 @@ export function refuseCache({ clientSideCache, emitInvalidate }: Options): void 
 
 /** The start of a duplicate. */
 export function again(start: Start, { role = start.role, repeat }: Options): Start {
-  const of = connectRole(role) === 'replica' ? ofReplicas(start) : { ...start, role };
+  const of = parseRole(role) === 'replica' ? ofReplicas(start) : { ...start, role };
   return repeat === undefined ? of : { ...of, repeat: repeatOptions(repeat) };
 }
 

@@ -1,11 +1,11 @@
-import type { Waiting } from '@switchmaster/core';
+import type { HeldCommands } from '@switchmaster/core';
 import type { Chunk } from './socket.ts';
 
 /**
  * node-redis tells the number of its unsent commands, and not their size. So the size is estimated from `kept`,
  * the commands that were given during the hold.
  */
-export function waitingOf(commands: number, kept: readonly (readonly Chunk[])[]): Waiting | undefined {
+export function waitingOf(commands: number, kept: readonly (readonly Chunk[])[]): HeldCommands | undefined {
   if (commands === 0) return { commands, bytes: 0 };
   if (kept.length === 0) return undefined;
   const bytes = kept.reduce((sum, command) => sum + sizeOf(command), 0);

@@ -1,5 +1,6 @@
 import { createSecureContext, type TlsOptions } from 'node:tls';
-import { check, parseAddress, SwitchmasterError } from '@switchmaster/core';
+import { parseAddress, SwitchmasterError } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 
 /** Where to listen: a port, `host:port`, or the path of a unix socket, which has a slash. */
 export type Listen = number | string;
@@ -63,7 +64,7 @@ const names = [
 
 /** Checks all options when the proxy is created, so that the error comes from the call that has them. */
 export function checkProxyOptions(options: ProxyOptions): CheckedProxyOptions {
-  check.knownKeys(options, 'createProxy()', names);
+  validate.knownKeys(options, 'createProxy()', names);
   const { replicas, status, tls } = options;
   const listen = place(options.listen, 'listen', '127.0.0.1');
   const host = 'host' in listen ? listen.host : '127.0.0.1';
@@ -72,10 +73,10 @@ export function checkProxyOptions(options: ProxyOptions): CheckedProxyOptions {
     replicas: replicas === undefined ? undefined : place(replicas, 'replicas', host),
     status: status === undefined ? undefined : place(status, 'status', host),
     tls: tls && checkTls(tls),
-    lendCredentials: check.flag(options.lendCredentials, 'lendCredentials', false),
-    maxClients: check.count(options.maxClients, 'maxClients', 10_000),
-    maxHeldBytes: check.count(options.maxHeldBytes, 'maxHeldBytes', 256 * 1024 * 1024),
-    waitMs: check.duration(options.waitMs, 'waitMs', 60_000),
+    lendCredentials: validate.flag(options.lendCredentials, 'lendCredentials', false),
+    maxClients: validate.count(options.maxClients, 'maxClients', 10_000),
+    maxHeldBytes: validate.count(options.maxHeldBytes, 'maxHeldBytes', 256 * 1024 * 1024),
+    waitMs: validate.duration(options.waitMs, 'waitMs', 60_000),
   };
 }
 
@@ -90,7 +91,7 @@ export function place(value: unknown, option: string, host: string): Place {
       return parseAddress(value, 6379);
     } catch {}
   }
-  throw check.invalid(option, 'a port, host:port or the path of a unix socket', check.show(value));
+  throw validate.invalid(option, 'a port, host:port or the path of a unix socket', validate.show(value));
 }
 
 /** Fails now if a certificate or key cannot be read. Otherwise each client would fail. */

@@ -1,4 +1,5 @@
-import { ResolverLease, type FailoverPhases, type Resolver, type ResolverOptions } from '@switchmaster/core';
+import type { FailoverPhases, Resolver, ResolverOptions } from '@switchmaster/core';
+import { ResolverLease } from '@switchmaster/core/adapter';
 import { Entrance } from './listen/entrance.ts';
 import { listenAt, placeOf } from './listen/listen.ts';
 import { checkProxyOptions, type Place, type ProxyOptions } from './options.ts';

@@ -1,4 +1,4 @@
-import type { NodeAccess, ServerOptions } from '@switchmaster/core';
+import type { NodeConnectionOptions, ServerOptions } from '@switchmaster/core';
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 
 export type Security = Pick<GlideClientConfiguration, 'credentials' | 'useTLS' | 'advancedConfiguration'>;
@@ -16,7 +16,7 @@ export function serverOptionsOf({ credentials, useTLS, advancedConfiguration }: 
 }
 
 /** The credentials and the TLS options of the resolver, as far as the client has none of its own. */
-export function securityOf(own: Security, { username, password, tls }: NodeAccess): Security {
+export function securityOf(own: Security, { username, password, tls }: NodeConnectionOptions): Security {
   const advanced: Advanced = { ...own.advancedConfiguration };
   if (tls && own.useTLS !== false) advanced.tlsAdvancedConfiguration ??= certificatesOf(tls);
   const credentials =
@@ -28,7 +28,7 @@ export function securityOf(own: Security, { username, password, tls }: NodeAcces
   };
 }
 
-function certificatesOf({ ca, rejectUnauthorized }: NonNullable<NodeAccess['tls']>): Certificates {
+function certificatesOf({ ca, rejectUnauthorized }: NonNullable<NodeConnectionOptions['tls']>): Certificates {
   const rootCertificates = [ca ?? []].flat().map(String).join('\n');
   return { insecure: rejectUnauthorized === false, ...(rootCertificates !== '' && { rootCertificates }) };
 }

@@ -1,4 +1,4 @@
-import { stillWaiting } from '@switchmaster/core';
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
 
 /** Which argument of GLIDE's methods is a timeout in seconds. */
 const timeouts: Readonly<Record<string, number>> = {
@@ -20,7 +20,7 @@ export function stillBlocking(
 ): unknown[] | undefined {
   if (name === 'customCommand') {
     const [words = [], ...options] = args as [string[]?, ...unknown[]];
-    const rest = stillWaiting(words, elapsedMs);
+    const rest = withRemainingTimeout(words, elapsedMs);
     return rest && [rest, ...options];
   }
   const at = timeouts[name];
@@ -31,6 +31,6 @@ export function stillBlocking(
 }
 
 function restOf(timeoutMs: number, elapsedMs: number): number {
-  const [, , rest] = stillWaiting(['XREAD', 'BLOCK', `${timeoutMs}`], elapsedMs) ?? [];
+  const [, , rest] = withRemainingTimeout(['XREAD', 'BLOCK', `${timeoutMs}`], elapsedMs) ?? [];
   return Number(rest);
 }

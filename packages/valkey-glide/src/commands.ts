@@ -69,5 +69,5 @@ function block(following: Following, call: Call): Promise<unknown> {
       () => invoke(connected.client, name, asked) as Promise<unknown>,
     );
   };
-  return following.run(wait, { repeat: 'moved', isWaiting: true });
+  return following.run(wait, { repeat: 'moved', blocking: true });
 }

@@ -1,4 +1,4 @@
-import type { CallTrouble } from '@switchmaster/core';
+import type { CallFailure } from '@switchmaster/core';
 import { ClosingError, ConnectionError, RequestError, TimeoutError } from '@valkey/valkey-glide';
 
 /** GLIDE puts the code of a server's error into its own words. */
@@ -8,7 +8,7 @@ const refusals = /(?:^|- )(?:READONLY|(?:BUSY)?LOADING(?:ERROR)?|MASTERDOWN)\b/i
 const lasting = /\b(?:WRONGPASS|NOAUTH|NOPERM|AuthenticationFailed)\b/i;
 
 /** What an error of GLIDE says of the master. */
-export function diagnose(error: unknown): CallTrouble | undefined {
+export function diagnose(error: unknown): CallFailure | undefined {
   if (!(error instanceof Error) || lasting.test(error.message)) return undefined;
   if (error instanceof ConnectionError || error instanceof TimeoutError || error instanceof ClosingError)
     return 'lost';

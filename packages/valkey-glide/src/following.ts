@@ -1,17 +1,17 @@
 import {
-  check,
   createClientFactory,
-  ResolverLease,
   sameAddress,
   ScanCursors,
   SwitchmasterError,
   type ClientFactory,
   type Deployment,
   type NodeAddress,
-  type NodeAccess,
+  type NodeConnectionOptions,
   type Resolver,
   type RunOptions,
 } from '@switchmaster/core';
+import { ResolverLease } from '@switchmaster/core/adapter';
+import { validate } from '@switchmaster/core/internal';
 import {
   ClosingError,
   GlideClient,
@@ -57,8 +57,8 @@ export class Following {
   constructor(source: Resolver | Deployment, options: GlideOptions) {
     refuseAddresses(options);
     const { readFrom = 'primary', pubsubSubscriptions } = options;
-    const patienceMs = check.duration(options.masterTimeoutMs, 'masterTimeoutMs', usualPatienceMs);
-    this.#options = { ...options, repeat: check.flag(options.repeat, 'repeat', false) };
+    const patienceMs = validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', usualPatienceMs);
+    this.#options = { ...options, repeat: validate.flag(options.repeat, 'repeat', false) };
     this.readsElsewhere = readFrom !== 'primary';
     this.#lease = new ResolverLease(source, { node: serverOptionsOf(options) });
     this.session = new Session(
@@ -70,9 +70,9 @@ export class Following {
     this.#clients = createClientFactory(this.#resolver, {
       create: (address, access) => this.#connect(address, access),
       close: ({ client }) => this.#closeClient(client),
-      diagnose,
-      mostPending: options.inflightRequestsLimit ?? usualLimit,
-      patienceMs,
+      classifyError: diagnose,
+      maxPending: options.inflightRequestsLimit ?? usualLimit,
+      masterTimeoutMs: patienceMs,
     });
     this.#unlisten = this.readsElsewhere
       ? this.#resolver.on('topology', () => this.#noteReplicas())
@@ -103,7 +103,7 @@ export class Following {
     void Promise.all([unblocked, this.#clients.close(this.#end)]).then(() => this.#lease.release(this));
   }
 
-  async #connect(master: NodeAddress, access: () => Promise<NodeAccess>): Promise<Connected> {
+  async #connect(master: NodeAddress, access: () => Promise<NodeConnectionOptions>): Promise<Connected> {
     const own = this.#options;
     this.#replicas = this.readsElsewhere ? this.#resolver.replicas() : [];
     const speaker = {};

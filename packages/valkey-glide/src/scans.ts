@@ -1,4 +1,4 @@
-import { cursorPosition } from '@switchmaster/core';
+import { cursorPosition } from '@switchmaster/core/adapter';
 import { Batch, type DecoderOption, type GlideClient, type GlideReturnType } from '@valkey/valkey-glide';
 import type { Call } from './call.ts';
 import type { Following } from './following.ts';
@@ -9,12 +9,12 @@ export function scan(following: Following, { name, args, words }: Call): Promise
   const position = cursorPosition(String(words?.[0] ?? name)) ?? 0;
   const given = String(words ? words[position + 1] : args[position]);
   return following.run(async ({ client, cursors }) => {
-    const cursor = cursors.toSend(given);
+    const cursor = cursors.toServer(given);
     const asked = words ? args.with(0, words.with(position + 1, cursor)) : args.with(position, cursor);
     const reply = await (following.readsElsewhere ? byMaster : invoke)(client, name, asked);
     if (!Array.isArray(reply)) return reply;
     const [next, ...page] = reply as unknown[];
-    const changed = cursors.toReturn(String(next), given);
+    const changed = cursors.toClient(String(next), given);
     return [Buffer.isBuffer(next) ? Buffer.from(changed) : changed, ...page];
   });
 }

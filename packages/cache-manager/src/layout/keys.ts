@@ -1,4 +1,4 @@
-import { check } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 
 const separator = '::';
 
@@ -14,10 +14,10 @@ export function prefixOf(namespace: string): string {
 export function checkNamespace(namespace: unknown): string {
   const isOne = typeof namespace === 'string' && namespace !== '' && !namespace.includes(separator);
   if (isOne && !namespace.endsWith(':')) return namespace;
-  throw check.invalid(
+  throw validate.invalid(
     'namespace',
     "a text that is not empty, has no '::' in it and does not end in ':'",
-    check.show(namespace),
+    validate.show(namespace),
   );
 }
 

@@ -1,4 +1,4 @@
-import { settingsFromEnv, variablesFor } from '@switchmaster/core';
+import { settingsFromEnv, envVarNamesFor } from '@switchmaster/core/internal';
 import { asUsage } from '../errors.ts';
 import type { SettingPath } from './origin.ts';
 import type { Settings } from './settings.ts';
@@ -22,7 +22,7 @@ export function settingsFromRedisVariables(env: Environment): Settings {
 /** The variable that a setting was given as, or would be. */
 export function variableOf(path: SettingPath, env: Environment = {}): string {
   if (path === 'auth') return 'REDISCLI_AUTH';
-  const names = variablesFor(path);
+  const names = envVarNamesFor(path);
   return names.find((name) => env[name]?.trim()) ?? names[0] ?? path;
 }
 

@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { setting } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import { UsageError } from '../errors.ts';
 import { kinds, type ServerSettings, type Settings } from './settings.ts';
 
@@ -15,7 +15,9 @@ export function checkSettings(value: unknown, file: string): Settings {
     ...(entries as Settings),
     ...Object.fromEntries(strings.map((key) => [key, expectString(entries[key], key, file)])),
     ...(mapAddress !== undefined && { mapAddress: checkMappings(mapAddress, file) }),
-    ...(timeoutMs !== undefined && { timeoutMs: setting.milliseconds(timeoutMs, `${file}: \`timeoutMs\``) }),
+    ...(timeoutMs !== undefined && {
+      timeoutMs: parseSetting.milliseconds(timeoutMs, `${file}: \`timeoutMs\``),
+    }),
     ...Object.fromEntries(
       kinds.filter((kind) => kind in entries).map((kind) => [kind, checkServer(entries[kind], kind, file)]),
     ),
@@ -23,10 +25,10 @@ export function checkSettings(value: unknown, file: string): Settings {
 }
 
 function checkServer(server: unknown, kind: string, file: string): ServerSettings {
-  const entries = expectKeys(server, kind, [...setting.serverTexts, 'tls'], file);
-  const tls = entries['tls'] === undefined ? undefined : setting.onOrOff(entries['tls']);
+  const entries = expectKeys(server, kind, [...parseSetting.serverTexts, 'tls'], file);
+  const tls = entries['tls'] === undefined ? undefined : parseSetting.onOrOff(entries['tls']);
   if ('tls' in entries && tls === undefined) throw invalidKey(`${kind}.tls`, 'true or false', file);
-  const strings = setting.serverTexts
+  const strings = parseSetting.serverTexts
     .filter((key) => key in entries)
     .map((key): [string, string] => [key, expectString(entries[key], `${kind}.${key}`, file)]);
   return {

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { setting } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import { parseJSON5 } from 'confbox/json5';
 import { parseYAML } from 'confbox/yaml';
 import { lilconfig } from 'lilconfig';
@@ -21,7 +21,8 @@ const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
  * @param overrides What flags and the environment say.
  */
 export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source> {
-  const file = path === undefined ? await findFile() : asUsage(() => setting.path(path, 'the config file'));
+  const file =
+    path === undefined ? await findFile() : asUsage(() => parseSetting.path(path, 'the config file'));
   if (file === undefined) return { settings: {}, nameOf: (key) => `${fileName}: \`${key}\`` };
   const text = await withIncludes(await readConfig(file), file);
   const isConf = isSentinelConf(text);
@@ -43,7 +44,7 @@ async function findFile(): Promise<string | undefined> {
 
 async function readConfig(file: string): Promise<string> {
   try {
-    return setting.decode(await readFile(file));
+    return parseSetting.decode(await readFile(file));
   } catch (cause) {
     throw new UsageError(`${file}: ${(cause as Error).message}`, { cause });
   }

@@ -1,4 +1,4 @@
-import { setting } from '@switchmaster/core';
+import { parseSetting } from '@switchmaster/core/internal';
 import { type Command, Option } from 'commander';
 import { asSentinelUrl } from './names.ts';
 import type { SettingPath } from './origin.ts';
@@ -69,8 +69,10 @@ export function settingsFromFlags(command: Command): Settings & { readonly confi
     ...(url !== undefined && { url }),
     ...(sentinels.length > 0 && { sentinels: sentinels.map(asSentinelUrl) }),
     ...(pass !== undefined && { auth: pass }),
-    ...(mapAddress !== undefined && { mapAddress: setting.mappings(mapAddress.join(','), '--map-address') }),
-    ...(timeoutMs !== undefined && { timeoutMs: setting.milliseconds(timeoutMs, '--timeout-ms') }),
+    ...(mapAddress !== undefined && {
+      mapAddress: parseSetting.mappings(mapAddress.join(','), '--map-address'),
+    }),
+    ...(timeoutMs !== undefined && { timeoutMs: parseSetting.milliseconds(timeoutMs, '--timeout-ms') }),
     ...(config !== undefined && { config }),
     sentinel: serverFromFlags(command, 'sentinel'),
     node: serverFromFlags(command, 'node'),

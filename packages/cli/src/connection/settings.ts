@@ -1,9 +1,5 @@
-import type {
-  DeploymentEnvironment,
-  SentinelSetOptions,
-  ServerEnvironment,
-  ServerKind,
-} from '@switchmaster/core';
+import type { SentinelSetOptions, ServerKind } from '@switchmaster/core';
+import type { DeploymentEnvironment, ServerEnvironment } from '@switchmaster/core/internal';
 
 export type ServerSettings = ServerEnvironment;
 export type Kind = ServerKind;

@@ -1,11 +1,5 @@
-import {
-  addressKey,
-  type WatchedMaster,
-  watchedMaster,
-  formatAddress,
-  sameAddress,
-  type NodeAddress,
-} from '@switchmaster/core';
+import { addressKey, formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
+import { type MonitoredMaster, parseMonitoredMaster } from '@switchmaster/core/internal';
 import type { Row } from '../replies.ts';
 
 /** Why a server could not be asked. */
@@ -204,10 +198,10 @@ export function addressesOf(servers: readonly Addressed[]): string[] {
  * Finds other names under which the sentinels watch these nodes. They would fail over under each name, which leaves two
  * masters.
  */
-export function otherNames({ name, sentinels, nodes }: Snapshot): WatchedMaster[] {
+export function otherNames({ name, sentinels, nodes }: Snapshot): MonitoredMaster[] {
   const ours = new Set(nodes.map(({ address }) => addressKey(address)));
   const watched = sentinels.flatMap(({ info }) =>
-    [...info].flatMap(([key, value]) => (/^master\d+$/.test(key) ? (watchedMaster(value) ?? []) : [])),
+    [...info].flatMap(([key, value]) => (/^master\d+$/.test(key) ? (parseMonitoredMaster(value) ?? []) : [])),
   );
   const others = watched.filter((one) => one.name !== name && ours.has(addressKey(one.address)));
   return [...new Map(others.map((one) => [one.name, one])).values()];

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { createServers, type LossEvent, pauseIn } from '@switchmaster/core';
+import { createServers, type LossEvent } from '@switchmaster/core';
+import { decodePause } from '@switchmaster/core/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
 import {
@@ -82,7 +83,7 @@ async function runDrill(
   const prefix = `${options.prefix}${run}:`;
   const connectionName = `switchmaster-drill-${run}`;
   await using target = await openTarget(deployment, createServers(deployment), { connectionName, pauseMs });
-  const pause = pauseIn(target.downAfterMs);
+  const pause = decodePause(target.downAfterMs);
   if (pause) throw new UsageError(formatPause(pause));
   if (fault === 'pause') checkPause(target);
   output.note(describePlan(target, { fault, client, rate, prefix }, output.width));

@@ -1,4 +1,5 @@
-import { formatAddress, leastDownAfterMs, type Resolver } from '@switchmaster/core';
+import { formatAddress, type Resolver } from '@switchmaster/core';
+import { minDownAfterMs } from '@switchmaster/core/internal';
 import { bytes, duration } from '../doctor/format.ts';
 import type { Output } from '../output.ts';
 import type { SentinelSettings } from './settings.ts';
@@ -39,8 +40,8 @@ export class GuardLog {
     this.#settings = text;
     const role = isPaused
       ? ': paused, so the guard stays out'
-      : downAfterMs < leastDownAfterMs
-        ? `: less than ${duration(leastDownAfterMs)}, so the guard raises it during a failover`
+      : downAfterMs < minDownAfterMs
+        ? `: less than ${duration(minDownAfterMs)}, so the guard raises it during a failover`
         : '';
     const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}${role}`;
     this.event('settings', settings, what);

@@ -1,4 +1,4 @@
-import { leastDownAfterMs } from '@switchmaster/core';
+import { minDownAfterMs } from '@switchmaster/core/internal';
 import type { Diagnosis } from '../doctor/run-rules.ts';
 import { type Snapshot, monitoringSentinels, otherNames } from '../doctor/snapshot.ts';
 import { list } from '../doctor/format.ts';
@@ -28,11 +28,11 @@ export function checkGuardReadiness(snapshot: Snapshot): Diagnosis[] {
 
 function shortDownAfter(snapshot: Snapshot): string[] {
   const isQuick = monitoringSentinels(snapshot).some(
-    ({ master }) => (toNumber(master.get('down-after-milliseconds')) ?? Infinity) < leastDownAfterMs,
+    ({ master }) => (toNumber(master.get('down-after-milliseconds')) ?? Infinity) < minDownAfterMs,
   );
   return isQuick
     ? [
-        `down-after-milliseconds is less than ${leastDownAfterMs} (unless it may raise that, with +sentinel|set)`,
+        `down-after-milliseconds is less than ${minDownAfterMs} (unless it may raise that, with +sentinel|set)`,
       ]
     : [];
 }

@@ -1,4 +1,5 @@
-import { type NodeAddress, pauseIn, type Resolver, type Servers } from '@switchmaster/core';
+import type { NodeAddress, Resolver, Servers } from '@switchmaster/core';
+import { decodePause } from '@switchmaster/core/internal';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { Change } from '../pause/state.ts';
 import { toNumber, toRow } from '../replies.ts';
@@ -39,7 +40,7 @@ export async function querySettings(
   const seen = (await Promise.all(asked)).filter((one) => one !== undefined);
   if (seen.length === 0) return undefined;
   const paused = seen.flatMap(({ at, downAfterMs: from }): Change[] => {
-    const pause = pauseIn(from);
+    const pause = decodePause(from);
     return pause ? [{ at, from, to: pause.downAfterMs }] : [];
   });
   const settings = {
@@ -57,7 +58,7 @@ export function trackPause(
   paused: readonly Change[],
   now: number,
 ): TrackedPause | undefined {
-  const lengthMs = Math.max(0, ...paused.map(({ from }) => pauseIn(from)?.lengthMs ?? 0));
+  const lengthMs = Math.max(0, ...paused.map(({ from }) => decodePause(from)?.lengthMs ?? 0));
   if (lengthMs === 0) return undefined;
   return before?.lengthMs === lengthMs ? before : { lengthMs, since: now };
 }

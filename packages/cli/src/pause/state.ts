@@ -1,4 +1,5 @@
-import { formatAddress, type NodeAddress, pauseIn, type SentinelPause, withPause } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { decodePause, type SentinelPause, encodePause } from '@switchmaster/core/internal';
 import {
   hasFlag,
   isQueryable,
@@ -61,9 +62,9 @@ export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
   const changes = sentinels.map((sentinel) => {
     const from = downAfterAt(sentinel);
     const before = originalDownAfter(from);
-    const to = withPause(before, minutes);
+    const to = encodePause(before, minutes);
     // A guard recognises a pause by its length. So a renewed pause of the same length gets a minute more.
-    return { at: sentinel.address, from, to: to === from ? withPause(before, minutes + 1) : to };
+    return { at: sentinel.address, from, to: to === from ? encodePause(before, minutes + 1) : to };
   });
   const reasons = [
     ...sentinels.filter(({ master }) => hasFlag(master, 'failover_in_progress')).map(busy),
@@ -117,7 +118,7 @@ function unpausableSentinels(snapshot: Snapshot): string[] {
 }
 
 function pauseAt(sentinel: SentinelSnapshot): SentinelPause | undefined {
-  return pauseIn(downAfterAt(sentinel));
+  return decodePause(downAfterAt(sentinel));
 }
 
 function downAfterAt({ master }: SentinelSnapshot): number {

@@ -1,4 +1,4 @@
-import { patienceIn, pauseIn } from '@switchmaster/core';
+import { decodeRaisedDownAfter, decodePause } from '@switchmaster/core/internal';
 
 /**
  * The original value of each temporary setting can be told from the servers alone: a killed process leaves no note, and
@@ -25,7 +25,7 @@ export const temporaryDownAfterMs = 20_001;
 
 /** What `down-after-milliseconds` is when no pause and no failover of a guard is under way. */
 export function originalDownAfter(downAfterMs: number): number {
-  return pauseIn(downAfterMs)?.downAfterMs ?? patienceIn(downAfterMs) ?? downAfterMs;
+  return decodePause(downAfterMs)?.downAfterMs ?? decodeRaisedDownAfter(downAfterMs) ?? downAfterMs;
 }
 
 /**

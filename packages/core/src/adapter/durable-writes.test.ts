@@ -35,7 +35,7 @@ it.each([
   ],
 ])('a write is acknowledged only if replicas have it: %s', async (_, client, expected) => {
   const writes = new DurableWrites(client, durability, () => {});
-  const turn = writes.given('set');
+  const turn = writes.track('set');
   const outcome = turn?.confirmed('set', Promise.resolve('OK')).catch(String);
   await writes.confirm();
   expect(await outcome).toMatch(new RegExp(expected));
@@ -49,7 +49,7 @@ it('all writes of a turn share one WAIT, and a transaction has it behind EXEC', 
     durability,
     () => begun.push('turn'),
   );
-  const turns = given.map((name) => writes.given(name));
+  const turns = given.map((name) => writes.track(name));
   expect(turns.map(Boolean)).toEqual([false, true, true, false, false, true]);
   expect([new Set(turns).size, begun]).toEqual([2, ['turn']]);
 });

@@ -16,7 +16,7 @@ export interface DurableClient {
  *
  * @example
  * const writes = new DurableWrites(client, { replicas: 1, timeoutMs: 500 }, () => process.nextTick(() => writes.confirm()));
- * const turn = writes.given('set');
+ * const turn = writes.track('set');
  * const reply = client.send(command);
  * return turn ? turn.confirmed('set', reply) : reply;
  */
@@ -44,7 +44,7 @@ export class DurableWrites {
    * To be called with the name of each command, in small letters and in the order in which they are given. For a
    * write it returns the turn, which must be told of the reply. A write that `isRepeated` has its turn already.
    */
-  given(name: string, isRepeated: boolean = false): WaitBatch | undefined {
+  track(name: string, isRepeated: boolean = false): WaitBatch | undefined {
     if (name === 'multi') this.#isQueueing = true;
     else if (name === 'exec' || name === 'discard') this.#isQueueing = false;
     if (this.#isQueueing || isRepeated || !isWrite(name)) return undefined;

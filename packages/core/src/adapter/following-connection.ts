@@ -23,10 +23,10 @@ export interface ConnectionOwner {
   hold?(): void;
   /** Go on, on the same connection. */
   release?(): void;
-  /** Told why no sentinel names a node, with `endsEarly`: {@link FollowingConnection.open} goes on until one does. */
-  waits?(why: SwitchmasterError): void;
+  /** Told why no sentinel names a node, with `failFast`: {@link FollowingConnection.open} goes on until one does. */
+  onWaiting?(why: SwitchmasterError): void;
   /** There is a better node to be on: destroy the connection, if there is one, and dial again at once. */
-  leave(to: NodeAddress | undefined): void;
+  reconnect(to: NodeAddress | undefined): void;
 }
 
 export interface FollowingConnectionOptions {
@@ -38,7 +38,7 @@ export interface FollowingConnectionOptions {
    * refuses the connection or the credentials, or says another role. `timeoutMs` counts while that node is silent. Default
    * `false`: it ends after `timeoutMs`, and at once where the options are wrong.
    */
-  readonly endsEarly?: boolean | undefined;
+  readonly failFast?: boolean | undefined;
   /** Which replica to read from. Default: the resolver's `prefer`. */
   readonly prefer?: ReplicaSelector | undefined;
 }
@@ -63,7 +63,7 @@ const mostAnswerMs = 1000;
  * const connection = new FollowingConnection(resolver, { role: 'master' }, {
  *   hold: () => socket.cork(),
  *   release: () => socket.uncork(),
- *   leave: () => socket.destroy(),
+ *   reconnect: () => socket.destroy(),
  * });
  * const socket = await connection.open();
  * socket.once('close', () => connection.close());
@@ -81,11 +81,11 @@ export class FollowingConnection {
   #closed = false;
 
   constructor(resolver: Resolver, options: FollowingConnectionOptions, owner: ConnectionOwner) {
-    const { role, timeoutMs, prefer, endsEarly = false } = options;
+    const { role, timeoutMs, prefer, failFast = false } = options;
     this.#resolver = resolver;
     this.#role = role;
     this.#timeoutMs = timeoutMs;
-    this.#attempt = endsEarly ? { silentMs: timeoutMs, waits: (why) => owner.waits?.(why) } : undefined;
+    this.#attempt = failFast ? { timeoutMs, onWaiting: (why) => owner.onWaiting?.(why) } : undefined;
     this.#traffic = new Traffic(owner);
     this.#choice = new ReplicaSelection(resolver, prefer);
     this.#undo = this.#follow();
@@ -283,7 +283,7 @@ class Traffic implements Follower {
   }
 
   leave(to: NodeAddress | undefined): void {
-    this.#owner.leave(to);
+    this.#owner.reconnect(to);
   }
 
   close(): void {

@@ -84,7 +84,7 @@ export class HoldableSocketWriter {
    */
   hold(): void {
     this.#isHeld = true;
-    if (this.#isBegun && this.#outlet.isInTime) this.#send(Infinity);
+    if (this.#isBegun && this.#outlet.canFinishPipeline) this.#send(Infinity);
   }
 
   release(): void {
@@ -102,7 +102,7 @@ export class HoldableSocketWriter {
   sendAll(): void {
     applyDueHolds();
     if (!this.#mayLeave) return;
-    if (!this.#outlet.isInTime) this.#readNewsFirst();
+    if (!this.#outlet.canFinishPipeline) this.#readNewsFirst();
     this.#send(Infinity);
   }
 
@@ -129,7 +129,7 @@ export class HoldableSocketWriter {
     if (this.#kept.length === 0) return;
     applyDueHolds();
     while (this.#mayLeave) {
-      const { room } = this.#outlet;
+      const room = this.#outlet.capacity;
       // The outlet calls this again when there is room.
       if (room === 0) return;
       const only = this.#kept.length === 1 ? this.#kept[0] : undefined;
@@ -165,7 +165,7 @@ export class HoldableSocketWriter {
         isWaiting ||= typeof chunk === 'string' && endsInWait(chunk);
         const bytes = toBytes(chunk);
         const counter = new MessageCounter();
-        const until = counter.read(bytes, 0, Math.max(room - commands, InFlightLimiter.leastPart));
+        const until = counter.read(bytes, 0, Math.max(room - commands, InFlightLimiter.minPipelineChunk));
         commands += counter.total;
         kept[next] = bytes.subarray(0, until);
         if (until < bytes.length) rest = bytes.subarray(until);

@@ -18,7 +18,7 @@ const silenceMs = 100;
  * const outlet = new Outlet(() => writeMore());
  * socket.on('data', (chunk) => outlet.received(chunk));
  * // before each write
- * if (outlet.room > 0) {
+ * if (outlet.capacity > 0) {
  *   outlet.sent(1);
  *   socket.write(command);
  * } else later.push(command);
@@ -28,7 +28,7 @@ export class InFlightLimiter {
    * A pipeline of no more commands than this is sent whole: when a part of it was answered, the rest cannot go to another
    * master.
    */
-  static readonly leastPart: number = 1000;
+  static readonly minPipelineChunk: number = 1000;
   readonly #window = new InFlightWindow();
   readonly #replies = new MessageCounter();
   readonly #times = new LatencyTracker();
@@ -44,7 +44,7 @@ export class InFlightLimiter {
   }
 
   /** How many commands may leave now. */
-  get room(): number {
+  get capacity(): number {
     if (this.#news.mustBeRead) return 0;
     const { room } = this.#window;
     if (room === 0 && !this.#cancelDoubt) this.#doubtSoon();
@@ -65,7 +65,7 @@ export class InFlightLimiter {
    * Whether the rest of a pipeline whose beginning was sent may follow when traffic is held: it has to be answered before
    * the promotion, and the process may have heard too late of that.
    */
-  get isInTime(): boolean {
+  get canFinishPipeline(): boolean {
     return !isLagging();
   }
 

@@ -13,8 +13,8 @@ function scan(connections: Iterable<ScanCursors>): string[] {
   const sent: string[] = [];
   let cursor = '0';
   for (const cursors of connections) {
-    sent.push(cursors.toSend(cursor));
-    cursor = cursors.toReturn(page(sent.at(-1) ?? ''), cursor);
+    sent.push(cursors.toServer(cursor));
+    cursor = cursors.toClient(page(sent.at(-1) ?? ''), cursor);
     if (cursor === '0') break;
   }
   return sent;
@@ -43,24 +43,24 @@ describe('ScanCursors', () => {
   it.each(['0', '17', '4294967295', '18446744073709551615', 'x', '-1', ''])(
     'sends the cursor %j, which has no mark, as it is',
     (given) => {
-      expect(new ScanCursors(serverA).toSend(given)).toBe(given);
+      expect(new ScanCursors(serverA).toServer(given)).toBe(given);
     },
   );
 
   it('gives cursors that are exact as numbers, and the end as it is', () => {
     const cursors = new ScanCursors(serverA);
-    const given = cursors.toReturn('4294967295', '0');
+    const given = cursors.toClient('4294967295', '0');
     expect(`${Number(given)}`).toBe(given);
-    expect(cursors.toSend(given)).toBe('4294967295');
-    expect(cursors.toReturn('0', given)).toBe('0');
+    expect(cursors.toServer(given)).toBe('4294967295');
+    expect(cursors.toClient('0', given)).toBe('0');
   });
 
   it('leaves the cursors of a server alone whose own are as large as marked ones', () => {
     const cursors = new ScanCursors(serverA);
     const large = `${2 ** 50 + 1}`;
-    expect(cursors.toReturn(large, '0')).toBe(large);
-    expect(cursors.toSend(large)).toBe(large);
-    expect(cursors.toReturn('5', large)).toBe('5');
+    expect(cursors.toClient(large, '0')).toBe(large);
+    expect(cursors.toServer(large)).toBe(large);
+    expect(cursors.toClient('5', large)).toBe('5');
   });
 });
 

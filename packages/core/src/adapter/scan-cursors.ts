@@ -33,8 +33,8 @@ interface Marked {
  *
  * @example
  * const cursors = new ScanCursors(socket); // one for each connection
- * const [next, keys] = await send('SCAN', cursors.toSend(given));
- * return [cursors.toReturn(next, given), keys];
+ * const [next, keys] = await send('SCAN', cursors.toServer(given));
+ * return [cursors.toClient(next, given), keys];
  */
 export class ScanCursors {
   readonly #mark: number;
@@ -50,7 +50,7 @@ export class ScanCursors {
    *
    * @throws SwitchmasterError `SCAN_INTERRUPTED` where the scan has begun again too often: it would never end.
    */
-  toSend(given: string): string {
+  toServer(given: string): string {
     const marked = this.#isUnmarked ? undefined : marksOf(given);
     if (!marked) return given;
     if (marked.mark === this.#mark) return `${Number(given) % endOfCursor}`;
@@ -60,7 +60,7 @@ export class ScanCursors {
   }
 
   /** Marks the server's cursor for the program. `given` is the program's previous cursor. */
-  toReturn(answered: string, given: string): string {
+  toClient(answered: string, given: string): string {
     if (!isCursor(answered)) return answered;
     const cursor = Number(answered);
     if (cursor >= endOfCursor) this.#isUnmarked = true;
@@ -68,6 +68,16 @@ export class ScanCursors {
     const { mark, restarts } = marksOf(given) ?? { mark: this.#mark, restarts: 0 };
     const now = mark === this.#mark ? restarts : restarts + 1;
     return `${this.#mark * endOfRestarts + now * endOfCursor + cursor}`;
+  }
+
+  /** @deprecated Use {@link toServer}. */
+  toSend(cursor: string): string {
+    return this.toServer(cursor);
+  }
+
+  /** @deprecated Use {@link toClient}. */
+  toReturn(next: string, previous: string): string {
+    return this.toClient(next, previous);
   }
 }
 

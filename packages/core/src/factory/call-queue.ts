@@ -19,7 +19,7 @@ interface QueuedCall<Client> extends Call<Client> {
   readonly reject: (error: unknown) => void;
 }
 
-const defaultPatienceMs = 10_000;
+const defaultMasterTimeoutMs = 10_000;
 
 /** How long a refused call waits before it is given again: the resolver asks the master meanwhile. */
 const refusedMs = 100;
@@ -35,8 +35,8 @@ export class CallQueue<Client> {
   readonly #resolver: Resolver;
   readonly #clients: ClientManager<Client>;
   readonly #get: ClientFactory<Client>['get'];
-  readonly #diagnose: NonNullable<ClientFactoryOptions<Client>['diagnose']>;
-  readonly #patienceMs: number;
+  readonly #classifyError: NonNullable<ClientFactoryOptions<Client>['classifyError']>;
+  readonly #masterTimeoutMs: number;
   readonly #waiting = new Set<QueuedCall<Client>>();
   readonly #closed = createCloseController();
   #isGiving = false;
@@ -45,17 +45,20 @@ export class CallQueue<Client> {
     resolver: Resolver,
     clients: ClientManager<Client>,
     get: ClientFactory<Client>['get'],
-    { diagnose = () => undefined, patienceMs = defaultPatienceMs }: ClientFactoryOptions<Client>,
+    {
+      classifyError = () => undefined,
+      masterTimeoutMs = defaultMasterTimeoutMs,
+    }: ClientFactoryOptions<Client>,
   ) {
     this.#resolver = resolver;
     this.#clients = clients;
     this.#get = get;
-    this.#diagnose = diagnose;
-    this.#patienceMs = patienceMs;
+    this.#classifyError = classifyError;
+    this.#masterTimeoutMs = masterTimeoutMs;
   }
 
   run(run: Call<Client>['run'], options: RunOptions = {}): Promise<unknown> {
-    const call = { run, options, until: now() + this.#patienceMs, repeats: 0 };
+    const call = { run, options, until: now() + this.#masterTimeoutMs, repeats: 0 };
     const made = this.#waiting.size === 0 ? this.#clients.ready : undefined;
     return made?.hasRoom ? this.#give(call, made) : this.#wait(call);
   }
@@ -96,7 +99,7 @@ export class CallQueue<Client> {
       await this.#get({ signal: late.signal });
     } catch (error) {
       if (late.signal.aborted || now() >= until) this.#reject(error, Math.max(now(), until));
-      else if (this.#diagnose(error)) await sleep(refusedMs, this.#closed.signal);
+      else if (this.#classifyError(error)) await sleep(refusedMs, this.#closed.signal);
       else this.#reject(error);
     } finally {
       cancel();
@@ -114,7 +117,8 @@ export class CallQueue<Client> {
 
   #give(call: Call<Client>, made: ReadyClient<Client>): Promise<unknown> {
     const { answers } = made;
-    const askedAt = call.options.isWaiting ? undefined : now();
+    // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option name.
+    const askedAt = (call.options.blocking ?? call.options.isWaiting) ? undefined : now();
     made.asked();
     return call.run(made.ready.client).then(
       (answer) => {
@@ -122,7 +126,7 @@ export class CallQueue<Client> {
         return answer;
       },
       (error: unknown) => {
-        const trouble = this.#diagnose(error);
+        const trouble = this.#classifyError(error);
         made.settled(!trouble, askedAt);
         if (!trouble) throw error;
         return this.#giveAgain(call, made, { trouble, error, isSilent: made.answers === answers });
@@ -143,7 +147,7 @@ export class CallQueue<Client> {
     const { signal } = this.#closed;
     if (trouble !== 'lost') await sleep(refusedMs, signal);
     if (signal.aborted) throw error;
-    return await this.#wait({ ...call, until: now() + this.#patienceMs, repeats: call.repeats + 1 });
+    return await this.#wait({ ...call, until: now() + this.#masterTimeoutMs, repeats: call.repeats + 1 });
   }
 }
 

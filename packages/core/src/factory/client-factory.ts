@@ -18,8 +18,9 @@ import type { ClientFactory, ClientFactoryOptions, RunOptions } from './types.ts
  */
 export function createClientFactory<Client>(
   resolver: Resolver,
-  options: ClientFactoryOptions<Client>,
+  factoryOptions: ClientFactoryOptions<Client>,
 ): ClientFactory<Client> {
+  const options = withCurrentNames(factoryOptions);
   const clients = new ClientManager(resolver, options);
   let closed = false;
   const unfollow = resolver.follow({
@@ -70,6 +71,18 @@ export function createClientFactory<Client>(
     async [Symbol.asyncDispose]() {
       await this.close();
     },
+  };
+}
+
+function withCurrentNames<Client>(options: ClientFactoryOptions<Client>): ClientFactoryOptions<Client> {
+  // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
+  const { diagnose, mostPending, patienceMs } = options;
+  return {
+    create: options.create,
+    close: (client) => options.close(client),
+    classifyError: options.classifyError ?? diagnose,
+    maxPending: options.maxPending ?? mostPending,
+    masterTimeoutMs: options.masterTimeoutMs ?? patienceMs,
   };
 }
 

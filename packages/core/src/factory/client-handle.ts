@@ -17,7 +17,7 @@ export class ClientHandle<Client> {
   answers = 0;
   /** Whether it was left for another master. */
   isMoved = false;
-  readonly #mostPending: number;
+  readonly #maxPending: number;
   readonly #news: StallGate = new StallGate(() => this.#wake());
   readonly #times: LatencyTracker = new LatencyTracker();
   #pending = 0;
@@ -26,16 +26,16 @@ export class ClientHandle<Client> {
   #wake = (): void => {};
   #becomeIdle = (): void => {};
 
-  constructor(address: NodeAddress, client: Promise<Client>, mostPending: number) {
+  constructor(address: NodeAddress, client: Promise<Client>, maxPending: number) {
     this.address = address;
     this.client = client;
-    this.#mostPending = mostPending;
+    this.#maxPending = maxPending;
     this.left = new Promise((resolve) => (this.#leave = resolve));
   }
 
   /** Whether it may be given one more call. */
   get hasRoom(): boolean {
-    return !this.#cancelHold && this.#pending < this.#mostPending && !this.#news.mustBeRead;
+    return !this.#cancelHold && this.#pending < this.#maxPending && !this.#news.mustBeRead;
   }
 
   /** Resolves when there may be room again, or when the client is left. */

@@ -82,19 +82,19 @@ export class ClientManager<Client> {
   }
 
   #make(address: NodeAddress): ClientHandle<Client> {
-    const { create, diagnose, mostPending = Infinity } = this.#options;
+    const { create, classifyError, maxPending = Infinity } = this.#options;
     const resolver = this.#resolver;
     const client = Promise.resolve(address).then((announced) =>
       create(resolver.mapAddress(announced), () => accessOf(resolver)),
     );
-    const made = new ClientHandle(address, client, mostPending);
+    const made = new ClientHandle(address, client, maxPending);
     this.#open.add(made);
     const failed = (error: unknown): void => {
       this.failure = error;
       this.#open.delete(made);
       if (this.#current === made) {
         this.#current = undefined;
-        if (diagnose?.(error)) this.#makeAgain(address);
+        if (classifyError?.(error)) this.#makeAgain(address);
       }
       this.#resolver.suspect(address, error);
     };

@@ -18,10 +18,16 @@ export interface ClientFactoryOptions<Client> {
    * What an error of {@link ClientFactory.run}, or of `create`, says of the master. `undefined`: nothing, since it is an
    * answer, or will come again. Default: that is so for every error.
    */
-  readonly diagnose?: ((error: unknown) => CallFailure | undefined) | undefined;
+  readonly classifyError?: ((error: unknown) => CallFailure | undefined) | undefined;
   /** How many calls of {@link ClientFactory.run} a client takes at a time. Default: any number. */
-  readonly mostPending?: number | undefined;
+  readonly maxPending?: number | undefined;
   /** How long a call of {@link ClientFactory.run} waits for a master, in milliseconds. Default 10,000. */
+  readonly masterTimeoutMs?: number | undefined;
+  /** @deprecated Use `classifyError`. */
+  readonly diagnose?: ((error: unknown) => CallFailure | undefined) | undefined;
+  /** @deprecated Use `maxPending`. */
+  readonly mostPending?: number | undefined;
+  /** @deprecated Use `masterTimeoutMs`. */
   readonly patienceMs?: number | undefined;
 }
 
@@ -43,6 +49,8 @@ export interface RunOptions {
    */
   readonly repeat?: 'never' | 'refused' | 'moved' | 'lost' | undefined;
   /** The call waits at the server by intent, as `BLPOP` does, and says nothing of the server's pace. Default `false`. */
+  readonly blocking?: boolean | undefined;
+  /** @deprecated Use `blocking`. */
   readonly isWaiting?: boolean | undefined;
 }
 
@@ -63,7 +71,7 @@ export interface ClientFactory<Client> extends AsyncDisposable {
    * Gives a call to the client of the current master, at once if that is possible. Calls wait in their order while there is
    * no master, or traffic is held. So a planned failover neither loses nor fails any.
    *
-   * @throws What the call throws, or {@link ClientFactory.get} after `patienceMs`.
+   * @throws What the call throws, or {@link ClientFactory.get} after `masterTimeoutMs`.
    *
    * @example
    * await clients.run((client) => client.set('key', 'value'));

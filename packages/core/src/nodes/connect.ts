@@ -18,9 +18,13 @@ import {
 /** For clients that count their attempts: `connect()` fails when a plain client's attempt would fail. */
 export interface Attempt {
   /** How long the named node may be silent, in milliseconds. 0 or `undefined`: for ever. */
-  readonly silentMs?: number | undefined;
+  readonly timeoutMs?: number | undefined;
   /** Is told why no sentinel names a node, at each change of the reason. The attempt goes on until one does. */
-  readonly waits?: ((why: SwitchmasterError) => void) | undefined;
+  readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
+  /** @deprecated Use `timeoutMs`. */
+  readonly silentMs?: number | undefined;
+  /** @deprecated Use `onWaiting`. */
+  readonly waits?: ((reason: SwitchmasterError) => void) | undefined;
 }
 
 /** Which node to connect to. */
@@ -56,7 +60,8 @@ export async function connect(
 async function attempt(
   context: DialContext,
   request: DialRequest,
-  { silentMs, waits }: Attempt,
+  // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
+  { silentMs, waits, timeoutMs = silentMs, onWaiting = waits }: Attempt,
   userSignal: AbortSignal,
 ): Promise<DialSuccess> {
   const timeout = new AbortController();
@@ -66,10 +71,10 @@ async function attempt(
   let lastMessage: string | undefined;
   const checkTarget = (): NodeAddress | undefined => {
     const why = context.noMasterError();
-    if (why && why.message !== lastMessage) waits?.(why);
+    if (why && why.message !== lastMessage) onWaiting?.(why);
     lastMessage = why?.message;
     const node = context.nodeToTry();
-    if (node && !why && silentMs) cancelTimeout ??= after(silentMs, onTimeout);
+    if (node && !why && timeoutMs) cancelTimeout ??= after(timeoutMs, onTimeout);
     else {
       cancelTimeout?.();
       cancelTimeout = undefined;

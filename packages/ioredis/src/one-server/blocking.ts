@@ -1,4 +1,4 @@
-import { stillWaiting } from '@switchmaster/core';
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import type { Command } from '../command.ts';
 import type { Rule } from './rule.ts';
 
@@ -9,7 +9,7 @@ export function blockingRule(command: Command, now: () => number = () => perform
   return () => {
     since ??= now();
     const elapsedMs = now() - since;
-    const [, ...args] = (elapsedMs > 0 && stillWaiting(given, elapsedMs)) || given;
+    const [, ...args] = (elapsedMs > 0 && withRemainingTimeout(given, elapsedMs)) || given;
     command.args.splice(0, Infinity, ...args);
     return undefined;
   };

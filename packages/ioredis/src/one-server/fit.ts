@@ -1,5 +1,5 @@
 import { exists, hasFlag } from '@ioredis/commands';
-import { cursorPosition } from '@switchmaster/core';
+import { cursorPosition } from '@switchmaster/core/adapter';
 import type { Command } from '../command.ts';
 import { blockingRule } from './blocking.ts';
 import type { Rule } from './rule.ts';

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { cursorPosition, ScanCursors } from '@switchmaster/core';
+import { ScanCursors } from '@switchmaster/core';
+import { cursorPosition } from '@switchmaster/core/adapter';
 import type { Command } from '../command.ts';
 import { refuse, type Rule } from './rule.ts';
 
@@ -13,11 +14,11 @@ export function scanRule(command: Command): Rule {
   return (connection) => {
     const cursors = cursorsOf(connection as Socket);
     try {
-      command.args[position] = cursors.toSend(given);
+      command.args[position] = cursors.toServer(given);
     } catch (error) {
       return refuse(command, error as Error);
     }
-    command.resolve = (reply) => resolve(withCursor(reply, (next) => cursors.toReturn(next, given)));
+    command.resolve = (reply) => resolve(withCursor(reply, (next) => cursors.toClient(next, given)));
     return undefined;
   };
 }

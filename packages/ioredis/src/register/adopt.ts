@@ -1,4 +1,5 @@
-import { formatAddress, reworded, type ResolverLease } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { renameOptionsInError, type ResolverLease } from '@switchmaster/core/adapter';
 import type { RedisClass } from '../classes.ts';
 import { mend, type Client } from '../client.ts';
 import { addressOf, words } from '../sentinel-options.ts';
@@ -65,7 +66,7 @@ function leaseOr(
     roleOf(options.role);
     return leaseFor(options);
   } catch (error) {
-    refuse(reworded(error as Error, words).message);
+    refuse(renameOptionsInError(error as Error, words).message);
     return undefined;
   }
 }

@@ -5,7 +5,8 @@
 import { subscribe } from 'node:diagnostics_channel';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { reworded, SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
+import { SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
+import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { Hook } from 'require-in-the-middle';
 import { classIn, isRedisClass, loadedClasses } from '../classes.ts';
 import { words } from '../sentinel-options.ts';
@@ -47,7 +48,7 @@ if (isOn) {
   for (const { found, folder } of loadedClasses()) adopt(found, nameOf(folder), tell);
   subscribe('switchmaster:restricted', (event) => {
     const { message } = event as DiagnosticMessages['restricted'];
-    tell(reworded(new SwitchmasterError('AUTH_REFUSED', message), words).message);
+    tell(renameOptionsInError(new SwitchmasterError('AUTH_REFUSED', message), words).message);
   });
   // The hook sees each module of the library, and so the one with the class, whichever way the library is loaded.
   // oxlint-disable-next-line no-new

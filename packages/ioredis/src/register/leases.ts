@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { ResolverLease } from '@switchmaster/core';
+import { ResolverLease } from '@switchmaster/core/adapter';
 import { graceMs } from '../connector.ts';
 import { resolverOptions, type SentinelOptions } from '../sentinel-options.ts';
 

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { reworded } from '@switchmaster/core';
+import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { FollowingConnector, type ClientOptions, type Emit } from '../connector.ts';
 import { words, type SentinelOptions } from '../sentinel-options.ts';
 import { leaseFor } from './leases.ts';
@@ -29,12 +29,12 @@ export class SentinelConnector extends FollowingConnector {
     this.#nextRound = undefined;
     const end = this.#end as Error | undefined;
     if (end) throw end;
-    this.firstError &&= reworded(this.firstError, words);
+    this.firstError &&= renameOptionsInError(this.firstError, words);
     return socket;
   }
 
   protected override waits(why: Error, emit: Emit): void {
-    const error = reworded(why, words);
+    const error = renameOptionsInError(why, words);
     super.waits(error, emit);
     if (!this.#nextRound) this.#askToGoOn(error);
   }

@@ -5,7 +5,8 @@ import {
   type OnApplicationShutdown,
 } from '@nestjs/common';
 import type { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { check, SwitchmasterError } from '@switchmaster/core';
+import { SwitchmasterError } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import { Connection } from './connection.ts';
 import type { EventSink } from './events.ts';
 import {
@@ -34,7 +35,7 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
   }
 
   add(name: string, options: SwitchmasterOptionsAnywhere): Connection {
-    const where = `SwitchmasterModule, connection ${check.show(name)}`;
+    const where = `SwitchmasterModule, connection ${validate.show(name)}`;
     // If one connection fails, Nest still makes the others.
     if (this.#isClosed) throw new SwitchmasterError('CLOSED', `${where}: the application is closed`);
     const checked = explain(where, () => {

@@ -1,5 +1,6 @@
 import type { FactoryProvider } from '@nestjs/common';
-import { check, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { ClientRecipe } from '../client-recipe.ts';
 import type { ClientSource } from '../connection/connection.ts';
 import type { Connections } from '../connection/connections.ts';
@@ -55,7 +56,7 @@ export function featureProvider(reference: RedisReference, recipe: ClientRecipe)
     ],
     useFactory: (connections: Connections, connection?: ClientSource, resolver?: Resolver): Promise<object> =>
       connections.starting(() => {
-        const where = `SwitchmasterModule.forFeature(), client ${check.show(client)}`;
+        const where = `SwitchmasterModule.forFeature(), client ${validate.show(client)}`;
         explain(where, () => {
           checkName(client, 'clients');
           checkName(connectionName, 'connectionName');

@@ -1,6 +1,6 @@
 import { Module, type ConfigurableModuleAsyncOptions, type DynamicModule } from '@nestjs/common';
 import type { ClientRecipe } from '../client-recipe.ts';
-import type { Elsewhere } from '@switchmaster/core';
+import type { WithNodesOrUrl } from '@switchmaster/core';
 import {
   checkClients,
   explain,
@@ -46,7 +46,9 @@ export class SwitchmasterModule {
    * A connection. With a `connectionName` each, there may be several. Those with the same sentinels and options share
    * one socket to each sentinel.
    */
-  static forRoot(options: SwitchmasterModuleOptions | Elsewhere<SwitchmasterModuleOptions>): DynamicModule {
+  static forRoot(
+    options: SwitchmasterModuleOptions | WithNodesOrUrl<SwitchmasterModuleOptions>,
+  ): DynamicModule {
     const { connectionName, isGlobal, ...own } = options;
     // Nest itself has to report an injected client that does not exist.
     return assemble(SwitchmasterConnectionModule.forRoot({ ...own, connectionName }), {

@@ -1,11 +1,6 @@
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import {
-  check,
-  createResolver,
-  SwitchmasterError,
-  type NodeAddress,
-  type ServerOptions,
-} from '@switchmaster/core';
+import { createResolver, SwitchmasterError, type NodeAddress, type ServerOptions } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { ClientRecipe } from '../client-recipe.ts';
 import { Connections } from '../connection/connections.ts';
 import type { Makers } from '../connection/makers.ts';
@@ -53,7 +48,7 @@ interface Builder {
  * replaceRedis(builder, { master: { host: 'localhost', port: 6379 } });
  */
 export function replaceRedis<Of extends Builder>(builder: Of, by: Replacement): Of {
-  check.knownKeys(by, 'replaceRedis()', ['client', 'master']);
+  validate.knownKeys(by, 'replaceRedis()', ['client', 'master']);
   const makers = 'master' in by ? followingOne(by.master) : injecting(by.client);
   let isReplaced = false;
   builder.overrideProvider(connectionsToken).useFactory({

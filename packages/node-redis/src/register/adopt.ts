@@ -1,4 +1,5 @@
-import { formatAddress, reworded } from '@switchmaster/core';
+import { formatAddress } from '@switchmaster/core';
+import { renameOptionsInError } from '@switchmaster/core/adapter';
 import type { Library } from '../start.ts';
 import { words } from '../sentinel-options.ts';
 import { subscriptions, type Command } from './client.ts';
@@ -54,7 +55,7 @@ export function adopt(module: SentinelModule, library: () => Library, name: stri
         } catch (error) {
           // An object whose options we refuse keeps node-redis' own support.
           tell(
-            `${name} keeps its own Sentinel support for '${options.name}': ${reworded(error as Error, words).message}`,
+            `${name} keeps its own Sentinel support for '${options.name}': ${renameOptionsInError(error as Error, words).message}`,
           );
         }
         return sentinel;

@@ -1,11 +1,6 @@
 import type { EventEmitter } from 'node:events';
-import {
-  isSwitchmasterError,
-  reworded,
-  ResolverLease,
-  type NodeAddress,
-  type Resolver,
-} from '@switchmaster/core';
+import { isSwitchmasterError, type NodeAddress, type Resolver } from '@switchmaster/core';
+import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
 import type { Library } from '../start.ts';
 import { readSentinelOptions, words, type Read, type SentinelOptions } from '../sentinel-options.ts';
 import type { Command, Subscription } from './client.ts';
@@ -77,7 +72,7 @@ export class Internals {
       await connections.connect();
     } catch (error) {
       await this.destroy();
-      throw reworded(error as Error, words);
+      throw renameOptionsInError(error as Error, words);
     }
   }
 
@@ -154,7 +149,7 @@ export class Internals {
 
   /** An `error` tells everybody that there is no master. It tells of a lost connection only where that is asked for. */
   #tell(type: 'MASTER' | 'REPLICA', cause: Error): void {
-    const error = reworded(cause, words);
+    const error = renameOptionsInError(cause, words);
     this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });
     const isWanted = this.#options.passthroughClientErrorEvents || isSwitchmasterError(error);
     if (isWanted && this.#owner.listenerCount('error') > 0) this.#owner.emit('error', error);

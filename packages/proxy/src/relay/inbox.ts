@@ -1,4 +1,4 @@
-import { MessageCounter } from '@switchmaster/core';
+import { MessageCounter } from '@switchmaster/core/adapter';
 import type { Session } from '../session/session.ts';
 import { endOfCommand, nonsense, partial, skipBlanks } from '../wire/command.ts';
 

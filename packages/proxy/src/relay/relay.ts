@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { DirectWriter, holdWhatIsDue } from '@switchmaster/core';
+import { applyDueHolds } from '@switchmaster/core';
+import { DirectWriter } from '@switchmaster/core/adapter';
 import { Session } from '../session/session.ts';
 import { dismiss } from '../sockets/dismiss.ts';
 import type { Door } from './door.ts';
@@ -63,7 +64,7 @@ export class Relay implements WireOwner {
   }
 
   send(): void {
-    holdWhatIsDue();
+    applyDueHolds();
     const mustWait = this.#inbox.length > 0 && (this.#wire === undefined || !this.#sendTo(this.#wire));
     if (mustWait || this.#heldBytes > 0) this.#hold(mustWait ? this.#inbox.length : 0);
     if (this.#session.isAstray) this.#state = 'finishing';

@@ -1,12 +1,11 @@
 import type { Socket } from 'node:net';
+import { applyDueHolds, sameAddress } from '@switchmaster/core';
 import {
   DirectWriter,
   FollowingConnection,
-  holdWhatIsDue,
-  Outlet,
-  sameAddress,
+  InFlightLimiter,
   type ConnectionOwner,
-} from '@switchmaster/core';
+} from '@switchmaster/core/adapter';
 import type { Session } from '../session/session.ts';
 import { Answers } from './answers.ts';
 import type { Door } from './door.ts';
@@ -46,7 +45,7 @@ export class Wire implements ConnectionOwner {
   readonly #owner: WireOwner;
   readonly #session: Session;
   readonly #connection: FollowingConnection;
-  readonly #outlet: Outlet;
+  readonly #outlet: InFlightLimiter;
   readonly #answers: Answers;
   #socket: Socket | undefined;
   #writer: DirectWriter | undefined;
@@ -59,7 +58,7 @@ export class Wire implements ConnectionOwner {
     this.#owner = owner;
     this.#session = session;
     this.#connection = new FollowingConnection(door.resolver, { role: door.role }, this);
-    this.#outlet = new Outlet(() => owner.send());
+    this.#outlet = new InFlightLimiter(() => owner.send());
     this.#answers = new Answers(session);
   }
 
@@ -74,7 +73,7 @@ export class Wire implements ConnectionOwner {
 
   /** How many commands may leave now. */
   get room(): number {
-    return this.isOpen && !this.#isFull ? this.#outlet.room : 0;
+    return this.isOpen && !this.#isFull ? this.#outlet.capacity : 0;
   }
 
   /** Whether the client has received no partial answer. */
@@ -141,7 +140,7 @@ export class Wire implements ConnectionOwner {
     this.#owner.send();
   }
 
-  leave(): void {
+  reconnect(): void {
     if (!this.#socket || this.#state === 'leaving') return;
     if (this.#door.role === 'replica' && !this.#session.isAnswered) return this.#leaveInPeace();
     // The resolver's event `switch` follows this call, and says whether the failover was planned.
@@ -187,7 +186,7 @@ export class Wire implements ConnectionOwner {
     if (refused !== undefined) return this.#owner.refuse(`the server refuses ${refused}`);
     if (this.#connection.isHeld || !this.#session.isIntroduced) return;
     this.#state = 'ready';
-    holdWhatIsDue();
+    applyDueHolds();
     this.#owner.send();
   }
 

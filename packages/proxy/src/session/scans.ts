@@ -1,4 +1,5 @@
-import { cursorPosition, ScanCursors } from '@switchmaster/core';
+import { ScanCursors } from '@switchmaster/core';
+import { cursorPosition } from '@switchmaster/core/adapter';
 import { encode } from '../wire/command.ts';
 
 /** `bytes` replaces the first `length` bytes of a message. */
@@ -22,14 +23,14 @@ export class Scans {
 
   /** The beginning of the answer, with a cursor that says where it came from. */
   answer(words: readonly string[], cursor: string): Instead {
-    const marked = this.#cursors.toReturn(cursor, words[placeIn(words)] ?? '');
+    const marked = this.#cursors.toClient(cursor, words[placeIn(words)] ?? '');
     return { bytes: begin(marked), length: begin(cursor).length };
   }
 
   /** A scan that began again too often gets the server's error for a wrong cursor. */
   #toSend(given: string): string {
     try {
-      return this.#cursors.toSend(given);
+      return this.#cursors.toServer(given);
     } catch {
       return 'interrupted';
     }

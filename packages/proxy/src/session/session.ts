@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { stillWaiting } from '@switchmaster/core';
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { encode, nameOf, wordsOf } from '../wire/command.ts';
 import { isMessage, type Beginning } from '../wire/reply.ts';
 import { Asked, type Noted } from './asked.ts';
@@ -200,7 +200,7 @@ export class Session {
     if (!this.#isBlocked || !next) return undefined;
     this.#asked.shift();
     this.#isBlocked = false;
-    return encode((stillWaiting(next.words, elapsedMs) ?? next.words).map(String));
+    return encode((withRemainingTimeout(next.words, elapsedMs) ?? next.words).map(String));
   }
 
   /** Whether messages to subscribers look like answers. */

@@ -1,4 +1,4 @@
-import { patienceIn } from '@switchmaster/core';
+import { decodeRaisedDownAfter } from '@switchmaster/core/internal';
 import { pauseOf } from '../../pause/state.ts';
 import { toNumber } from '../../replies.ts';
 import { type Advice, runAt } from '../advice.ts';
@@ -21,7 +21,7 @@ export const downAfter: Rule = {
     const longest = Math.max(...values);
     // A pause is told by a rule of its own.
     if (values.length === 0 || pauseOf(snapshot)) return [];
-    const raised = values.find((ms) => patienceIn(ms) !== undefined);
+    const raised = values.find((ms) => decodeRaisedDownAfter(ms) !== undefined);
     if (raised !== undefined) return [raisedByGuard(raised, snapshot.name, sentinels)];
     if (shortest < tooShortMs) return [tooShort(shortest, snapshot.name, sentinels)];
     return longest >= longMs ? [tooLong(longest, snapshot.name, sentinels)] : [];
@@ -41,7 +41,7 @@ function tooShort(ms: number, name: string, sentinels: readonly SentinelSnapshot
 function raisedByGuard(ms: number, name: string, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'warning',
-    what: `down-after-milliseconds is ${ms}: a guard has raised it from ${patienceIn(ms)} for a failover.`,
+    what: `down-after-milliseconds is ${ms}: a guard has raised it from ${decodeRaisedDownAfter(ms)} for a failover.`,
     why: 'It is set back when the failover is over, unless the guard was killed and none is running.',
     todo: setting('With 1000 ms or more there is nothing to raise.', name, 2000, sentinels),
     about: addressesOf(sentinels),

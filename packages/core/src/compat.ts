@@ -1,0 +1,181 @@
+// Names of earlier releases. Nothing in this repository uses them: the linter's `no-deprecated` rule sees to that.
+
+import * as adapter from './adapter/index.ts';
+import type { NodeAddress } from './address.ts';
+import type { SwitchmasterError } from './errors.ts';
+import type { CallFailure } from './factory/types.ts';
+import * as internal from './internal.ts';
+import type { ReplicaSelector } from './nodes/replica-selector.ts';
+import type { ReadReplicasOptions } from './options/client.ts';
+import type { NodeConnectionOptions } from './options/server.ts';
+import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
+import { applyDueHolds } from './resolver/due-holds.ts';
+import type { Resolver } from './resolver/types.ts';
+import type { HeldCommands } from './topology/follower.ts';
+
+/* oxlint-disable typescript/no-deprecated -- The aliases refer to each other. */
+
+/** @deprecated Use `NodesOrUrl`. */
+export type Whereabouts = NodesOrUrl;
+/** @deprecated Use `WithNodesOrUrl`. */
+export type Elsewhere<Options extends object = ResolverOptions> = WithNodesOrUrl<Options>;
+/** @deprecated Use `CallFailure`. */
+export type CallTrouble = CallFailure;
+/** @deprecated Use `HeldCommands`. */
+export type Waiting = HeldCommands;
+/** @deprecated Use `ReplicaSelector`. */
+export type Preference = ReplicaSelector;
+/** @deprecated Use `ReadReplicasOptions`. */
+export type ReadsOptions = ReadReplicasOptions;
+/** @deprecated Use `NodeConnectionOptions`. */
+export type NodeAccess = NodeConnectionOptions;
+/** @deprecated Use `ConnectionTimeouts`. */
+export type ConnectionTimings = ConnectionTimeouts;
+/** @deprecated Use `applyDueHolds`. */
+export const holdWhatIsDue: typeof applyDueHolds = applyDueHolds;
+
+/** @deprecated Use `renameOptionsInError` from `@switchmaster/core/adapter`. */
+export const reworded: typeof adapter.renameOptionsInError = adapter.renameOptionsInError;
+/** @deprecated Use `parseDurable` from `@switchmaster/core/adapter`. */
+export const checkDurable: typeof adapter.parseDurable = adapter.parseDurable;
+/** @deprecated Use `parseReadReplicas` from `@switchmaster/core/adapter`. */
+export const checkReads: typeof adapter.parseReadReplicas = adapter.parseReadReplicas;
+/** @deprecated Use `parseRole` from `@switchmaster/core/adapter`. */
+export const connectRole: typeof adapter.parseRole = adapter.parseRole;
+/** @deprecated Use `registerDeferredWriter` from `@switchmaster/core/adapter`. */
+export const joinLateWriters: typeof adapter.registerDeferredWriter = adapter.registerDeferredWriter;
+/** @deprecated Use `pushChunk` from `@switchmaster/core/adapter`. */
+export const deliver: typeof adapter.pushChunk = adapter.pushChunk;
+/** @deprecated Use `isBlockingCommand` from `@switchmaster/core/adapter`. */
+export const waitsByIntent: typeof adapter.isBlockingCommand = adapter.isBlockingCommand;
+/** @deprecated Use `withRemainingTimeout` from `@switchmaster/core/adapter`. */
+export const stillWaiting: typeof adapter.withRemainingTimeout = adapter.withRemainingTimeout;
+/** @deprecated Use `isRead` from `@switchmaster/core/adapter`. */
+export const isRead: typeof adapter.isRead = adapter.isRead;
+/** @deprecated Use `isWrite` from `@switchmaster/core/adapter`. */
+export const isWrite: typeof adapter.isWrite = adapter.isWrite;
+/** @deprecated Use `cursorPosition` from `@switchmaster/core/adapter`. */
+export const cursorPosition: typeof adapter.cursorPosition = adapter.cursorPosition;
+/** @deprecated Use `DirectWriter` from `@switchmaster/core/adapter`. */
+export const DirectWriter: typeof adapter.DirectWriter = adapter.DirectWriter;
+/** @deprecated Use `DirectWriter` from `@switchmaster/core/adapter`. */
+export type DirectWriter = adapter.DirectWriter;
+/** @deprecated Use `MessageCounter` from `@switchmaster/core/adapter`. */
+export const MessageCounter: typeof adapter.MessageCounter = adapter.MessageCounter;
+/** @deprecated Use `MessageCounter` from `@switchmaster/core/adapter`. */
+export type MessageCounter = adapter.MessageCounter;
+/** @deprecated Use `HoldableSocketWriter` from `@switchmaster/core/adapter`. */
+export const PacedWrites: typeof adapter.HoldableSocketWriter = adapter.HoldableSocketWriter;
+/** @deprecated Use `HoldableSocketWriter` from `@switchmaster/core/adapter`. */
+export type PacedWrites = adapter.HoldableSocketWriter;
+/** @deprecated Use `ResolverLease` from `@switchmaster/core/adapter`. */
+export const ResolverLease: typeof adapter.ResolverLease = adapter.ResolverLease;
+/** @deprecated Use `ResolverLease` from `@switchmaster/core/adapter`. */
+export type ResolverLease = adapter.ResolverLease;
+/** @deprecated Use `ReadRouter` from `@switchmaster/core/adapter`. */
+export const ReadRoute: typeof adapter.ReadRouter = adapter.ReadRouter;
+/** @deprecated Use `ReadRouter` from `@switchmaster/core/adapter`. */
+export type ReadRoute = adapter.ReadRouter;
+/** @deprecated Use `RecentWrites` from `@switchmaster/core/adapter`. */
+export const OwnWrites: typeof adapter.RecentWrites = adapter.RecentWrites;
+/** @deprecated Use `RecentWrites` from `@switchmaster/core/adapter`. */
+export type OwnWrites = adapter.RecentWrites;
+/** @deprecated Use `Durability` from `@switchmaster/core/adapter`. */
+export type Durability = adapter.Durability;
+/** @deprecated Use `DeferredWriter` from `@switchmaster/core/adapter`. */
+export type LateWriter = adapter.DeferredWriter;
+/** @deprecated Use `DurableClient` from `@switchmaster/core/adapter`. */
+export type DurableClient = adapter.DurableClient;
+/** @deprecated Use `WaitBatch` from `@switchmaster/core/adapter`. */
+export type WritingTurn = adapter.WaitBatch;
+/** @deprecated Use `LeaseOptions` from `@switchmaster/core/adapter`. */
+export type LeaseOptions = adapter.LeaseOptions;
+
+/** @deprecated Not public API. Moved to `minDownAfterMs` in `@switchmaster/core/internal`. */
+export const leastDownAfterMs: typeof internal.minDownAfterMs = internal.minDownAfterMs;
+/** @deprecated Not public API. Moved to `decodeRaisedDownAfter` in `@switchmaster/core/internal`. */
+export const patienceIn: typeof internal.decodeRaisedDownAfter = internal.decodeRaisedDownAfter;
+/** @deprecated Not public API. Moved to `decodePause` in `@switchmaster/core/internal`. */
+export const pauseIn: typeof internal.decodePause = internal.decodePause;
+/** @deprecated Not public API. Moved to `encodePause` in `@switchmaster/core/internal`. */
+export const withPause: typeof internal.encodePause = internal.encodePause;
+/** @deprecated Not public API. Moved to `parseMonitoredMaster` in `@switchmaster/core/internal`. */
+export const watchedMaster: typeof internal.parseMonitoredMaster = internal.parseMonitoredMaster;
+/** @deprecated Not public API. Moved to `envVarNamesFor` in `@switchmaster/core/internal`. */
+export const variablesFor: typeof internal.envVarNamesFor = internal.envVarNamesFor;
+/** @deprecated Not public API. Moved to `settingsFromEnv` in `@switchmaster/core/internal`. */
+export const settingsFromEnv: typeof internal.settingsFromEnv = internal.settingsFromEnv;
+/** @deprecated Not public API. Moved to `validate` in `@switchmaster/core/internal`. */
+export const check: typeof internal.validate = internal.validate;
+/** @deprecated Not public API. Moved to `parseSetting` in `@switchmaster/core/internal`. */
+export const setting: typeof internal.parseSetting = internal.parseSetting;
+/** @deprecated Not public API. Moved to `parseSetting` in `@switchmaster/core/internal`. */
+export declare namespace setting {
+  export type ServerSettings = internal.parseSetting.ServerSettings;
+}
+/** @deprecated Not public API. Moved to `SentinelPause` in `@switchmaster/core/internal`. */
+export type SentinelPause = internal.SentinelPause;
+/** @deprecated Not public API. Moved to `MonitoredMaster` in `@switchmaster/core/internal`. */
+export type WatchedMaster = internal.MonitoredMaster;
+/** @deprecated Not public API. Moved to `DeploymentEnvironment` in `@switchmaster/core/internal`. */
+export type DeploymentEnvironment = internal.DeploymentEnvironment;
+/** @deprecated Not public API. Moved to `EnvironmentKey` in `@switchmaster/core/internal`. */
+export type EnvironmentKey = internal.EnvironmentKey;
+/** @deprecated Not public API. Moved to `ServerEnvironment` in `@switchmaster/core/internal`. */
+export type ServerEnvironment = internal.ServerEnvironment;
+
+/** @deprecated Use `InFlightLimiter` from `@switchmaster/core/adapter`. */
+export class Outlet extends adapter.InFlightLimiter {
+  static readonly leastPart: number = adapter.InFlightLimiter.minPipelineChunk;
+
+  get room(): number {
+    return this.capacity;
+  }
+
+  get isInTime(): boolean {
+    return this.canFinishPipeline;
+  }
+}
+
+/** @deprecated Use `DurableWrites` from `@switchmaster/core/adapter`, where `given()` is called `track()`. */
+export class DurableWrites extends adapter.DurableWrites {
+  given(name: string, isResent: boolean = false): adapter.WaitBatch | undefined {
+    return this.track(name, isResent);
+  }
+}
+
+/** @deprecated Use `ConnectionOwner` from `@switchmaster/core/adapter`. */
+export interface ConnectionOwner extends Omit<adapter.ConnectionOwner, 'onWaiting' | 'reconnect'> {
+  waits?(reason: SwitchmasterError): void;
+  leave(to: NodeAddress | undefined): void;
+}
+
+/** @deprecated Use `FollowingConnectionOptions` from `@switchmaster/core/adapter`. */
+export interface FollowingConnectionOptions extends Omit<adapter.FollowingConnectionOptions, 'failFast'> {
+  readonly endsEarly?: boolean | undefined;
+}
+
+/**
+ * @deprecated Use `FollowingConnection` from `@switchmaster/core/adapter`, where `endsEarly` is called `failFast`,
+ * `waits()` is `onWaiting()`, and `leave()` is `reconnect()`.
+ */
+export class FollowingConnection extends adapter.FollowingConnection {
+  constructor(resolver: Resolver, options: FollowingConnectionOptions, owner: ConnectionOwner) {
+    super(
+      resolver,
+      { ...options, failFast: options.endsEarly },
+      {
+        get slowestMs() {
+          return owner.slowestMs ?? 0;
+        },
+        get waiting() {
+          return owner.waiting;
+        },
+        hold: () => owner.hold?.(),
+        release: () => owner.release?.(),
+        onWaiting: (reason) => owner.waits?.(reason),
+        reconnect: (to) => owner.leave(to),
+      },
+    );
+  }
+}

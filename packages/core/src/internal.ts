@@ -1,0 +1,17 @@
+// `@switchmaster/core/internal`: for the other switchmaster packages only. It may change in any release.
+
+export { minDownAfterMs } from './guard/blockers.ts';
+export { decodeRaisedDownAfter } from './guard/down-after-override.ts';
+export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
+export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
+export {
+  envVarNamesFor,
+  settingsFromEnv,
+  type DeploymentEnvironment,
+  type EnvironmentKey,
+  type ServerEnvironment,
+} from './options/environment.ts';
+/** Parsers for settings that arrive as strings, from environment variables, flags or a config file. */
+export * as parseSetting from './options/settings.ts';
+/** Option validators. Their error messages never contain a password. */
+export * as validate from './validate.ts';
