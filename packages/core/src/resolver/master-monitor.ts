@@ -235,7 +235,16 @@ export class MasterMonitor {
       subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
     subscriber.emit(
       'switch',
-      Object.freeze({ name, from: undefined, to, reason: 'discovery', configEpoch, phases, at: now() }),
+      Object.freeze({
+        name,
+        from: undefined,
+        to,
+        reason: 'discovery',
+        configEpoch,
+        phases,
+        lossless: false,
+        at: now(),
+      }),
     );
   }
 

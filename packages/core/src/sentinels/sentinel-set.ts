@@ -4,7 +4,7 @@ import { now } from '../clock.ts';
 import { publish, Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/events.ts';
-import { admit, identityOf, knowsId, standalone } from '../topology/membership.ts';
+import { admit, identityOf, knowsId, removeSentinel } from '../topology/membership.ts';
 import { parseNotice, unknownName, type Report } from '../topology/sentinel-messages.ts';
 import type { Observation } from '../topology/topology.ts';
 import { CommandFallbacks } from '../wire/permissions.ts';
@@ -277,7 +277,7 @@ export class SentinelLinks implements SentinelSet {
       monitored.accepted.delete(entry.key);
       // The last member is kept, because it is the only record of which deployment is ours.
       if (monitored.membership.members.size > 1)
-        monitored.membership = standalone(monitored.membership, entry.key);
+        monitored.membership = removeSentinel(monitored.membership, entry.key);
     }
     this.#broadcast({ type: 'forgotten', sentinel: entry.key });
     this.#emit(entry, 'forgotten');

@@ -20,7 +20,7 @@ import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { lossOf } from './loss.ts';
 import { holdOrRelease, nextHoldAt } from './holding.ts';
-import { unusableReadNodes } from './replicas.ts';
+import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
 import { pollTargets } from './poll-targets.ts';
 import { record } from './observations.ts';
@@ -124,6 +124,11 @@ const updateLacksReplicas: Rule = (t, now) => {
   return lacksReplicas === t.lacksReplicas ? t : { ...t, lacksReplicas };
 };
 
+const updatePromotableReplicas: Rule = (t) => {
+  const promotableReplicas = countPromotableReplicas(t);
+  return promotableReplicas === t.promotableReplicas ? t : { ...t, promotableReplicas };
+};
+
 /** Reports a loss once the replication histories of the old and the new master are known. */
 const reportLoss: Rule = (t, _, emit) => {
   const { masterChange, master } = t;
@@ -157,6 +162,7 @@ const rules: readonly Rule[] = [
   expireFailover,
   updateMinority,
   updateLacksReplicas,
+  updatePromotableReplicas,
   holdOrRelease,
   reportLoss,
   pruneRoles,

@@ -31,13 +31,13 @@ describe('toEvent tells of', () => {
       'a move, with its phases and the config epoch',
       { type: 'move', from: A, to: B, reason: 'promotion', phases },
       'switch',
-      { from: A, to: B, reason: 'promotion', phases, configEpoch: 7 },
+      { from: A, to: B, reason: 'promotion', phases, configEpoch: 7, lossless: false },
     ],
     [
       'the first master, which nobody moved to',
       { type: 'move', from: undefined, to: A, reason: 'announcement', phases: {} },
       'switch',
-      { from: undefined, to: A, reason: 'discovery', phases: {}, configEpoch: 7 },
+      { from: undefined, to: A, reason: 'discovery', phases: {}, configEpoch: 7, lossless: false },
     ],
     [
       'a stale master',
@@ -59,6 +59,15 @@ describe('toEvent tells of', () => {
     ],
   ])('%s', (_, change, type, event) => {
     expect(toEvent(change, 'mymaster', 7, 1000)).toEqual({ type, event: { ...common, ...event } });
+  });
+
+  it.each([
+    ['traffic was held before the promotion', { heldAt: 100, promotedAt: 110 }, true],
+    ['the hold and the promotion were seen together', { heldAt: 100, promotedAt: 101 }, false],
+    ['the master was down', { downAt: 1, heldAt: 100, promotedAt: 110 }, false],
+  ])('`lossless` if %s', (_, seen, lossless) => {
+    const change = { type: 'move', from: A, to: B, reason: 'promotion', phases: seen } as const;
+    expect(toEvent(change, 'mymaster', 7, 1000).event).toMatchObject({ lossless });
   });
 
   it('with an event that nobody can change for the next listener', () => {

@@ -21,6 +21,11 @@ export interface SwitchEvent {
   readonly reason: MoveReason | 'discovery';
   readonly configEpoch: number;
   readonly phases: FailoverPhases;
+  /**
+   * Whether the new master should have all of this process's writes: the old master was up, and traffic was held at
+   * least 5 ms before the promotion. The `loss` event reports what was actually lost.
+   */
+  readonly lossless?: boolean;
   readonly at: number;
 }
 
@@ -133,6 +138,13 @@ export function toEvent(change: EmittedChange, name: string, configEpoch: number
   return emitted;
 }
 
+/** After an event-loop stall, the hold and the promotion are seen together, although commands were sent in between. */
+const minHoldMs = 5;
+
+function isLossless({ downAt, heldAt = Infinity, promotedAt = -Infinity }: FailoverPhases): boolean {
+  return downAt === undefined && promotedAt - heldAt >= minHoldMs;
+}
+
 function eventOf(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {
   switch (change.type) {
     case 'hold': {
@@ -147,7 +159,10 @@ function eventOf(change: EmittedChange, name: string, configEpoch: number, at: n
       const { from, to } = change;
       const phases = Object.freeze({ ...change.phases });
       const reason = from ? change.reason : 'discovery';
-      return { type: 'switch', event: { name, from, to, reason, configEpoch, phases, at } };
+      return {
+        type: 'switch',
+        event: { name, from, to, reason, configEpoch, phases, lossless: isLossless(phases), at },
+      };
     }
     case 'stale-master': {
       const { address, master, forMs } = change;

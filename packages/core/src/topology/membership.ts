@@ -76,7 +76,7 @@ export function knowsId({ members }: Membership, id: string): boolean {
   return [...members.values()].some(({ ids }) => ids.includes(id));
 }
 
-export function standalone(membership: Membership, key: string): Membership {
+export function removeSentinel(membership: Membership, key: string): Membership {
   return {
     ...membership,
     members: without(membership.members, key),

@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import { reportingSentinels } from './consensus.ts';
+import { majorityOf, reportingSentinels, voters } from './consensus.ts';
 import { isMaster } from './selectors.ts';
 import { maxRows, type Replica, type ReportedReplica } from './sentinel-messages.ts';
 import type { Topology } from './topology.ts';
@@ -13,9 +13,34 @@ export function replicasOf(t: Topology): Replica[] {
   const known = [...viewsOf(t).values()].toSorted((a, b) => b.length - a.length);
   return known.slice(0, maxRows).map((views) => {
     const freshest = views.reduce((a, b) => (b.askedAt > a.askedAt ? b : a));
-    const { isDown: _, askedAt: __, ...replica } = freshest;
+    const { isDown: _, isExcluded: __, askedAt: ___, ...replica } = freshest;
     return Object.freeze({ ...replica, healthy: isHealthy(t, replica, views) });
   });
+}
+
+/** See {@link TopologySnapshot.promotableReplicas}. */
+export function countPromotableReplicas(t: Topology): number {
+  // Without any report, the last count stands: a partition must not lower it.
+  if (reportingSentinels(t.sentinels).length === 0) return t.promotableReplicas;
+  const majority = majorityOf(voters(t.sentinels).length);
+  const replicas = [...viewsOf(t).values()].filter((views) => {
+    const [replica] = views;
+    if (t.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
+    // Sentinels on the other side of a partition can promote a replica that ours report as down.
+    return views.some(mustAcknowledge) || views.length < majority;
+  });
+  if (replicas.length > 0 || !lacksReplicaList(t)) return replicas.length;
+  const role = t.master && t.roles.get(addressKey(t.master));
+  return role?.kind === 'master' ? (role.replicas ?? 0) : 0;
+}
+
+/** `WAIT` also counts a replica with priority 0, whose acknowledgement must not stand in for another's. */
+function mustAcknowledge({ isDown, isExcluded, priority, healthy }: ReportedReplica): boolean {
+  return !isDown && !isExcluded && (priority > 0 || healthy);
+}
+
+function lacksReplicaList({ settings, restrictions }: Topology): boolean {
+  return settings.standalone === true || restrictions.some(({ command }) => command === 'SENTINEL REPLICAS');
 }
 
 /** Where a reader may find a replica. */

@@ -40,6 +40,8 @@ export interface Replica extends NodeAddress {
 export interface ReportedReplica extends Replica {
   /** It has been silent for `down-after-milliseconds`. */
   readonly isDown?: boolean;
+  /** The sentinel has lost its connection to the node, or the node still reports the role `master`. */
+  readonly isExcluded?: true;
 }
 
 /** A sentinel in another sentinel's report. */
@@ -249,6 +251,7 @@ function replicaHealth(
   return {
     healthy: !isDown && !flags.has('disconnected') && row.get('master-link-status') === 'ok',
     isDown,
+    ...((flags.has('disconnected') || row.get('role-reported') === 'master') && { isExcluded: true }),
     masterLinkDownMs: toNumber(row.get('master-link-down-time')),
     offset,
     lagBytes: maxOffset - offset,

@@ -92,6 +92,7 @@ describe('a snapshot', () => {
     expect(snapshot('mymaster', at({ ...known, sentinels, failover, minority: true }))).toEqual({
       name: 'mymaster',
       phase: 'following',
+      promotableReplicas: 0,
       master: A,
       verified: true,
       candidate: B,

@@ -36,6 +36,12 @@ export interface TopologySnapshot {
   readonly candidate: NodeAddress | undefined;
   readonly replicas: readonly Replica[];
   /**
+   * How many replicas the sentinels could promote now. A write that `WAIT` confirms on this many replicas survives a
+   * failover. A replica stops counting once a majority of the sentinels reports it as down. Connected replicas with
+   * `replica-priority 0` are included, because `WAIT` counts them too.
+   */
+  readonly promotableReplicas?: number;
+  /**
    * Nodes that readers should leave: those that are gone, or have long been without their master, and the master
    * itself.
    */
@@ -57,6 +63,7 @@ export function snapshot(name: string, t: Topology): TopologySnapshot {
     verified: t.verified,
     candidate: t.failover && freeze(t.failover.candidate),
     replicas: Object.freeze(replicasOf(t)),
+    promotableReplicas: t.promotableReplicas,
     unfit: t.unfit,
     lacksReplicas: t.lacksReplicas,
     sentinels: Object.freeze(t.settings.standalone ? [] : [...t.sentinels.values()].map(statusOf)),
@@ -76,6 +83,7 @@ const snapshotInputs = [
   'minority',
   'unfit',
   'lacksReplicas',
+  'promotableReplicas',
 ] as const satisfies readonly (keyof Topology)[];
 
 /** Whether the inputs of a snapshot are unchanged. */

@@ -218,6 +218,7 @@ export interface Topology {
   readonly masterChange: MasterChange | undefined;
   /** The new master refuses writes for lack of replicas, and a replica is about to connect. */
   readonly lacksReplicas: boolean;
+  readonly promotableReplicas: number;
   readonly formerMasters: readonly FormerMaster[];
   /** A node whose promotion was undone. It is a candidate again only if a leader chooses it again. */
   readonly abandoned: NodeAddress | undefined;
@@ -250,6 +251,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     cancelReason: 'confirmed',
     masterChange: undefined,
     lacksReplicas: false,
+    promotableReplicas: 0,
     formerMasters: [],
     abandoned: undefined,
     minority: false,
