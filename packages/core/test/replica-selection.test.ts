@@ -1,0 +1,135 @@
+import { type Cluster, eventually, type FakeNode, startCluster, startFakeNode } from '@switchmaster/testing';
+import { uniformInt } from 'pure-rand/distribution/uniformInt';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import {
+  parseMasterView,
+  parseReplicaView,
+  replicaExclusion,
+  selectReplica,
+} from '../src/replica-selection.ts';
+
+/* A real sentinel monitors one group of fake nodes per seed. Their INFO replies put it into a random state. */
+
+const seeds = Array.from({ length: Number(process.env['SWITCHMASTER_SEEDS'] ?? 40) }, (_, i) => i + 1);
+const downAfterMs = 3000;
+/** Sentinel's limit for the age of PING and INFO replies, plus a margin. */
+const staleMs = 5500;
+
+let cluster: Cluster;
+const fakes: FakeNode[] = [];
+
+beforeAll(async () => {
+  cluster = await startCluster({ sentinels: 1, replicas: 0 });
+});
+afterAll(async () => {
+  await cluster.stop();
+  await Promise.all(fakes.map((fake) => fake.close()));
+});
+
+async function startNode(info: readonly string[]): Promise<FakeNode> {
+  const node = await startFakeNode();
+  fakes.push(node);
+  const text = info.join('\r\n');
+  node.reply('info', `$${text.length}\r\n${text}\r\n`);
+  return node;
+}
+
+const sentinel = (...args: readonly (string | number)[]) => cluster.sentinelCommand(0, 'SENTINEL', ...args);
+
+function toRow(reply: unknown): Map<string, string> {
+  const fields = reply as string[];
+  return new Map(fields.flatMap((field, i) => (i % 2 === 0 ? [[field, fields[i + 1] ?? '']] : [])));
+}
+
+async function queryReplicas(name: string): Promise<Map<string, string>[]> {
+  return ((await sentinel('REPLICAS', name)) as unknown[]).map(toRow);
+}
+
+/** Resolves when the state is reached and far enough from every threshold to stay as it is. */
+async function setUp(name: string, seed: number): Promise<void> {
+  const generator = xoroshiro128plus(seed);
+  generator.jump();
+  const pick = <T>(...values: readonly T[]): T => values[uniformInt(generator, 0, values.length - 1)] as T;
+  const isMasterDown = pick(true, false);
+  const replicas: { node: FakeNode; fault: string }[] = [];
+  for (let i = pick(1, 2, 3, 4); i > 0; i--) {
+    // 31 s is within the limit only if the time since +sdown counts.
+    const linkDownSeconds = pick(isMasterDown ? 3 : undefined, -1, 20, 31, 200);
+    const node = await startNode([
+      `run_id:${pick('1', '9', 'a', 'f')}${String(i).repeat(39)}`,
+      'role:slave',
+      `master_link_status:${linkDownSeconds === undefined ? 'up' : 'down'}`,
+      ...(linkDownSeconds === undefined ? [] : [`master_link_down_since_seconds:${linkDownSeconds}`]),
+      `slave_priority:${pick(0, 10, 100, 100, 100)}`,
+      `slave_repl_offset:${pick(1, 500, 500, 900)}`,
+    ]);
+    const fault = pick('none', 'none', 'none', 'none', 'closed', 'ping', 'info', 'no-info');
+    if (fault === 'no-info') node.reply('info', '-ERR denied\r\n');
+    replicas.push({ node, fault });
+  }
+  const listed = replicas.map(({ node }, i) => `slave${i}:ip=${node.host},port=${node.port},state=online`);
+  const master = await startNode(['role:master', ...listed]);
+  // One sentinel cannot reach a quorum of 2, so it fails over only on command.
+  await sentinel('MONITOR', name, master.host, master.port, 2);
+  // With the longer time, a replica that fails PING is excluded before it is marked as down.
+  await sentinel(
+    'SET',
+    name,
+    'down-after-milliseconds',
+    isMasterDown ? downAfterMs : pick(downAfterMs, 15_000),
+  );
+  await eventually(async () => {
+    const known = (await queryReplicas(name)).filter((row) => row.get('runid') !== '');
+    expect(known).toHaveLength(replicas.filter(({ fault }) => fault !== 'no-info').length);
+  });
+  for (const { node, fault } of replicas) {
+    if (fault === 'closed') await node.close();
+    if (fault === 'ping' || fault === 'info') node.reply(fault, '-ERR denied\r\n');
+  }
+  if (isMasterDown) await master.close();
+  const faultsAt = performance.now();
+  await eventually(
+    async () => {
+      const { downMs = 0 } = parseMasterView(toRow(await sentinel('MASTER', name)));
+      expect(performance.now() - faultsAt).toBeGreaterThan(staleMs);
+      expect(downMs).toBeGreaterThanOrEqual(isMasterDown ? 1500 : 0);
+    },
+    { timeoutMs: 30_000, intervalMs: 500 },
+  );
+}
+
+/** The port of the replica that the sentinel selects. */
+async function failOver(name: string): Promise<string | undefined> {
+  try {
+    await sentinel('FAILOVER', name);
+  } catch (error) {
+    if ((error as Error).message.startsWith('NOGOODSLAVE')) return undefined;
+    throw error;
+  }
+  return await eventually(async () => {
+    const promoted = (await queryReplicas(name)).find((row) => row.get('flags')?.includes('promoted'));
+    if (!promoted) throw new Error(`${name}: no replica is selected yet`);
+    return promoted.get('port');
+  });
+}
+
+it('predicts the choice of a real sentinel in random states', async () => {
+  const exclusions = new Set<string | undefined>();
+  const results = await Promise.all(
+    seeds.map(async (seed) => {
+      const name = `seed-${seed}`;
+      await setUp(name, seed);
+      const master = parseMasterView(toRow(await sentinel('MASTER', name)));
+      const rows = await queryReplicas(name);
+      const replicas = rows.map((row) => ({ ...parseReplicaView(row), port: row.get('port') }));
+      for (const replica of replicas) exclusions.add(replicaExclusion(replica, master));
+      const predicted = selectReplica(replicas, master)?.port;
+      return { seed, master, replicas, predicted, selected: await failOver(name) };
+    }),
+  );
+  expect(results.filter(({ predicted, selected }) => predicted !== selected)).toEqual([]);
+  expect(exclusions).toEqual(
+    new Set([undefined, 'down', 'priority-zero', 'stale-info', 'link-down-too-long']),
+  );
+});
