@@ -237,7 +237,7 @@ importers:
         specifier: workspace:^
         version: link:../../test
 
-  apps/laboratory:
+  apps/bench:
     dependencies:
       '@keyv/redis':
         specifier: 'catalog:'

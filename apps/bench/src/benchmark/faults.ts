@@ -1,0 +1,79 @@
+import { availableParallelism } from 'node:os';
+import type { ClientSpec } from '../clients/types.ts';
+import { median } from '../util/numbers.ts';
+import { outageOf } from '../scenario/gap.ts';
+import type { WriterResult, Mode } from '../scenario/messages.ts';
+import { failoverOf, runScenario, type ScenarioRun } from '../scenario/run.ts';
+import type { Scenario } from '../scenario/scenarios.ts';
+import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
+
+export interface FaultOptions {
+  readonly mode: Mode;
+  readonly runs: number;
+  /** Also counts runs during which the machine was overloaded. */
+  readonly busy: boolean;
+}
+
+/**
+ * All clients need CPU at the same moment of a failover. With more, the results would measure CPU contention.
+ */
+const clientsPerCore = 5;
+/** A median event-loop stall above this means that the machine, not a client, was the bottleneck. */
+const stallThresholdMs = 100;
+
+const quantities: readonly Quantity[] = [
+  { name: 'outage', title: 'outage', unit: 'ms' },
+  { name: 'acked', title: 'acknowledged', unit: 'count' },
+  { name: 'lost', title: 'lost', unit: 'count' },
+  { name: 'failed', title: 'failed', unit: 'count' },
+  { name: 'hung', title: 'hung', unit: 'count' },
+  { name: 'stalled', title: 'event-loop stall', unit: 'ms' },
+];
+
+/** Runs a scenario several times. Clients share the servers unless the scenario says otherwise. */
+export async function measureFault(
+  scenario: Scenario,
+  selected: readonly ClientSpec[],
+  { runs, busy, ...options }: FaultOptions,
+): Promise<ScenarioResult> {
+  const mode = scenario.mode ?? options.mode;
+  const clients = selected.filter(({ startProxy }) => mode !== 'reads' || !startProxy);
+  const batchSize = scenario.needsOwnServers ? 1 : clientsPerCore * availableParallelism();
+  const runsByClient = new Map<string, Run[]>(clients.map(({ name }) => [name, []]));
+  for (let run = 1; run <= runs; run++)
+    for (let from = 0; from < clients.length; from += batchSize) {
+      const scenarioRun = await runScenario({
+        scenario,
+        clients: clients.slice(from, from + batchSize),
+        mode,
+      });
+      const apart = exclusionReason(scenarioRun, busy || mode === 'bulk');
+      for (const [{ name }, result] of scenarioRun.results ?? [])
+        runsByClient
+          .get(name)
+          ?.push({ run, figures: measurementsOf(result, scenarioRun), errors: result.errors, apart });
+    }
+  return {
+    scenario: scenario.id,
+    variant: mode,
+    title: `${scenario.title} (${scenario.action})`,
+    figures: quantities,
+    clients: clients.map((client) => resultOf(client, runsByClient.get(client.name) ?? [])),
+  };
+}
+
+function exclusionReason(scenarioRun: ScenarioRun, busy: boolean): string | undefined {
+  if (failoverOf(scenarioRun).superseded) return 'the sentinels failed over twice';
+  const medianStallMs = median(
+    [...(scenarioRun.results?.values() ?? [])].map(({ maxStallMs }) => maxStallMs),
+  );
+  return medianStallMs > stallThresholdMs && !busy
+    ? `event loops stalled for ${Math.round(medianStallMs)} ms`
+    : undefined;
+}
+
+function measurementsOf(result: WriterResult, { faultAt, endAt = faultAt }: ScenarioRun): Run['figures'] {
+  const { acks, acked, lost, failed, hung, maxStallMs } = result;
+  const { ms, hasRecovered } = outageOf(acks, { from: faultAt, to: endAt });
+  return { outage: hasRecovered ? ms : null, acked, lost, failed, hung, stalled: maxStallMs };
+}

@@ -1,0 +1,134 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { startCluster } from '@switchmaster/testing';
+import { Command, Option } from 'commander';
+import { clientSpec, clientSpecs } from '../clients/index.ts';
+import { listOption, parseCommandLine, integerParser } from '../util/options.ts';
+import { colorsOf } from '../util/terminal.ts';
+import type { Mode } from '../scenario/messages.ts';
+import { scenarioNamed, scenarios } from '../scenario/scenarios.ts';
+import { measureFault } from './faults.ts';
+import { loads, measureLoad } from './loads.ts';
+import { describeMachine } from './machine.ts';
+import { compared, writeReport } from './report.ts';
+import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
+
+interface Options {
+  readonly section?: readonly (typeof sectionNames)[number][];
+  readonly scenario?: readonly string[];
+  readonly client?: readonly string[];
+  readonly mode: readonly Mode[];
+  readonly runs?: number;
+  readonly busy: boolean;
+  readonly json?: string;
+  readonly report: boolean;
+  readonly render?: string;
+  readonly list: boolean;
+}
+
+/** `--scenario S13` selects `S13a`, `S13b` and `S13c`. `--client ours` selects all clients of that kind. */
+const ids = scenarios.map(({ id }) => id);
+const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
+const kinds = ['ours', 'peer', 'plain'];
+
+const command = new Command('bench')
+  .usage('[options]')
+  .description('Compares clients during failovers and in normal operation.')
+  .addOption(listOption('--section <names>', 'sections to run', sectionNames))
+  .addOption(listOption('--scenario <ids>', 'fault scenarios', [...ids, ...families]))
+  .addOption(
+    listOption('--client <names>', 'clients to measure', [...clientSpecs.map(({ name }) => name), ...kinds]),
+  )
+  .addOption(listOption('--mode <names>', 'write patterns', ['serial', 'pipelined']).default(['serial']))
+  .addOption(new Option('--runs <n>', 'runs per measurement').argParser(integerParser(1, 1000)))
+  .option('--busy', 'also count runs on an overloaded machine', false)
+  .option('--json <file>', 'write the results to a file')
+  .option('--report', 'update the tables in README.md and docs/benchmark.md', false)
+  .option('--render <file>', 'update the tables from a --json file, without measuring')
+  .option('--list', 'list the scenarios and clients', false);
+const options = parseCommandLine(command).opts<Options>();
+
+if (options.list) process.stdout.write(renderList());
+else if (options.render === undefined) await measure(options);
+else writeReport(JSON.parse(readFileSync(options.render, 'utf8')) as Results);
+
+/** Prints and saves each result as soon as it is known. A failed measurement does not stop the others. */
+async function measure({
+  scenario,
+  client,
+  mode: modes,
+  runs,
+  busy,
+  json,
+  report,
+  ...rest
+}: Options): Promise<void> {
+  const chosen = rest.section ?? (scenario ? ['faults'] : sectionNames);
+  const colors = colorsOf(process.stdout);
+  const sections: Record<string, ScenarioResult[]> = {};
+  const results: Results = {
+    startedAt: new Date().toISOString(),
+    command: process.argv
+      .slice(2)
+      .join(' ')
+      .replace(/ ?--json[ =]\S+/, ''),
+    machine: describeMachine(),
+    sections,
+  };
+  const record = async (section: string, label: string, work: Promise<ScenarioResult>): Promise<void> => {
+    try {
+      const result = await work;
+      (sections[section] ??= []).push(result);
+      process.stdout.write(`\n${renderScenario(result, colors)}\n`);
+      if (json !== undefined) writeFileSync(json, `${JSON.stringify(results, undefined, 2)}\n`);
+    } catch (error) {
+      process.stderr.write(`error: ${label}: ${error instanceof Error ? error.message : String(error)}\n`);
+      process.exitCode = 1;
+    }
+  };
+
+  if (chosen.includes('faults')) {
+    const requested = scenario?.flatMap((id) =>
+      ids.includes(id) ? [id] : ids.filter((other) => other.startsWith(id)),
+    );
+    const selected = requested?.map(scenarioNamed) ?? scenarios.filter(({ isOptIn }) => !isOptIn);
+    const clients = clientsNamed(client ?? compared).filter(({ kind }) => kind !== 'plain');
+    for (const fault of selected)
+      for (const mode of fault.mode === undefined ? modes : modes.slice(0, 1))
+        await record(
+          'faults',
+          fault.id,
+          measureFault(fault, clients, { mode, runs: runs ?? (fault.mode === 'bulk' ? 1 : 3), busy }),
+        );
+  }
+  const selectedLoads = loads.filter(({ section }) => chosen.includes(section));
+  if (selectedLoads.length > 0) {
+    // Measure the built packages: the TypeScript loader adds CPU time and memory.
+    if (spawnSync('pnpm', ['build'], { stdio: ['ignore', 'ignore', 2] }).status !== 0)
+      throw new Error('The build failed. Run "pnpm build" to see why.');
+    await using cluster = await startCluster();
+    for (const load of selectedLoads)
+      await record(
+        load.section,
+        load.id,
+        measureLoad(cluster, load, clientsNamed(client ?? load.clients), runs ?? load.rounds),
+      );
+  }
+  if (report) writeReport(results);
+}
+
+function clientsNamed(names: readonly string[]): ReturnType<typeof clientSpec>[] {
+  return names.flatMap((name) =>
+    kinds.includes(name) ? clientSpecs.filter(({ kind }) => kind === name) : [clientSpec(name)],
+  );
+}
+
+function renderList(): string {
+  const line = (name: string, description: string): string => `  ${name.padEnd(36)}${description}\n`;
+  return [
+    'Scenarios\n',
+    ...scenarios.map(({ id, title, action }) => line(id, `${title}: ${action}`)),
+    '\nClients\n',
+    ...clientSpecs.map(({ name, description }) => line(name, description)),
+  ].join('');
+}

@@ -1,0 +1,98 @@
+// Takes one measurement of one client in a fresh process, and prints the value.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client, Deployment } from '../clients/types.ts';
+import { clientSpec } from '../clients/index.ts';
+import type { Measure } from './loads.ts';
+
+// tsx enables source maps, which can take up a third of the heap.
+process.setSourceMapsEnabled(false);
+
+const value = 'x'.repeat(32);
+const keys = 1000;
+const warmUpMs = 600;
+const rateDurationMs = 1000;
+const latencyDurationMs = 3000;
+const clients = 100;
+
+const measures: Readonly<Record<Measure, (level: number) => Promise<number>>> = {
+  set: async (inFlight) => {
+    const client = await connect();
+    return await rate(inFlight, (n) => client.set(`key${n % keys}`, value));
+  },
+  get: async (inFlight) => {
+    // Write through a second client: one with `readReplicas` would read its own writes from the master.
+    const [writer, client] = [await connect(), await connect()];
+    for (let n = 0; n < keys; n++) await writer.set(`key${n}`, value);
+    return await rate(inFlight, (n) => client.get(`key${n % keys}`));
+  },
+  /** The store calls that `wrap()` makes on a cache miss. */
+  wrap: async (inFlight) => {
+    const client = await connect();
+    return await rate(inFlight, async (n) => {
+      await client.get(`${process.pid}-${n}`);
+      await client.set(`${process.pid}-${n}`, value);
+    });
+  },
+  latency,
+  heap,
+};
+
+const [measure = '', level = '', name = '', deployment = ''] = process.argv.slice(2);
+process.stdout.write(`${await measures[measure as Measure](Number(level))}\n`);
+process.exit();
+
+function connect(): Promise<Client> {
+  return clientSpec(name).connect(JSON.parse(deployment) as Deployment);
+}
+
+/** Operations per second with a constant number in flight. */
+async function rate(inFlight: number, operation: (n: number) => Promise<unknown>): Promise<number> {
+  let done = 0;
+  const stop = new AbortController();
+  const worker = async (): Promise<void> => {
+    while (!stop.signal.aborted) {
+      await operation(done);
+      done++;
+    }
+  };
+  const workers = Array.from({ length: inFlight }, worker);
+  await sleep(warmUpMs);
+  const [before, at] = [done, performance.now()];
+  await sleep(rateDurationMs);
+  const perSecond = ((done - before) * 1000) / (performance.now() - at);
+  stop.abort();
+  await Promise.all(workers);
+  return perSecond;
+}
+
+/** The p99 write latency when each event-loop iteration blocks for `blockMs`. */
+async function latency(blockMs: number): Promise<number> {
+  const client = await connect();
+  await client.set('key', value);
+  await sleep(warmUpMs);
+  const latenciesMs: number[] = [];
+  const pending: Promise<unknown>[] = [];
+  const writeAndBlock = (): void => {
+    const at = performance.now();
+    pending.push(client.set('key', value).then(() => latenciesMs.push(performance.now() - at)));
+    while (performance.now() < at + blockMs);
+  };
+  // Block inside the timer callback. After `await sleep(1)`, Node.js 20 may skip a poll phase if the process
+  // has any other timer.
+  for (const end = performance.now() + latencyDurationMs; performance.now() < end;)
+    await new Promise((resolve) => setTimeout(() => resolve(writeAndBlock()), 1));
+  await Promise.all(pending);
+  return latenciesMs.toSorted((a, b) => a - b)[Math.floor(latenciesMs.length * 0.99)] ?? NaN;
+}
+
+/** Heap bytes per additional client. */
+async function heap(): Promise<number> {
+  const { heapUsed } = await import('../util/heap.ts');
+  const all = [await connect()];
+  await sleep(warmUpMs);
+  const before = heapUsed();
+  while (all.length <= clients) all.push(await connect());
+  await sleep(warmUpMs);
+  return (heapUsed() - before) / clients;
+}

@@ -1,0 +1,116 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { DurableOptions, ResolverOptions } from '@switchmaster/core';
+import { createRedis } from '@switchmaster/ioredis';
+import { createClient } from '@switchmaster/node-redis';
+import { type Cluster, type ClusterNode, startCluster, Writer } from '@switchmaster/testing';
+import { valuesOn } from './episode.ts';
+
+/** A client that is writing when its master is killed. */
+interface CrashClient {
+  set(key: string, value: string): Promise<unknown>;
+  close(): void;
+}
+
+type Connect = (source: ResolverOptions, durable: DurableOptions | undefined) => Promise<CrashClient>;
+
+export type ClientName = 'ioredis' | 'node-redis';
+
+const clients: Readonly<Record<ClientName, Connect>> = {
+  ioredis: async (source, durable) => {
+    const redis = createRedis(source, { durable });
+    redis.on('error', () => {});
+    await redis.ping();
+    return { set: (key, value) => redis.set(key, value), close: () => redis.disconnect() };
+  },
+  'node-redis': async (source, durable) => {
+    const client = createClient(source, { durable });
+    client.on('error', () => {});
+    await client.connect();
+    return { set: (key, value) => client.set(key, value), close: () => client.destroy() };
+  },
+};
+
+export const clientNames: readonly ClientName[] = Object.keys(clients) as ClientName[];
+
+/** The client library, and whether its writes wait for replicas. */
+export interface WriterSetup {
+  readonly client: ClientName;
+  readonly durable: DurableOptions | undefined;
+}
+
+/** A client's write counts for one crash. */
+export interface CrashStats {
+  readonly setup: WriterSetup;
+  readonly acked: number;
+  readonly lost: number;
+  /** Rejected, because no replica confirmed the write or the connection was lost. */
+  readonly failed: number;
+}
+
+/** Simulated replication latency. Without it, no write would be unreplicated when the master is killed. */
+const replicationDelayMs = 1;
+/** How long a client writes after its first acknowledgements, before the master is killed. */
+const writingMs = 250;
+
+/** Kills `kills` masters per client. The same sentinels monitor all of them. */
+export async function runCrashes(
+  setups: readonly WriterSetup[],
+  kills: number,
+): Promise<readonly CrashStats[]> {
+  const masters = setups.flatMap((setup, i) =>
+    Array.from({ length: kills }, (_, n) => ({ setup, name: `client${i}-${n}` })),
+  );
+  const names = masters.map(({ name }) => name);
+  await using cluster = await startCluster({ names, replicas: 1, proxied: true });
+  await Promise.all(names.map((name) => cluster.settled(name)));
+  const crashes = masters.map(async ({ setup, name }, n) => {
+    // Stagger the crashes: each client writes while the previous master is being replaced.
+    await sleep(n * (writingMs + 100));
+    const old = await cluster.master(name);
+    cluster.proxy(old).delayMs = replicationDelayMs;
+    return await crashWhileWriting(cluster, old, setup, () => sleep(writingMs));
+  });
+  return await Promise.all(crashes);
+}
+
+/**
+ * Writes with 50 commands in flight. After `before`, kills the master and drops its unsent replication data.
+ */
+export async function crashWhileWriting(
+  cluster: Cluster,
+  old: ClusterNode,
+  setup: WriterSetup,
+  before: () => Promise<unknown>,
+): Promise<CrashStats> {
+  const { name } = old;
+  // The client bypasses the proxies, so that only replication is delayed.
+  const mapAddress: ResolverOptions['mapAddress'] = (announced) => {
+    const matches = ({ host, port }: ClusterNode): boolean =>
+      host === announced.host && port === announced.port;
+    return cluster.nodes.find(matches)?.addresses.listen ?? announced;
+  };
+  const client = await clients[setup.client](
+    { name, sentinels: cluster.sentinels, mapAddress },
+    setup.durable,
+  );
+  try {
+    const writer = new Writer({
+      set: (key, value) => client.set(key, value),
+      perSecond: 1_000_000,
+      maxPending: 50,
+    });
+    writer.start();
+    await writer.more(50);
+    await before();
+    if (old.pid !== undefined) process.kill(old.pid, 'SIGKILL');
+    cluster.proxy(old).cut();
+    const stopped = writer.stop();
+    await cluster.kill(old);
+    const master = await cluster.masterAfter(old);
+    await stopped;
+    const { acked, lost, failed } = await writer.check((keys) => valuesOn(master, keys));
+    return { setup, acked, lost, failed };
+  } finally {
+    client.close();
+  }
+}

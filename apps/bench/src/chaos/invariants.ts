@@ -1,0 +1,76 @@
+import type { LostRun, WriterStats } from '@switchmaster/testing';
+import type { Plan } from './plan.ts';
+
+/** A client's write statistics for one episode. */
+export interface ClientStats {
+  readonly client: string;
+  readonly stats: Omit<WriterStats, 'acks'>;
+}
+
+/** Everything observed in an episode that the invariant checks need. */
+export interface EpisodeRecord {
+  readonly plan: Plan;
+  /** When the first fault began, by `performance.now()`. */
+  readonly beganMs: number;
+  /** When a node was selected for promotion, became master, or stopped being master. */
+  readonly masterChangesMs: readonly number[];
+  readonly clientStats: readonly ClientStats[];
+  /** The longest event-loop stall of this process, which proxies the replication. */
+  readonly maxStallMs: number;
+}
+
+/** A replica is promoted 50 ms after it is selected. A stall this long leaves it behind at that point. */
+const stallThresholdMs = 40;
+
+/** Whether a crash or stalled replication explains lost writes. */
+export function isLossExpected({ plan, maxStallMs }: Pick<EpisodeRecord, 'plan' | 'maxStallMs'>): boolean {
+  return (
+    plan.mayLose ||
+    (maxStallMs >= stallThresholdMs && plan.steps.some(({ fault }) => fault.risk === 'planned'))
+  );
+}
+
+/** Tolerance for the observer noticing a new master late, especially on a busy machine. */
+const toleranceMs = 300;
+/** A connected replica has every write after this time. */
+const replicationLagMs = 1000;
+
+/** Describes each violated invariant. */
+export function violations(record: EpisodeRecord): string[] {
+  const { beganMs, masterChangesMs, clientStats } = record;
+  return clientStats.flatMap(({ client, stats }) => {
+    const { hung, lost, lostRuns } = stats;
+    const messages: string[] = [];
+    if (hung > 0) messages.push(`${client}: ${hung} writes never got a reply`);
+    if (lost > 0 && resendsDeletes(client)) messages.push(`${client}: ${lost} deleted entries reappeared`);
+    else if (lost > 0 && !isLossExpected(record))
+      messages.push(`${client}: ${lost} acknowledged writes lost without a crash`);
+    else
+      for (const run of lostRuns)
+        if (!isExplained(run, beganMs, masterChangesMs))
+          messages.push(`${client}: ${describe(run, beganMs)}`);
+    return messages;
+  });
+}
+
+/** The cache store resends recent deletes after a crash, so it must never lose one. */
+function resendsDeletes(client: string): boolean {
+  return client === 'cache-manager';
+}
+
+/**
+ * A crashed master loses all writes from some point on, and its successor loses none. A sequence of lost
+ * writes must therefore end at a master change.
+ */
+function isExplained(run: LostRun, beganMs: number, masterChangesMs: readonly number[]): boolean {
+  if (run.fromMs < beganMs - replicationLagMs) return false;
+  return masterChangesMs.some(
+    (changeMs) => run.toMs <= changeMs + toleranceMs && (run.untilMs ?? Infinity) >= changeMs - toleranceMs,
+  );
+}
+
+function describe({ count, fromMs, toMs, untilMs }: LostRun, beganMs: number): string {
+  const at = (ms: number | undefined): string =>
+    ms === undefined ? 'never' : `${(ms - beganMs).toFixed()} ms`;
+  return `${count} acknowledged writes lost outside a master change (acknowledged from ${at(fromMs)} to ${at(toMs)}; next surviving write: ${at(untilMs)})`;
+}

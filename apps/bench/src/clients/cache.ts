@@ -1,0 +1,54 @@
+import type { Keyv } from 'keyv';
+import type { Client, ClientSpec } from './types.ts';
+
+const namespace = 'bench';
+
+/** The switchmaster cache store. */
+export const cache: ClientSpec['connect'] = async ({ name, sentinels }) => {
+  const [{ createResolver }, { createStore }] = await Promise.all([
+    import('@switchmaster/core'),
+    import('@switchmaster/cache-manager'),
+  ]);
+  const resolver = createResolver({ name, sentinels });
+  return await connected(createStore({ resolver, namespace }), () => resolver.close());
+};
+
+/** Each write sets an entry and then deletes it, as cache invalidation does. The entry must not reappear. */
+export const cacheDeletes: ClientSpec['connect'] = async (deployment) => {
+  const store = await cache(deployment);
+  return {
+    ...store,
+    set: async (key, value) => {
+      await store.set(key, value);
+      await store.remove?.(key);
+    },
+    // The write survived if its entry is gone.
+    readBack: async (keys) => {
+      const entries = await Promise.all(keys.map((key) => store.get(key)));
+      return entries.map((entry, i) =>
+        entry === undefined ? (/\d+$/.exec(keys[i] ?? '')?.[0] ?? null) : null,
+      );
+    },
+  };
+};
+
+/** `@keyv/redis`, connected to a fixed address. */
+export const plainCache: ClientSpec['connect'] = async ({ address: { host, port } }) => {
+  const { createKeyv } = await import('@keyv/redis');
+  return await connected(createKeyv({ socket: { host, port } }, { namespace }));
+};
+
+async function connected(store: Keyv, onClose?: () => unknown): Promise<Client> {
+  store.on('error', () => {});
+  await store.get('connected');
+  return {
+    set: (key, value) => store.set(key, value),
+    get: (key) => store.get(key),
+    remove: (key) => store.delete(key),
+    readBack: (keys) => Promise.all(keys.map(async (key) => (await store.get<string>(key)) ?? null)),
+    close: async () => {
+      await store.disconnect();
+      await onClose?.();
+    },
+  };
+}

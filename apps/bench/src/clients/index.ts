@@ -1,0 +1,92 @@
+import { withManualWait } from './manual-wait.ts';
+import { cache, cacheDeletes, plainCache } from './cache.ts';
+import type { ClientSpec } from './types.ts';
+import { ioredis, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
+import { nodeRedis, nodeRedisSentinel, plainNodeRedis, tuned as tunedNodeRedis } from './node-redis.ts';
+import { startHaproxy, startOurProxy } from './proxies.ts';
+import { glide, plainGlide } from './valkey-glide.ts';
+
+const builtIn = 'built-in Sentinel support';
+const builtInTuned = `${builtIn}, with short timeouts and retries`;
+const manualWait = 'one manual `WAIT` per batch of writes';
+const announcement = { switchOn: 'announcement' } as const;
+const replicas = { readReplicas: true };
+
+/** All client configurations, in table order. */
+export const clientSpecs: readonly ClientSpec[] = [
+  ...comparedWith('plain-ioredis6', [
+    ours('switchmaster-ioredis6', '@switchmaster/ioredis', ioredis('ioredis6')),
+    peer('ioredis6', builtIn, ioredisSentinel('ioredis6')),
+    peer('ioredis6-tuned', builtInTuned, ioredisSentinel('ioredis6', tunedIoredis)),
+  ]),
+  ...comparedWith('plain-node-redis6', [
+    // `repeat` matches node-redis' built-in Sentinel client, which resends in-flight commands.
+    ours('switchmaster-node-redis6', '@switchmaster/node-redis', nodeRedis({ repeat: true })),
+    ours('switchmaster-node-redis6-default', 'the same without `repeat`', nodeRedis()),
+    ours('switchmaster-node-redis6-replicas', '`readReplicas`', nodeRedis(replicas)),
+    peer('node-redis6', builtIn, nodeRedisSentinel()),
+    peer('node-redis6-tuned', builtInTuned, nodeRedisSentinel(tunedNodeRedis)),
+  ]),
+  ...comparedWith('plain-ioredis6', [
+    {
+      ...peer('haproxy', 'ioredis 6 behind HAProxy with a `role:master` check', plainIoredis('ioredis6')),
+      startProxy: startHaproxy,
+    },
+    {
+      ...ours('switchmaster-proxy', 'ioredis 6 behind @switchmaster/proxy', plainIoredis('ioredis6')),
+      startProxy: startOurProxy,
+    },
+    ours('switchmaster-ioredis6-announcement', "switchOn: 'announcement'", ioredis('ioredis6', announcement)),
+    ours('switchmaster-ioredis6-replicas', '`readReplicas`', ioredis('ioredis6', {}, replicas)),
+    ours('switchmaster-ioredis6-minority', "onMinority: 'hold'", ioredis('ioredis6', { onMinority: 'hold' })),
+  ]),
+  ...comparedWith('switchmaster-ioredis6-wait', [
+    ours('switchmaster-ioredis6-durable', '`durable`', ioredis('ioredis6', {}, { durable: { replicas: 1 } })),
+  ]),
+  ...comparedWith('switchmaster-node-redis6-wait', [
+    ours('switchmaster-node-redis6-durable', '`durable`', nodeRedis({ durable: { replicas: 1 } })),
+  ]),
+  ours('switchmaster-ioredis6-wait', manualWait, withManualWait(ioredis('ioredis6'))),
+  ours('switchmaster-node-redis6-wait', manualWait, withManualWait(nodeRedis())),
+  ...comparedWith('plain-iovalkey', [
+    ours('switchmaster-iovalkey', '@switchmaster/ioredis', ioredis('iovalkey')),
+    peer('iovalkey', builtIn, ioredisSentinel('iovalkey')),
+  ]),
+  ours('switchmaster-ioredis5', '@switchmaster/ioredis', ioredis('ioredis5')),
+  peer('ioredis5', builtIn, ioredisSentinel('ioredis5')),
+  ...comparedWith('plain-valkey-glide', [
+    ours('switchmaster-valkey-glide', '@switchmaster/valkey-glide', glide),
+  ]),
+  ...comparedWith('plain-keyv', [ours('switchmaster-cache-manager', '@switchmaster/cache-manager', cache)]),
+  ours('switchmaster-cache-deletes', 'the same; a deleted entry that reappears counts as lost', cacheDeletes),
+  plain('plain-ioredis6', plainIoredis('ioredis6')),
+  plain('plain-iovalkey', plainIoredis('iovalkey')),
+  plain('plain-node-redis6', plainNodeRedis),
+  plain('plain-valkey-glide', plainGlide),
+  plain('plain-keyv', plainCache),
+];
+
+function comparedWith(plainName: string, all: readonly ClientSpec[]): ClientSpec[] {
+  return all.map((spec) => ({ ...spec, plain: plainName }));
+}
+
+function plain(name: string, connect: ClientSpec['connect']): ClientSpec {
+  return { name, description: 'one node, no Sentinel', kind: 'plain', connect };
+}
+
+function ours(name: string, description: string, connect: ClientSpec['connect']): ClientSpec {
+  return { name, description, kind: 'ours', connect };
+}
+
+function peer(name: string, description: string, connect: ClientSpec['connect']): ClientSpec {
+  return { name, description, kind: 'peer', connect };
+}
+
+/** @throws If the name is unknown. */
+export function clientSpec(name: string): ClientSpec {
+  const found = clientSpecs.find((spec) => spec.name === name);
+  if (found) return found;
+  throw new Error(
+    `Unknown client '${name}'. Expected one of ${clientSpecs.map((spec) => spec.name).join(', ')}.`,
+  );
+}

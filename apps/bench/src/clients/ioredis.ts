@@ -1,0 +1,85 @@
+import type { ResolverOptions } from '@switchmaster/core';
+import type { FollowingOptions } from '@switchmaster/ioredis';
+import type { Redis, RedisOptions } from 'ioredis';
+import type { Client, ConnectOptions, ClientSpec } from './types.ts';
+
+type Library = 'ioredis6' | 'ioredis5' | 'iovalkey';
+
+/** All three are typed as ioredis 6; the methods used here are the same. */
+const libraries: Readonly<Record<Library, () => Promise<typeof Redis>>> = {
+  ioredis6: async () => (await import('ioredis')).Redis,
+  ioredis5: async () => (await import('ioredis5')).Redis as unknown as typeof Redis,
+  iovalkey: async () => (await import('iovalkey')).Redis as unknown as typeof Redis,
+};
+
+/** Without `replyMapping`, replies have the same types as in ioredis 5. */
+type Options = Omit<RedisOptions, 'replyMapping'>;
+
+/** ioredis with switchmaster. */
+export function ioredis(
+  library: Library,
+  options: Partial<ResolverOptions> = {},
+  clientOptions: FollowingOptions = {},
+): ClientSpec['connect'] {
+  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+    const [{ createRedis }, client] = await Promise.all([
+      import('@switchmaster/ioredis'),
+      libraries[library](),
+    ]);
+    return await ready(
+      createRedis({ name, sentinels, ...options }, { ...clientOptions, client, role }),
+      onEvent,
+    );
+  };
+}
+
+/** ioredis with its built-in Sentinel support, configured as in its README. */
+export function ioredisSentinel(library: Library, options: Options = {}): ClientSpec['connect'] {
+  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+    const Client = await libraries[library]();
+    const all = {
+      ...options,
+      name,
+      sentinels: [...sentinels],
+      role: role === 'replica' ? 'slave' : 'master',
+    };
+    return await ready(new Client(all as Options), onEvent);
+  };
+}
+
+/** ioredis connected to a fixed address. */
+export function plainIoredis(library: Library): ClientSpec['connect'] {
+  return async ({ address: { host, port } }, { onEvent } = {}) =>
+    await ready(new (await libraries[library]())({ host, port }), onEvent);
+}
+
+/**
+ * The documented options that speed up failovers, tuned for `down-after-milliseconds 1000`. With a shorter
+ * retry delay, a `failoverDetector` event during master discovery can close the client permanently.
+ */
+export const tuned: Options = {
+  failoverDetector: true,
+  connectTimeout: 500,
+  disconnectTimeout: 100,
+  socketTimeout: 1000,
+  sentinelCommandTimeout: 300,
+  retryStrategy: () => 250,
+  maxRetriesPerRequest: null,
+};
+
+async function ready(redis: Redis, onEvent: ConnectOptions['onEvent']): Promise<Client> {
+  // Without a listener, ioredis logs every connection error.
+  redis.on('error', () => {});
+  redis.on('close', () => onEvent?.({ kind: 'disconnected' }));
+  redis.on('ready', () => {
+    const { remoteAddress, remotePort } = redis.stream;
+    onEvent?.({ kind: 'connected', to: `${remoteAddress}:${remotePort}` });
+  });
+  if (redis.status !== 'ready') await new Promise<void>((resolve) => void redis.once('ready', resolve));
+  return {
+    set: (key, value) => redis.set(key, value),
+    get: (key) => redis.get(key),
+    wait: (replicas, timeoutMs) => redis.wait(replicas, timeoutMs),
+    close: () => redis.disconnect(),
+  };
+}

@@ -1,0 +1,81 @@
+import { subscribe } from 'node:diagnostics_channel';
+import type { SwitchEvent } from '@switchmaster/core';
+import type { FollowingOptions } from '@switchmaster/node-redis';
+import type { RedisClientOptions, RedisSentinelOptions } from 'redis';
+import type { Client, ClientSpec } from './types.ts';
+
+type Options = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat' | 'readReplicas'>;
+
+/** node-redis with switchmaster. */
+export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
+  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+    const { createClient } = await import('@switchmaster/node-redis');
+    // node-redis does not expose the address it is connected to.
+    let master = '';
+    subscribe('switchmaster:switch', (event) => {
+      const { host, port } = (event as SwitchEvent).to;
+      master = `${host}:${port}`;
+    });
+    const client = createClient({ name, sentinels }, { ...options, role });
+    client.on('reconnecting', () => onEvent?.({ kind: 'disconnected' }));
+    client.on('ready', () => onEvent?.({ kind: 'connected', to: master }));
+    return { ...(await connected(client)), wait: (replicas, timeoutMs) => client.wait(replicas, timeoutMs) };
+  };
+}
+
+type Tuning = Omit<RedisSentinelOptions, 'name' | 'sentinelRootNodes'>;
+
+/** node-redis with its built-in Sentinel support, configured as in its documentation. */
+export function nodeRedisSentinel(options: Tuning = {}): ClientSpec['connect'] {
+  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+    const { createSentinel } = await import('redis');
+    const client = createSentinel({
+      ...options,
+      ...(role === 'replica' ? { replicaPoolSize: 1 } : {}),
+      name,
+      sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
+    });
+    client.on(
+      'topology-change',
+      ({ type, node }: { type: string; node?: { host: string; port: number } }) => {
+        if (type === 'MASTER_CHANGE' && node)
+          onEvent?.({ kind: 'connected', to: `${node.host}:${node.port}` });
+      },
+    );
+    return await connected(client);
+  };
+}
+
+/** node-redis connected to a fixed address. */
+export const plainNodeRedis: ClientSpec['connect'] = async ({ address: { host, port } }) => {
+  const { createClient } = await import('redis');
+  return await connected(createClient({ socket: { host, port } }));
+};
+
+/** The documented options that speed up failovers, tuned for `down-after-milliseconds 1000`. */
+export const tuned: Tuning = {
+  scanInterval: 500,
+  maxCommandRediscovers: 64,
+  nodeClientOptions: { pingInterval: 500, socket: { connectTimeout: 500, socketTimeout: 1000 } },
+  sentinelClientOptions: { socket: { connectTimeout: 300, socketTimeout: 1000 } },
+};
+
+/** What a client and a sentinel client have in common. */
+interface Commands {
+  set: (key: string, value: string) => Promise<unknown>;
+  get: (key: string) => Promise<unknown>;
+  destroy(): unknown;
+  on(event: 'error', listener: () => void): unknown;
+  connect(): Promise<unknown>;
+}
+
+async function connected(client: Commands): Promise<Client> {
+  // Without a listener an error would end the process.
+  client.on('error', () => {});
+  await client.connect();
+  return {
+    set: (key, value) => client.set(key, value),
+    get: (key) => client.get(key),
+    close: () => client.destroy(),
+  };
+}

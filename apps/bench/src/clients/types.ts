@@ -1,0 +1,50 @@
+import type { Address, Cluster, ReadMany } from '@switchmaster/testing';
+
+/** The addresses that a client gets. */
+export interface Deployment {
+  /** The master's name in the sentinels' configuration. */
+  readonly name: string;
+  readonly sentinels: readonly Address[];
+  /** The initial master, or a proxy in front of it. Sentinel-aware clients ignore it. */
+  readonly address: Address;
+}
+
+/** What a client reports during a failover. */
+export type ClientEvent =
+  | { readonly kind: 'held'; /** The reason of the resolver's event. */ readonly reason: string }
+  | { readonly kind: 'released' | 'disconnected' }
+  | { readonly kind: 'connected'; /** `host:port`. */ readonly to: string };
+
+export interface Client {
+  set(key: string, value: string): Promise<unknown>;
+  get(key: string): Promise<unknown>;
+  /** Sends `WAIT`. Not available on a cache store. */
+  wait?(replicas: number, timeoutMs: number): Promise<number>;
+  /** Cache stores only. */
+  remove?(key: string): Promise<unknown>;
+  /** Reads back the writes for verification. Default: `MGET` on the master. */
+  readonly readBack?: ReadMany;
+  /** Drops the connection at once. */
+  close(): unknown;
+}
+
+export interface ConnectOptions {
+  /** With `replica`, `get` reads from a replica. Default: `master`. */
+  readonly role?: 'master' | 'replica' | undefined;
+  readonly onEvent?: ((event: ClientEvent) => void) | undefined;
+}
+
+/** A client configuration under test. */
+export interface ClientSpec {
+  readonly name: string;
+  /** Description for `--list`. */
+  readonly description: string;
+  /** `peer` finds the master without switchmaster. `plain` connects to a fixed address. */
+  readonly kind: 'ours' | 'peer' | 'plain';
+  /** The client that serves as the baseline in throughput, latency and memory measurements. */
+  readonly baseline?: string;
+  /** Starts the proxy that the client connects to, if there is one. */
+  readonly startProxy?: (cluster: Cluster) => Promise<AsyncDisposable & { readonly address: Address }>;
+  /** Loads the client library, connects, and resolves when the client is ready. */
+  readonly connect: (deployment: Deployment, options?: ConnectOptions) => Promise<Client>;
+}

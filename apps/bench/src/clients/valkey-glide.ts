@@ -1,0 +1,45 @@
+import { subscribe } from 'node:diagnostics_channel';
+import { rmSync } from 'node:fs';
+import type { SwitchEvent } from '@switchmaster/core';
+import type { GlideClient } from '@valkey/valkey-glide';
+import type { Client, ClientSpec } from './types.ts';
+
+/**
+ * GLIDE's default timeout (250 ms) is too short for a busy machine, and its in-flight limit too low for
+ * `bulk`.
+ */
+const options = { requestTimeout: 5000, inflightRequestsLimit: 10_000 };
+
+/** GLIDE with switchmaster. */
+export const glide: ClientSpec['connect'] = async ({ name, sentinels }, { role, onEvent } = {}) => {
+  const { createGlideClient } = await import('@switchmaster/valkey-glide');
+  subscribe('switchmaster:switch', (event) => {
+    const { host, port } = (event as SwitchEvent).to;
+    onEvent?.({ kind: 'connected', to: `${host}:${port}` });
+  });
+  const readFrom = role === 'replica' ? 'preferReplica' : 'primary';
+  return await connected(createGlideClient({ name, sentinels }, { ...options, readFrom }));
+};
+
+/** GLIDE connected to a fixed address. It has no Sentinel support of its own. */
+export const plainGlide: ClientSpec['connect'] = async ({ address: { host, port } }) => {
+  const { GlideClient: Library } = await import('@valkey/valkey-glide');
+  return await connected(await Library.createClient({ addresses: [{ host, port }], ...options }));
+};
+
+let socketFile: string | undefined;
+
+async function connected(client: GlideClient): Promise<Client> {
+  const { Logger, StartSocketConnection } = await import('@valkey/valkey-glide');
+  // GLIDE logs every lost connection and leaves one socket file per process.
+  Logger.init('off');
+  const file = await StartSocketConnection();
+  if (file !== socketFile) process.once('exit', () => rmSync(file, { force: true }));
+  socketFile = file;
+  await client.ping();
+  return {
+    set: (key, value) => client.set(key, value),
+    get: (key) => client.get(key),
+    close: () => client.close(),
+  };
+}

@@ -1,0 +1,33 @@
+import { isFullRun } from '@switchmaster/test-support/test-level';
+import { retryOnStall } from '@switchmaster/testing';
+import { expect, test, vi } from 'vitest';
+import { clientSpec } from '../src/clients/index.ts';
+import { runScenario } from '../src/scenario/run.ts';
+import { scenarioNamed } from '../src/scenario/scenarios.ts';
+
+vi.setConfig({ testTimeout: 300_000 });
+
+const names = ['switchmaster-ioredis6', 'switchmaster-ioredis6-minority', 'switchmaster-ioredis6-durable'];
+
+// Not in the default run: core's tests cover partitions, and `durable.test.ts` covers replica confirmation.
+test.runIf(isFullRun)(
+  'a client partitioned with the old master loses its writes, unless it holds them or waits for a replica',
+  () =>
+    retryOnStall(async () => {
+      const clients = names.map(clientSpec);
+      const { results, writers } = await runScenario({
+        scenario: scenarioNamed('S7b'),
+        clients,
+        mode: 'moderate',
+      });
+      const [unprotected, held, durable] = [...(results?.values() ?? [])];
+      expect(unprotected).toMatchObject({ failed: 0, hung: 0 });
+      expect(unprotected?.lost).toBeGreaterThan(held?.lost ?? Infinity);
+      expect(held).toMatchObject({ failed: 0, hung: 0 });
+      const hold = writers[1]?.events.find((event) => event.kind === 'held' && event.reason === 'minority');
+      // Writes in flight when the hold began are acknowledged one round trip later.
+      expect(held?.acks.findLast(({ lost }) => lost)?.at).toBeLessThan((hold?.at ?? 0) + 250);
+      expect(durable).toMatchObject({ lost: 0, hung: 0 });
+      expect(durable?.failed).toBeGreaterThan(0);
+    }),
+);

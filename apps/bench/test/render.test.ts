@@ -1,0 +1,68 @@
+import pc from 'picocolors';
+import { describe, expect, test } from 'vitest';
+import { type Outcome, renderOutcomes, renderSummary } from '../src/demo/outcome.ts';
+import { renderView } from '../src/demo/render.ts';
+import type { View } from '../src/demo/view.ts';
+
+const plain = pc.createColors(false);
+const widths = [79, 119];
+
+const names = ['switchmaster-ioredis', 'ioredis', 'switchmaster-node-redis', 'node-redis'];
+const view: View = {
+  title: 'planned failover',
+  action: 'SENTINEL FAILOVER',
+  stage: 'verifying acknowledged writes',
+  window: { from: -1000, to: 18_000 },
+  now: undefined,
+  clients: names.map((name) => ({
+    name,
+    marks: [
+      { at: -500, outcome: 'persisted' },
+      { at: 5000, outcome: 'lost' },
+    ],
+    note: '0 lost, outage 3,812 ms',
+    status: 'good',
+  })),
+  timeline: [
+    { atMs: 0, source: 'fault', text: 'SENTINEL FAILOVER of 127.0.0.1:25367' },
+    { atMs: 11_205, source: 'sentinels', text: '+switch-master to 127.0.0.1:23788, 3 of 3' },
+  ],
+};
+
+const outcomes = names.map((client): Outcome => ({
+  client,
+  fault: 'failover',
+  acked: 13_630,
+  lost: client === 'ioredis' ? 11_044 : 0,
+  failed: client === 'node-redis' ? 7 : 0,
+  hung: 0,
+  longestGapMs: 11_912,
+  promotedMs: 200,
+  announcedMs: 1200,
+  heldMs: 130,
+  movedMs: 205,
+  firstWriteMs: 206,
+  superseded: false,
+  errors: {},
+}));
+
+describe.each(widths)('in %i columns', (width) => {
+  test.each([
+    ['a run', renderView(view, width, plain)],
+    ['the table', renderOutcomes(outcomes, width, plain)],
+    ['the summary', renderSummary(outcomes, plain)],
+  ])('%s fits', (_, text) => {
+    expect(text.split('\n').filter((line) => line.length > width)).toEqual([]);
+  });
+});
+
+test("the summary states each client's lost and failed writes", () => {
+  const lines = renderSummary(outcomes, plain).split('\n');
+  expect(lines).toEqual([
+    'planned failover (SENTINEL FAILOVER)',
+    expect.stringMatching(/^ {2}switchmaster-ioredis +lost nothing, paused for 11,912 ms$/),
+    expect.stringMatching(/^ {2}ioredis +lost 11,044 acknowledged writes$/),
+    expect.stringMatching(/^ {2}switchmaster-node-redis +lost nothing/),
+    expect.stringMatching(/^ {2}node-redis +failed 7 writes$/),
+  ]);
+});
