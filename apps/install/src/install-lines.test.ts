@@ -14,14 +14,14 @@ test.each([
   ],
   ['npm install --global switchmaster', 'npm install --global $SWITCHMASTER/tarballs/switchmaster-0.0.0.tgz'],
   ['npm install @switchmaster/telemetry @opentelemetry/api', 'telemetry-0.0.0.tgz @opentelemetry/api'],
-])('%s: from tarballs until it is published', (line, expected) => {
+])('%s uses tarballs until the packages are published', (line, expected) => {
   const before = withInstallLines(line, unpublished);
   expect(before).toContain(expected);
   expect(withInstallLines(before, published)).toBe(line);
   expect(installedBy(before)).toEqual(installedBy(line));
 });
 
-test('a page says that nothing is published as long as that is so', () => {
+test('removes the "not published yet" note once the packages are published', () => {
   const page = 'a\n\n<!-- unpublished -->\n\nNot yet.\n\n<!-- /unpublished -->\n\nb\n';
   expect([unpublished, published].map((release) => withInstallLines(page, release))).toEqual([
     page,
@@ -29,7 +29,7 @@ test('a page says that nothing is published as long as that is so', () => {
   ]);
 });
 
-test('the pages have the install lines of today: `pnpm install-lines` writes them', () => {
+test('the install commands in the docs are up to date (run `pnpm install-lines`)', () => {
   const root = new URL('../../../', import.meta.url);
   const read = (page: string): string => readFileSync(new URL(page, root), 'utf8');
   const release = JSON.parse(read('package.json')) as typeof published;

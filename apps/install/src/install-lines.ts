@@ -1,7 +1,7 @@
-/** `$SWITCHMASTER` is the clone. */
+/** Matches a tarball path. `$SWITCHMASTER` is the path of the user's clone. */
 const tarball = /\$SWITCHMASTER\/tarballs\/switchmaster(?:-(\{[\w,-]+\}|[a-z-]+?))?-\d\S*\.tgz/;
 const command = /^npm install.*(?: @switchmaster\/| switchmaster$| \$SWITCHMASTER\/tarballs).*$/gm;
-const note = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
+const unpublishedNote = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
 
 export interface Release {
   readonly published: boolean;
@@ -9,35 +9,36 @@ export interface Release {
 }
 
 /**
- * Rewrites the install lines of a page. They name the registry's packages after the release, and tarballs before it.
+ * Rewrites a page's install commands to use tarballs before the first release, and the npm registry after it.
  */
 export function withInstallLines(page: string, { published, version }: Release): string {
-  return (published ? page.replaceAll(note, '') : page).replaceAll(command, (line) => {
-    const words = installedBy(line);
-    return `npm install ${published ? words.join(' ') : fromTarballs(words, version)}`;
+  return (published ? page.replaceAll(unpublishedNote, '') : page).replaceAll(command, (line) => {
+    const args = installedBy(line);
+    return `npm install ${published ? args.join(' ') : fromTarballs(args, version)}`;
   });
 }
 
-/** The flags and packages of an install line. A tarball becomes the name of its package. */
+/** The arguments of an install command, with tarball paths replaced by package names. */
 export function installedBy(line: string): string[] {
-  const words = line.split(' ').slice(2);
-  return words.flatMap((word) => {
-    const [found, names] = tarball.exec(word) ?? [];
-    if (found === undefined) return [word];
+  const args = line.split(' ').slice(2);
+  return args.flatMap((arg) => {
+    const [found, names] = tarball.exec(arg) ?? [];
+    if (found === undefined) return [arg];
     return names?.match(/[\w-]+/g)?.map((name) => `@switchmaster/${name}`) ?? ['switchmaster'];
   });
 }
 
-function fromTarballs(words: readonly string[], version: string): string {
-  const isOurs = (word: string): boolean => /^(@switchmaster\/.*|switchmaster)$/.test(word);
-  const names = words.filter(isOurs).map((word) => word.replace(/^@?switchmaster\/?/, ''));
-  const which = names.length > 1 ? `-{${names.join(',')}}` : names.map((name) => name && `-${name}`).join('');
+function fromTarballs(args: readonly string[], version: string): string {
+  const isOurs = (arg: string): boolean => /^(@switchmaster\/.*|switchmaster)$/.test(arg);
+  const names = args.filter(isOurs).map((arg) => arg.replace(/^@?switchmaster\/?/, ''));
+  const suffix =
+    names.length > 1 ? `-{${names.join(',')}}` : names.map((name) => name && `-${name}`).join('');
   const [flags, others] = [true, false].map((isFlag) =>
-    words.filter((word) => word.startsWith('-') === isFlag && !isOurs(word)),
+    args.filter((arg) => arg.startsWith('-') === isFlag && !isOurs(arg)),
   );
   return [
     ...(flags ?? []),
-    `$SWITCHMASTER/tarballs/switchmaster${which}-${version}.tgz`,
+    `$SWITCHMASTER/tarballs/switchmaster${suffix}-${version}.tgz`,
     ...(others ?? []),
   ].join(' ');
 }

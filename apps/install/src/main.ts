@@ -1,112 +1,118 @@
-// pnpm check:install [text…]: types the lines of the pages into a shell, in fresh folders. Needs `pnpm pack:all`.
-// With texts, only the attempts whose names contain one of them are made.
+// `pnpm check:install [filter…]` runs the install commands and examples of the documentation in fresh
+// projects. Run `pnpm pack:all` first. With filters, only checks whose name contains one of them run.
 
 import { equal, ok } from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withSentinels } from '@switchmaster/test-support/examples';
 import { startCluster } from '@switchmaster/testing';
-import { bundlers } from './bundles.ts';
+import { bundlers } from './bundlers.ts';
 import {
-  buildOf,
-  commandOfContainer,
-  commandOfSidecar,
-  commandOfUnit,
-  expectRights,
+  buildScriptOf,
+  containerCommand,
+  sidecarCommand,
+  systemdCommand,
+  expectDocumentedPermissions,
   expectService,
   installGlobally,
-  onThisHost,
-} from './command-line.ts';
+  withLocalAddresses,
+} from './cli-checks.ts';
 import { expectExamples, expectLine } from './expect.ts';
-import { Folder } from './folder.ts';
-import { fromTarballs, guides, quote, read } from './pages.ts';
-import { expectPods } from './pods.ts';
-import { caching, following, pinging, unchanged, withoutPeers } from './programs.ts';
+import { TempProject } from './temp-project.ts';
+import { fromTarballs, guides, extract, readDoc } from './docs.ts';
+import { expectPods } from './kubernetes-check.ts';
+import { cacheApp, failoverApp, pingApp, unmodifiedApps, missingPeersApp } from './sample-apps.ts';
 
-const wanted = process.argv.slice(2);
+const filters = process.argv.slice(2);
 const allNames: string[] = [];
 
-// Installations keep the machine busy, and the sentinels must not take a slow master for dead.
+// Installing loads the machine, so give the master longer before the sentinels mark it as down.
 await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
-const here = (code: string): string => withSentinels(code, cluster.sentinels);
+const withClusterAddresses = (code: string): string => withSentinels(code, cluster.sentinels);
 
-const bundled: Readonly<Record<string, string>> = {
-  'packages/ioredis/README.md': pinging,
-  'packages/cache-manager/README.md': caching,
+const bundleEntries: Readonly<Record<string, string>> = {
+  'packages/ioredis/README.md': pingApp,
+  'packages/cache-manager/README.md': cacheApp,
 };
 
-// The pods mostly wait for their replicas, so they run beside the next attempts. Only Linux has their addresses.
-const pods = process.platform === 'linux' ? attempt('the Kubernetes manifest', expectPods) : undefined;
+// This check mostly waits for replication, so it runs concurrently. Only Linux routes all of 127.0.0.0/8.
+const pods = process.platform === 'linux' ? check('the Kubernetes manifest', expectPods) : undefined;
 
-await attempt('the command line: the proxy, the systemd units, and rights', async () => {
-  await using folder = await Folder.make();
-  await installGlobally(folder, quote('packages/cli/README.md', /^npm install .*/m));
-  await expectService(folder, quote('docs/proxy.md', /^switchmaster proxy .*/m), cluster);
+await check('the CLI: proxy, systemd units and ACL permissions', async () => {
+  await using project = await TempProject.create();
+  await installGlobally(project, extract('packages/cli/README.md', /^npm install .*/m));
+  await expectService(project, extract('docs/proxy.md', /^switchmaster proxy .*/m), cluster);
   for (const name of ['proxy', 'guard']) {
-    await expectService(folder, commandOfUnit(`docs/${name}/switchmaster-${name}.service`), cluster);
+    await expectService(project, systemdCommand(`docs/${name}/switchmaster-${name}.service`), cluster);
   }
-  await expectRights(folder, cluster);
+  await expectDocumentedPermissions(project, cluster);
 });
 
-await attempt('the container files, and the sidecar', async () => {
-  await using folder = await Folder.make();
+await check('the Containerfiles and the sidecar', async () => {
+  await using project = await TempProject.create();
   const [proxy, guard] = ['docs/proxy/Containerfile', 'docs/guard/Containerfile'];
-  equal(buildOf(guard), buildOf(proxy), 'one installation stands for both images');
-  await installGlobally(folder, buildOf(proxy));
-  for (const file of [proxy, guard]) await expectService(folder, commandOfContainer(file), cluster);
-  await expectService(folder, commandOfSidecar('docs/kubernetes.md', proxy), cluster);
+  equal(
+    buildScriptOf(guard),
+    buildScriptOf(proxy),
+    'both images must be built the same way, because only one is tested',
+  );
+  await installGlobally(project, buildScriptOf(proxy));
+  for (const file of [proxy, guard]) await expectService(project, containerCommand(file), cluster);
+  await expectService(project, sidecarCommand('docs/kubernetes.md', proxy), cluster);
 });
 await pods;
 
 for (const install of ['npm install', 'pnpm add']) {
-  for (const { adapter, library, code } of unchanged) {
-    await attempt(`${install}: the flag for ${adapter}`, async () => {
-      await using folder = await Folder.make([library]);
-      await folder.write('app.js', here(code));
-      const lines = quote('README.md', /^npm install .*\nnode --require .*/m);
-      const output = await folder.type(lines.replace('npm install', install).replaceAll('ioredis', adapter));
+  for (const { adapter, library, code } of unmodifiedApps) {
+    await check(`${install}: the preload hook for ${adapter}`, async () => {
+      await using project = await TempProject.create([library]);
+      await project.write('app.js', withClusterAddresses(code));
+      const script = extract('README.md', /^npm install .*\nnode --require .*/m);
+      const output = await project.shell(
+        script.replace('npm install', install).replaceAll('ioredis', adapter),
+      );
       for (const text of ["follows the master 'mymaster'", 'PONG']) expectLine(output, text);
     });
   }
   for (const guide of guides()) {
-    await attempt(`${install}: ${guide.page}`, async () => {
-      await using folder = await Folder.make(guide.dependencies);
-      const flags = install === 'pnpm add' ? (read(guide.page).match(/--allow-build=\w+/g) ?? []) : [];
-      await folder.type([guide.install.replace('npm install', install), ...flags].join(' '));
-      await expectExamples(folder, guide, cluster);
-      const entry = bundled[guide.page];
-      if (install === 'npm install' && entry) await expectBundles(folder, entry);
+    await check(`${install}: ${guide.page}`, async () => {
+      await using project = await TempProject.create(guide.dependencies);
+      const flags = install === 'pnpm add' ? (readDoc(guide.page).match(/--allow-build=\w+/g) ?? []) : [];
+      await project.shell([guide.install.replace('npm install', install), ...flags].join(' '));
+      await expectExamples(project, guide, cluster);
+      const entry = bundleEntries[guide.page];
+      if (install === 'npm install' && entry) await expectBundles(project, entry);
     });
   }
-  await attempt(`${install}, from git: a client that follows a failover, and the doctor`, async () => {
-    await using folder = await Folder.make();
-    await folder.type(quote('docs/versions.md', new RegExp(`^${install}.* switchmaster@git.*`, 'm')));
-    await expectDoctor(folder);
-    expectLine(await folder.play('follow.mjs', here(following)), 'moved: value');
+  await check(`${install}, from git: a client that follows a failover, and the doctor`, async () => {
+    await using project = await TempProject.create();
+    await project.shell(extract('docs/versions.md', new RegExp(`^${install}.* switchmaster@git.*`, 'm')));
+    await expectDoctor(project);
+    expectLine(await project.runFile('follow.mjs', withClusterAddresses(failoverApp)), 'moved: value');
     if (install === 'npm install')
-      await expectBundles(folder, pinging.replaceAll('@switchmaster/', 'switchmaster/'));
+      await expectBundles(project, pingApp.replaceAll('@switchmaster/', 'switchmaster/'));
   });
 }
 
-await attempt('pnpm add, from git: packages by their paths', async () => {
-  await using folder = await Folder.make();
-  await folder.type(quote('docs/versions.md', /^pnpm add .*#path:.*/m));
-  expectLine(await folder.play('ping.mjs', here(pinging)), 'PONG');
+await check('pnpm add, from git: single packages by path', async () => {
+  await using project = await TempProject.create();
+  await project.shell(extract('docs/versions.md', /^pnpm add .*#path:.*/m));
+  expectLine(await project.runFile('ping.mjs', withClusterAddresses(pingApp)), 'PONG');
 });
 
-await attempt('pnpm add: the doctor', async () => {
-  await using folder = await Folder.make();
-  await folder.type(fromTarballs('npm install switchmaster').replace('npm install', 'pnpm add'));
-  await expectDoctor(folder);
+await check('pnpm add: the doctor', async () => {
+  await using project = await TempProject.create();
+  await project.shell(fromTarballs('npm install switchmaster').replace('npm install', 'pnpm add'));
+  await expectDoctor(project);
 });
 
-await attempt('npm install, without a client: messages name the package to install', async () => {
-  await using folder = await Folder.make();
+await check('npm install, without a client: messages name the package to install', async () => {
+  await using project = await TempProject.create();
   const names = ['core', 'ioredis', 'node-redis', 'cache-manager', 'telemetry', 'nestjs'];
-  await folder.type(
+  await project.shell(
     fromTarballs(`npm install ${names.map((name) => `@switchmaster/${name}`).join(' ')} keyv@5`),
   );
-  const output = await folder.play('missing.mjs', here(withoutPeers));
+  const output = await project.runFile('missing.mjs', withClusterAddresses(missingPeersApp));
   for (const name of ['ioredis', '@switchmaster/node-redis redis']) expectLine(output, `npm install ${name}`);
   for (const name of [
     'redis',
@@ -118,34 +124,37 @@ await attempt('npm install, without a client: messages name the package to insta
     expectLine(output, `Cannot find package '${name}'`);
 });
 
-for (const text of wanted) {
+for (const text of filters) {
   ok(
     allNames.some((name) => name.includes(text)),
-    `no attempt has '${text}' in its name`,
+    `No check has '${text}' in its name.`,
   );
 }
 
-async function expectDoctor(folder: Folder): Promise<void> {
-  const doctor = onThisHost('node_modules/.bin/switchmaster doctor --sentinel s1:26379', cluster);
+async function expectDoctor(project: TempProject): Promise<void> {
+  const doctor = withLocalAddresses('node_modules/.bin/switchmaster doctor --sentinel s1:26379', cluster);
   await cluster.settled();
   // The doctor warns because all servers are on one machine.
-  const report = await folder.type(`${doctor} --name mymaster --fail-on problem`);
+  const report = await project.shell(`${doctor} --name mymaster --fail-on problem`);
   expectLine(report, cluster.name);
 }
 
-/** Bundles a program into one file, and runs the file without `node_modules`, as a cloud function does. */
-async function expectBundles(folder: Folder, entry: string): Promise<void> {
-  await folder.write('entry.mjs', here(entry));
+/** Bundles a program and runs the bundle without `node_modules`, as a serverless function would. */
+async function expectBundles(project: TempProject, entry: string): Promise<void> {
+  await project.write('entry.mjs', withClusterAddresses(entry));
   for (const [name, bundle] of Object.entries(bundlers)) {
-    await bundle(folder.path, 'entry.mjs', name);
-    await using alone = await Folder.make();
-    expectLine(await alone.play(name, await readFile(join(folder.path, name), 'utf8')), 'bundled: PONG');
+    await bundle(project.path, 'entry.mjs', name);
+    await using emptyProject = await TempProject.create();
+    expectLine(
+      await emptyProject.runFile(name, await readFile(join(project.path, name), 'utf8')),
+      'bundled: PONG',
+    );
   }
 }
 
-async function attempt(name: string, work: () => Promise<void>): Promise<void> {
+async function check(name: string, work: () => Promise<void>): Promise<void> {
   allNames.push(name);
-  if (wanted.length > 0 && !wanted.some((text) => name.includes(text))) return;
+  if (filters.length > 0 && !filters.some((text) => name.includes(text))) return;
   const startedAt = performance.now();
   try {
     await work();

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { eventually } from '@switchmaster/testing';
 import { freePort, run } from './run.ts';
 
-/** A registry on this machine. It accepts our packages from anybody, and gets all others from the usual registry. */
+/**
+ * A local Verdaccio registry. Anyone may publish our packages to it; all others come from the configured
+ * registry.
+ */
 export class Registry implements AsyncDisposable {
   readonly url: string;
   readonly #stop: () => Promise<void>;
@@ -16,21 +19,25 @@ export class Registry implements AsyncDisposable {
   }
 
   static async start(folder: string): Promise<Registry> {
-    const usual = (await run('npm', ['config', 'get', 'registry'], folder)).trim();
+    const upstreamUrl = (await run('npm', ['config', 'get', 'registry'], folder)).trim();
     const config = join(folder, 'registry.json');
-    const ours = { access: '$all', publish: '$all' };
+    const openAccess = { access: '$all', publish: '$all' };
     await writeFile(
       config,
       JSON.stringify({
         storage: join(folder, 'storage'),
-        uplinks: { usual: { url: usual } },
-        packages: { '@switchmaster/*': ours, switchmaster: ours, '**': { access: '$all', proxy: 'usual' } },
+        uplinks: { upstream: { url: upstreamUrl } },
+        packages: {
+          '@switchmaster/*': openAccess,
+          switchmaster: openAccess,
+          '**': { access: '$all', proxy: 'upstream' },
+        },
         log: { type: 'stdout', level: 'error' },
       }),
     );
     const listen = `127.0.0.1:${await freePort()}`;
     const args = ['--yes', 'verdaccio@6.5', '--config', config, '--listen', listen];
-    // In a process group of its own, which can be ended as a whole: npx does not pass signals on.
+    // Own process group, so that it can be stopped as a whole: npx does not forward signals.
     const child = spawn('npx', args, { cwd: folder, stdio: 'ignore', detached: true });
     const stop = async (): Promise<void> => {
       if (child.pid === undefined || child.exitCode !== null) return;
@@ -40,8 +47,8 @@ export class Registry implements AsyncDisposable {
     };
     const registry = new Registry(`http://${listen}/`, stop);
     try {
-      const answers = async (): Promise<boolean> => (await fetch(`${registry.url}-/ping`)).ok;
-      await eventually(answers, { timeoutMs: 120_000, what: 'the registry to answer' });
+      const isUp = async (): Promise<boolean> => (await fetch(`${registry.url}-/ping`)).ok;
+      await eventually(isUp, { timeoutMs: 120_000, what: 'the registry to start' });
       return registry;
     } catch (error) {
       await stop();

@@ -1,43 +1,43 @@
-// pnpm release:try: makes the next release of the last commit in a copy, publishes it to a registry on this machine, and
-// installs each package from there, as its README says.
+// `pnpm release:try` rehearses a release: it versions a clone of HEAD, publishes to a local registry, and
+// installs each package from there as its README describes.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
 import { expectExamples, expectLine } from './expect.ts';
-import { Folder } from './folder.ts';
+import { TempProject } from './temp-project.ts';
 import { withInstallLines } from './install-lines.ts';
-import { guides, root } from './pages.ts';
+import { guides, root } from './docs.ts';
 import { Registry } from './registry.ts';
 import { run } from './run.ts';
 
-await using workshop = await Folder.make();
-await using registry = await Registry.start(workshop.path);
+await using scratch = await TempProject.create();
+await using registry = await Registry.start(scratch.path);
 
-const copy = join(workshop.path, 'copy');
-await run('git', ['clone', '--quiet', root, copy], workshop.path);
-await registry.useIn(copy);
-// A registry in the environment would override the one of the folder.
-const publishing = { npm_config_registry: registry.url };
+const clone = join(scratch.path, 'copy');
+await run('git', ['clone', '--quiet', root, clone], scratch.path);
+await registry.useIn(clone);
+// Set explicitly, because an inherited `npm_config_registry` would override the clone's `.npmrc`.
+const publishEnv = { npm_config_registry: registry.url };
 for (const step of ['install', 'run version', 'run release']) {
-  await run('npx', ['--yes', 'pnpm@12', ...step.split(' ')], copy, publishing);
+  await run('npx', ['--yes', 'pnpm@12', ...step.split(' ')], clone, publishEnv);
 }
-const { version } = JSON.parse(await readFile(join(copy, 'packages/core/package.json'), 'utf8')) as {
+const { version } = JSON.parse(await readFile(join(clone, 'packages/core/package.json'), 'utf8')) as {
   version: string;
 };
 console.log(`published: ${version}`);
 
 await using cluster = await startCluster({ replicas: 1 });
 for (const guide of guides()) {
-  await using folder = await Folder.make(guide.dependencies);
-  await registry.useIn(folder.path);
-  await folder.type(withInstallLines(guide.install, { published: true, version }));
-  await expectExamples(folder, guide, cluster);
+  await using project = await TempProject.create(guide.dependencies);
+  await registry.useIn(project.path);
+  await project.shell(withInstallLines(guide.install, { published: true, version }));
+  await expectExamples(project, guide, cluster);
   console.log(`ok: ${guide.page}`);
 }
 
-await using folder = await Folder.make();
-await registry.useIn(folder.path);
-await folder.type('npm install switchmaster');
-expectLine(await folder.type('node_modules/.bin/switchmaster --version'), version);
-console.log('ok: the command line');
+await using project = await TempProject.create();
+await registry.useIn(project.path);
+await project.shell('npm install switchmaster');
+expectLine(await project.shell('node_modules/.bin/switchmaster --version'), version);
+console.log('ok: the CLI');

@@ -3,9 +3,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { until } from '@switchmaster/testing';
 
-/**
- * Runs a program and returns its output. Throws an error with that output if the program fails or takes ten minutes.
- */
+/** Runs a program and returns its output. Throws with that output on failure, or after ten minutes. */
 export async function run(
   command: string,
   args: readonly string[],
@@ -13,9 +11,9 @@ export async function run(
   env: NodeJS.ProcessEnv = {},
 ): Promise<string> {
   return await new Promise((resolve, reject) => {
-    // A user does not have our settings for tsx.
-    const own = { ...process.env, TSX_TSCONFIG_PATH: undefined, ...env };
-    const options = { cwd, env: own, timeout: 600_000, maxBuffer: 2 ** 26 };
+    // Do not leak this repository's tsx settings into the test project.
+    const childEnv = { ...process.env, TSX_TSCONFIG_PATH: undefined, ...env };
+    const options = { cwd, env: childEnv, timeout: 600_000, maxBuffer: 2 ** 26 };
     execFile(command, args, options, (error, stdout, stderr) => {
       if (error) reject(new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}`, { cause: error }));
       else resolve(stdout + stderr);
@@ -25,9 +23,9 @@ export async function run(
 
 export interface Server extends AsyncDisposable {
   /** Waits for a line of the server's output. */
-  line(pattern: RegExp): Promise<string>;
+  waitForLine(pattern: RegExp): Promise<string>;
   /** Sends `SIGTERM`, and resolves with the exit code. */
-  end(): Promise<number | null>;
+  terminate(): Promise<number | null>;
 }
 
 /** Starts a shell script whose last command is the `exec` of a server. The server is killed after three minutes. */
@@ -42,15 +40,15 @@ export function start(script: string, cwd: string, env: NodeJS.ProcessEnv = {}):
   const ended = once(child, 'exit');
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  const endBy = async (signal: NodeJS.Signals): Promise<number | null> => {
+  const stopWith = async (signal: NodeJS.Signals): Promise<number | null> => {
     child.kill(signal);
     await ended;
     return child.exitCode;
   };
   return {
-    line: (pattern) => until(() => pattern.exec(output)?.[0], { what: script, timeoutMs: 60_000 }),
-    end: () => endBy('SIGTERM'),
-    [Symbol.asyncDispose]: async () => void (await endBy('SIGKILL')),
+    waitForLine: (pattern) => until(() => pattern.exec(output)?.[0], { what: script, timeoutMs: 60_000 }),
+    terminate: () => stopWith('SIGTERM'),
+    [Symbol.asyncDispose]: async () => void (await stopWith('SIGKILL')),
   };
 }
 

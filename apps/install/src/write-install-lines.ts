@@ -1,4 +1,5 @@
-// pnpm install-lines: writes the install lines of all pages. `published` in the root's package.json says where packages come from.
+// `pnpm install-lines` updates the install commands in all Markdown files. `published` in the root
+// package.json selects tarballs or the registry.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

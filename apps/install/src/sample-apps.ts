@@ -1,7 +1,7 @@
-// Programs of a user that no page shows. `withSentinels()` gives them real addresses.
+// Test applications that are not in the documentation. `withSentinels()` fills in the real addresses.
 
-/** Applications that know nothing of switchmaster, for the flag. */
-export const unchanged: readonly { adapter: string; library: string; code: string }[] = [
+/** Applications that do not import switchmaster, for testing the preload hook (`--require …/register`). */
+export const unmodifiedApps: readonly { adapter: string; library: string; code: string }[] = [
   {
     adapter: 'ioredis',
     library: 'ioredis',
@@ -22,7 +22,7 @@ export const unchanged: readonly { adapter: string; library: string; code: strin
   },
 ];
 
-export const following = `
+export const failoverApp = `
   import { createResolver } from 'switchmaster/core';
   import { createRedis } from 'switchmaster/ioredis';
   import { Redis } from 'ioredis';
@@ -41,12 +41,12 @@ export const following = `
   await resolver.close();
 `;
 
-export const pinging = `
+export const pingApp = `
   import { createRedis } from '@switchmaster/ioredis';
   import { register } from '@switchmaster/ioredis/register';
   import { Redis } from 'ioredis';
 
-  // A bundled program has no flag.
+  // The preload hook cannot patch a bundled library.
   register(Redis);
   const redis = createRedis({ name: 'mymaster', sentinels: ['s1:26379'] });
   redis.ping().then((answer) => {
@@ -55,7 +55,7 @@ export const pinging = `
   });
 `;
 
-export const caching = `
+export const cacheApp = `
   import { createStore } from '@switchmaster/cache-manager';
 
   const cache = createStore({ resolver: { name: 'mymaster', sentinels: ['s1:26379'] } });
@@ -66,8 +66,8 @@ export const caching = `
   });
 `;
 
-/** An adapter names its missing client library when the first client is made. Node.js names other missing imports. */
-export const withoutPeers = `
+/** Triggers each missing-dependency error: the adapters' own, and those that Node.js raises on import. */
+export const missingPeersApp = `
   import { createStore } from '@switchmaster/cache-manager';
   import { createRedis } from '@switchmaster/ioredis';
 

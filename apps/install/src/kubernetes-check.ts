@@ -2,8 +2,8 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connectRedis, eventually, serverBinary } from '@switchmaster/testing';
 import { expectLine } from './expect.ts';
-import { Folder } from './folder.ts';
-import { quote } from './pages.ts';
+import { TempProject } from './temp-project.ts';
+import { extract } from './docs.ts';
 import { freePort, start } from './run.ts';
 
 type Container = 'redis' | 'sentinel';
@@ -11,37 +11,39 @@ type Ports = Readonly<Record<Container, number>>;
 
 /** Runs the start scripts of the Kubernetes manifest, and expects a master, two replicas and a quorum. */
 export async function expectPods(): Promise<void> {
-  await using folder = await Folder.make();
+  await using project = await TempProject.create();
   const ports = { redis: await freePort(), sentinel: await freePort() };
   const running: AsyncDisposable[] = [];
-  const expectAnswer = async (port: number, command: string, text: string): Promise<void> => {
-    const ask = async (): Promise<void> => {
+  const expectReply = async (port: number, command: string, text: string): Promise<void> => {
+    const query = async (): Promise<void> => {
       using client = await connectRedis({ host: '127.77.0.1', port });
       expectLine(JSON.stringify(await client.command(...command.split(' '))), text);
     };
-    await eventually(ask, { intervalMs: 200, timeoutMs: 60_000 });
+    await eventually(query, { intervalMs: 200, timeoutMs: 60_000 });
   };
   try {
-    await folder.write('master.sh', scriptOf('master', ports));
+    await project.write('master.sh', scriptOf('master', ports));
     for (const pod of ['127.77.0', '127.77.1', '127.77.2']) {
       for (const container of ['redis', 'sentinel'] as const) {
-        const volume = join(folder.path, `${container}-${pod}`);
+        const volume = join(project.path, `${container}-${pod}`);
         await mkdir(volume);
         const script = scriptOf(container, ports).replaceAll('$(hostname)', pod);
         running.push(start(`${script} --bind ${pod}.1 --port ${ports[container]}`, volume));
       }
-      await expectAnswer(ports.sentinel, 'PING', 'PONG');
+      await expectReply(ports.sentinel, 'PING', 'PONG');
     }
-    await expectAnswer(ports.redis, 'INFO replication', 'min_slaves_good_slaves:2');
-    await expectAnswer(ports.sentinel, 'SENTINEL CKQUORUM mymaster', 'OK 3');
+    await expectReply(ports.redis, 'INFO replication', 'min_slaves_good_slaves:2');
+    await expectReply(ports.sentinel, 'SENTINEL CKQUORUM mymaster', 'OK 3');
   } finally {
     for (const server of running) await server[Symbol.asyncDispose]();
   }
 }
 
-/** A script of the manifest, in which the pod `redis-N.redis` is the loopback address `127.77.N.1`. */
+/**
+ * Extracts a script from the manifest, mapping the pod `redis-N.redis` to the loopback address `127.77.N.1`.
+ */
 function scriptOf(name: Container | 'master', ports: Ports): string {
-  return quote('docs/kubernetes/redis.yaml', new RegExp(`${name}\\.sh: \\|\\n((?: {4}.*\\n)+)`))
+  return extract('docs/kubernetes/redis.yaml', new RegExp(`${name}\\.sh: \\|\\n((?: {4}.*\\n)+)`))
     .replaceAll(/^ {4}/gm, '')
     .replaceAll(/redis-0\.redis|(?<=-h )sentinel/g, '127.77.0.1')
     .replaceAll('.redis', '.1')

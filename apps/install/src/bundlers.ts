@@ -6,13 +6,13 @@ import { build } from 'esbuild';
 import { rollup } from 'rollup';
 import webpack from 'webpack';
 
-// The type declarations of these packages fit only their CommonJS build.
+// The type declarations of these plugins describe only their CommonJS builds.
 const commonjs = commonjsPlugin as unknown as typeof commonjsPlugin.default;
 const json = jsonPlugin as unknown as typeof jsonPlugin.default;
 
 type Bundle = (folder: string, entry: string, outfile: string) => Promise<unknown>;
 
-/** Bundlers, set up as for a cloud function: everything in one file. */
+/** Bundlers by output file name. Each produces a single file, as for a serverless function. */
 export const bundlers: Readonly<Record<string, Bundle>> = {
   'esbuild.cjs': (folder, entry, outfile) =>
     build({
@@ -32,7 +32,7 @@ export const bundlers: Readonly<Record<string, Bundle>> = {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      // ioredis is CommonJS and calls `require()` for modules of Node.js.
+      // ioredis is CommonJS and loads Node.js built-ins with `require()`.
       banner: {
         js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
       },
@@ -41,7 +41,7 @@ export const bundlers: Readonly<Record<string, Bundle>> = {
     await new Promise((resolve, reject) => {
       const output = { path: folder, filename: outfile };
       const plugins = [new webpack.optimize.LimitChunkCountPlugin({ maxChunks: 1 })];
-      // The first bundle covers minified code, in a fraction of the time.
+      // The first esbuild bundle already covers minified code, and is much faster.
       const optimization = { minimize: false };
       webpack(
         {

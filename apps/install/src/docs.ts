@@ -8,25 +8,28 @@ const { version } = JSON.parse(readFileSync(join(root, 'packages/core/package.js
   version: string;
 };
 
-/** Turns install lines into lines for the tarballs of `pnpm pack:all`, also after the release. */
+/** Rewrites install commands to use the tarballs from `pnpm pack:all`, even after a release. */
 export function fromTarballs(text: string): string {
   return withInstallLines(text, { published: false, version });
 }
 
-export function read(path: string): string {
+export function readDoc(path: string): string {
   return fromTarballs(readFileSync(join(root, path), 'utf8'));
 }
 
-/** The first match in a file, or its first group. Throws if there is none, so that no edit turns a check off. */
-export function quote(path: string, pattern: RegExp): string {
-  const match = pattern.exec(read(path));
-  if (!match) throw new Error(`${path} has nothing like ${String(pattern)}`);
+/**
+ * Returns the first match in a file, or its first group. Throws if there is none, so that editing the docs
+ * cannot silently disable a check.
+ */
+export function extract(path: string, pattern: RegExp): string {
+  const match = pattern.exec(readDoc(path));
+  if (!match) throw new Error(`${path} has no match for ${String(pattern)}`);
   return match[1] ?? match[0];
 }
 
 export interface Guide {
   readonly page: string;
-  /** The packages that the application has before it adds ours. */
+  /** Packages that the application is assumed to have already. */
   readonly dependencies: readonly string[];
   /** The last install line before the first example. */
   readonly install: string;
@@ -36,14 +39,14 @@ export interface Guide {
 
 const nest = ['@nestjs/common', '@nestjs/core', 'reflect-metadata', 'rxjs'];
 
-/** The README, and the README of each library. */
+/** The root README and the README of each library package. */
 export function guides(): Guide[] {
   const libraries = readdirSync(join(root, 'packages')).filter((name) => name !== 'cli');
   return ['README.md', ...libraries.map((name) => `packages/${name}/README.md`)].map((page) => ({
     page,
     dependencies: page.includes('nestjs') ? nest : [],
-    install: quote(page, /^(npm install .*)\n```\n(?:(?!```)[^])*```ts/m),
-    examples: parseExamples(read(page).replaceAll('```js\n// Run', '```ts\n// Run')).filter(
+    install: extract(page, /^(npm install .*)\n```\n(?:(?!```)[^])*```ts/m),
+    examples: parseExamples(readDoc(page).replaceAll('```js\n// Run', '```ts\n// Run')).filter(
       ({ heading }, index) => index === 0 || heading === 'CommonJS',
     ),
   }));

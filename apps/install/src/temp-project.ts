@@ -1,0 +1,53 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { root } from './docs.ts';
+import { run } from './run.ts';
+
+/**
+ * `SWITCHMASTER` is the path of the clone, as in the README. The other variables only avoid registry
+ * requests.
+ */
+const environment = {
+  SWITCHMASTER: root,
+  npm_config_audit: 'false',
+  npm_config_fund: 'false',
+  npm_config_prefer_offline: 'true',
+  pnpm_config_prefer_offline: 'true',
+};
+
+/** A temporary npm project outside this repository. Its `.js` files are CommonJS, as after `npm init`. */
+export class TempProject {
+  readonly path: string;
+
+  private constructor(path: string) {
+    this.path = path;
+  }
+
+  /** Lists `packages` as dependencies, so that the first install command also installs them. */
+  static async create(packages: readonly string[] = []): Promise<TempProject> {
+    const project = new TempProject(await mkdtemp(join(tmpdir(), 'switchmaster-install-')));
+    const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+    await project.write('package.json', JSON.stringify({ private: true, dependencies }));
+    return project;
+  }
+
+  async write(name: string, text: string): Promise<void> {
+    await writeFile(join(this.path, name), text);
+  }
+
+  /** Runs a bash script in the project and returns its output. */
+  async shell(script: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
+    return await run('bash', ['-ec', script], this.path, { ...environment, ...env });
+  }
+
+  /** Writes a file, runs it with plain Node.js, and returns its output. */
+  async runFile(name: string, code: string): Promise<string> {
+    await this.write(name, code);
+    return await this.shell(`node ${name}`);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await rm(this.path, { recursive: true, force: true });
+  }
+}
