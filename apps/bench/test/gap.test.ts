@@ -20,6 +20,10 @@ test('a write that is acknowledged but later lost does not end an outage', () =>
     { at: 9000, lost: false },
     { at: 9050, lost: false },
   ];
-  expect(outageOf(acks, { from: 100, to: 9100 })).toEqual({ from: 100, ms: 8900, isOver: true });
-  expect(outageOf(acks.slice(0, 2), { from: 100, to: 9100 })).toEqual({ from: 100, ms: 9000, isOver: false });
+  expect(outageOf(acks, { from: 100, to: 9100 })).toEqual({ from: 100, ms: 8900, hasRecovered: true });
+  expect(outageOf(acks.slice(0, 2), { from: 100, to: 9100 })).toEqual({
+    from: 100,
+    ms: 9000,
+    hasRecovered: false,
+  });
 });

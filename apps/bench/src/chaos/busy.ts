@@ -21,7 +21,12 @@ const defaultClients = ['switchmaster-ioredis6', 'switchmaster-node-redis6-defau
 const options = parseCommandLine(
   new Command('chaos busy')
     .description('Counts lost and failed writes in planned failovers of a busy client process.')
-    .addOption(listOption('--client <names>', 'clients to test', clients).default(defaultClients))
+    .addOption(
+      listOption('--client <names>', 'clients to test', clients).default(
+        defaultClients,
+        defaultClients.join(', '),
+      ),
+    )
     .addOption(
       listOption(
         '--workload <names>',
