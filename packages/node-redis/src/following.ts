@@ -1,25 +1,17 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import type { Deployment, Resolver } from '@switchmaster/core';
-import { RecentWrites } from '@switchmaster/core/adapter';
+import { RecentWrites, type ResolverLease } from '@switchmaster/core/adapter';
 import { mendCommands } from './commands.ts';
 import { Durable, durableOf } from './durable.ts';
 import { Gate, gateOf, type Pausable } from './gate.ts';
+import type { Library } from './library.ts';
 import { ownOf } from './own.ts';
 import type { Connecting } from './ready.ts';
 import { Reads, readsOf } from './reads.ts';
 import { Repeats, repeatsOf } from './repeat.ts';
 import type { Chunk } from './socket.ts';
 import { Sockets, type Listened } from './sockets.ts';
-import {
-  again,
-  begin,
-  inDatabase,
-  readingFor,
-  refuseCache,
-  type Library,
-  type Options,
-  type Start,
-} from './start.ts';
+import { again, begin, inDatabase, readingFor, refuseCache, type Options, type Start } from './start.ts';
 
 /** The members of a client that this file uses, in versions 5 and 6. */
 interface Client extends Pausable, Listened, Connecting {
@@ -48,7 +40,7 @@ interface Pool extends Listened {
 
 export function createFollowing(
   library: Library,
-  source: Resolver | Deployment,
+  source: Resolver | Deployment | ResolverLease,
   options: Options = {},
 ): unknown {
   const start = begin(library, source, options);
@@ -160,6 +152,14 @@ const extensions = {
       destroy.call(this);
     } catch {
       // Version 5 rejects the waiting commands, and then says that the client is closed.
+    }
+  },
+  /** Version 5 throws if the client is closed already. */
+  destroy(this: Following): void {
+    try {
+      ownOf(this).destroy.call(this);
+    } catch {
+      this[socketsOf].destroy();
     }
   },
   ref(this: Following): void {

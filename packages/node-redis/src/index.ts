@@ -14,23 +14,25 @@ import type {
   TypeMapping,
 } from 'redis';
 import { createFollowing, createFollowingPool } from './following.ts';
-import type { FollowingOptions, MoreOptions } from './start.ts';
-import { createFollowingSentinel, type Using } from './sentinel.ts';
-import type { DefaultResp, None } from './types.ts';
+import type { DefaultResp, None } from './library.ts';
+import { createFailoverSentinel, type SentinelClient } from './sentinel/create-sentinel.ts';
+import type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
 
+export type * from './compat.ts';
+export type { SentinelClient, SentinelCommands, SentinelMethods } from './sentinel/create-sentinel.ts';
 export type { ReconnectStrategy, SocketOptions } from './sockets.ts';
-export type { FollowingOptions, MoreOptions } from './start.ts';
-export type { Using } from './sentinel.ts';
+export type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
 
 /**
- * An ordinary node-redis client, of the package `redis`, that follows the master. Everything it can do and every option
- * of its own stays as it is. Connect it as ever.
+ * Creates a client of the package `redis` that follows the master through failovers. It has node-redis' own API and
+ * options, except for those that set an address. Call `connect()` as usual.
  *
- * With resolver options in place of a resolver, it makes a resolver that is closed after the client.
+ * Pass a resolver, or resolver options or a URL. In the latter cases the client creates its own resolver and closes it.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
  *
  * @example
- * const resolver = createResolver({ name: 'mymaster', sentinels: [{ host: 's1', port: 26379 }] });
- * const client = await createClient(resolver).connect();
+ * const client = await createClient({ name: 'mymaster', sentinels: ['s1:26379'] }).connect();
  * await client.set('key', 'value');
  */
 export function createClient<
@@ -47,7 +49,9 @@ export function createClient<
 }
 
 /**
- * An ordinary pool of such clients.
+ * Creates a node-redis pool whose clients follow the master, as those of {@link createClient} do.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
  *
  * @example
  * const pool = await createClientPool(resolver, {}, { maximum: 10 }).connect();
@@ -68,10 +72,10 @@ export function createClientPool<
 }
 
 /**
- * Takes the options of node-redis' own `createSentinel()` unchanged, and gives an ordinary client that follows the master. It
- * takes those of {@link MoreOptions} as well.
+ * A drop-in replacement for node-redis' `createSentinel()`. It returns node-redis' own sentinel object, patched to follow the
+ * master. The object also has all methods of an ordinary client, and takes {@link SwitchmasterClientOptions}.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, naming what to use in place of an option that has no counterpart.
+ * @throws SwitchmasterError `INVALID_OPTION`.
  *
  * @example
  * const client = await createSentinel({
@@ -86,8 +90,7 @@ export function createSentinel<
   RESP extends RespVersions = DefaultResp<RedisClientOptions>,
   TYPE_MAPPING extends TypeMapping = None,
 >(
-  options: RedisSentinelOptions<M, F, S, RESP, TYPE_MAPPING> & MoreOptions,
-): RedisClientType<RedisDefaultModules & M, F, S, RESP, TYPE_MAPPING> &
-  Using<RedisClientType<RedisDefaultModules & M, F, S, RESP, TYPE_MAPPING>> {
-  return createFollowingSentinel(library, options) as never;
+  options: RedisSentinelOptions<M, F, S, RESP, TYPE_MAPPING> & SwitchmasterClientOptions,
+): SentinelClient<RedisClientType<RedisDefaultModules & M, F, S, RESP, TYPE_MAPPING>> {
+  return createFailoverSentinel(library, options) as never;
 }

@@ -13,7 +13,7 @@ import {
   type Durability,
   type FollowingConnectionOptions,
 } from '@switchmaster/core/adapter';
-import type { Errors } from './commands.ts';
+import type { Library } from './library.ts';
 import type { RepeatOptions } from './repeat.ts';
 import type { SocketOptions } from './sockets.ts';
 
@@ -21,7 +21,7 @@ import type { SocketOptions } from './sockets.ts';
 type Decided = 'url' | 'socket' | `maint${string}`;
 
 /** What every client can do that writes to the master. */
-export interface MoreOptions {
+export interface SwitchmasterClientOptions {
   /** Acknowledges only writes that replicas have, so that a crash of the master does not take them back; the others are rejected. */
   readonly durable?: DurableOptions | undefined;
   /** Reads from a replica by itself, and for a while after its own writes from the master. Default: always from the master. */
@@ -30,7 +30,7 @@ export interface MoreOptions {
 
 /** The client's own options, without those that say where to connect. */
 export type FollowingOptions<Own> = Omit<Own, Extract<keyof Own, Decided>> &
-  MoreOptions & {
+  SwitchmasterClientOptions & {
     readonly socket?: SocketOptions | undefined;
     /** `replica` reads from a healthy replica, and from the master while there is none. Default: `master`. */
     readonly role?: 'master' | 'replica' | undefined;
@@ -42,7 +42,7 @@ export type FollowingOptions<Own> = Omit<Own, Extract<keyof Own, Decided>> &
   };
 
 /** What is used of the options of a client. */
-export interface Options extends MoreOptions {
+export interface Options extends SwitchmasterClientOptions {
   readonly role?: 'master' | 'replica' | undefined;
   readonly prefer?: FollowingConnectionOptions['prefer'];
   readonly repeat?: boolean | RepeatOptions | undefined;
@@ -54,12 +54,6 @@ export interface Options extends MoreOptions {
   readonly username?: string | undefined;
   readonly password?: string | undefined;
   readonly database?: number | undefined;
-}
-
-/** `redis`, or `@redis/client`. */
-export interface Library extends Errors {
-  createClient(options: never): unknown;
-  createClientPool(options: never, poolOptions: never): unknown;
 }
 
 /** What a client shares with its duplicates and pools. */
@@ -82,7 +76,11 @@ export interface Start {
 const graceMs = 1000;
 
 /** @throws SwitchmasterError `INVALID_OPTION`. */
-export function begin(library: Library, source: Resolver | Deployment, options: Options): Start {
+export function begin(
+  library: Library,
+  source: Resolver | Deployment | ResolverLease,
+  options: Options,
+): Start {
   const { socket, url, username, password, prefer, durable, readReplicas } = options;
   const role = parseRole(options.role);
   const { tls, host, port, path } = { ...socket };
@@ -95,7 +93,10 @@ export function begin(library: Library, source: Resolver | Deployment, options: 
   }
   const durability = durable && parseDurable(durable, role);
   const afterWriteMs = readReplicas ? parseReadReplicas(readReplicas, role) : undefined;
-  const lease = new ResolverLease(source, { graceMs, node: { username, password } });
+  const lease =
+    source instanceof ResolverLease
+      ? source
+      : new ResolverLease(source, { graceMs, node: { username, password } });
   const repeat = repeatOptions(options.repeat);
   return { library, lease, role, prefer, repeat, durability, afterWriteMs, socket };
 }
@@ -110,8 +111,8 @@ export function refuseCache({ clientSideCache, emitInvalidate }: Options): void 
 }
 
 /** The start of a duplicate. */
-export function again(start: Start, { role = start.role, repeat }: Options): Start {
-  const of = parseRole(role) === 'replica' ? ofReplicas(start) : { ...start, role };
+export function again(start: Start, { role = start.role, repeat, prefer = start.prefer }: Options): Start {
+  const of = parseRole(role) === 'replica' ? { ...ofReplicas(start), prefer } : { ...start, role };
   return repeat === undefined ? of : { ...of, repeat: repeatOptions(repeat) };
 }
 

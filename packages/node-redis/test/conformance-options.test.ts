@@ -3,10 +3,10 @@ import { adapterConformance, type ConformanceCapabilities } from '@switchmaster/
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { describe, it } from 'vitest';
-import type { MoreOptions } from '../src/start.ts';
+import type { SwitchmasterClientOptions } from '../src/start.ts';
 import { harness, options } from './harness.ts';
 
-interface Set extends MoreOptions {
+interface Set extends SwitchmasterClientOptions {
   readonly repeat?: boolean;
 }
 

@@ -1,16 +1,10 @@
 import { createResolver, type ResolverOptions } from '@switchmaster/core';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import * as redis from 'redis';
-import * as redis5 from 'redis5';
 import { describe, expect, test } from 'vitest';
 import { createFollowingPool } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
-import { follow } from './harness.ts';
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
+import type { Library } from '../src/library.ts';
+import { follow, libraries } from './harness.ts';
 
 /** Shorter than by default where a test waits for it, so that it is quick. */
 const hasty = { connectTimeout: 300 };

@@ -8,16 +8,8 @@ import {
   type Cluster,
   type Reply,
 } from '@switchmaster/testing';
-import * as redis from 'redis';
-import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Library } from '../src/start.ts';
-import { follow } from './harness.ts';
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
+import { follow, libraries } from './harness.ts';
 
 describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, library) => {
   let cluster: Cluster;

@@ -6,7 +6,7 @@ import {
 } from '@switchmaster/testing/differential';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
-import type { Library } from '../src/start.ts';
+import type { Library } from '../src/library.ts';
 import { follow } from './harness.ts';
 
 /** A plain client of a library, and one that follows the master. */

@@ -1,19 +1,12 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import * as redis from 'redis';
-import * as redis5 from 'redis5';
+import type * as redis from 'redis';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createFollowingPool } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
-import { createFollowingSentinel } from '../src/sentinel.ts';
-import { follow } from './harness.ts';
+import { createFailoverSentinel } from '../src/sentinel/create-sentinel.ts';
+import { follow, libraries } from './harness.ts';
 
 type Client = ReturnType<typeof follow>;
 type Pool = ReturnType<typeof redis.createClientPool>;
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
 
 let cluster: Cluster;
 let replica: ClusterNode;
@@ -110,7 +103,7 @@ describe.each(libraries)('%s with `durable`', (_, library) => {
     await pool.close();
     const { name, sentinels } = source();
     const options = { name, sentinelRootNodes: [...sentinels], durable };
-    const client = await connected(createFollowingSentinel(library, options) as Client);
+    const client = await connected(createFailoverSentinel(library, options) as unknown as Client);
     expect(await client.set('g', 2)).toBe('OK');
     expect(await waits()).toBe(before + 2);
   });

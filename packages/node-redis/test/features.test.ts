@@ -14,19 +14,12 @@ import {
   type ClusterNode,
 } from '@switchmaster/testing';
 import * as redis from 'redis';
-import * as redis5 from 'redis5';
 import { afterEach, beforeEach, describe, it, onTestFinished, vi } from 'vitest';
 import { createFollowingPool } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
-import { follow } from './harness.ts';
+import { follow, libraries } from './harness.ts';
 
 type Client = ReturnType<typeof redis.createClient>;
 type Pool = ReturnType<typeof redis.createClientPool>;
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
 
 describe.each(clientsForLevel(libraries))('%s', (_, library) => {
   let cluster: Cluster;

@@ -5,11 +5,17 @@ import type {
   ConformanceHarness,
   ConformanceOptions,
 } from '@switchmaster/testing/conformance';
-import type { createClient } from 'redis';
+import * as redis from 'redis';
+import * as redis5 from 'redis5';
 import { createFollowing } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
+import type { Library } from '../src/library.ts';
 
-type Client = ReturnType<typeof createClient>;
+export type Client = ReturnType<typeof redis.createClient>;
+
+export const libraries: [name: string, library: Library][] = [
+  ['node-redis 6', redis],
+  ['node-redis 5', redis5],
+];
 
 interface Chain {
   addCommand(args: readonly string[]): unknown;

@@ -1,13 +1,16 @@
 import { runsAllOutages, clientsForLevel } from '@switchmaster/test-support/test-level';
 import { optionParitySuite } from '@switchmaster/testing/parity';
 import { describe, it } from 'vitest';
-import { harnesses, optionSets } from './parity.ts';
+import { apiSetsFor, harnesses, optionSets } from './parity.ts';
 
-for (const harness of clientsForLevel(Object.values(harnesses), runsAllOutages)) {
+const scenarios = runsAllOutages ? undefined : (['planned failover', 'crash'] as const);
+
+for (const harness of clientsForLevel(harnesses, runsAllOutages)) {
+  optionParitySuite({ describe, it }, harness, optionSets, scenarios);
   optionParitySuite(
     { describe, it },
-    harness,
-    optionSets,
-    runsAllOutages ? undefined : ['planned failover', 'crash'],
+    { ...harness, name: `${harness.name}, API` },
+    apiSetsFor(harness.name),
+    scenarios,
   );
 }

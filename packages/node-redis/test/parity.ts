@@ -1,22 +1,20 @@
 import type { ParityHarness, OptionSet } from '@switchmaster/testing/parity';
-import * as redis from 'redis';
-import type { Library } from '../src/start.ts';
-import { adopt, type SentinelModule } from '../src/register/adopt.ts';
+import type * as redis from 'redis';
+import { libraries } from './harness.ts';
+import { creators, extensions, type Create, type Sentinel } from './sentinels.ts';
 
-type Options = Partial<redis.RedisSentinelOptions>;
+type Write = (sentinel: Sentinel, key: string, value: string) => Promise<unknown>;
 
-/** What is used of what `createSentinel()` gives. */
-interface Sentinel {
-  on(event: 'error', listener: () => void): unknown;
-  connect(): Promise<unknown>;
-  set(key: string, value: string): Promise<unknown>;
-  close(): Promise<unknown>;
-  destroy(): Promise<void>;
+interface Options extends Partial<redis.RedisSentinelOptions> {
+  /** The API through which the application writes. Default: `set()`. */
+  readonly write?: Write;
+  /** Runs after `connect()`. It returns the object that the application then uses, if that is another one. */
+  readonly setUp?: (sentinel: Sentinel) => Promise<Sentinel | void>;
 }
 
 /**
- * What applications set, each on its own. node-redis takes 40 ms of processor time for each connection whose options differ from those
- * of the one before, so that more sets at a time would measure that.
+ * Options that applications set, one at a time. node-redis needs 40 ms of CPU time for each connection whose options differ from
+ * the previous one's, so a run with more sets would only measure that.
  */
 export const optionSets: readonly OptionSet<Options>[] = [
   { title: 'defaults', options: {} },
@@ -39,36 +37,97 @@ export const optionSets: readonly OptionSet<Options>[] = [
   { title: 'disableOfflineQueue', options: { nodeClientOptions: { disableOfflineQueue: true } } },
 ];
 
-/** The same options with and without the flag. */
-function byFlag(name: string, library: object): ParityHarness<Options> {
-  const { RedisSentinel, ...others } = library as { RedisSentinel: SentinelModule['default'] };
-  const { factory } = RedisSentinel;
-  // The flag changes a class that stands for the library's, which other tests use as it is.
-  const followed = { factory, create: (options: object) => followed.factory({})(options as never) };
-  const module = { ...others, default: followed } as unknown as SentinelModule;
-  adopt(
-    module,
-    () => library as Library,
-    name,
-    () => {},
-  );
-  return { name, plain: clientsOf(factory), subject: clientsOf(followed.factory) };
+/** Each part of the sentinel API, used to write. */
+const apiSets: readonly OptionSet<Options>[] = [
+  {
+    title: 'use()',
+    options: { write: (sentinel, key, value) => sentinel.use((lease) => lease.set(key, value)) },
+  },
+  {
+    title: 'acquire()',
+    options: {
+      write: async (sentinel, key, value) => {
+        const lease = await sentinel.acquire();
+        await lease.set(key, value).finally(() => void lease.release());
+      },
+    },
+  },
+  {
+    title: 'duplicate()',
+    options: {
+      setUp: async (sentinel) => {
+        const duplicate = sentinel.duplicate().on('error', () => {});
+        await Promise.all([duplicate.connect(), sentinel.close()]);
+        return duplicate as Sentinel;
+      },
+    },
+  },
+  {
+    title: 'withTypeMapping()',
+    options: { write: (sentinel, key, value) => sentinel.withTypeMapping({}).set(key, value) },
+  },
+  {
+    title: 'pub/sub',
+    options: {
+      setUp: (sentinel) => sentinel.subscribe('news', () => {}),
+      write: (sentinel, key, value) => sentinel.multi().set(key, value).publish('news', key).exec(),
+    },
+  },
+  {
+    title: 'client-side caching',
+    options: {
+      RESP: 3,
+      clientSideCache: { ttl: 0 },
+      write: (sentinel, key, value) => Promise.all([sentinel.get(key), sentinel.set(key, value)]),
+    },
+  },
+  {
+    title: 'modules',
+    options: { ...extensions, write: (sentinel, key, value) => sentinel.mine.put(key, value) },
+  },
+  { title: 'scripts', options: { ...extensions, write: (sentinel, key, value) => sentinel.put(key, value) } },
+  {
+    title: 'scanIterator()',
+    options: {
+      write: async (sentinel, key, value) => {
+        const pages = sentinel.scanIterator();
+        await Promise.all([pages.next(), pages.return(), sentinel.set(key, value)]);
+      },
+    },
+  },
+];
+
+/** The sentinel object of version 5 has no `duplicate()` and no `scanIterator()`. */
+export function apiSetsFor(harnessName: string): readonly OptionSet<Options>[] {
+  const missing = harnessName.startsWith('node-redis 5') ? ['duplicate()', 'scanIterator()'] : [];
+  return apiSets.filter(({ title }) => !missing.includes(title));
 }
 
-function clientsOf(factory: SentinelModule['default']['factory']): ParityHarness<Options>['plain'] {
-  return (deployment, own) => {
-    const options = { ...own, name: deployment.name, sentinelRootNodes: [...deployment.sentinels] };
-    const sentinel = factory(options)(options) as unknown as Sentinel;
-    sentinel.on('error', () => {});
+function clientsOf(create: Create): ParityHarness<Options>['plain'] {
+  return ({ name, sentinels }, { write = set, setUp, ...options }) => {
+    let sentinel = create({ ...options, name, sentinelRootNodes: [...sentinels] }).on('error', () => {});
     return {
-      start: () => sentinel.connect(),
-      set: (key, value) => sentinel.set(key, value),
+      start: async () => {
+        await sentinel.connect();
+        sentinel = (await setUp?.(sentinel)) ?? sentinel;
+      },
+      set: (key, value) => write(sentinel, key, value),
       close: () => sentinel.close(),
       destroy: () => void sentinel.destroy().catch(() => {}),
     };
   };
 }
 
-export const harnesses: Readonly<Record<string, ParityHarness<Options>>> = {
-  'node-redis6': byFlag('node-redis 6 with the flag', redis),
-};
+function set(sentinel: Sentinel, key: string, value: string): Promise<unknown> {
+  return sentinel.set(key, value);
+}
+
+/** The plain sentinel object against the imported one and the one of the preload hook, for each version. */
+export const harnesses: readonly ParityHarness<Options>[] = libraries.flatMap(([version, library]) => {
+  const { plain, ...ours } = creators(library);
+  return Object.entries(ours).map(([kind, create]) => ({
+    name: `${version}, ${kind}`,
+    plain: clientsOf(plain),
+    subject: clientsOf(create),
+  }));
+});

@@ -1,18 +1,11 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import * as redis from 'redis';
-import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createFollowingPool } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
-import { follow } from './harness.ts';
+import { follow, libraries } from './harness.ts';
 
 type Client = ReturnType<typeof follow>;
 type Pool = ReturnType<typeof redis.createClientPool>;
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
 
 let cluster: Cluster;
 let master: ClusterNode;

@@ -1,14 +1,7 @@
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
-import * as redis from 'redis';
-import * as redis5 from 'redis5';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import type { Library } from '../src/start.ts';
-import { follow } from './harness.ts';
-
-const libraries: [name: string, library: Library][] = [
-  ['node-redis 6', redis],
-  ['node-redis 5', redis5],
-];
+import type { Library } from '../src/library.ts';
+import { follow, libraries } from './harness.ts';
 
 let cluster: Cluster;
 beforeAll(async () => {

@@ -8,7 +8,7 @@ import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { createFollowing } from '../src/following.ts';
-import type { Library } from '../src/start.ts';
+import type { Library } from '../src/library.ts';
 import { follow } from './harness.ts';
 
 const drops = 200;

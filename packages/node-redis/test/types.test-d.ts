@@ -2,7 +2,7 @@ import { createResolver, type Resolver } from '@switchmaster/core';
 import * as client from '@redis/client';
 import * as redis from 'redis';
 import { expectTypeOf, test } from 'vitest';
-import { createClient, createClientPool } from '../src/index.ts';
+import { createClient, createClientPool, createSentinel, type Using } from '../src/index.ts';
 import { createClient as createPlainClient, createClientPool as createPlainPool } from '../src/client.ts';
 
 declare const resolver: Resolver;
@@ -85,4 +85,15 @@ test('options that say where to connect are refused', () => {
   createClient(resolver, { role: 'slave' });
   expectTypeOf(createClient).parameter(1).not.toBeAny();
   createClient(resolver, { socket: { connectTimeout: 1000, reconnectStrategy: (retries) => retries * 10 } });
+});
+
+test('createSentinel() has the methods of a sentinel object and of a client', async () => {
+  const sentinel = await createSentinel({ name: 'mymaster', sentinelRootNodes: [], durable: {} }).connect();
+  expectTypeOf(sentinel).toExtend<redis.RedisClientType>();
+  // oxlint-disable-next-line typescript/no-deprecated
+  expectTypeOf(sentinel).toExtend<Using<redis.RedisClientType>>();
+  expectTypeOf(sentinel.use((lease) => lease.get('key'))).toEqualTypeOf(redis.createClient().get('key'));
+  expectTypeOf(sentinel.sendCommand<string>(true, ['GET', 'key'])).resolves.toBeString();
+  expectTypeOf(sentinel.sendCommand<string>(['GET', 'key'])).resolves.toBeString();
+  expectTypeOf(await sentinel.acquire()).toHaveProperty('release');
 });

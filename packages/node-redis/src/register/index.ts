@@ -1,26 +1,26 @@
 /*
- * For `node --import @switchmaster/node-redis/register`, or `--require`: what `createSentinel()` of node-redis gives follows the
- * master, without a change to the application.
+ * The preload hook: with `node --require @switchmaster/node-redis/register` or `--import`, the objects that node-redis'
+ * `createSentinel()` returns follow the master, without changes to the application.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
-import type { Library } from '../start.ts';
-import { adopt, type SentinelModule } from './adopt.ts';
+import { isSentinelClass, sentinelFile } from '../internals.ts';
+import type { Library } from '../library.ts';
+import { patchClass } from './hook.ts';
 
-/** `SWITCHMASTER_REGISTER`: `off` leaves node-redis alone, `quiet` says nothing. */
+/** `off` disables the hook, and `quiet` its log lines. */
 const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase();
-const isOn = !['off', '0', 'false', 'no'].includes(setting ?? '');
-const told = new Set<string>();
+const isEnabled = !['off', '0', 'false', 'no'].includes(setting ?? '');
+const logged = new Set<string>();
 const load = createRequire(import.meta.url);
 
 /**
- * Does for one node-redis 6 what `--import @switchmaster/node-redis/register` does for all: for one that was packed into a
- * bundle, where no other module can see it being loaded.
+ * Applies the preload hook to a bundled copy of node-redis 6, which the hook cannot see being loaded.
  *
- * @throws SwitchmasterError `INVALID_OPTION` for another module.
+ * @throws SwitchmasterError `INVALID_OPTION` if `redis` is another module.
  *
  * @example
  * import * as redis from 'redis';
@@ -28,39 +28,40 @@ const load = createRequire(import.meta.url);
  * register(redis);
  */
 export function register(redis: object): void {
-  const { RedisSentinel, ...others } = redis as Library & Record<string, unknown>;
-  const module = { ...others, default: RedisSentinel };
-  if (!isSentinelModule(module))
-    throw new SwitchmasterError('INVALID_OPTION', 'register(): expected the module `redis`, version 6');
-  if (isOn) adopt(module, () => redis as Library, 'node-redis', tell);
+  const { RedisSentinel } = redis as { readonly RedisSentinel?: unknown };
+  if (!isSentinelClass(RedisSentinel)) {
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      "register() expects the module `redis`, version 6. Pass the result of `import * as redis from 'redis'`.",
+    );
+  }
+  if (isEnabled) patchClass(RedisSentinel, () => redis as Library, 'node-redis', log);
 }
 
-if (isOn) {
-  for (const module of Object.values(load.cache)) {
-    const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(module?.filename ?? '')?.[0];
-    if (folder) look(module?.exports, folder);
+if (isEnabled) {
+  for (const [file, module] of Object.entries(load.cache)) {
+    const folder = /^.*[\\/]node_modules[\\/]@redis[\\/]client(?=[\\/])/.exec(file)?.[0];
+    if (folder) onLoad(module?.exports, file, folder);
   }
   // oxlint-disable-next-line no-new
-  new Hook(['@redis/client'], { internals: true }, (exports, _, folder) => {
-    if (folder) look(exports, folder);
+  new Hook(['@redis/client'], { internals: true }, (exports, file, folder) => {
+    if (folder) onLoad(exports, file, folder);
     return exports;
   });
 }
 
-function look(exports: unknown, folder: string): void {
-  if (!isSentinelModule(exports)) return;
+function onLoad(exports: unknown, file: string, folder: string): void {
+  if (!sentinelFile.test(file)) return;
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string };
-  adopt(exports, () => load(folder) as Library, `node-redis ${version}`, tell);
+  const name = `node-redis ${version}`;
+  const { default: Class } = { ...(exports as { readonly default?: unknown }) };
+  if (isSentinelClass(Class)) patchClass(Class, () => load(folder) as Library, name, log);
+  else log(`${name} is not supported and keeps its own Sentinel support. Update @switchmaster/node-redis.`);
 }
 
-function isSentinelModule(value: unknown): value is SentinelModule {
-  const { default: Sentinel, RedisSentinelClient: Lease } = { ...(value as Partial<SentinelModule>) };
-  return typeof Sentinel?.factory === 'function' && typeof Lease?.create === 'function';
-}
-
-/** Writes to stderr: another program may read what the application prints to stdout. */
-function tell(line: string): void {
-  if (told.has(line) || setting === 'quiet') return;
-  told.add(line);
+/** Writes to stderr, because another program may parse the application's stdout. */
+function log(line: string): void {
+  if (logged.has(line) || setting === 'quiet') return;
+  logged.add(line);
   process.stderr.write(`switchmaster: ${line}\n`);
 }

@@ -1,0 +1,48 @@
+import type { EventEmitter } from 'node:events';
+import type { NodeAddress } from '@switchmaster/core';
+
+/*
+ * The public API of node-redis 5 and 6, as far as this package uses it. The private members are in `internals.ts`.
+ */
+
+/** The module `redis` or `@redis/client`. */
+export interface Library {
+  createClient(options: never): unknown;
+  createClientPool(options: never, poolOptions: never): unknown;
+  createSentinel(options: never): unknown;
+  readonly ClientClosedError: new () => Error;
+  readonly WatchError: new (message: string) => Error;
+}
+
+export interface Client extends EventEmitter {
+  readonly options: { readonly socket: NodeAddress };
+  readonly isOpen: boolean;
+  readonly isReady: boolean;
+  connect(): Promise<Client>;
+  close(): Promise<void>;
+  destroy(): void;
+  duplicate(overrides?: object): Client;
+  ref(): void;
+  unref(): void;
+  withCommandOptions(options: object): Client;
+  sendCommand(args: readonly unknown[], options?: object): Promise<unknown>;
+  multi(): object;
+  watch(keys: unknown): Promise<unknown>;
+  scan(cursor: unknown, options?: object): Promise<{ cursor: string | Buffer; keys: unknown }>;
+  /** Sends `RESET` if the client has a `WATCH`, a subscription or another database. */
+  resetIfDirty(): Promise<unknown> | undefined;
+}
+
+/** Calls a method whose name is known only at run time. */
+export function invoke(target: object, method: string, args: readonly unknown[]): unknown {
+  return Reflect.apply(Reflect.get(target, method) as () => unknown, target, args);
+}
+
+/** The default of node-redis' type parameters for modules, functions, scripts and type mappings. */
+// oxlint-disable-next-line typescript/no-empty-object-type
+export type None = {};
+
+/** The default RESP version of the installed node-redis: 2 in version 5, and 3 in version 6. */
+export type DefaultResp<Options extends { RESP?: unknown }> = [2 | 3] extends [NonNullable<Options['RESP']>]
+  ? 2
+  : Extract<Options['RESP'], 2 | 3>;

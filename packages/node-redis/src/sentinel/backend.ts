@@ -1,0 +1,164 @@
+import type { EventEmitter } from 'node:events';
+import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
+import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
+import type { Command, LeaseBackend } from '../internals.ts';
+import type { Library } from '../library.ts';
+import { Connections, type NodeType } from './connections.ts';
+import type { NodeConnection } from './node-connection.ts';
+import { optionNames, parseSentinelOptions, type SentinelConfig, type SentinelOptions } from './options.ts';
+
+/** The sentinel object that a backend works for. */
+export interface BackendOwner extends EventEmitter {
+  readonly clientSideCache?: { onPoolClose(): void } | undefined;
+}
+
+/** One use of a leased connection. */
+export interface LeaseHandle {
+  readonly connection: NodeConnection;
+  /** Only the first call has an effect. */
+  readonly release: () => Promise<void>;
+}
+
+const forwardedEvents = ['connect', 'ready', 'reconnecting', 'end', 'invalidate', 'ping-interval'];
+
+/** Replaces node-redis' own discovery and connections behind a sentinel object and its leases. */
+export class Backend implements LeaseBackend<LeaseHandle> {
+  readonly keyPrefix: unknown;
+  readonly #library: Library;
+  readonly #config: SentinelConfig;
+  readonly #lease: ResolverLease;
+  readonly #owner: BackendOwner;
+  readonly #closing = new Set<Connections>();
+  #connections: Connections | undefined;
+
+  /** @throws SwitchmasterError `INVALID_OPTION`. */
+  constructor(library: Library, options: SentinelOptions, owner: BackendOwner) {
+    this.#library = library;
+    this.#config = parseSentinelOptions(options);
+    this.#lease = new ResolverLease(this.#config.resolver);
+    this.#owner = owner;
+    this.keyPrefix = this.#config.keyPrefix;
+  }
+
+  /** Before `connect()` and after `close()` their clients are closed, and reject commands as node-redis' do. */
+  get connections(): Connections {
+    return (this.#connections ??= this.#createConnections());
+  }
+
+  get isOpen(): boolean {
+    return this.#connections?.master.client.isOpen ?? false;
+  }
+
+  get isReady(): boolean {
+    return this.#connections?.master.client.isReady ?? false;
+  }
+
+  get masterNode(): NodeAddress | undefined {
+    const master = this.#lease.current?.topology.master;
+    return this.isReady && master ? this.#dialedAddress(master) : undefined;
+  }
+
+  /** The number of connections to each replica. */
+  get replicaNodes(): Map<NodeAddress, number> {
+    if (!this.isOpen || this.#config.replicaPoolSize === 0) return new Map();
+    const { replicas } = this.connections;
+    const all = this.#lease.resolver.replicas();
+    return new Map(all.map((one) => [this.#dialedAddress(one), replicas.countConnectionsTo(one)]));
+  }
+
+  get sentinelNode(): NodeAddress | undefined {
+    const connected = this.#lease.current?.topology.sentinels.find(({ state }) => state === 'connected');
+    return connected && { host: connected.host, port: connected.port };
+  }
+
+  async connect(): Promise<void> {
+    // The same text as in node-redis.
+    if (this.isOpen) throw new Error('already attempting to open');
+    const { connections } = this;
+    try {
+      await connections.connect();
+    } catch (cause) {
+      const error = renameOptionsInError(cause as Error, optionNames);
+      // After `destroy()` and another `connect()`, the current connections belong to that call.
+      if (this.#connections === connections) this.#detach()?.destroy(error);
+      throw error;
+    }
+  }
+
+  async close(): Promise<void> {
+    const connections = this.#detach();
+    if (!connections) return;
+    this.#closing.add(connections);
+    await connections.close().finally(() => this.#closing.delete(connections));
+  }
+
+  /** Also ends a `close()` that still waits for replies. */
+  destroy(): void {
+    for (const connections of [this.#detach(), ...this.#closing]) connections?.destroy();
+  }
+
+  run<T>(isReadOnly: boolean | undefined, command: Command<T>): Promise<T> {
+    const { master, replicas } = this.connections;
+    return ((isReadOnly && replicas.next()) || master).run(command);
+  }
+
+  async runOnSubscriber<T>(command: Command<T>): Promise<T> {
+    return await this.#openConnections().subscriber.run(command);
+  }
+
+  async acquire(): Promise<LeaseHandle> {
+    const { leases } = this.#openConnections();
+    const connection = await leases.acquire();
+    let released: Promise<void> | undefined;
+    return { connection, release: () => (released ??= leases.release(connection)) };
+  }
+
+  execute<T>(command: Command<T>, { connection }: LeaseHandle): Promise<T> {
+    return connection.run(command);
+  }
+
+  releaseClientLease(handle: LeaseHandle): Promise<void> {
+    return handle.release();
+  }
+
+  #openConnections(): Connections {
+    if (!this.isOpen) throw new this.#library.ClientClosedError();
+    return this.connections;
+  }
+
+  #detach(): Connections | undefined {
+    const connections = this.#connections;
+    this.#connections = undefined;
+    this.#owner.clientSideCache?.onPoolClose();
+    return connections;
+  }
+
+  #createConnections(): Connections {
+    const owner = this.#owner;
+    const connections = new Connections({
+      library: this.#library,
+      lease: this.#lease,
+      config: this.#config,
+      clientSideCache: owner.clientSideCache,
+      onError: (type, error) => this.#emitError(type, error),
+      onMasterChange: (node) => owner.emit('topology-change', { type: 'MASTER_CHANGE', node }),
+    });
+    for (const event of forwardedEvents)
+      connections.master.client.on(event, (...args: unknown[]) => owner.emit(event, ...args));
+    return connections;
+  }
+
+  /** `error` always reports that there is no master. It reports a lost connection only with `passthroughClientErrorEvents`. */
+  #emitError(type: NodeType, cause: Error): void {
+    const error = renameOptionsInError(cause, optionNames);
+    this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });
+    const isWanted = this.#config.emitsClientErrors || isSwitchmasterError(error);
+    if (isWanted && this.#owner.listenerCount('error') > 0) this.#owner.emit('error', error);
+  }
+
+  /** node-redis reports a node by its address after `nodeAddressMap`. */
+  #dialedAddress(announced: NodeAddress): NodeAddress {
+    const { host, port } = this.#lease.resolver.mapAddress(announced);
+    return { host, port };
+  }
+}

@@ -1,0 +1,143 @@
+import { EventEmitter } from 'node:events';
+import { execute } from '../internals.ts';
+import { invoke, type Client } from '../library.ts';
+import type { Backend } from './backend.ts';
+import { isSentinelOnlyOption } from './options.ts';
+import type { Extension, Sentinel } from './patch.ts';
+
+/** A sentinel object, a lease, or a view of either. */
+interface View {
+  readonly commandOptions: object | undefined;
+  withCommandOptions(options: object): View;
+}
+
+/** Gives the result of our `createSentinel()`, and its leases, all methods of an ordinary client as well. */
+export const clientMethods: Extension = {
+  sentinel(self, backend) {
+    Object.assign(self, lifecycleMethods(backend), {
+      duplicate: duplicateMethod(self, backend),
+      getPubSubListeners: (...args: unknown[]) => invoke(subscriberOf(backend), 'getPubSubListeners', args),
+    });
+    Object.defineProperty(self, 'isPubSubActive', {
+      get: () => Reflect.get(subscriberOf(backend), 'isPubSubActive') as unknown,
+    });
+    addClientMethods(self, () => backend.connections.master.client);
+  },
+  lease: (self, { connection }) => addClientMethods(self, () => connection.client),
+};
+
+function subscriberOf({ connections }: Backend): Client {
+  return (connections.currentSubscriber ?? connections.master).client;
+}
+
+function lifecycleMethods(backend: Backend): object {
+  const quit = (): Promise<string> => backend.close().then(() => 'OK');
+  return {
+    quit,
+    QUIT: quit,
+    disconnect: async () => backend.destroy(),
+    ref: () => backend.connections.setRef(true),
+    unref: () => backend.connections.setRef(false),
+  };
+}
+
+/** The options that mean the same for a sentinel object and a client. */
+const sharedOptions = new Set([
+  'commandOptions',
+  'keyPrefix',
+  'RESP',
+  'clientSideCache',
+  'durable',
+  'readReplicas',
+]);
+
+/** With options that only a client has, such as `database` or the connection's `name`, the duplicate is an ordinary client. */
+function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrides?: object) => unknown {
+  const { duplicate } = self as Sentinel & { readonly duplicate: (overrides: object) => unknown };
+  return function (overrides = {}) {
+    const names = Object.keys(overrides);
+    const isSentinel = names.some(isSentinelOnlyOption) || names.every((one) => sharedOptions.has(one));
+    if (isSentinel) return duplicate.call(this, overrides);
+    return viewOf(backend.connections.master.client, this).duplicate(overrides);
+  };
+}
+
+function addClientMethods(self: object, client: () => Client): void {
+  Object.assign(self, commandMethods, { multi: multiMethod(client), MULTI: multiMethod(client) });
+  const names = missingMembers.get(self.constructor) ?? memberNames(client());
+  const missing = names.filter((name) => !(name in self));
+  missingMembers.set(self.constructor, missing);
+  for (const name of missing) Object.defineProperty(self, name, forwardMember(name, client));
+}
+
+/** By class, because a client has more than a thousand members and each `use()` creates a lease. */
+const missingMembers = new WeakMap<object, readonly string[]>();
+
+const commandMethods = {
+  /** In version 5, the original ignores the options and `withTypeMapping()` changes all views. */
+  withCommandOptions(this: View, options: object): View {
+    return Object.create(this, { commandOptions: { value: { ...this.commandOptions, ...options } } }) as View;
+  },
+  withTypeMapping(this: View, typeMapping: object): View {
+    return this.withCommandOptions({ typeMapping });
+  },
+  withAbortSignal(this: View, abortSignal: AbortSignal): View {
+    return this.withCommandOptions({ abortSignal });
+  },
+  asap(this: View): View {
+    return this.withCommandOptions({ asap: true });
+  },
+  sendCommand(this: View, ...all: unknown[]): Promise<unknown> {
+    const [args, options] = withoutReadOnlyFlag(all) as [unknown[], object?];
+    const merged = { ...this.commandOptions, ...options };
+    return execute(this, all[0] === true, (client) => client.sendCommand(args, merged));
+  },
+};
+
+/** A client's transaction, which also takes a sentinel's `addCommand(isReadonly, args)` and waits for a master. */
+function multiMethod(client: () => Client): (this: View) => object {
+  return function () {
+    const multi = viewOf(client(), this).multi() as Record<string, (...args: unknown[]) => Promise<unknown>>;
+    const original = Object.getPrototypeOf(multi) as typeof multi;
+    const whenReady = (name: string, args: unknown[]): Promise<unknown> =>
+      execute(this, false, async () => await original[name]?.apply(multi, args));
+    const exec = (...args: unknown[]): Promise<unknown> => whenReady('exec', args);
+    return Object.assign(multi, {
+      addCommand: (...args: unknown[]) => original['addCommand']?.apply(multi, withoutReadOnlyFlag(args)),
+      exec,
+      EXEC: exec,
+      execAsPipeline: () => whenReady('execAsPipeline', []),
+    });
+  };
+}
+
+function withoutReadOnlyFlag(args: unknown[]): unknown[] {
+  return Array.isArray(args[0]) ? args : args.slice(1);
+}
+
+/** Any other method is a command, which keeps its place in the order while there is no master. */
+function isSynchronous(name: string): boolean {
+  const others = /^(?:createPool|duplicate|destroy|legacy|ref|unref|setDirtyWatch|getPubSubListeners)$/;
+  return name in EventEmitter.prototype || name.endsWith('Iterator') || others.test(name);
+}
+
+function forwardMember(name: string, client: () => Client): PropertyDescriptor {
+  if (typeof Reflect.get(client(), name) !== 'function')
+    return { configurable: true, get: () => Reflect.get(client(), name) as unknown };
+  function value(this: View, ...args: unknown[]): unknown {
+    const call = (target: Client): Promise<unknown> =>
+      invoke(viewOf(target, this), name, args) as Promise<unknown>;
+    return isSynchronous(name) ? call(client()) : execute(this, false, call);
+  }
+  return { configurable: true, writable: true, value };
+}
+
+function viewOf(client: Client, { commandOptions = {} }: View): Client {
+  return client.withCommandOptions(commandOptions);
+}
+
+function memberNames(object: object): readonly string[] {
+  if (object === Object.prototype) return [];
+  const own = Object.getOwnPropertyNames(object).filter((name) => !name.startsWith('_'));
+  return [...own, ...memberNames(Object.getPrototypeOf(object) as object)];
+}

@@ -1,0 +1,148 @@
+import { sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
+import type { ResolverLease } from '@switchmaster/core/adapter';
+import { createFollowing } from '../following.ts';
+import type { Client, Library } from '../library.ts';
+import { LeasePool } from './lease-pool.ts';
+import { NodeConnection } from './node-connection.ts';
+import { discoveryIntervalMs, type SentinelConfig } from './options.ts';
+import { ReplicaPool } from './replica-pool.ts';
+
+export type NodeType = 'MASTER' | 'REPLICA';
+
+export interface ConnectionsOptions {
+  readonly library: Library;
+  readonly lease: ResolverLease;
+  readonly config: SentinelConfig;
+  readonly clientSideCache: object | undefined;
+  readonly onError: (type: NodeType, error: Error) => void;
+  readonly onMasterChange: (master: NodeAddress) => void;
+}
+
+/** All connections of a sentinel object, from one `connect()` to the next `close()` or `destroy()`. */
+export class Connections {
+  /** Shared by all commands that are sent outside a lease. */
+  readonly master: NodeConnection;
+  readonly leases: LeasePool;
+  readonly replicas: ReplicaPool;
+  readonly #options: ConnectionsOptions;
+  readonly #all = new Set<NodeConnection>();
+  readonly #ended = new AbortController();
+  #subscriber: NodeConnection | undefined;
+  #isRef = true;
+
+  constructor(options: ConnectionsOptions) {
+    const { library, lease, config, clientSideCache } = options;
+    const discard = (connection: NodeConnection): void => void this.#close(connection).catch(() => {});
+    this.#options = options;
+    const clientOptions: object = { ...config.client, clientSideCache };
+    this.master = this.#add('MASTER', createFollowing(library, lease, clientOptions) as Client);
+    this.leases = new LeasePool(config.masterPoolSize, () => this.#openToMaster(), discard);
+    this.replicas = new ReplicaPool(config.replicaPoolSize, (one) => this.#openToReplica(one), discard);
+  }
+
+  /** Subscriptions have their own connection, since in RESP2 a subscriber cannot run other commands. */
+  get subscriber(): NodeConnection {
+    return (this.#subscriber ??= this.#openToMaster());
+  }
+
+  get currentSubscriber(): NodeConnection | undefined {
+    return this.#subscriber;
+  }
+
+  async connect(): Promise<void> {
+    const resolver = this.#options.lease.acquire(this);
+    const { signal } = this.#ended;
+    const listen = (unsubscribe: () => void): void => signal.addEventListener('abort', unsubscribe);
+    listen(resolver.on('switch', ({ to }) => this.#options.onMasterChange(to)));
+    this.master.open();
+    await this.#waitForMaster(resolver);
+    await this.master.ready();
+    signal.throwIfAborted();
+    listen(resolver.on('topology', () => this.replicas.update(resolver.topology.replicas)));
+    this.replicas.update(resolver.topology.replicas);
+    await Promise.all(this.replicas.connections.map((connection) => connection.ready()));
+  }
+
+  setRef(isRef: boolean): void {
+    this.#isRef = isRef;
+    for (const { client } of this.#all) client[isRef ? 'ref' : 'unref']();
+  }
+
+  /** Also closes leased connections: some programs keep a lease for as long as they run. */
+  async close(): Promise<void> {
+    this.#end(new this.#options.library.ClientClosedError());
+    await Promise.all([...this.#all].map((connection) => this.#close(connection)));
+  }
+
+  destroy(reason: unknown = new this.#options.library.ClientClosedError()): void {
+    this.#end(reason);
+    for (const connection of this.#all) connection.destroy(reason);
+    this.#all.clear();
+  }
+
+  #end(reason: unknown): void {
+    this.#ended.abort(reason);
+    this.leases.rejectWaiting(reason);
+    this.#options.lease.release(this);
+  }
+
+  /** Reports an error after each failed discovery attempt, as node-redis does, and rejects after the last one. */
+  async #waitForMaster(resolver: Resolver): Promise<void> {
+    const { config, onError } = this.#options;
+    for (let left = config.masterTimeoutMs / discoveryIntervalMs; ; left--) {
+      const timeout = AbortSignal.timeout(discoveryIntervalMs);
+      try {
+        await resolver.master({ signal: AbortSignal.any([timeout, this.#ended.signal]), waitForName: true });
+        return;
+      } catch (error) {
+        this.#ended.signal.throwIfAborted();
+        if (left <= 1 || !timeout.aborted) throw error;
+        onError('MASTER', error as Error);
+      }
+    }
+  }
+
+  async #diagnose(): Promise<Error | undefined> {
+    const { resolver } = this.#options.lease;
+    if (resolver.topology.verified) return undefined;
+    const signal = AbortSignal.abort(new DOMException('no connection in time', 'TimeoutError'));
+    return await resolver.master({ signal, waitForName: true }).then(
+      () => undefined,
+      (error: unknown) => error as Error,
+    );
+  }
+
+  /** Without the cache: a value that is read under `WATCH` must come from the server. */
+  #openToMaster(): NodeConnection {
+    return this.#openDuplicate('MASTER', { clientSideCache: undefined });
+  }
+
+  #openToReplica(replica: NodeAddress): NodeConnection {
+    const prefer = (all: readonly NodeAddress[]): readonly NodeAddress[] =>
+      all.filter((one) => sameAddress(one, replica));
+    return this.#openDuplicate('REPLICA', { role: 'replica', prefer });
+  }
+
+  #openDuplicate(type: NodeType, overrides: object): NodeConnection {
+    this.#ended.signal.throwIfAborted();
+    return this.#add(type, this.master.client.duplicate(overrides)).open();
+  }
+
+  #add(type: NodeType, client: Client): NodeConnection {
+    const connection = new NodeConnection(client, {
+      masterTimeoutMs: this.#options.config.masterTimeoutMs,
+      diagnose: () => this.#diagnose(),
+      onError: (error) => {
+        if (!this.#ended.signal.aborted) this.#options.onError(type, error);
+      },
+    });
+    if (!this.#isRef) client.unref();
+    this.#all.add(connection);
+    return connection;
+  }
+
+  async #close(connection: NodeConnection): Promise<void> {
+    await connection.close();
+    this.#all.delete(connection);
+  }
+}

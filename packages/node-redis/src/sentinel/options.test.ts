@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { parseSentinelOptions, type SentinelConfig, type SentinelOptions } from './options.ts';
+
+const minimal: SentinelOptions = { name: 'mymaster', sentinelRootNodes: [{ host: 's1', port: 26379 }] };
+const parse = (options: object): SentinelConfig => parseSentinelOptions({ ...minimal, ...options });
+
+test('splits the options between the resolver and the clients', () => {
+  const { resolver, client, masterPoolSize } = parse({
+    RESP: 2,
+    masterPoolSize: 5,
+    scanInterval: 1000,
+    nodeClientOptions: {
+      username: 'app',
+      password: 'secret',
+      database: 2,
+      socket: { tls: true, servername: 'redis', connectTimeout: 1000 },
+    },
+    sentinelClientOptions: { password: 'other' },
+  });
+  expect(resolver).toMatchObject({
+    name: 'mymaster',
+    sentinels: minimal.sentinelRootNodes,
+    node: { username: 'app', password: 'secret', tls: { servername: 'redis' } },
+    sentinel: { password: 'other', tls: undefined },
+  });
+  expect(client).toMatchObject({ RESP: 2, database: 2, socket: { connectTimeout: 1000 } });
+  expect(client).toMatchObject({ password: undefined });
+  expect(client).not.toHaveProperty('scanInterval');
+  expect(masterPoolSize).toBe(5);
+});
+
+const known = { host: '10.0.0.1', port: 6379 };
+const mapped = { host: 'localhost', port: 16379 };
+test.each([
+  ['a table', { '10.0.0.1:6379': mapped }],
+  ['a function', (address: string) => (address === '10.0.0.1:6379' ? mapped : undefined)],
+])('accepts %s as nodeAddressMap', (_, nodeAddressMap) => {
+  const { mapAddress } = parse({ nodeAddressMap }).resolver;
+  const unknown = { host: '10.0.0.2', port: 6379 };
+  expect([known, unknown].map((address) => mapAddress?.(address))).toEqual([mapped, unknown]);
+});
+
+test('passes a credentials provider to the resolver', async () => {
+  const credentials = async (): Promise<object> => ({ username: 'app', password: 'now' });
+  const credentialsProvider = { type: 'async-credentials-provider', credentials };
+  const { node } = parse({ nodeClientOptions: { credentialsProvider } }).resolver;
+  expect(await node?.credentials?.()).toEqual({ username: 'app', password: 'now' });
+});
+
+test.each([
+  ['a URL', { nodeClientOptions: { url: 'redis://h' } }, '`username`, `password` and `socket.tls`'],
+  [
+    'a streaming credentials provider',
+    { nodeClientOptions: { credentialsProvider: { type: 'streaming-credentials-provider' } } },
+    '`node.credentials`',
+  ],
+])('rejects %s and names the alternative', (_, options, replacement) => {
+  expect(() => parse(options)).toThrow(replacement);
+});

@@ -1,0 +1,125 @@
+import {
+  assertSentinelInternals,
+  execute,
+  leaseClassOf,
+  newSentinelLike,
+  replaceExecute,
+  selfOf,
+  type LeaseClass,
+} from '../internals.ts';
+import { invoke, type Library } from '../library.ts';
+import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
+import type { SentinelOptions } from './options.ts';
+
+/** The result of node-redis' `createSentinel()`, or a view of it such as `withTypeMapping()`. */
+export interface Sentinel extends BackendOwner {
+  readonly commandOptions: object | undefined;
+}
+
+/** Adds members to patched objects, including those that `duplicate()`, `use()` and `acquire()` create later. */
+export interface Extension {
+  sentinel(self: Sentinel, backend: Backend): void;
+  lease(self: object, handle: LeaseHandle): void;
+}
+
+const subscriptionMethods = [
+  'subscribe',
+  'unsubscribe',
+  'pSubscribe',
+  'pUnsubscribe',
+  'sSubscribe',
+  'sUnsubscribe',
+];
+
+/**
+ * Makes a sentinel object of node-redis follow the master. It keeps its class and its commands; only discovery and connections
+ * are replaced. If this throws, the object is unchanged.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
+ */
+export function patchSentinel(
+  sentinel: Sentinel,
+  library: Library,
+  options: SentinelOptions,
+  extension?: Extension,
+): Sentinel {
+  assertSentinelInternals(sentinel);
+  const self = selfOf(sentinel);
+  const backend = new Backend(library, options, self);
+  replaceExecute(self, (isReadOnly, command) => backend.run(isReadOnly, command));
+  Object.defineProperties(self, {
+    isOpen: { get: () => backend.isOpen },
+    isReady: { get: () => backend.isReady },
+  });
+  Object.assign(self, lifecycleMethods(backend), leaseMethods(backend, extension), {
+    scanIterator,
+    duplicate(this: Sentinel, overrides?: object) {
+      const merged = { ...options, commandOptions: this.commandOptions, ...overrides };
+      return patchSentinel(newSentinelLike(self, merged), library, merged, extension);
+    },
+    getMasterNode: () => backend.masterNode,
+    getReplicaNodes: () => backend.replicaNodes,
+    getSentinelNode: () => backend.sentinelNode,
+  });
+  for (const name of subscriptionMethods) {
+    const method = (...args: unknown[]): Promise<unknown> =>
+      backend.runOnSubscriber((client) => invoke(client, name, args) as Promise<unknown>);
+    Object.assign(self, { [name]: method, [name.toUpperCase()]: method });
+  }
+  extension?.sentinel(self, backend);
+  return sentinel;
+}
+
+function lifecycleMethods(backend: Backend): object {
+  return {
+    async connect(this: Sentinel) {
+      await backend.connect();
+      return this;
+    },
+    close: () => backend.close(),
+    destroy: async () => backend.destroy(),
+  };
+}
+
+function leaseMethods(backend: Backend, extension: Extension | undefined): object {
+  let leaseClass: Promise<LeaseClass> | undefined;
+  const createLease = async (sentinel: Sentinel, handle: LeaseHandle): Promise<object> => {
+    const Lease = await (leaseClass ??= leaseClassOf(sentinel));
+    const lease = Object.assign(new Lease(backend, handle, sentinel.commandOptions), { watch, WATCH: watch });
+    extension?.lease(lease, handle);
+    return Object.create(lease) as object;
+  };
+  return {
+    async acquire(this: Sentinel) {
+      return await createLease(this, await backend.acquire());
+    },
+    async use<T>(this: Sentinel, run: (lease: object) => Promise<T>) {
+      const handle = await backend.acquire();
+      try {
+        return await run(await createLease(this, handle));
+      } finally {
+        await handle.release();
+      }
+    },
+  };
+}
+
+/** The original adds `keyPrefix`, and our clients would add it a second time. */
+function watch(this: object, keys: unknown): Promise<unknown> {
+  return execute(this, false, (client) => client.watch(keys));
+}
+
+/** The original throws at a failover. Here the scan restarts on the new master. */
+async function* scanIterator(this: Sentinel, options?: { readonly cursor?: unknown }): AsyncGenerator {
+  const { commandOptions = {} } = this;
+  let cursor = options?.cursor ?? '0';
+  for (;;) {
+    const from = cursor;
+    const page = await execute(this, false, (client) =>
+      client.withCommandOptions(commandOptions).scan(from, options),
+    );
+    yield page.keys;
+    if (page.cursor.toString() === '0') return;
+    cursor = page.cursor;
+  }
+}

@@ -1,0 +1,72 @@
+import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { libraries } from './harness.ts';
+import { creators, type Create, type Sentinel } from './sentinels.ts';
+
+const kinds = libraries.flatMap(([version, library]) =>
+  (['import', 'preload hook'] as const).map(
+    (kind) => [`${version}, ${kind}`, creators(library)[kind]] as const,
+  ),
+);
+
+/** A connected sentinel object whose master has just become unreachable. */
+async function startOutage(create: Create, options: object = {}): Promise<[Sentinel, FakeNode]> {
+  const node = await startFakeNode();
+  const server = await startFakeSentinel({ master: node });
+  const sentinelRootNodes = [{ host: server.host, port: server.port }];
+  const sentinel = create({ name: 'mymaster', sentinelRootNodes, ...options }).on('error', () => {});
+  onTestFinished(async () => {
+    await sentinel.destroy();
+    await Promise.all([node, server].map((one) => one[Symbol.asyncDispose]()));
+  });
+  await sentinel.connect();
+  await node.refuse();
+  node.dropConnections();
+  await eventually(() => !sentinel.isReady);
+  return [sentinel, node];
+}
+
+describe.each(kinds)('%s: during an outage', (_, create) => {
+  test.each(['destroy', 'close'] as const)('connect() after %s() waits for the master', async (end) => {
+    const [sentinel, node] = await startOutage(create);
+    const waiting = sentinel.get('key').catch(() => 'rejected');
+    await sentinel[end]();
+    const abandoned = sentinel.connect().catch(() => 'rejected');
+    await sentinel[end]();
+    const connecting = sentinel.connect();
+    await node.accept();
+    await connecting;
+    expect([await waiting, await abandoned]).toEqual(['rejected', 'rejected']);
+    expect(await sentinel.set('key', 'value')).toBe('OK');
+  });
+
+  test('a first subscribe() and use() fail with the reason, and later ones work', async () => {
+    const [sentinel, node] = await startOutage(create, { maxCommandRediscovers: 0 });
+    const callAll = (): Promise<unknown>[] => [
+      sentinel.subscribe('news', () => {}),
+      sentinel.use((lease) => lease.set('key', 'value')),
+      sentinel.get('key'),
+    ];
+    for (const outcome of await Promise.allSettled(callAll()))
+      expect(outcome).toMatchObject({ reason: { code: 'MASTER_UNREACHABLE' } });
+    await node.accept();
+    await eventually(() => Promise.all(callAll()));
+    await sentinel.close();
+    expect(sentinel.isOpen).toBe(false);
+  });
+
+  test('commands wait despite disableOfflineQueue', async () => {
+    const options = { nodeClientOptions: { disableOfflineQueue: true } };
+    const [sentinel, node] = await startOutage(create, options);
+    const calls = [sentinel.subscribe('news', () => {}), sentinel.set('key', 'value')];
+    await node.accept();
+    expect(await Promise.all(calls)).toEqual([undefined, 'OK']);
+  });
+
+  test('close() rejects a call that waits for a lease', async () => {
+    const [sentinel] = await startOutage(create);
+    await sentinel.acquire();
+    const outcomes = await Promise.allSettled([sentinel.acquire(), sentinel.close()]);
+    expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  });
+});
