@@ -1,5 +1,5 @@
-# Alert rules for Prometheus: `rule_files: [alerts.yaml]`. They hold for scrape intervals of up to a minute. Two deployments may
-# have the same master name, if their targets differ in a label such as `job` or `namespace`.
+# Prometheus alert rules: `rule_files: [alerts.yaml]`. They work with scrape intervals of up to one minute. Two deployments
+# can use the same master name if their targets differ in a label such as `job` or `namespace`.
 groups:
   - name: switchmaster
     rules:
@@ -8,37 +8,37 @@ groups:
         for: 15s
         labels: { severity: critical }
         annotations:
-          summary: '{{ $labels.master_name }} has no master: clients wait'
+          summary: '{{ $labels.master_name }} has no reachable master. Run `switchmaster doctor`.'
       - alert: RedisTrafficHeld
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_phase{phase="holding"}) == 1
         for: 15s
         labels: { severity: critical }
         annotations:
-          summary: 'Traffic to {{ $labels.master_name }} is held, and no new master was confirmed'
+          summary: 'Commands for {{ $labels.master_name }} are on hold because a failover has not completed. Run `switchmaster doctor`.'
       - alert: RedisSentinelMinority
         expr: max without (pod, container, endpoint, master_address) (switchmaster_minority) == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: '{{ $labels.instance }} does not see most of the sentinels of {{ $labels.master_name }}'
+          summary: '{{ $labels.instance }} cannot reach a majority of the sentinels of {{ $labels.master_name }}. Check the sentinels and the network.'
       - alert: RedisStaleMaster
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_stale_master_seconds) > 15 and max without (instance, pod, container, endpoint, master_address, phase, reason) (changes(switchmaster_stale_master_seconds[3m])) > 0
         labels: { severity: warning }
         annotations:
-          summary: 'An old master of {{ $labels.master_name }} still takes writes, which will be lost'
+          summary: 'A replaced master of {{ $labels.master_name }} has not been demoted. Writes that it accepts will be lost.'
       - alert: RedisWritesLost
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_lost_bytes) > 0 and max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[1h])) > 0
         labels: { severity: warning }
         annotations:
-          summary: 'The last failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes'
+          summary: 'The last failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes.'
       - alert: RedisWithoutReplica
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_replicas) == 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'No replica of {{ $labels.master_name }} can take over'
+          summary: '{{ $labels.master_name }} has no healthy replica, so it cannot fail over.'
       - alert: RedisFailover
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[5m])) > 0
         labels: { severity: info }
         annotations:
-          summary: '{{ $labels.master_name }} has a new master'
+          summary: '{{ $labels.master_name }} failed over to a new master.'

@@ -1,5 +1,5 @@
-// node scripts/draw.mjs URL FROM TO > docs/dashboard.svg: draws the panels of the dashboard from what a Prometheus has
-// recorded from FROM to TO, in seconds since the epoch.
+// Usage: node scripts/draw.mjs URL FROM TO > docs/dashboard.svg
+// Renders the dashboard's panels from the Prometheus server at URL. FROM and TO are Unix times in seconds.
 
 import { readFileSync } from 'node:fs';
 
@@ -7,7 +7,7 @@ const [url, from, to] = process.argv.slice(2);
 const { title, panels } = JSON.parse(
   readFileSync(new URL('../dashboards/grafana.json', import.meta.url), 'utf8'),
 );
-const colours = ['#2a78d6', '#1baf7a', '#eda100', '#e34948', '#4a3aa7', '#e87ba4'];
+const colors = ['#2a78d6', '#1baf7a', '#eda100', '#e34948', '#4a3aa7', '#e87ba4'];
 const unitsPerRow = 30;
 const [width, margin] = [24 * 45, 44];
 
@@ -23,7 +23,7 @@ ${drawn.join('\n')}
 `);
 
 async function draw({ title: heading, gridPos, targets, fieldConfig }) {
-  const series = (await Promise.all(targets.map(ask))).flat();
+  const series = (await Promise.all(targets.map(queryRange))).flat();
   const [left, top] = [gridPos.x * 45 + 6, gridPos.y * unitsPerRow + 40];
   const [w, h] = [gridPos.w * 45 - 12, gridPos.h * unitsPerRow - 10];
   const highest = Math.max(0, ...series.flatMap(({ points }) => points.map(([, value]) => value))) || 1;
@@ -43,19 +43,19 @@ async function draw({ title: heading, gridPos, targets, fieldConfig }) {
   });
   const lines = series.map(
     ({ points }, n) =>
-      `<path d="${path(points, x, y, custom.lineInterpolation === 'stepAfter')}" fill="none" stroke="${colours[n % colours.length]}" stroke-width="2" stroke-linecap="round"/>`,
+      `<path d="${path(points, x, y, custom.lineInterpolation === 'stepAfter')}" fill="none" stroke="${colors[n % colors.length]}" stroke-width="2" stroke-linecap="round"/>`,
   );
   let at = margin;
   const legend = series.map(({ name }, n) => {
-    const entry = `<rect x="${at}" y="${h - 20}" width="10" height="3" fill="${colours[n % colours.length]}"/><text x="${at + 14}" y="${h - 14}" fill="#1f2328">${escape(name)}</text>`;
+    const entry = `<rect x="${at}" y="${h - 20}" width="10" height="3" fill="${colors[n % colors.length]}"/><text x="${at + 14}" y="${h - 14}" fill="#1f2328">${escape(name)}</text>`;
     at += 30 + name.length * 6.4;
     return entry;
   });
   return `<g transform="translate(${left} ${top})"><rect width="${w}" height="${h}" rx="4" fill="#fff" stroke="#d8dbe0"/><text x="12" y="20" font-weight="600" fill="#1f2328">${escape(heading)}</text>${grid.join('')}${ticks.join('')}${lines.join('')}${legend.join('')}</g>`;
 }
 
-/** A panel's query, as Grafana asks it. */
-async function ask({ expr, legendFormat }) {
+/** Runs a panel's query with Grafana's variables filled in. */
+async function queryRange({ expr, legendFormat }) {
   const query = expr.replaceAll('$master_name', '.*').replaceAll('$__rate_interval', '8s');
   const parameters = new URLSearchParams({ query, start: from, end: to, step: '1' });
   const { data } = await (await fetch(`${url}/api/v1/query_range?${parameters}`)).json();
@@ -65,14 +65,14 @@ async function ask({ expr, legendFormat }) {
   }));
 }
 
-/** A line ends where nothing was recorded. */
+/** Builds an SVG path that is interrupted where samples are missing. */
 function path(points, x, y, isStepped) {
   let previous;
   return points
     .map(([at, value]) => {
-      const goesOn = previous !== undefined && at - previous < 2;
+      const isContinuous = previous !== undefined && at - previous < 2;
       previous = at;
-      if (!goesOn) return `M${x(at).toFixed(1)} ${y(value).toFixed(1)}h2`;
+      if (!isContinuous) return `M${x(at).toFixed(1)} ${y(value).toFixed(1)}h2`;
       return isStepped
         ? `H${x(at).toFixed(1)}V${y(value).toFixed(1)}`
         : `L${x(at).toFixed(1)} ${y(value).toFixed(1)}`;

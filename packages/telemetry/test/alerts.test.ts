@@ -6,10 +6,10 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 
 const promtool = process.env['PROMTOOL'] ?? 'promtool';
-const isThere = spawnSync(promtool, ['--version']).status === 0;
+const hasPromtool = spawnSync(promtool, ['--version']).status === 0;
 const rules = fileURLToPath(new URL('../dashboards/alerts.yaml', import.meta.url));
 
-/** The metrics that lead to each alert, for a quarter of an hour, as minutes: `[since, value]`. */
+/** For each alert, 15 minutes of input that should fire it. Each step is `[from minute, value]`. */
 const outages: readonly [
   alert: string,
   atMinute: number,
@@ -93,31 +93,31 @@ const outages: readonly [
   ],
 ];
 
-/** The values at each scrape. */
+/** Expands steps into one value per scrape, in promtool's notation. */
 function scraped(steps: readonly (readonly [since: number, value: number])[], everySeconds: number): string {
   const times = Array.from({ length: (15 * 60) / everySeconds }, (_, i) => (i * everySeconds) / 60);
   return times.map((minute) => steps.findLast(([since]) => since <= minute)?.[1]).join(' ');
 }
 
-function named(series: string, job: string): string {
+function withTargetLabels(series: string, job: string): string {
   const [metric, labels = ''] = series.split(/[{}]/);
-  const own = `master_name="mymaster",job="${job}",instance="${job}:9100"`;
-  return `${metric}{${[own, labels].filter(Boolean).join(',')}}`;
+  const targetLabels = `master_name="mymaster",job="${job}",instance="${job}:9100"`;
+  return `${metric}{${[targetLabels, labels].filter(Boolean).join(',')}}`;
 }
 
 // `.ci/run` installs promtool. Elsewhere this runs if promtool is installed.
-test.runIf(isThere).each([15, 60])(
-  'each outage is reported, scraped every %i s, beside a healthy deployment of the same name',
+test.runIf(hasPromtool).each([15, 60])(
+  'each alert fires at a scrape interval of %i s, and not for a healthy deployment of the same name',
   (everySeconds) => {
     const folder = mkdtempSync(join(tmpdir(), 'switchmaster-alerts-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const tests = outages.map(([alertname, atMinute, series]) => ({
       interval: `${everySeconds}s`,
       input_series: Object.entries(series).flatMap(([name, steps]) => [
-        { series: named(name, 'broken'), values: scraped(steps, everySeconds) },
-        { series: named(name, 'healthy'), values: scraped(steps.slice(0, 1), everySeconds) },
+        { series: withTargetLabels(name, 'broken'), values: scraped(steps, everySeconds) },
+        { series: withTargetLabels(name, 'healthy'), values: scraped(steps.slice(0, 1), everySeconds) },
       ]),
-      // The text of an alert stands in the file. Only its job is tested here.
+      // Checks only which job the alert fires for, not its text.
       promql_expr_test: [
         {
           expr: `count by (job) (ALERTS{alertname="${alertname}",alertstate="firing"})`,

@@ -32,7 +32,7 @@ let resolvers: readonly Resolver[];
 let old: string;
 let master: string;
 
-/** One planned failover, of one of two masters. Each client is given one command while traffic is held. */
+/** Runs a planned failover of one of two masters. Each client sends one command during the hold. */
 beforeAll(async () => {
   cluster = await startCluster({ names: ['mymaster', 'orders'], replicas: 1 });
   const { sentinels } = cluster;
@@ -46,7 +46,7 @@ beforeAll(async () => {
   const client = await createClient(resolvers[0] as Resolver).connect();
   await redis.ping();
   const held: Promise<unknown>[] = [];
-  const unlisten = resolvers[0]?.on('hold', () =>
+  const unsubscribe = resolvers[0]?.on('hold', () =>
     held.push(redis.set('key', 'x'.repeat(97)), client.set('other', 'x')),
   );
   const before = await cluster.settled();
@@ -57,7 +57,7 @@ beforeAll(async () => {
     if (spans.getFinishedSpans().length === 0) throw new Error('there was no failover');
   });
   await Promise.all(held);
-  unlisten?.();
+  unsubscribe?.();
   await redis.quit();
   await client.close();
 });
@@ -68,7 +68,7 @@ afterAll(async () => {
 });
 
 describe('Prometheus', () => {
-  it('has both masters in one registry, each under its address', async () => {
+  it('reports two masters in one registry, each with its current address', async () => {
     const text = await registry.metrics();
     const orders = resolvers[1]?.topology.master;
     expect(text).toContain(`switchmaster_master{master_name="mymaster",master_address="${master}"} 1`);
@@ -78,7 +78,7 @@ describe('Prometheus', () => {
     expect(text).not.toContain(old);
   });
 
-  it('counts the failover of the one, and none of the other', async () => {
+  it('counts the failover only for the master that failed over', async () => {
     const text = await registry.metrics();
     const switches = (name: string): number =>
       [...text.matchAll(/^switchmaster_switches_total{(.*)} (\d+)$/gm)]
@@ -89,25 +89,25 @@ describe('Prometheus', () => {
     expect(text).toContain('switchmaster_lost_bytes{master_name="mymaster"} 0');
   });
 
-  it('shows what waited in clients that can say', async () => {
+  it('reports the commands that were queued during the hold', async () => {
     const text = await registry.metrics();
     expect(text).toContain('switchmaster_held_commands{master_name="mymaster"} 2');
     expect(text).toContain('switchmaster_held_bytes{master_name="mymaster"} 157');
   });
 
-  it.each(['grafana.json', 'alerts.yaml'])('has all that %s asks for', async (file) => {
+  it.each(['grafana.json', 'alerts.yaml'])('exports every metric that %s queries', async (file) => {
     const text = await readFile(new URL(`../dashboards/${file}`, import.meta.url), 'utf8');
-    const asked = [...text.matchAll(/switchmaster_[a-z_]+/g)].map(([name]) =>
+    const queried = [...text.matchAll(/switchmaster_[a-z_]+/g)].map(([name]) =>
       name.replace(/_(bucket|sum|count)$/, ''),
     );
-    const known = registry.getMetricsAsArray().map(({ name }) => name);
-    expect(asked.length).toBeGreaterThan(5);
-    expect(known).toEqual(expect.arrayContaining(asked));
+    const exported = registry.getMetricsAsArray().map(({ name }) => name);
+    expect(queried.length).toBeGreaterThan(5);
+    expect(exported).toEqual(expect.arrayContaining(queried));
   });
 });
 
 describe('OpenTelemetry', () => {
-  it('has a span from the hold to the move, which names the new master', () => {
+  it('records a span from the hold to the move, with the new master as its address', () => {
     const [span] = spans.getFinishedSpans();
     const [host, port] = master.split(':');
     expect(span).toMatchObject({
@@ -124,26 +124,26 @@ describe('OpenTelemetry', () => {
     expect(span?.events.map(({ name }) => name)).toContain('promoted');
   });
 
-  it('has what Prometheus has', async () => {
+  it('reports the same state and counts as the Prometheus metrics', async () => {
     await reader.forceFlush();
     const all =
       collected
         .getMetrics()
         .at(-1)
         ?.scopeMetrics.flatMap((scope) => scope.metrics) ?? [];
-    const of = (name: string): readonly { readonly value: unknown; readonly attributes: object }[] =>
+    const pointsOf = (name: string): readonly { readonly value: unknown; readonly attributes: object }[] =>
       all.find(({ descriptor }) => descriptor.name === name)?.dataPoints ?? [];
-    expect(of('switchmaster.master').map(({ value }) => value)).toEqual([1, 1]);
-    expect(of('switchmaster.failovers').filter(({ value }) => value !== 0)).toMatchObject([
+    expect(pointsOf('switchmaster.master').map(({ value }) => value)).toEqual([1, 1]);
+    expect(pointsOf('switchmaster.failovers').filter(({ value }) => value !== 0)).toMatchObject([
       { value: 1, attributes: { 'switchmaster.master.name': 'mymaster' } },
     ]);
-    expect(of('switchmaster.sentinels').length).toBeGreaterThan(0);
-    expect(of('switchmaster.held.commands')).toMatchObject([{ value: 2 }]);
-    expect(of('switchmaster.held.size')).toMatchObject([{ value: 157 }]);
+    expect(pointsOf('switchmaster.sentinels').length).toBeGreaterThan(0);
+    expect(pointsOf('switchmaster.held.commands')).toMatchObject([{ value: 2 }]);
+    expect(pointsOf('switchmaster.held.size')).toMatchObject([{ value: 157 }]);
   });
 });
 
-it('what waited is unknown where no client can say', async () => {
+it('reports held commands as NaN if no client reported its queue', async () => {
   const [, orders] = resolvers;
   const moved = new Promise((resolve) => orders?.on('switch', resolve));
   await cluster.failover('orders');
@@ -151,14 +151,14 @@ it('what waited is unknown where no client can say', async () => {
   expect(await registry.metrics()).toContain('switchmaster_held_commands{master_name="orders"} Nan');
 });
 
-it('what ends takes its gauges along', async () => {
-  const undo = registerMetrics(resolvers[1] as Resolver, new Registry());
-  undo();
+it('removes the gauges of a closed resolver', async () => {
+  const stop = registerMetrics(resolvers[1] as Resolver, new Registry());
+  stop();
   await resolvers[1]?.close();
   expect(await registry.metrics()).not.toMatch(/switchmaster_master{.*"orders"/);
 });
 
-it('what begins or ends leaves the metrics of others that show the same master', async () => {
+it('registering and closing a second resolver keeps the metrics of the first', async () => {
   const { name, sentinels } = cluster;
   const other = createResolver({ name, sentinels });
   registerMetrics(other, registry);
@@ -168,21 +168,21 @@ it('what begins or ends leaves the metrics of others that show the same master',
   expect(await registry.metrics()).toContain(`master_address="${master}"} 1`);
 });
 
-it('gauges are there again after all metrics were reset', async () => {
+it('gauges are reported again after resetMetrics()', async () => {
   registry.resetMetrics();
   expect(await registry.metrics()).toContain(`master_address="${master}"} 1`);
 });
 
-it('an SDK that is set up later gets the metrics, and an old master is 0 there', async () => {
+it('an SDK registered after instrument() gets the metrics, with 0 for the old master', async () => {
   const { name, sentinels } = cluster;
   await using resolver = createResolver({ name, sentinels });
-  const undo = instrument(resolver);
+  const stop = instrument(resolver);
   const exporter = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);
-  const own = new PeriodicExportingMetricReader({ exporter, exportIntervalMillis: 3_600_000 });
-  const provider = new MeterProvider({ readers: [own] });
+  const lateReader = new PeriodicExportingMetricReader({ exporter, exportIntervalMillis: 3_600_000 });
+  const provider = new MeterProvider({ readers: [lateReader] });
   metrics.setGlobalMeterProvider(provider);
   const masters = async (): Promise<unknown> => {
-    await own.forceFlush();
+    await lateReader.forceFlush();
     const all = exporter
       .getMetrics()
       .at(-1)
@@ -195,7 +195,32 @@ it('an SDK that is set up later gets the metrics, and an old master is 0 there',
   await cluster.failover();
   const { port } = await cluster.masterAfter(before);
   await eventually(async () => expect(await masters()).toEqual({ [before.port]: 0, [port]: 1 }));
-  undo();
+  stop();
   metrics.disable();
   await provider.shutdown();
+});
+
+it('a second registerMetrics() keeps an unknown loss unknown, and counts each event once', async () => {
+  await using crashing = await startCluster({ replicas: 1 });
+  const options = { name: crashing.name, sentinels: crashing.sentinels };
+  const shared = new Registry();
+  await using first = createResolver(options);
+  const stops = [registerMetrics(first, shared), registerMetrics(first, shared)];
+  const unknownLoss = 'switchmaster_lost_bytes{master_name="mymaster"} Nan';
+  await first.master();
+  await crashing.kill(await crashing.settled());
+  await eventually(async () => expect(await shared.metrics()).toContain(unknownLoss));
+  const switches = (await shared.metrics()).matchAll(/^switchmaster_switches_total{.*} (\d+)$/gm);
+  // One discovery and one failover.
+  expect([...switches].reduce((sum, [, count]) => sum + Number(count), 0)).toBe(2);
+
+  stops[0]?.();
+  stops[0]?.();
+  expect(await shared.metrics()).toContain(unknownLoss);
+
+  await using second = createResolver(options);
+  registerMetrics(second, shared);
+  expect(await shared.metrics()).toContain(unknownLoss);
+  stops[1]?.();
+  expect(await shared.metrics()).toContain(unknownLoss);
 });

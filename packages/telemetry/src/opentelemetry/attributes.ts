@@ -1,15 +1,15 @@
 import type { Attributes } from '@opentelemetry/api';
 import type { NodeAddress } from '@switchmaster/core';
 
-/** The attributes of a metric whose series must outlast a failover. */
-export function lastingAttributes(name: string): Attributes {
+/** Attributes that do not change in a failover, for series that must continue across one. */
+export function stableAttributes(name: string): Attributes {
   return { 'db.system.name': 'redis', 'switchmaster.master.name': name };
 }
 
-/** Named as in OpenTelemetry's conventions for databases, where these have a name. */
+/** Adds the master's address, named as in OpenTelemetry's semantic conventions for databases. */
 export function attributesOf(name: string, master: NodeAddress | undefined): Attributes {
   return {
-    ...lastingAttributes(name),
+    ...stableAttributes(name),
     ...(master && { 'server.address': master.host, 'server.port': master.port }),
   };
 }

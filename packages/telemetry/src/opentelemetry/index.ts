@@ -1,22 +1,23 @@
 import { trace, type Meter, type MeterProvider, type TracerProvider } from '@opentelemetry/api';
 import type { Resolver } from '@switchmaster/core';
-import { whenProvided } from './late-provider.ts';
-import { measure } from './metrics.ts';
+import { onMeterProvider } from './late-provider.ts';
+import { recordMetrics } from './metrics.ts';
 import { traceFailovers } from './spans.ts';
 
+/** Options of {@link instrument}. */
 export interface InstrumentOptions {
-  /** Default: the global one. */
+  /** Default: the global meter provider, which may be registered up to a minute after `instrument()`. */
   readonly meterProvider?: MeterProvider | undefined;
-  /** Default: the global one. */
+  /** Default: the global tracer provider. */
   readonly tracerProvider?: TracerProvider | undefined;
 }
 
 const scope = '@switchmaster/telemetry';
 
 /**
- * Gives OpenTelemetry a span for each failover, and what the resolver knows and does as metrics. Ends with the resolver,
- * or when the returned function is called.
+ * Reports a resolver's state and events as OpenTelemetry metrics, and each failover as a span.
  *
+ * @returns A function that stops the reporting. Closing the resolver also stops it.
  * @example
  * instrument(resolver, { meterProvider, tracerProvider });
  */
@@ -24,10 +25,10 @@ export function instrument(
   resolver: Resolver,
   { meterProvider, tracerProvider = trace.getTracerProvider() }: InstrumentOptions = {},
 ): () => void {
-  const begin = (meter: Meter): (() => void) => measure(resolver, meter);
-  const undo = [
-    meterProvider ? begin(meterProvider.getMeter(scope)) : whenProvided(scope, begin),
+  const start = (meter: Meter): (() => void) => recordMetrics(resolver, meter);
+  const cleanups = [
+    meterProvider ? start(meterProvider.getMeter(scope)) : onMeterProvider(scope, start),
     traceFailovers(resolver, tracerProvider.getTracer(scope)),
   ];
-  return () => undo.forEach((end) => end());
+  return () => cleanups.forEach((cleanup) => cleanup());
 }

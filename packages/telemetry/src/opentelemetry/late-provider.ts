@@ -1,27 +1,27 @@
 import { createNoopMeter, metrics, type Meter } from '@opentelemetry/api';
 
-const lookAgainMs = 500;
-/** How long to wait: an application sets up its SDK within a minute, or not at all. */
-const lookTimes = 120;
+const pollIntervalMs = 500;
+/** Poll for one minute. An application that has not set up its SDK by then probably has none. */
+const maxPolls = 120;
 
 /**
- * Calls `begin` with a meter of the global provider as soon as the application has set one. The API keeps earlier
- * spans for the provider, and drops earlier measurements.
+ * Calls `start` with a meter as soon as the application registers a global meter provider. Unlike tracers,
+ * meters obtained before the registration stay no-ops, and the API has no event for it, so this polls.
  */
-export function whenProvided(scope: string, begin: (meter: Meter) => () => void): () => void {
-  const now = providedMeter(scope);
-  if (now) return begin(now);
-  let times = 0;
+export function onMeterProvider(scope: string, start: (meter: Meter) => () => void): () => void {
+  const available = globalMeter(scope);
+  if (available) return start(available);
+  let polls = 0;
   const timer = setInterval(() => {
-    const meter = providedMeter(scope);
-    if (meter || ++times === lookTimes) clearInterval(timer);
-    if (meter) end = begin(meter);
-  }, lookAgainMs).unref();
-  let end = (): void => clearInterval(timer);
-  return () => end();
+    const meter = globalMeter(scope);
+    if (meter || ++polls === maxPolls) clearInterval(timer);
+    if (meter) stop = start(meter);
+  }, pollIntervalMs).unref();
+  let stop = (): void => clearInterval(timer);
+  return () => stop();
 }
 
-function providedMeter(scope: string): Meter | undefined {
+function globalMeter(scope: string): Meter | undefined {
   const meter = metrics.getMeter(scope);
   return meter === createNoopMeter() ? undefined : meter;
 }

@@ -1,52 +1,52 @@
 import type { Attributes, BatchObservableCallback, Meter, ObservableGauge } from '@opentelemetry/api';
 import type { Resolver, TopologySnapshot } from '@switchmaster/core';
-import { bucketsInSeconds, secondsOf } from '../stages.ts';
-import { attributesOf, lastingAttributes } from './attributes.ts';
+import { bucketsInSeconds, stageDurations } from '../stages.ts';
+import { attributesOf, stableAttributes } from './attributes.ts';
 
-export function measure(resolver: Resolver, meter: Meter): () => void {
-  const undo = [observeState(resolver, meter), countEvents(resolver, meter)];
-  return () => undo.forEach((end) => end());
+export function recordMetrics(resolver: Resolver, meter: Meter): () => void {
+  const cleanups = [observeState(resolver, meter), countEvents(resolver, meter)];
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-/** A value that is read at each collection. */
+/** Registers the gauges that are read from the resolver's topology at each collection. */
 function observeState(resolver: Resolver, meter: Meter): () => void {
   const master = meter.createObservableGauge('switchmaster.master', {
-    description: '1 while the master says that it is one.',
+    description: '1 if the resolver has a master whose role is verified, otherwise 0.',
   });
   const phase = meter.createObservableGauge('switchmaster.phase', {
-    description: 'What the resolver is doing: 1, with its name as an attribute.',
+    description: '1 for the current phase of the resolver, which is an attribute.',
   });
   const sentinels = meter.createObservableGauge('switchmaster.sentinels', {
-    description: 'Sentinels by the state of the connection to them.',
+    description: 'Number of sentinels by connection state.',
     unit: '{sentinel}',
   });
-  // The SDK repeats the last value of a series for ever. So the series of a former master has to say 0.
-  const shown = new Map<string, readonly [ObservableGauge, Attributes]>();
+  // The SDK keeps exporting the last value of a series, so series that no longer apply are set to 0.
+  const reported = new Map<string, readonly [ObservableGauge, Attributes]>();
   const observe: BatchObservableCallback = (result) => {
-    const now = new Map<string, readonly [ObservableGauge, Attributes]>(
-      valuesOf(resolver.topology).map(([of, value, attributes]) => {
-        const gauge = { master, phase, sentinels }[of];
+    const current = new Map<string, readonly [ObservableGauge, Attributes]>(
+      gaugeValues(resolver.topology).map(([kind, value, attributes]) => {
+        const gauge = { master, phase, sentinels }[kind];
         result.observe(gauge, value, attributes);
-        return [`${of} ${JSON.stringify(attributes)}`, [gauge, attributes]];
+        return [`${kind} ${JSON.stringify(attributes)}`, [gauge, attributes]];
       }),
     );
-    for (const [series, [gauge, attributes]] of shown)
-      if (!now.has(series)) result.observe(gauge, 0, attributes);
-    for (const [series, one] of now) shown.set(series, one);
+    for (const [series, [gauge, attributes]] of reported)
+      if (!current.has(series)) result.observe(gauge, 0, attributes);
+    for (const [series, entry] of current) reported.set(series, entry);
   };
   const observed = [master, phase, sentinels];
   meter.addBatchObservableCallback(observe, observed);
   const stop = (): void => meter.removeBatchObservableCallback(observe, observed);
-  const unlisten = resolver.on('topology', (topology) => {
+  const unsubscribe = resolver.on('topology', (topology) => {
     if (topology.phase === 'closed') stop();
   });
   return () => {
-    unlisten();
+    unsubscribe();
     stop();
   };
 }
 
-function valuesOf(
+function gaugeValues(
   topology: TopologySnapshot,
 ): readonly ['master' | 'phase' | 'sentinels', number, Attributes][] {
   const { name, master, verified, phase, sentinels } = topology;
@@ -58,7 +58,7 @@ function valuesOf(
       (state) =>
         [
           'sentinels',
-          sentinels.filter((one) => one.state === state).length,
+          sentinels.filter((entry) => entry.state === state).length,
           { ...common, 'switchmaster.sentinel.state': state },
         ] satisfies ['sentinels', number, Attributes],
     ),
@@ -66,24 +66,25 @@ function valuesOf(
 }
 
 /**
- * These series must outlast a failover. With the master's address as an attribute, each count would begin again at 1,
- * and its increase would be missed.
+ * Records the counters and histograms. They have no address attribute: a new series after each failover would
+ * start at 1, and backends would not see that as an increase.
  */
 function countEvents(resolver: Resolver, meter: Meter): () => void {
-  const { failovers, stages, holds, lost, commands, size } = instrumentsOf(meter);
-  const attributes = lastingAttributes(resolver.name);
-  const because = (reason: string): Attributes => ({
+  const { failovers, stages, holds, lost, commands, size } = createInstruments(meter);
+  const attributes = stableAttributes(resolver.name);
+  const withReason = (reason: string): Attributes => ({
     ...attributes,
     'switchmaster.failover.reason': reason,
   });
-  for (const reason of ['promotion', 'announcement', 'undone', 'demotion']) failovers.add(0, because(reason));
-  const undo = [
+  for (const reason of ['promotion', 'announcement', 'undone', 'demotion'])
+    failovers.add(0, withReason(reason));
+  const cleanups = [
     resolver.on('switch', ({ from, reason, phases }) => {
       if (!from) return;
-      failovers.add(1, because(reason));
-      for (const [stage, took] of secondsOf(phases)) {
-        if (stage === 'hold') holds.record(took, because(reason));
-        stages.record(took, { ...attributes, 'switchmaster.failover.stage': stage });
+      failovers.add(1, withReason(reason));
+      for (const [stage, seconds] of stageDurations(phases)) {
+        if (stage === 'hold') holds.record(seconds, withReason(reason));
+        stages.record(seconds, { ...attributes, 'switchmaster.failover.stage': stage });
       }
     }),
     resolver.on('resume', (held) => {
@@ -93,37 +94,37 @@ function countEvents(resolver: Resolver, meter: Meter): () => void {
     resolver.on('loss', ({ bytes }) => {
       if (bytes !== undefined) lost.record(bytes, attributes);
     }),
-    resolver.on('release', ({ reason, heldMs }) => holds.record(heldMs / 1000, because(reason))),
+    resolver.on('release', ({ reason, heldMs }) => holds.record(heldMs / 1000, withReason(reason))),
   ];
-  return () => undo.forEach((end) => end());
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-function instrumentsOf(meter: Meter) {
+function createInstruments(meter: Meter) {
   return {
     failovers: meter.createCounter('switchmaster.failovers', {
-      description: 'How often clients moved to another master.',
+      description: 'Number of master changes.',
       unit: '{failover}',
     }),
     stages: meter.createHistogram('switchmaster.failover.duration', {
-      description: 'How long each stage of a failover took.',
+      description: 'Duration of each failover stage.',
       unit: 's',
       advice: { explicitBucketBoundaries: [...bucketsInSeconds] },
     }),
     holds: meter.createHistogram('switchmaster.hold.duration', {
-      description: 'For how long traffic was held.',
+      description: 'How long commands were held during a failover.',
       unit: 's',
       advice: { explicitBucketBoundaries: [...bucketsInSeconds] },
     }),
     lost: meter.createGauge('switchmaster.lost', {
-      description: 'Writes that only the latest old master has.',
+      description: 'Size of the writes lost in the last failover.',
       unit: 'By',
     }),
     commands: meter.createGauge('switchmaster.held.commands', {
-      description: 'Commands that waited in connected clients when the latest hold ended.',
+      description: 'Commands queued in connected clients at the end of the last hold.',
       unit: '{command}',
     }),
     size: meter.createGauge('switchmaster.held.size', {
-      description: 'The size of these commands.',
+      description: 'Size of the commands queued at the end of the last hold.',
       unit: 'By',
     }),
   };

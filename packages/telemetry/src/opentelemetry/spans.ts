@@ -6,31 +6,31 @@ interface Failover {
   readonly name: string;
   readonly reason: string;
   readonly at: number;
-  readonly since: number;
+  readonly startedAt: number;
   readonly from: NodeAddress;
   readonly to: NodeAddress;
   readonly phases?: object;
 }
 
-/** A span for each time that traffic was held or moved, from the hold to its end. */
+/** Records a span for each master change, and for each hold that ends without one. */
 export function traceFailovers(resolver: Resolver, tracer: Tracer): () => void {
-  const undo = [
+  const cleanups = [
     resolver.on('switch', ({ from, phases, at, ...rest }) => {
-      if (from) record(tracer, { ...rest, phases, at, from, since: phases.heldAt ?? at });
+      if (from) record(tracer, { ...rest, phases, at, from, startedAt: phases.heldAt ?? at });
     }),
     resolver.on('release', ({ master, heldMs, at, ...rest }) =>
-      record(tracer, { ...rest, at, from: master, to: master, since: at - heldMs }),
+      record(tracer, { ...rest, at, from: master, to: master, startedAt: at - heldMs }),
     ),
   ];
-  return () => undo.forEach((end) => end());
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-function record(tracer: Tracer, { name, reason, at, since, from, to, phases = {} }: Failover): void {
+function record(tracer: Tracer, { name, reason, at, startedAt, from, to, phases = {} }: Failover): void {
   const span = tracer.startSpan('switchmaster.failover', {
     kind: SpanKind.INTERNAL,
-    // A failover belongs to no request, even if one is being served.
+    // A failover is not part of whichever request happens to be active.
     root: true,
-    startTime: since,
+    startTime: startedAt,
     attributes: {
       ...attributesOf(name, to),
       'switchmaster.failover.reason': reason,

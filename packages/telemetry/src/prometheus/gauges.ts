@@ -1,38 +1,38 @@
 import type { TopologySnapshot } from '@switchmaster/core';
-import type { Latest } from './latest.ts';
+import type { FailoverStats } from './failover-stats.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** The value of a gauge for one master. */
-export interface Description {
+/** A gauge, and how to compute its values for one master. */
+export interface GaugeDefinition {
   readonly name: string;
   readonly help: string;
   /** The labels besides `master_name`. */
   readonly labelNames?: readonly string[];
-  /** Whether the address of the master is a label as well. */
+  /** Whether the gauge also has the label `master_address`. */
   readonly hasAddress?: boolean;
-  /** How prom-client joins the values of several processes (`AggregatorRegistry`). */
+  /** How prom-client's `AggregatorRegistry` combines the values of cluster workers. */
   readonly aggregator: 'max' | 'sum';
   readonly values: (
     topology: TopologySnapshot,
-    latest: Latest,
+    stats: FailoverStats,
   ) => readonly (readonly [Labels, number | undefined])[];
 }
 
 const phases = ['discovering', 'following', 'holding', 'provisional', 'closed'] as const;
 const sentinelStates = ['connected', 'connecting', 'lost'] as const;
 
-export const gauges: readonly Description[] = [
+export const gauges: readonly GaugeDefinition[] = [
   {
     name: 'switchmaster_master',
-    help: '1 while the master says that it is one.',
+    help: '1 if the resolver has a master whose role is verified, otherwise 0.',
     hasAddress: true,
     aggregator: 'max',
     values: ({ master, verified }) => [[{}, Number(master !== undefined && verified)]],
   },
   {
     name: 'switchmaster_phase',
-    help: '1 for what the resolver is doing, 0 for the other phases.',
+    help: '1 for the current phase of the resolver, 0 for the other phases.',
     labelNames: ['phase'],
     hasAddress: true,
     aggregator: 'max',
@@ -40,55 +40,58 @@ export const gauges: readonly Description[] = [
   },
   {
     name: 'switchmaster_sentinels',
-    help: 'Sentinels by the state of the connection to them.',
+    help: 'Number of sentinels by connection state.',
     labelNames: ['state'],
     hasAddress: true,
     aggregator: 'max',
     values: ({ sentinels }) =>
-      sentinelStates.map((state) => [{ state }, sentinels.filter((one) => one.state === state).length]),
+      sentinelStates.map((state) => [
+        { state },
+        sentinels.filter((sentinel) => sentinel.state === state).length,
+      ]),
   },
   {
     name: 'switchmaster_replicas',
-    help: 'Replicas that can take over, or be read from.',
+    help: 'Number of healthy replicas.',
     hasAddress: true,
     aggregator: 'max',
     values: ({ replicas }) => [[{}, replicas.filter(({ healthy }) => healthy).length]],
   },
   {
     name: 'switchmaster_config_epoch',
-    help: 'The config epoch under which the master was accepted.',
+    help: 'Sentinel config epoch of the current master.',
     hasAddress: true,
     aggregator: 'max',
     values: ({ configEpoch }) => [[{}, configEpoch]],
   },
   {
     name: 'switchmaster_minority',
-    help: '1 while a majority of the sentinels is out of sight.',
+    help: '1 if a majority of the sentinels is unreachable, otherwise 0.',
     hasAddress: true,
     aggregator: 'max',
     values: ({ minority }) => [[{}, Number(minority)]],
   },
   {
     name: 'switchmaster_stale_master_seconds',
-    help: 'For how long the latest old master was seen to go on as a master.',
+    help: 'How long the previous master kept reporting the master role after it was replaced.',
     aggregator: 'max',
     values: (_, { staleSeconds }) => [[{}, staleSeconds]],
   },
   {
     name: 'switchmaster_lost_bytes',
-    help: 'Bytes of writes that only the latest old master has.',
+    help: 'Bytes of writes lost in the last failover. NaN if unknown.',
     aggregator: 'max',
     values: (_, { lostBytes }) => [[{}, lostBytes]],
   },
   {
     name: 'switchmaster_held_commands',
-    help: 'Commands that waited in connected clients when the latest hold ended.',
+    help: 'Commands queued in connected clients at the end of the last hold. NaN if unknown.',
     aggregator: 'sum',
     values: (_, { heldCommands }) => [[{}, heldCommands]],
   },
   {
     name: 'switchmaster_held_bytes',
-    help: 'Bytes of these commands.',
+    help: 'Bytes queued in connected clients at the end of the last hold. NaN if unknown.',
     aggregator: 'sum',
     values: (_, { heldBytes }) => [[{}, heldBytes]],
   },

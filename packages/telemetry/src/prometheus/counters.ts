@@ -1,25 +1,27 @@
 import type { Resolver } from '@switchmaster/core';
 import type { Histogram, Registry } from 'prom-client';
-import { bucketsInSeconds, secondsOf, stageNames } from '../stages.ts';
-import { counter, histogram } from './known.ts';
+import { bucketsInSeconds, stageDurations, stageNames } from '../stages.ts';
+import { counter, histogram } from './get-or-create.ts';
 
-/** Counts events. The counters must outlast a failover, so no address is among their labels. */
+/**
+ * Records the counters and histograms. They have no address label, so their series continue across failovers.
+ */
 export function countEvents(resolver: Resolver, registry: Registry): () => void {
   const name = { master_name: resolver.name };
-  const { switches, releases, errors, held, stages } = metricsIn(registry);
-  // Prometheus sees no increase in a series that begins with 1.
+  const { switches, releases, errors, held, stages } = getMetrics(registry);
+  // Start each series at 0: `increase()` misses the first event of a series that starts at 1.
   for (const reason of ['promotion', 'announcement', 'undone', 'demotion'])
     switches.inc({ ...name, reason }, 0);
   for (const reason of ['aborted', 'confirmed', 'deadline', 'majority']) releases.inc({ ...name, reason }, 0);
-  begin(held, name);
-  for (const stage of stageNames) begin(stages, { ...name, stage });
+  initSeries(held, name);
+  for (const stage of stageNames) initSeries(stages, { ...name, stage });
 
-  const undo = [
+  const cleanups = [
     resolver.on('switch', ({ reason, phases }) => {
       switches.inc({ ...name, reason });
-      for (const [stage, took] of secondsOf(phases)) {
-        if (stage === 'hold') held.observe(name, took);
-        stages.observe({ ...name, stage }, took);
+      for (const [stage, seconds] of stageDurations(phases)) {
+        if (stage === 'hold') held.observe(name, seconds);
+        stages.observe({ ...name, stage }, seconds);
       }
     }),
     resolver.on('release', ({ reason, heldMs }) => {
@@ -28,47 +30,49 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
     }),
     resolver.on('error', ({ code }) => errors.inc({ ...name, code })),
   ];
-  return () => undo.forEach((end) => end());
+  return () => cleanups.forEach((cleanup) => cleanup());
 }
 
-const begunOf: unique symbol = Symbol.for('switchmaster.begun') as never;
+const initializedKey: unique symbol = Symbol.for('switchmaster.begun') as never;
 
-/** Shows a histogram before its first value, and only once: `zero()` would forget what another resolver has counted. */
-function begin(
-  metric: Histogram & { [begunOf]?: Set<string> },
+/**
+ * Exports a series before its first observation. Only once: `zero()` would erase another resolver's counts.
+ */
+function initSeries(
+  metric: Histogram & { [initializedKey]?: Set<string> },
   labels: Readonly<Record<string, string>>,
 ): void {
-  const begun = (metric[begunOf] ??= new Set());
+  const initialized = (metric[initializedKey] ??= new Set());
   const series = Object.values(labels).join('\n');
-  if (!begun.has(series)) metric.zero(labels);
-  begun.add(series);
+  if (!initialized.has(series)) metric.zero(labels);
+  initialized.add(series);
 }
 
-function metricsIn(registry: Registry) {
+function getMetrics(registry: Registry) {
   return {
     switches: counter(registry, {
       name: 'switchmaster_switches_total',
-      help: 'How often clients were told of another master, by reason.',
+      help: 'Number of master changes, by reason.',
       labelNames: ['reason'],
     }),
     releases: counter(registry, {
       name: 'switchmaster_releases_total',
-      help: 'How often traffic was held and went on at the same master, by reason.',
+      help: 'Number of holds that ended without a master change, by reason.',
       labelNames: ['reason'],
     }),
     errors: counter(registry, {
       name: 'switchmaster_errors_total',
-      help: 'What went wrong, by the code of the error.',
+      help: 'Number of resolver errors, by error code.',
       labelNames: ['code'],
     }),
     held: histogram(registry, {
       name: 'switchmaster_hold_seconds',
-      help: 'For how long traffic was held.',
+      help: 'How long commands were held during a failover.',
       buckets: [...bucketsInSeconds],
     }),
     stages: histogram(registry, {
       name: 'switchmaster_failover_seconds',
-      help: 'How long each stage of a failover took.',
+      help: 'Duration of each failover stage.',
       labelNames: ['stage'],
       buckets: [...bucketsInSeconds],
     }),

@@ -1,0 +1,39 @@
+import type { Resolver } from '@switchmaster/core';
+import type { Registry } from 'prom-client';
+
+/** Statistics of a master's last failover. `NaN` means unknown. */
+export interface FailoverStats {
+  staleSeconds: number;
+  lostBytes: number;
+  heldCommands?: number;
+  heldBytes?: number;
+}
+
+const statsKey: unique symbol = Symbol.for('switchmaster.failover-stats') as never;
+
+/**
+ * The statistics belong to the master name, not to a resolver: one that is registered after a failover must not
+ * replace the result of that failover with its initial zeros.
+ */
+export function failoverStatsOf(
+  registry: Registry & { [statsKey]?: Map<string, FailoverStats> },
+  masterName: string,
+): FailoverStats {
+  const byName = (registry[statsKey] ??= new Map<string, FailoverStats>());
+  const stats = byName.get(masterName) ?? { staleSeconds: 0, lostBytes: 0 };
+  byName.set(masterName, stats);
+  return stats;
+}
+
+/** Updates `stats` from the resolver's events until the returned function is called. */
+export function trackFailovers(resolver: Resolver, stats: FailoverStats): () => void {
+  const cleanups = [
+    resolver.on('hold', () => Object.assign(stats, { heldCommands: NaN, heldBytes: NaN })),
+    resolver.on('resume', ({ commands, bytes }) =>
+      Object.assign(stats, { heldCommands: commands, heldBytes: bytes }),
+    ),
+    resolver.on('stale-master', ({ forMs }) => (stats.staleSeconds = forMs / 1000)),
+    resolver.on('loss', ({ bytes = NaN }) => (stats.lostBytes = bytes)),
+  ];
+  return () => cleanups.forEach((cleanup) => cleanup());
+}
