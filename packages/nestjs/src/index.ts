@@ -1,11 +1,11 @@
-export type { ClientRecipe } from './client-recipe.ts';
+export type { ClientDriver } from './client-driver.ts';
 export { InjectRedis, InjectResolver, type InjectDecorator } from './decorators.ts';
 export type { EventSink, OfConnection, SwitchmasterEvents } from './connection/events.ts';
 export type {
   Startup,
   SwitchmasterExtras,
   SwitchmasterOptions,
-  SwitchmasterOptionsAnywhere,
+  SwitchmasterConnectionOptions,
 } from './options.ts';
 export {
   SwitchmasterModule,
@@ -14,3 +14,4 @@ export {
   type SwitchmasterOptionsFactory,
 } from './module/switchmaster.module.ts';
 export { getRedisToken, getResolverToken, type RedisReference } from './tokens.ts';
+export type * from './compat.ts';

@@ -7,7 +7,7 @@ import {
   type ResolverOptions,
 } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
-import { isClientRecipe, type ClientRecipe } from './client-recipe.ts';
+import { isClientDriver, type ClientDriver } from './client-driver.ts';
 import type { EventSink } from './connection/events.ts';
 import { defaultConnectionName } from './tokens.ts';
 
@@ -28,7 +28,7 @@ export interface SwitchmasterOptions extends ResolverOptions {
    * The client to inject: `ioredis({ … })` of `@switchmaster/nestjs/ioredis`, `nodeRedis({ … })` of
    * `@switchmaster/nestjs/node-redis`, or `false` for a resolver alone.
    */
-  readonly client: ClientRecipe | false;
+  readonly client: ClientDriver | false;
   /** Default: `'wait'`. */
   readonly startup?: Startup | undefined;
   /** How long `startup` waits, in milliseconds. Default: 5000. */
@@ -48,7 +48,7 @@ export interface SwitchmasterOptions extends ResolverOptions {
 }
 
 /** The same without Sentinel, or with one URL: `nodes` or `url` in the place of `sentinels`. */
-export type SwitchmasterOptionsAnywhere = SwitchmasterOptions | WithNodesOrUrl<SwitchmasterOptions>;
+export type SwitchmasterConnectionOptions = SwitchmasterOptions | WithNodesOrUrl<SwitchmasterOptions>;
 
 /** Options that Nest needs before the others are known. */
 export interface SwitchmasterExtras {
@@ -58,9 +58,9 @@ export interface SwitchmasterExtras {
   readonly isGlobal?: boolean | undefined;
 }
 
-export interface CheckedOptions {
+export interface ParsedOptions {
   readonly resolver: Exclude<Deployment, string>;
-  readonly client: ClientRecipe | false;
+  readonly client: ClientDriver | false;
   readonly startup: Startup;
   readonly startupTimeoutMs: number;
   readonly shutdownTimeoutMs: number;
@@ -69,7 +69,7 @@ export interface CheckedOptions {
 }
 
 /** `createResolver()` checks its own options. */
-export function checkOptions(options: SwitchmasterOptionsAnywhere): CheckedOptions {
+export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOptions {
   // A factory may give a URL, and it may have a password.
   if (typeof options !== 'object' || (options as object | null) === null)
     throw validate.invalid(
@@ -78,7 +78,7 @@ export function checkOptions(options: SwitchmasterOptionsAnywhere): CheckedOptio
       validate.kindOf(options),
     );
   const { client, startup, startupTimeoutMs, shutdownTimeoutMs, logger, events, ...resolver } = options;
-  if (client !== false) checkRecipe(client, 'client', ', or false for a resolver alone');
+  if (client !== false) checkDriver(client, 'client', ', or false for a resolver alone');
   return {
     resolver,
     client,
@@ -90,18 +90,18 @@ export function checkOptions(options: SwitchmasterOptionsAnywhere): CheckedOptio
   };
 }
 
-export function checkRecipe(recipe: unknown, option: string, or = ''): void {
-  if (isClientRecipe(recipe)) return;
+export function checkDriver(driver: unknown, option: string, or = ''): void {
+  if (isClientDriver(driver)) return;
   const libraries =
     'ioredis() of @switchmaster/nestjs/ioredis or nodeRedis() of @switchmaster/nestjs/node-redis';
-  throw validate.invalid(option, libraries + or, validate.kindOf(recipe));
+  throw validate.invalid(option, libraries + or, validate.kindOf(driver));
 }
 
 /** The clients that `forFeature()` takes. */
 export function checkClients(clients: unknown): void {
-  const isRecipe = isClientRecipe(clients);
-  if (typeof clients === 'object' && clients !== null && !Array.isArray(clients) && !isRecipe) return;
-  const got = isRecipe ? 'a client without a name' : validate.kindOf(clients);
+  const isDriver = isClientDriver(clients);
+  if (typeof clients === 'object' && clients !== null && !Array.isArray(clients) && !isDriver) return;
+  const got = isDriver ? 'a client without a name' : validate.kindOf(clients);
   throw validate.invalid('clients', 'clients by name, such as { blocking: ioredis() }', got);
 }
 
@@ -111,13 +111,13 @@ export function checkName(name: unknown, option: string): void {
 }
 
 /** The error for a connection name that no module has registered. */
-export function noConnection(connectionName: string = defaultConnectionName): string {
+export function unknownConnectionMessage(connectionName: string = defaultConnectionName): string {
   const options = connectionName === defaultConnectionName ? '…' : `connectionName: '${connectionName}', …`;
   return `there is no connection '${connectionName}': import SwitchmasterModule.forRoot({ ${options} }) in the application's module`;
 }
 
 /** Adds the origin of the options, since an application may have many. */
-export function explain<T>(where: string, attempt: () => T): T {
+export function withErrorContext<T>(where: string, attempt: () => T): T {
   try {
     return attempt();
   } catch (error) {

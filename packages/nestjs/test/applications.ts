@@ -1,7 +1,7 @@
 import 'reflect-metadata';
 import type { DynamicModule, LoggerService, ModuleMetadata } from '@nestjs/common';
 import { Test, type TestingModule, type TestingModuleBuilder } from '@nestjs/testing';
-import type { ClientRecipe } from '../src/index.ts';
+import type { ClientDriver } from '../src/index.ts';
 
 /** The log lines of our part of an application. */
 export class Lines implements LoggerService {
@@ -47,7 +47,7 @@ export class InertClient {
   isClosed = false;
 }
 
-export function inert(recipe: Partial<ClientRecipe<InertClient>> = {}): ClientRecipe<InertClient> {
+export function inert(overrides: Partial<ClientDriver<InertClient>> = {}): ClientDriver<InertClient> {
   return {
     library: 'none',
     create: () => new InertClient(),
@@ -57,6 +57,6 @@ export function inert(recipe: Partial<ClientRecipe<InertClient>> = {}): ClientRe
       client.isClosed = true;
     },
     destroy: () => {},
-    ...recipe,
+    ...overrides,
   };
 }

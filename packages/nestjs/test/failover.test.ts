@@ -60,7 +60,7 @@ async function withApplications(body: (applications: readonly Started[]) => Prom
   const { name, sentinels } = cluster;
   const applications = await Promise.all(
     [...libraries, pool].map(async (library) => {
-      const root = SwitchmasterModule.forRoot({ name, sentinels, client: library.recipe() });
+      const root = SwitchmasterModule.forRoot({ name, sentinels, client: library.driver() });
       return { library, ...(await start([root])) };
     }),
   );

@@ -1,13 +1,13 @@
 import type { Redis } from 'ioredis';
 import type { RedisClientPoolType, RedisClientType } from 'redis';
-import type { ClientRecipe } from '../src/index.ts';
+import type { ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 
 /** The methods that tests use of a client, in both libraries. */
 export interface Library {
   readonly name: string;
-  readonly recipe: () => ClientRecipe;
+  readonly driver: () => ClientDriver;
   /** Blocks for good. */
   block(client: object): Promise<unknown>;
   increment(client: object, key: string): Promise<number>;
@@ -19,7 +19,7 @@ export interface Library {
 
 const ioredisLibrary: Library = {
   name: 'ioredis',
-  recipe: () => ioredis(),
+  driver: () => ioredis(),
   block: (client) => (client as Redis).blpop('nothing', 0),
   increment: (client, key) => (client as Redis).incr(key),
   count: async (client, key) => Number(await (client as Redis).get(key)),
@@ -30,7 +30,7 @@ const ioredisLibrary: Library = {
 
 const nodeRedisLibrary: Library = {
   name: 'node-redis',
-  recipe: () => nodeRedis(),
+  driver: () => nodeRedis(),
   block: (client) => (client as RedisClientType).blPop('nothing', 0),
   increment: (client, key) => (client as RedisClientType).incr(key),
   count: async (client, key) => Number(await (client as RedisClientType).get(key)),
@@ -43,7 +43,7 @@ const nodeRedisLibrary: Library = {
 export const pool: Library = {
   ...nodeRedisLibrary,
   name: 'a pool of node-redis',
-  recipe: () => nodeRedisPool({}, { minimum: 2, maximum: 10 }),
+  driver: () => nodeRedisPool({}, { minimum: 2, maximum: 10 }),
   // A pool does not tell.
   isReady: () => false,
   isClosed: (client) => !(client as RedisClientPoolType).isOpen,

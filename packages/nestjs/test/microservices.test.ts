@@ -74,19 +74,19 @@ const faults: [what: string, bring: (master: ClusterNode) => Promise<void>][] = 
   ['a frozen master', (master) => cluster.freeze(master)],
 ];
 
-test.each(faults)('requests are answered again after %s', async (_, bring) => {
+test.each(faults)('requests are answered again after %s', async (_, inject) => {
   await cluster.settled();
   await using running = await run(cluster);
   expect(await double(running.proxy, 1)).toBe(2);
   const old = await cluster.master();
-  await bring(old);
+  await inject(old);
   await cluster.masterAfter(old);
   await eventually(async () => expect(await double(running.proxy, 2, 500)).toBe(4));
   // Resolves when the connections of both sides have settled, so that no message is missed.
-  const answers = await Promise.all(
+  const replies = await Promise.all(
     Array.from({ length: 100 }, (__, number) => double(running.proxy, number)),
   );
-  expect(answers[99]).toBe(198);
+  expect(replies[99]).toBe(198);
   if (old.state !== 'running') await cluster.restart(old);
 });
 
@@ -109,11 +109,11 @@ test('a name that no sentinel knows is what requests and listen() fail with', as
     logger: false,
   });
   const proxy = ClientProxyFactory.create(transport);
-  const cure = "no master named 'mymastr' is known";
-  await expect(server.listen()).rejects.toThrow(cure);
-  await expect(double(proxy, 1)).rejects.toThrow(cure);
+  const message = "no master named 'mymastr' is known";
+  await expect(server.listen()).rejects.toThrow(message);
+  await expect(double(proxy, 1)).rejects.toThrow(message);
   // Nest is reconnecting now.
-  await expect(double(proxy, 2)).rejects.toThrow(cure);
+  await expect(double(proxy, 2)).rejects.toThrow(message);
   await Promise.all([proxy.close(), server.close()]);
 });
 

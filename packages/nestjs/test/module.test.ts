@@ -113,7 +113,7 @@ describe('forRoot', () => {
   test('hooks of other providers have their client to the end', async () => {
     const seen: unknown[] = [];
     @Injectable()
-    class Farewell {
+    class ShutdownWriter {
       readonly redis: Redis;
       constructor(@InjectRedis() redis: Redis) {
         this.redis = redis;
@@ -122,7 +122,7 @@ describe('forRoot', () => {
         seen.push(await this.redis.set('farewell', 1));
       }
     }
-    const { app } = await start([SwitchmasterModule.forRoot(options())], { providers: [Farewell] });
+    const { app } = await start([SwitchmasterModule.forRoot(options())], { providers: [ShutdownWriter] });
     await app.close();
     expect(seen).toEqual(['OK']);
   });
@@ -218,7 +218,7 @@ describe('several connections', () => {
 describe('forFeature', () => {
   test('further clients of a connection, closed with it', async () => {
     @Injectable()
-    class News {
+    class Consumer {
       readonly subscriber: Redis;
       readonly replica: Redis;
       constructor(
@@ -233,9 +233,9 @@ describe('forFeature', () => {
       subscriber: ioredis(),
       replica: ioredis({ role: 'replica', lazyConnect: true }),
     });
-    const newsModule: DynamicModule = moduleOf({ imports: [feature], providers: [News] });
-    const { app } = await start([newsModule, SwitchmasterModule.forRoot(options())]);
-    const { subscriber, replica } = app.get(News, { strict: false });
+    const consumerModule: DynamicModule = moduleOf({ imports: [feature], providers: [Consumer] });
+    const { app } = await start([consumerModule, SwitchmasterModule.forRoot(options())]);
+    const { subscriber, replica } = app.get(Consumer, { strict: false });
     expect(await replica.role()).toContain('slave');
     expect(await subscriber.role()).toContain('master');
     await app.close();

@@ -25,9 +25,9 @@ import { start } from './applications.ts';
 
 const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
-const anywhere = { strict: false };
+const inAnyModule = { strict: false };
 /** The first example is a program, and all others are parts of one. */
-const itsStart = 'void bootstrap();';
+const bootstrapCall = 'void bootstrap();';
 
 interface Cache {
   get(key: string): Promise<unknown>;
@@ -40,14 +40,14 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-const played = new Set<Example>();
+const executed = new Set<Example>();
 
 /** Runs the example that has `words` in it, with `append` behind it. */
-async function play(words: string, append: string, before = ''): Promise<ExampleResult> {
-  const example = examples.find(({ code }) => code.includes(words));
-  if (!example) throw new Error(`no example has ${words}`);
-  played.add(example);
-  const code = `${before}${example.code}`.replace(itsStart, '');
+async function run(snippet: string, append: string, before = ''): Promise<ExampleResult> {
+  const example = examples.find(({ code }) => code.includes(snippet));
+  if (!example) throw new Error(`no example has ${snippet}`);
+  executed.add(example);
+  const code = `${before}${example.code}`.replace(bootstrapCall, '');
   return await runExample(
     { ...example, code },
     {
@@ -62,40 +62,45 @@ async function play(words: string, append: string, before = ''): Promise<Example
   );
 }
 
-async function moduleOf(words: string, name = 'AppModule'): Promise<Type> {
-  const { exports } = await play(words, `export { ${name} };`);
+async function moduleOf(snippet: string, name = 'AppModule'): Promise<Type> {
+  const { exports } = await run(snippet, `export { ${name} };`);
   return exports[name] as Type;
 }
 
 test('the program counts visits', async () => {
-  expect((await play(itsStart, 'await bootstrap();')).output).toEqual(examples[0]?.expectedOutput);
+  expect((await run(bootstrapCall, 'await bootstrap();')).output).toEqual(examples[0]?.expectedOutput);
 });
 
 test('the cache keeps a value', async () => {
   await using running = await start([
-    await moduleOf(itsStart),
+    await moduleOf(bootstrapCall),
     await moduleOf('createStore', 'CachingModule'),
   ]);
-  const cache = running.app.get<Cache>('CACHE_MANAGER', anywhere);
+  const cache = running.app.get<Cache>('CACHE_MANAGER', inAnyModule);
   await cache.set('user:1', 'Ada');
   expect(await cache.get('user:1')).toBe('Ada');
 });
 
 test('the connection of forRootAsync() reaches Redis', async () => {
   await using running = await start([await moduleOf('forRootAsync', 'connection')]);
-  expect(await running.app.get<Redis>(getRedisToken(), anywhere).ping()).toBe('PONG');
+  expect(await running.app.get<Redis>(getRedisToken(), inAnyModule).ping()).toBe('PONG');
 });
 
 test('clients of one connection share its data', async () => {
   await using running = await start([await moduleOf('blocking')]);
-  await running.app.get<Redis>(getRedisToken('jobs'), anywhere).rpush('queue', 'a job');
+  await running.app.get<Redis>(getRedisToken('jobs'), inAnyModule).rpush('queue', 'a job');
   const blocking = getRedisToken({ connectionName: 'jobs', client: 'blocking' });
-  expect(await running.app.get<Redis>(blocking, anywhere).blpop('queue', 1)).toEqual(['queue', 'a job']);
+  expect(await running.app.get<Redis>(blocking, inAnyModule).blpop('queue', 1)).toEqual(['queue', 'a job']);
 });
 
 test('the queue takes a job', async () => {
-  await using running = await start([await moduleOf(itsStart), await moduleOf('BullModule', 'QueueModule')]);
-  const job = await running.app.get<Queue>(getQueueToken('letters'), anywhere).add('letter', { to: 'Ada' });
+  await using running = await start([
+    await moduleOf(bootstrapCall),
+    await moduleOf('BullModule', 'QueueModule'),
+  ]);
+  const job = await running.app
+    .get<Queue>(getQueueToken('letters'), inAnyModule)
+    .add('letter', { to: 'Ada' });
   expect(await job.getState()).toBe('waiting');
 });
 
@@ -103,7 +108,7 @@ test('the health check says up', async () => {
   const { sentinels } = cluster;
   const connection = SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: ioredis() });
   await using running = await start([connection, await moduleOf('HealthCheck', 'HealthModule')]);
-  const { redis } = await running.app.get(SwitchmasterHealthIndicator, anywhere).pingCheck('redis');
+  const { redis } = await running.app.get(SwitchmasterHealthIndicator, inAnyModule).pingCheck('redis');
   expect(redis.status).toBe('up');
 });
 
@@ -112,13 +117,13 @@ test('the microservice adds', async () => {
   const AppModule = await moduleOf('sentinelTransport');
   const service = await NestFactory.createMicroservice(AppModule, { ...transport, logger: false });
   await service.listen();
-  const sum = service.get<ClientProxy>('ADDER', anywhere).send<number>('add', [1, 2]);
+  const sum = service.get<ClientProxy>('ADDER', inAnyModule).send<number>('add', [1, 2]);
   expect(await firstValueFrom(sum.pipe(timeout(10_000)))).toBe(3);
   await service.close();
 });
 
 test('the application is tested without Redis', async () => {
-  const { output } = await play(
+  const { output } = await run(
     'replaceRedis',
     'console.log(await testing.get(Visits, { strict: false }).count()); await testing.close();',
     examples[0]?.code,
@@ -127,12 +132,12 @@ test('the application is tested without Redis', async () => {
 });
 
 test('a test plays a failover', async () => {
-  const { exports } = await play('FakeResolver', 'export { testing };');
+  const { exports } = await run('FakeResolver', 'export { testing };');
   const testing = exports['testing'] as TestingModule;
   expect(testing.get<Resolver>(getResolverToken()).topology.master?.port).toBe(6380);
   await testing.close();
 });
 
 test('every example was played', () => {
-  expect(examples.filter((example) => !played.has(example))).toEqual([]);
+  expect(examples.filter((example) => !executed.has(example))).toEqual([]);
 });

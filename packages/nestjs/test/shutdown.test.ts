@@ -34,11 +34,11 @@ const states: [what: string, bring: (running: readonly Running[]) => Promise<unk
   ['ready', async () => {}],
   [
     'ended by the application',
-    (running) => Promise.all(running.map(({ library, client }) => library.recipe().close(client))),
+    (running) => Promise.all(running.map(({ library, client }) => library.driver().close(client))),
   ],
   [
     'with a command under way',
-    async (running) => running.forEach(({ library, client }) => settled(library.block(client))),
+    async (running) => running.forEach(({ library, client }) => ignoreRejection(library.block(client))),
   ],
   [
     'held',
@@ -66,17 +66,17 @@ const states: [what: string, bring: (running: readonly Running[]) => Promise<unk
   ],
 ];
 
-test.each(states)('clients %s: shutdown is bounded and leaves nothing', async (_, bring) => {
+test.each(states)('clients %s: shutdown is bounded and leaves nothing', async (_, prepare) => {
   await cluster.settled();
   const { name, sentinels } = cluster;
   const applications = await Promise.all(
     [...libraries, pool].map(async (library) => {
-      const options = { client: library.recipe(), shutdownTimeoutMs, startupTimeoutMs: 20_000 };
+      const options = { client: library.driver(), shutdownTimeoutMs, startupTimeoutMs: 20_000 };
       const { app } = await start([SwitchmasterModule.forRoot({ name, sentinels, ...options })]);
       return { library, app, client: app.get<object>(getRedisToken()) };
     }),
   );
-  await bring(applications);
+  await prepare(applications);
   // Without a limit, a command whose answer never comes would not end.
   await Promise.all(applications.map(({ app }) => app.close()));
   const open = applications.filter(({ library, client }) => !library.isClosed(client));
@@ -100,10 +100,10 @@ test('a hook that waits for an answer does not keep an application from closing,
 });
 
 function ping(running: readonly Running[]): void {
-  for (const { library, client } of running) settled(library.ping(client));
+  for (const { library, client } of running) ignoreRejection(library.ping(client));
 }
 
 /** The test is not about this promise, but it must not stay unsettled. */
-function settled(command: Promise<unknown>): void {
+function ignoreRejection(command: Promise<unknown>): void {
   command.catch(() => {});
 }

@@ -23,9 +23,9 @@ afterAll(() => cluster?.stop());
 /** Nothing listens there. */
 const nowhere = [{ host: '127.0.0.1', port: 1 }];
 
-type Given = Partial<SwitchmasterModuleOptions>;
+type Overrides = Partial<SwitchmasterModuleOptions>;
 
-function root(more: Given): ReturnType<typeof SwitchmasterModule.forRoot> {
+function root(more: Overrides): ReturnType<typeof SwitchmasterModule.forRoot> {
   return SwitchmasterModule.forRoot({
     name: cluster.name,
     sentinels: cluster.sentinels,
@@ -63,7 +63,7 @@ describe('with Redis there', () => {
 });
 
 describe('without Redis', () => {
-  const cases: [what: string, given: () => Given, why: string][] = [
+  const cases: [what: string, given: () => Overrides, why: string][] = [
     ['no sentinel', () => ({ sentinels: nowhere }), 'SENTINELS_UNREACHABLE'],
     [
       'a client that is never ready',
@@ -84,19 +84,19 @@ describe('without Redis', () => {
     ],
   ];
 
-  test.each(cases)('background, %s: starts at once', async (_, given) => {
+  test.each(cases)('background, %s: starts at once', async (_, overrides) => {
     // If the application waited, it would do so for longer than the test may take.
     const startupTimeoutMs = 600_000;
-    await using started = await start([root({ ...given(), startup: 'background', startupTimeoutMs })]);
+    await using started = await start([root({ ...overrides(), startup: 'background', startupTimeoutMs })]);
     expect(started.lines).not.toContainEqual(expect.stringMatching(/^warn starts without Redis: /));
   });
 
-  test.each(cases)('wait, %s: says why and starts', async (_, given) => {
-    await using started = await start([root(given())]);
+  test.each(cases)('wait, %s: says why and starts', async (_, overrides) => {
+    await using started = await start([root(overrides())]);
     expect(started.lines).toContainEqual(expect.stringMatching(/^warn starts without Redis: /));
   });
 
-  test.each(cases)('require, %s: does not start, and leaves nothing behind', async (_, given, code) => {
+  test.each(cases)('require, %s: does not start, and leaves nothing behind', async (_, overrides, code) => {
     const before = snapshotHandles();
     const other = SwitchmasterModule.forRoot({
       name: cluster.name,
@@ -104,7 +104,7 @@ describe('without Redis', () => {
       client: ioredis(),
       connectionName: 'other',
     });
-    const error = await start([other, root({ ...given(), startup: 'require' })]).catch(
+    const error = await start([other, root({ ...overrides(), startup: 'require' })]).catch(
       (reason: unknown) => reason,
     );
     expect(error).toHaveProperty('code', code);
@@ -117,8 +117,8 @@ describe('without Redis', () => {
 
   test('a name that no sentinel knows yet is waited for', async () => {
     await using sentinel = await startFakeSentinel({ name: 'another' });
-    const given = { name: 'late', sentinels: [sentinel], startupTimeoutMs: 60_000 };
-    const starting = start([root(given)]);
+    const overrides = { name: 'late', sentinels: [sentinel], startupTimeoutMs: 60_000 };
+    const starting = start([root(overrides)]);
     await eventually(() =>
       expect(sentinel.received.map(({ text }) => text)).toContainEqual(expect.stringMatching(/late$/)),
     );
@@ -142,21 +142,21 @@ describe('without Redis', () => {
 });
 
 describe('what no server mends stops the application, and the first words say what it is', () => {
-  let guarded: Cluster;
+  let secured: Cluster;
   beforeAll(async () => {
-    guarded = await startCluster({
+    secured = await startCluster({
       replicas: 0,
       sentinels: 1,
       nodePassword: 'of the node',
       sentinelPassword: 'of the sentinel',
     });
   });
-  afterAll(() => guarded?.stop());
+  afterAll(() => secured?.stop());
 
   const node = { password: 'of the node' };
   const sentinel = { password: 'of the sentinel' };
   const wrong = { password: 'wrong' };
-  const cases: [what: string, given: Given, message: RegExp][] = [
+  const cases: [what: string, given: Overrides, message: RegExp][] = [
     [
       'name',
       { name: 'mymastr', startupTimeoutMs: 300 },
@@ -175,10 +175,10 @@ describe('what no server mends stops the application, and the first words say wh
       /^the master refused the client \(node-redis\) .*WRONGPASS/,
     ],
   ];
-  test.each(cases)('%s', async (_, given, message) => {
-    const { name, sentinels } = guarded;
+  test.each(cases)('%s', async (_, overrides, message) => {
+    const { name, sentinels } = secured;
     // If the application waited for a refused password, it would do so for longer than the test may take.
-    const all = { name, sentinels, node, sentinel, startupTimeoutMs: 600_000, ...given };
+    const all = { name, sentinels, node, sentinel, startupTimeoutMs: 600_000, ...overrides };
     const error = await start([root(all)]).catch((reason: unknown) => reason);
     expect(error).toHaveProperty('message', expect.stringMatching(message));
   });

@@ -90,16 +90,16 @@ test('a failover under way is degraded, while PING waits and after', async () =>
       { host: 's', port: 1, state: 'connected', origin: 'configured', master: undefined, configEpoch: 0 },
     ],
   });
-  let answer: Promise<unknown> = Promise.resolve('PONG');
-  const testing = SwitchmasterTestingModule.forRoot({ resolver, client: { ping: () => answer } });
+  let reply: Promise<unknown> = Promise.resolve('PONG');
+  const testing = SwitchmasterTestingModule.forRoot({ resolver, client: { ping: () => reply } });
   await using started = await start([testing, SwitchmasterHealthModule]);
   expect(await check(started)).toBe('up');
-  answer = new Promise(() => {});
+  reply = new Promise(() => {});
   resolver.hold();
   expect(await check(started)).toBe('degraded');
   resolver.move();
   expect(await check(started)).toBe('down');
-  answer = Promise.resolve('PONG');
+  reply = Promise.resolve('PONG');
   expect(await check(started)).toBe('up');
 });
 
@@ -142,10 +142,10 @@ test('what there is not is down, and the message has the cure', async () => {
 });
 
 test('the options that an application gives to Terminus count, wherever it imports it', async () => {
-  const said: string[] = [];
+  const logged: string[] = [];
   class OwnLogger extends ConsoleLogger {
     override error(message: string): void {
-      said.push(message);
+      logged.push(message);
     }
   }
   const terminus = TerminusModule.forRoot({ errorLogStyle: 'pretty', logger: OwnLogger });
@@ -159,7 +159,7 @@ test('the options that an application gives to Terminus count, wherever it impor
     const down = indicator(started).pingCheck('redis', { client: 'typo' });
     await expect(service.check([() => down])).rejects.toThrow('Service Unavailable');
   }
-  expect(said).toEqual([expect.stringContaining('❌ redis'), expect.stringContaining('❌ redis')]);
+  expect(logged).toEqual([expect.stringContaining('❌ redis'), expect.stringContaining('❌ redis')]);
 });
 
 class Checker {

@@ -24,9 +24,9 @@ InjectRedis()(Reader, undefined, 0);
 const fake = { get: async (key: string) => `the ${key}` };
 
 /** Counts its callers, and returns nothing. */
-let callers = 0;
+let connections = 0;
 const silent = createServer(() => {
-  callers += 1;
+  connections += 1;
 });
 let production: DynamicModule;
 
@@ -58,7 +58,7 @@ test('the tokens of an application can be overridden, and then nobody is dialled
   });
   expect(await started.app.get(Reader).redis.get('key')).toBe('the key');
   expect(started.app.get(getResolverToken())).toBe(resolver);
-  expect(callers).toBe(0);
+  expect(connections).toBe(0);
 });
 
 test('the client alone can be overridden, and nobody waits for Redis', async () => {
@@ -170,14 +170,14 @@ test('replaceRedis() replaces the connections of another copy of the package, an
     client: ioredis(),
     logger: false,
   });
-  const before = callers;
+  const before = connections;
   for (const root of [production, other]) {
     await using started = await start([root], {
       override: (builder) => replaceRedis(builder, { client: fake }),
     });
     expect(started.app.get(getRedisToken())).toBe(fake);
   }
-  expect(callers).toBe(before);
+  expect(connections).toBe(before);
   const nothing = start([], { override: (builder) => replaceRedis(builder, { client: fake }) });
   await expect(nothing).rejects.toThrow('replaceRedis() has replaced nothing');
 });

@@ -3,17 +3,17 @@ import type { Redis } from 'ioredis';
 import { Redis as Valkey } from 'iovalkey';
 import type { RedisClientPoolType, RedisClientType } from 'redis';
 import { expectTypeOf, test } from 'vitest';
-import { SwitchmasterModule, type ClientRecipe } from '../src/index.ts';
+import { SwitchmasterModule, type ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 
 const sentinels = ['s1'];
 
 test('recipes say what they make', () => {
-  expectTypeOf(ioredis()).toEqualTypeOf<ClientRecipe<Redis>>();
-  expectTypeOf(ioredis({ client: Valkey })).toEqualTypeOf<ClientRecipe<Valkey>>();
-  expectTypeOf(nodeRedis()).toEqualTypeOf<ClientRecipe<RedisClientType>>();
-  expectTypeOf(nodeRedisPool()).toEqualTypeOf<ClientRecipe<RedisClientPoolType>>();
+  expectTypeOf(ioredis()).toEqualTypeOf<ClientDriver<Redis>>();
+  expectTypeOf(ioredis({ client: Valkey })).toEqualTypeOf<ClientDriver<Valkey>>();
+  expectTypeOf(nodeRedis()).toEqualTypeOf<ClientDriver<RedisClientType>>();
+  expectTypeOf(nodeRedisPool()).toEqualTypeOf<ClientDriver<RedisClientPoolType>>();
 });
 
 test('options are checked', () => {

@@ -11,12 +11,12 @@ import { Connection } from './connection.ts';
 import type { EventSink } from './events.ts';
 import {
   checkName,
-  checkOptions,
-  explain,
-  type CheckedOptions,
-  type SwitchmasterOptionsAnywhere,
+  parseOptions,
+  withErrorContext,
+  type ParsedOptions,
+  type SwitchmasterConnectionOptions,
 } from '../options.ts';
-import { realMakers, type Makers } from './makers.ts';
+import { defaultFactories, type Factories } from './factories.ts';
 import { RateLimitedLogger } from './rate-limited-logger.ts';
 import { defaultConnectionName, getConnectionToken } from '../tokens.ts';
 
@@ -24,40 +24,40 @@ import { defaultConnectionName, getConnectionToken } from '../tokens.ts';
 export class Connections implements BeforeApplicationShutdown, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
   readonly #modules: ModulesContainer;
-  readonly #makers: Makers;
+  readonly #factories: Factories;
   readonly #connections: Connection[] = [];
   #isClosed = false;
 
-  constructor(moduleRef: ModuleRef, modules: ModulesContainer, makers: Makers = realMakers) {
+  constructor(moduleRef: ModuleRef, modules: ModulesContainer, factories: Factories = defaultFactories) {
     this.#moduleRef = moduleRef;
     this.#modules = modules;
-    this.#makers = makers;
+    this.#factories = factories;
   }
 
-  add(name: string, options: SwitchmasterOptionsAnywhere): Connection {
+  add(name: string, options: SwitchmasterConnectionOptions): Connection {
     const where = `SwitchmasterModule, connection ${validate.show(name)}`;
     // If one connection fails, Nest still makes the others.
     if (this.#isClosed) throw new SwitchmasterError('CLOSED', `${where}: the application is closed`);
-    const checked = explain(where, () => {
+    const parsed = withErrorContext(where, () => {
       checkName(name, 'connectionName');
-      return checkOptions(options);
+      return parseOptions(options);
     });
     if (this.#isTaken(name)) {
       const message = `${where}: \`connectionName\`: expected another name for each forRoot() or forRootAsync(), got '${name}' twice`;
       throw new SwitchmasterError('INVALID_OPTION', message);
     }
-    const log = new RateLimitedLogger(checked.logger ? logger(name) : undefined);
-    const connection = new Connection(name, checked, {
-      makers: this.#makers,
+    const log = new RateLimitedLogger(parsed.logger ? logger(name) : undefined);
+    const connection = new Connection(name, parsed, {
+      factories: this.#factories,
       log,
-      emit: this.#emitter(checked, log),
+      emit: this.#emitter(parsed, log),
     });
     this.#connections.push(connection);
     return connection;
   }
 
   /** Part of the application's start: if the start fails, our connections end with it. */
-  async starting<T>(work: () => T | Promise<T>): Promise<T> {
+  async closeOnFailure<T>(work: () => T | Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
@@ -68,7 +68,7 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
 
   /** Our hook runs last, and the hooks of others may wait for answers that never come, as BullMQ's does. */
   beforeApplicationShutdown(): void {
-    for (const connection of this.#connections) void connection.closeWithoutMaster();
+    for (const connection of this.#connections) void connection.closeIfNoMaster();
   }
 
   /** The last step of an application's end: open requests and the hooks of others still need their client. */
@@ -83,7 +83,7 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
     return [...this.#modules.values()].filter(({ providers }) => providers.has(token)).length > 1;
   }
 
-  #emitter({ events }: CheckedOptions, log: RateLimitedLogger): EventSink['emit'] {
+  #emitter({ events }: ParsedOptions, log: RateLimitedLogger): EventSink['emit'] {
     if (events === undefined) return () => {};
     return (name, payload) => {
       try {

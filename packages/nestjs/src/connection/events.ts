@@ -41,9 +41,13 @@ export interface SwitchmasterEvents {
 const names = ['hold', 'switch', 'release', 'stale-master', 'loss', 'minority', 'guard', 'sentinel'] as const;
 
 /** Passes a resolver's events on until the returned function is called. */
-export function passOn(resolver: Resolver, connectionName: string, emit: EventSink['emit']): () => void {
-  const undo = names.map((name) =>
+export function forwardEvents(
+  resolver: Resolver,
+  connectionName: string,
+  emit: EventSink['emit'],
+): () => void {
+  const unsubscribe = names.map((name) =>
     resolver.on(name, (event) => void emit(`switchmaster.${name}`, { connectionName, ...event })),
   );
-  return () => undo.forEach((off) => off());
+  return () => unsubscribe.forEach((off) => off());
 }

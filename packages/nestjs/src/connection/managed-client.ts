@@ -1,9 +1,9 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
-import type { ClientRecipe } from '../client-recipe.ts';
-import { within } from './deadline.ts';
+import type { ClientDriver } from '../client-driver.ts';
+import { withTimeout } from '../timeout.ts';
 
 /** How long a destroyed client may take to end. It usually takes milliseconds. */
-const destroyedMs = 1000;
+const destroyTimeoutMs = 1000;
 
 /** A client, from its making to its end. */
 export class ManagedClient {
@@ -12,20 +12,20 @@ export class ManagedClient {
   readonly connected: Promise<void>;
   /** The last error of the client. */
   lastError: unknown;
-  readonly #recipe: ClientRecipe;
+  readonly #driver: ClientDriver;
 
-  constructor(recipe: ClientRecipe, resolver: Resolver, onError: (error: unknown) => void) {
-    this.#recipe = recipe;
-    this.instance = recipe.create(resolver);
-    const refused = new Promise<never>((_, reject) => {
-      recipe.onError(this.instance, (error) => {
+  constructor(driver: ClientDriver, resolver: Resolver, onError: (error: unknown) => void) {
+    this.#driver = driver;
+    this.instance = driver.create(resolver);
+    const rejected = new Promise<never>((_, reject) => {
+      driver.onError(this.instance, (error) => {
         this.lastError = error;
         onError(error);
-        const refusal = refusalOf(recipe.library, error);
-        if (refusal) reject(refusal);
+        const authError = toAuthError(driver.library, error);
+        if (authError) reject(authError);
       });
     });
-    this.connected = Promise.race([recipe.connect(this.instance), refused]);
+    this.connected = Promise.race([driver.connect(this.instance), rejected]);
     // Callers that wait for the client get the error. If nobody waits, the client's listeners have the error already.
     this.connected.catch(() => {});
   }
@@ -33,8 +33,8 @@ export class ManagedClient {
   /** Ends the client within a limit, in every state, and leaves nothing of it. */
   async close(timeoutMs: number): Promise<void> {
     try {
-      const late = (): Error => new Error(`the client was not closed after ${timeoutMs} ms`);
-      await within(this.#recipe.close(this.instance), timeoutMs, late);
+      const timeoutError = (): Error => new Error(`the client was not closed after ${timeoutMs} ms`);
+      await withTimeout(this.#driver.close(this.instance), timeoutMs, timeoutError);
     } catch {
       await this.#destroy();
     }
@@ -42,8 +42,9 @@ export class ManagedClient {
 
   async #destroy(): Promise<void> {
     try {
-      const late = (): Error => new Error(`the client was not destroyed after ${destroyedMs} ms`);
-      await within(Promise.resolve(this.#recipe.destroy(this.instance)), destroyedMs, late);
+      const timeoutError = (): Error =>
+        new Error(`the client was not destroyed after ${destroyTimeoutMs} ms`);
+      await withTimeout(Promise.resolve(this.#driver.destroy(this.instance)), destroyTimeoutMs, timeoutError);
     } catch {
       // The client has ended already, or nothing more can be done.
     }
@@ -51,9 +52,9 @@ export class ManagedClient {
 }
 
 /** A refused password: the client would try the same one again for ever. */
-function refusalOf(library: string, cause: unknown): SwitchmasterError | undefined {
-  const said = cause instanceof Error && /^(WRONGPASS|NOAUTH|ERR invalid password)/.exec(cause.message)?.[0];
-  if (!said) return undefined;
-  const message = `the master refused the client (${library}) with ${said}: check \`username\` and \`password\` in its own options`;
+function toAuthError(library: string, cause: unknown): SwitchmasterError | undefined {
+  const code = cause instanceof Error && /^(WRONGPASS|NOAUTH|ERR invalid password)/.exec(cause.message)?.[0];
+  if (!code) return undefined;
+  const message = `the master refused the client (${library}) with ${code}: check \`username\` and \`password\` in its own options`;
   return new SwitchmasterError('AUTH_REFUSED', message, { cause });
 }

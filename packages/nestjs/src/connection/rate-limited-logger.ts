@@ -4,7 +4,7 @@ type Level = 'log' | 'warn' | 'error';
 
 interface Line {
   readonly at: number;
-  readonly left: number;
+  readonly suppressed: number;
 }
 
 /** Writes the first line of a kind at once, then at most one line in ten seconds, with a count of the skipped lines. */
@@ -34,11 +34,11 @@ export class RateLimitedLogger {
   limited(level: Level, kind: string, message: string): void {
     const last = this.#last.get(kind);
     if (last && this.#now() - last.at < this.#intervalMs) {
-      this.#last.set(kind, { at: last.at, left: last.left + 1 });
+      this.#last.set(kind, { at: last.at, suppressed: last.suppressed + 1 });
       return;
     }
-    this.#last.set(kind, { at: this.#now(), left: 0 });
-    const more = last && last.left > 0 ? ` (${last.left} more like it since the last one)` : '';
+    this.#last.set(kind, { at: this.#now(), suppressed: 0 });
+    const more = last && last.suppressed > 0 ? ` (${last.suppressed} more like it since the last one)` : '';
     this.write(level, message + more);
   }
 }

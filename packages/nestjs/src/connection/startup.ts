@@ -1,5 +1,5 @@
 import { formatAddress, isSwitchmasterError, SwitchmasterError, type Resolver } from '@switchmaster/core';
-import { within } from './deadline.ts';
+import { withTimeout } from '../timeout.ts';
 import type { ManagedClient } from './managed-client.ts';
 
 /**
@@ -15,12 +15,12 @@ export async function untilReady(
   // The resolver has the best explanation. At a start, the name may be about to be set up.
   const master = await resolver.master({ signal: AbortSignal.timeout(timeoutMs), waitForName: true });
   if (!client) return;
-  const late = (): Error => {
-    const last = client.lastError === undefined ? '' : `: ${describe(client.lastError)}`;
+  const timeoutError = (): Error => {
+    const last = client.lastError === undefined ? '' : `: ${messageOf(client.lastError)}`;
     const message = `the master is ${formatAddress(master)}, and the client is not ready after ${timeoutMs} ms${last}`;
     return new SwitchmasterError('TIMED_OUT', message);
   };
-  await within(client.connected, Math.max(1, deadline - performance.now()), late);
+  await withTimeout(client.connected, Math.max(1, deadline - performance.now()), timeoutError);
 }
 
 const lasting: ReadonlySet<string> = new Set([
@@ -35,6 +35,6 @@ export function isLasting(error: unknown): boolean {
   return isSwitchmasterError(error) && lasting.has(error.code);
 }
 
-export function describe(error: unknown): string {
+export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message || error.name : String(error);
 }

@@ -5,8 +5,8 @@ import {
   type FollowingOptions,
 } from '@switchmaster/ioredis';
 import type { Redis } from 'ioredis';
-import type { ClientRecipe } from '../client-recipe.ts';
-import { destroy, end, ready, type Endable } from './ending.ts';
+import type { ClientDriver } from '../client-driver.ts';
+import { destroy, close, waitUntilReady, type Closable } from './lifecycle.ts';
 
 /**
  * An ordinary ioredis client for the option `client`, with any option of ioredis that does not say where to connect.
@@ -21,23 +21,23 @@ import { destroy, end, ready, type Endable } from './ending.ts';
  */
 export function ioredis<Instance extends Client>(
   options: FollowingOptions<Instance['options']> & { readonly client: ClientConstructor<Instance> },
-): ClientRecipe<Instance>;
-export function ioredis(options?: FollowingOptions): ClientRecipe<Redis>;
-export function ioredis(options: FollowingOptions = {}): ClientRecipe<never> {
-  const recipe: ClientRecipe<Client & Endable> = {
+): ClientDriver<Instance>;
+export function ioredis(options?: FollowingOptions): ClientDriver<Redis>;
+export function ioredis(options: FollowingOptions = {}): ClientDriver<never> {
+  const driver: ClientDriver<Client & Closable> = {
     library: 'ioredis',
     create: (resolver) => createRedis(resolver, options),
     connect: async (client) => {
-      if (client.status !== 'wait') await ready(client);
+      if (client.status !== 'wait') await waitUntilReady(client);
     },
-    onError: (client, listener) => void (client as unknown as Failing).on('error', listener),
-    close: (client) => end(client),
+    onError: (client, listener) => void (client as unknown as ErrorEmitter).on('error', listener),
+    close: (client) => close(client),
     destroy,
   };
-  return recipe as unknown as ClientRecipe<never>;
+  return driver as unknown as ClientDriver<never>;
 }
 
 /** The members that {@link Client} leaves out, since the adapter does not use them. */
-interface Failing {
+interface ErrorEmitter {
   on(event: 'error', listener: (error: unknown) => void): unknown;
 }

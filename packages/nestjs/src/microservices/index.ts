@@ -6,10 +6,10 @@ import { SentinelClient, SentinelServer } from './transports.ts';
 type TransportOptions = NonNullable<RedisOptions['options']>;
 
 /** Options that belong to the resolver, and that no client may set. */
-type Decided = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'sentinels' | 'name' | 'role';
+type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'sentinels' | 'name' | 'role';
 
 /** Options of Nest's Redis transport and of its ioredis clients, without those that say where to connect. */
-export type SentinelTransportOptions = Omit<TransportOptions, Decided>;
+export type SentinelTransportOptions = Omit<TransportOptions, AddressOption>;
 
 /** The option of Nest for a client of a microservice as well as for its server. */
 export interface SentinelTransport extends RedisOptions {
@@ -43,13 +43,13 @@ export function sentinelTransport(
   options: SentinelTransportOptions = {},
 ): SentinelTransport {
   const connection = sentinelConnection(resolver) as Partial<TransportOptions>;
-  const all: TransportOptions = { ...defaults, ...options, ...connection };
+  const merged: TransportOptions = { ...defaults, ...options, ...connection };
   return {
     transport: Transport.REDIS,
-    options: all,
+    options: merged,
     customClass: SentinelClient,
     get strategy() {
-      return new SentinelServer(all);
+      return new SentinelServer(merged);
     },
   };
 }

@@ -1,14 +1,14 @@
 import { isSwitchmasterError } from '@switchmaster/core';
 import { ClientRedis, ServerRedis } from '@nestjs/microservices';
-import { within } from '../connection/deadline.ts';
-import { destroy, end, type Endable } from '../ioredis/ending.ts';
+import { withTimeout } from '../timeout.ts';
+import { destroy, close, type Closable } from '../ioredis/lifecycle.ts';
 
 /** How long Nest waits for a client's last answers when it closes. */
-const closeMs = 1000;
+const quitTimeoutMs = 1000;
 
 export class SentinelClient extends ClientRedis {
   override createClient(): ReturnType<ClientRedis['createClient']> {
-    return tamed(super.createClient());
+    return patchWhenCreated(super.createClient());
   }
 
   /** Requests fail with the error of this function. Nest's own is "Connection is closed.", whatever the reason. */
@@ -16,7 +16,7 @@ export class SentinelClient extends ClientRedis {
     try {
       return (await super.connect()) as unknown;
     } catch (error) {
-      throw reasonOf(this.pubClient) ?? reasonOf(this.subClient) ?? error;
+      throw lastErrorOf(this.pubClient) ?? lastErrorOf(this.subClient) ?? error;
     }
   }
 
@@ -33,11 +33,11 @@ export class SentinelClient extends ClientRedis {
 
 export class SentinelServer extends ServerRedis {
   override createRedisClient(): ReturnType<ServerRedis['createRedisClient']> {
-    return tamed(super.createRedisClient());
+    return patchWhenCreated(super.createRedisClient());
   }
 }
 
-interface Tameable extends Endable {
+interface TransportClient extends Closable {
   connect(): Promise<void>;
   on(event: 'error' | 'ready', listener: (error?: unknown) => void): unknown;
   sendCommand(command: Command, ...rest: unknown[]): unknown;
@@ -48,22 +48,23 @@ interface Command {
 }
 
 /** Why clients have no connection. ioredis tells its listeners, and rejects commands with "Connection is closed.". */
-const reasons = new WeakMap<object, unknown>();
+const lastErrors = new WeakMap<object, unknown>();
 
 /** Nest has no client before the first connection, nor after the last. */
-function reasonOf(client: unknown): unknown {
-  return reasons.get(client as object);
+function lastErrorOf(client: unknown): unknown {
+  return lastErrors.get(client as object);
 }
 
 /** Nest 12 makes clients asynchronously, Nest 11 does not. */
-function tamed<Made>(made: Made): Made {
-  if (made instanceof Promise) return made.then((client: Tameable) => tame(client)) as Made;
-  tame(made as Tameable);
-  return made;
+function patchWhenCreated<Created>(created: Created): Created {
+  if (created instanceof Promise)
+    return created.then((client: TransportClient) => patchClient(client)) as Created;
+  patchClient(created as TransportClient);
+  return created;
 }
 
 /** ioredis would wait for the sentinels to learn the name. In an application, an unknown name is usually misspelt. */
-function unknownName(client: Tameable): Promise<never> {
+function unknownName(client: TransportClient): Promise<never> {
   return new Promise((_, reject) => {
     client.on('error', (error) => {
       if (isSwitchmasterError(error) && ['NAME_UNKNOWN', 'INVALID_OPTION'].includes(error.code))
@@ -76,23 +77,23 @@ function unknownName(client: Tameable): Promise<never> {
  * Nest does not handle the promises of the messages that it publishes: a rejected one would end the process. And it
  * waits for `quit()`, which a dead server never answers.
  */
-function tame(client: Tameable): Tameable {
+function patchClient(client: TransportClient): TransportClient {
   const [sendCommand, quit] = [client.sendCommand.bind(client), client.quit.bind(client)];
   const connect = client.connect.bind(client);
-  client.on('error', (error) => reasons.set(client, error));
-  client.on('ready', () => reasons.delete(client));
+  client.on('error', (error) => lastErrors.set(client, error));
+  client.on('ready', () => lastErrors.delete(client));
   return Object.assign(client, {
     connect: () =>
       Promise.race([connect(), unknownName(client)]).catch((error: unknown) => {
-        throw reasonOf(client) ?? error;
+        throw lastErrorOf(client) ?? error;
       }),
     sendCommand: (command: Command, ...rest: unknown[]) => {
       command.promise?.catch(() => {});
       return sendCommand(command, ...rest);
     },
     quit: async () => {
-      const late = (): Error => new Error('no answer to QUIT');
-      await within(end(client, quit), closeMs, late).catch(() => destroy(client));
+      const timeoutError = (): Error => new Error('no answer to QUIT');
+      await withTimeout(close(client, quit), quitTimeoutMs, timeoutError).catch(() => destroy(client));
       return 'OK';
     },
   });

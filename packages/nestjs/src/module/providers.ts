@@ -1,10 +1,9 @@
 import type { FactoryProvider } from '@nestjs/common';
-import { SwitchmasterError, type Resolver } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
-import type { ClientRecipe } from '../client-recipe.ts';
+import { check, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import type { ClientDriver } from '../client-driver.ts';
 import type { ClientSource } from '../connection/connection.ts';
 import type { Connections } from '../connection/connections.ts';
-import { checkName, checkRecipe, explain, noConnection } from '../options.ts';
+import { checkName, checkDriver, withErrorContext, unknownConnectionMessage } from '../options.ts';
 import {
   connectionsToken,
   defaultConnectionName,
@@ -19,9 +18,9 @@ export function resolverProvider(connectionName: string | undefined): FactoryPro
     provide: getResolverToken(connectionName),
     inject: [connectionsToken, getConnectionToken(connectionName)],
     useFactory: (connections: Connections, connection: ClientSource): Promise<Resolver> =>
-      connections.starting(async () => {
-        const { resolver, recipe } = connection;
-        if (recipe === false) await connection.started(resolver);
+      connections.closeOnFailure(async () => {
+        const { resolver, driver } = connection;
+        if (driver === false) await connection.waitForStartup(resolver);
         return resolver;
       }),
   };
@@ -36,14 +35,14 @@ export function clientProvider(connectionName: string | undefined): FactoryProvi
       connection: ClientSource,
       resolver: Resolver,
     ): Promise<object | undefined> =>
-      connections.starting(async () => {
-        const { recipe } = connection;
-        return recipe === false ? undefined : connection.client(recipe, resolver);
+      connections.closeOnFailure(async () => {
+        const { driver } = connection;
+        return driver === false ? undefined : connection.client(driver, resolver);
       }),
   };
 }
 
-export function featureProvider(reference: RedisReference, recipe: ClientRecipe): FactoryProvider {
+export function featureProvider(reference: RedisReference, driver: ClientDriver): FactoryProvider {
   const { connectionName = defaultConnectionName, client = '' } = reference;
   const optional = (token: string): { token: string; optional: true } => ({ token, optional: true });
   return {
@@ -55,16 +54,19 @@ export function featureProvider(reference: RedisReference, recipe: ClientRecipe)
       optional(getResolverToken(connectionName)),
     ],
     useFactory: (connections: Connections, connection?: ClientSource, resolver?: Resolver): Promise<object> =>
-      connections.starting(() => {
-        const where = `SwitchmasterModule.forFeature(), client ${validate.show(client)}`;
-        explain(where, () => {
+      connections.closeOnFailure(() => {
+        const where = `SwitchmasterModule.forFeature(), client ${check.show(client)}`;
+        withErrorContext(where, () => {
           checkName(client, 'clients');
           checkName(connectionName, 'connectionName');
-          checkRecipe(recipe, client);
+          checkDriver(driver, client);
         });
         if (!connection)
-          throw new SwitchmasterError('INVALID_OPTION', `${where}: ${noConnection(connectionName)}`);
-        return connection.client(recipe, resolver ?? connection.resolver, client);
+          throw new SwitchmasterError(
+            'INVALID_OPTION',
+            `${where}: ${unknownConnectionMessage(connectionName)}`,
+          );
+        return connection.client(driver, resolver ?? connection.resolver, client);
       }),
   };
 }

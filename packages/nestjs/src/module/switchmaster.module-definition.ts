@@ -6,7 +6,7 @@ import {
 } from '@nestjs/common';
 import type { Connection } from '../connection/connection.ts';
 import type { Connections } from '../connection/connections.ts';
-import type { SwitchmasterOptionsAnywhere } from '../options.ts';
+import type { SwitchmasterConnectionOptions } from '../options.ts';
 import { SwitchmasterCoreModule } from './switchmaster-core.module.ts';
 import { connectionsToken, defaultConnectionName, getConnectionToken } from '../tokens.ts';
 
@@ -17,8 +17,8 @@ interface Extras {
 type Method = 'forRoot';
 type FactoryMethod = 'createSwitchmasterOptions';
 
-const host: ConfigurableModuleHost<SwitchmasterOptionsAnywhere, Method, FactoryMethod, Extras> =
-  new ConfigurableModuleBuilder<SwitchmasterOptionsAnywhere>({ moduleName: 'Switchmaster' })
+const host: ConfigurableModuleHost<SwitchmasterConnectionOptions, Method, FactoryMethod, Extras> =
+  new ConfigurableModuleBuilder<SwitchmasterConnectionOptions>({ moduleName: 'Switchmaster' })
     .setClassMethodName<Method>('forRoot')
     .setFactoryMethodName<FactoryMethod>('createSwitchmasterOptions')
     .setExtras<Extras>({ connectionName: defaultConnectionName }, withConnection)
@@ -26,7 +26,7 @@ const host: ConfigurableModuleHost<SwitchmasterOptionsAnywhere, Method, FactoryM
 
 /** Makes a {@link Connection} of options that may come later, and provides it to the whole application. */
 export const ConnectionModuleClass: ConfigurableModuleCls<
-  SwitchmasterOptionsAnywhere,
+  SwitchmasterConnectionOptions,
   Method,
   FactoryMethod,
   Extras
@@ -39,8 +39,8 @@ function withConnection(
   const connection = {
     provide: getConnectionToken(connectionName),
     inject: [connectionsToken, host.MODULE_OPTIONS_TOKEN],
-    useFactory: (connections: Connections, options: SwitchmasterOptionsAnywhere): Promise<Connection> =>
-      connections.starting(() => connections.add(connectionName, options)),
+    useFactory: (connections: Connections, options: SwitchmasterConnectionOptions): Promise<Connection> =>
+      connections.closeOnFailure(() => connections.add(connectionName, options)),
   };
   return {
     ...definition,

@@ -1,12 +1,12 @@
 import { Module, type ConfigurableModuleAsyncOptions, type DynamicModule } from '@nestjs/common';
-import type { ClientRecipe } from '../client-recipe.ts';
-import type { WithNodesOrUrl } from '@switchmaster/core';
+import type { ClientDriver } from '../client-driver.ts';
+import type { Elsewhere } from '@switchmaster/core';
 import {
   checkClients,
-  explain,
+  withErrorContext,
   type SwitchmasterExtras,
   type SwitchmasterOptions,
-  type SwitchmasterOptionsAnywhere,
+  type SwitchmasterConnectionOptions,
 } from '../options.ts';
 import { clientProvider, featureProvider, resolverProvider } from './providers.ts';
 import { SwitchmasterCoreModule } from './switchmaster-core.module.ts';
@@ -19,12 +19,12 @@ export interface SwitchmasterModuleOptions extends SwitchmasterOptions, Switchma
 /** Options of {@link SwitchmasterModule.forRootAsync}. */
 export interface SwitchmasterModuleAsyncOptions
   extends
-    ConfigurableModuleAsyncOptions<SwitchmasterOptionsAnywhere, 'createSwitchmasterOptions'>,
+    ConfigurableModuleAsyncOptions<SwitchmasterConnectionOptions, 'createSwitchmasterOptions'>,
     SwitchmasterExtras {}
 
 /** The interface of the class in `useClass` or `useExisting`. */
 export interface SwitchmasterOptionsFactory {
-  createSwitchmasterOptions(): SwitchmasterOptionsAnywhere | Promise<SwitchmasterOptionsAnywhere>;
+  createSwitchmasterOptions(): SwitchmasterConnectionOptions | Promise<SwitchmasterConnectionOptions>;
 }
 
 class SwitchmasterConnectionModule extends ConnectionModuleClass {}
@@ -46,15 +46,13 @@ export class SwitchmasterModule {
    * A connection. With a `connectionName` each, there may be several. Those with the same sentinels and options share
    * one socket to each sentinel.
    */
-  static forRoot(
-    options: SwitchmasterModuleOptions | WithNodesOrUrl<SwitchmasterModuleOptions>,
-  ): DynamicModule {
-    const { connectionName, isGlobal, ...own } = options;
+  static forRoot(options: SwitchmasterModuleOptions | Elsewhere<SwitchmasterModuleOptions>): DynamicModule {
+    const { connectionName, isGlobal, ...rest } = options;
     // Nest itself has to report an injected client that does not exist.
-    return assemble(SwitchmasterConnectionModule.forRoot({ ...own, connectionName }), {
+    return assemble(SwitchmasterConnectionModule.forRoot({ ...rest, connectionName }), {
       connectionName,
       isGlobal,
-      hasClient: own.client !== false,
+      hasClient: rest.client !== false,
     });
   }
 
@@ -69,8 +67,8 @@ export class SwitchmasterModule {
    * });
    */
   static forRootAsync(options: SwitchmasterModuleAsyncOptions): DynamicModule {
-    const { connectionName, isGlobal, ...own } = options;
-    const inner = SwitchmasterConnectionModule.forRootAsync({ ...own, connectionName });
+    const { connectionName, isGlobal, ...rest } = options;
+    const inner = SwitchmasterConnectionModule.forRootAsync({ ...rest, connectionName });
     return assemble(inner, { connectionName, isGlobal, hasClient: true });
   }
 
@@ -85,10 +83,10 @@ export class SwitchmasterModule {
    * })
    * class NewsModule {}
    */
-  static forFeature(clients: Readonly<Record<string, ClientRecipe>>, connectionName?: string): DynamicModule {
-    explain('SwitchmasterModule.forFeature()', () => checkClients(clients));
-    const providers = Object.entries(clients).map(([client, recipe]) =>
-      featureProvider({ connectionName, client }, recipe),
+  static forFeature(clients: Readonly<Record<string, ClientDriver>>, connectionName?: string): DynamicModule {
+    withErrorContext('SwitchmasterModule.forFeature()', () => checkClients(clients));
+    const providers = Object.entries(clients).map(([client, driver]) =>
+      featureProvider({ connectionName, client }, driver),
     );
     return {
       module: SwitchmasterModule,
@@ -100,13 +98,13 @@ export class SwitchmasterModule {
 }
 Module({})(SwitchmasterModule);
 
-interface Shape extends SwitchmasterExtras {
+interface ModuleShape extends SwitchmasterExtras {
   readonly hasClient: boolean;
 }
 
 function assemble(
   inner: DynamicModule,
-  { connectionName, isGlobal = true, hasClient }: Shape,
+  { connectionName, isGlobal = true, hasClient }: ModuleShape,
 ): DynamicModule {
   return {
     module: SwitchmasterModule,

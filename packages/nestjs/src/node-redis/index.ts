@@ -1,6 +1,6 @@
 import { createClient, createClientPool, type FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisClientPoolType, RedisClientType, RedisPoolOptions } from 'redis';
-import type { ClientRecipe } from '../client-recipe.ts';
+import type { ClientDriver } from '../client-driver.ts';
 
 /**
  * An ordinary node-redis client, of the package `redis`, for the option `client`, with any option of its own that does
@@ -9,7 +9,7 @@ import type { ClientRecipe } from '../client-recipe.ts';
  * @example
  * SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: nodeRedis({ database: 1 }) });
  */
-export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): ClientRecipe<RedisClientType> {
+export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): ClientDriver<RedisClientType> {
   return {
     library: 'node-redis',
     create: (resolver) => createClient(resolver, options),
@@ -34,7 +34,7 @@ export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): C
 export function nodeRedisPool(
   options: Omit<FollowingOptions<RedisClientOptions>, 'clientSideCache'> = {},
   poolOptions: Partial<RedisPoolOptions> = {},
-): ClientRecipe<RedisClientPoolType> {
+): ClientDriver<RedisClientPoolType> {
   return {
     library: 'node-redis',
     create: (resolver) => createClientPool(resolver, options, poolOptions),

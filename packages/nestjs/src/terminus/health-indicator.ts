@@ -2,10 +2,10 @@ import { Inject, Injectable } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { HealthIndicatorService, type HealthIndicatorResult } from '@nestjs/terminus';
 import type { Resolver, TopologySnapshot } from '@switchmaster/core';
-import { within } from '../connection/deadline.ts';
-import { noConnection } from '../options.ts';
+import { withTimeout } from '../timeout.ts';
+import { unknownConnectionMessage } from '../options.ts';
 import { getRedisToken, getResolverToken, type RedisReference } from '../tokens.ts';
-import { judge, type Health } from './health.ts';
+import { evaluateHealth, type Health } from './health.ts';
 
 export interface PingCheckOptions extends RedisReference {
   /** How long the ping, and so the check, may take, in milliseconds. Default: 1000. */
@@ -14,7 +14,7 @@ export interface PingCheckOptions extends RedisReference {
   readonly degradedAs?: 'up' | 'down' | undefined;
 }
 
-interface Examined {
+interface CheckResult {
   readonly state: Health['state'];
   readonly data: Record<string, unknown>;
 }
@@ -49,7 +49,7 @@ export class SwitchmasterHealthIndicator {
     key: Key,
     options: PingCheckOptions = {},
   ): Promise<HealthIndicatorResult<Key>> {
-    const { state, data } = await this.#examine(options);
+    const { state, data } = await this.#evaluate(options);
     const session = this.#service.check(key);
     if (state === 'up') return session.up(data);
     if (state === 'down') return session.down(data);
@@ -59,12 +59,14 @@ export class SwitchmasterHealthIndicator {
     return options.degradedAs === 'down' ? session.down(flagged) : session.up(flagged);
   }
 
-  async #examine(options: PingCheckOptions): Promise<Examined> {
+  async #evaluate(options: PingCheckOptions): Promise<CheckResult> {
     try {
       const resolver = this.#resolver(options);
       const client = this.#client(options);
-      const failure = client ? await ping(client, options.timeoutMs ?? 1000) : silence(resolver.topology);
-      return judge(resolver.topology, failure, await whyNoMaster(resolver));
+      const failure = client
+        ? await ping(client, options.timeoutMs ?? 1000)
+        : unverifiedError(resolver.topology);
+      return evaluateHealth(resolver.topology, failure, await whyNoMaster(resolver));
     } catch (error) {
       return { state: 'down', data: { message: asError(error).message } };
     }
@@ -72,23 +74,23 @@ export class SwitchmasterHealthIndicator {
 
   #resolver({ connectionName }: PingCheckOptions): Resolver {
     try {
-      return this.#moduleRef.get<Resolver>(getResolverToken(connectionName), anywhere);
+      return this.#moduleRef.get<Resolver>(getResolverToken(connectionName), inAnyModule);
     } catch (cause) {
-      throw new Error(noConnection(connectionName), { cause });
+      throw new Error(unknownConnectionMessage(connectionName), { cause });
     }
   }
 
   /** A connection may have no client, and a client of the user's own may have no `ping()`. */
   #client(options: PingCheckOptions): Pingable | undefined {
     try {
-      const client = this.#moduleRef.get<Partial<Pingable> | undefined>(getRedisToken(options), anywhere);
+      const client = this.#moduleRef.get<Partial<Pingable> | undefined>(getRedisToken(options), inAnyModule);
       return typeof client?.ping === 'function' ? (client as Pingable) : undefined;
     } catch (cause) {
       const { client, connectionName } = options;
       if (client === undefined) return undefined;
       const of = connectionName === undefined ? '' : `, '${connectionName}'`;
-      const cure = `import SwitchmasterModule.forFeature({ ${client}: ioredis() }${of})`;
-      throw new Error(`there is no client '${client}': ${cure}`, { cause });
+      const hint = `import SwitchmasterModule.forFeature({ ${client}: ioredis() }${of})`;
+      throw new Error(`there is no client '${client}': ${hint}`, { cause });
     }
   }
 }
@@ -98,12 +100,12 @@ Inject(HealthIndicatorService)(SwitchmasterHealthIndicator, undefined, 0);
 Inject(ModuleRef)(SwitchmasterHealthIndicator, undefined, 1);
 
 /** The injected client, fakes included, of any module. */
-const anywhere = { strict: false };
+const inAnyModule = { strict: false };
 
 async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefined> {
   try {
-    const late = (): Error => new Error(`no answer to PING after ${timeoutMs} ms`);
-    await within(Promise.resolve(client.ping()), timeoutMs, late);
+    const timeoutError = (): Error => new Error(`no answer to PING after ${timeoutMs} ms`);
+    await withTimeout(Promise.resolve(client.ping()), timeoutMs, timeoutError);
     return undefined;
   } catch (error) {
     return asError(error);
@@ -111,7 +113,7 @@ async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefi
 }
 
 /** Without a ping, the resolver's last answer counts: it asked the master for its role a moment ago. */
-function silence({ verified }: TopologySnapshot): Error | undefined {
+function unverifiedError({ verified }: TopologySnapshot): Error | undefined {
   return verified ? undefined : new Error('no answer to ROLE');
 }
 

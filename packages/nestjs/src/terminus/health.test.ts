@@ -1,6 +1,6 @@
 import type { TopologySnapshot } from '@switchmaster/core';
 import { expect, test } from 'vitest';
-import { judge, type Health } from './health.ts';
+import { evaluateHealth, type Health } from './health.ts';
 
 const sentinel = { host: 's', port: 1, origin: 'configured', master: undefined, configEpoch: 0 } as const;
 const [one, lost] = [{ ...sentinel, state: 'connected' } as const, { ...sentinel, state: 'lost' } as const];
@@ -17,7 +17,7 @@ const healthy: TopologySnapshot = {
   minority: false,
 };
 const pong = undefined;
-const silence = new Error('no answer');
+const timeout = new Error('no answer');
 const candidate = { host: 'c', port: 2 };
 
 const cases: [
@@ -29,7 +29,7 @@ const cases: [
 ][] = [
   ['all is well', {}, pong, 'up', ''],
   ['there are no sentinels', { sentinels: [] }, pong, 'up', ''],
-  ['no answer', {}, silence, 'down', 'no answer'],
+  ['no answer', {}, timeout, 'down', 'no answer'],
   ['a sentinel is lost', { sentinels: [one, one, lost] }, pong, 'up', ''],
   ['a minority', { sentinels: [one, lost, lost], minority: true }, pong, 'degraded', 'majority'],
   [
@@ -42,20 +42,20 @@ const cases: [
   [
     'all is lost',
     { sentinels: [lost, lost, lost], minority: true },
-    silence,
+    timeout,
     'down',
     'no answer; no sentinel',
   ],
   ['held, answered', { phase: 'holding', candidate }, pong, 'degraded', 'failover'],
-  ['held', { phase: 'holding', candidate }, silence, 'degraded', 'no answer; a failover'],
-  ['held for want of a majority', { phase: 'holding', minority: true }, silence, 'down', 'majority'],
+  ['held', { phase: 'holding', candidate }, timeout, 'degraded', 'no answer; a failover'],
+  ['held for want of a majority', { phase: 'holding', minority: true }, timeout, 'down', 'majority'],
   ['provisional', { phase: 'provisional' }, pong, 'degraded', 'failover'],
   ['the master is silent', { verified: false }, pong, 'degraded', 'has not confirmed'],
-  ['the master is dead', { verified: false }, silence, 'down', 'has not confirmed'],
+  ['the master is dead', { verified: false }, timeout, 'down', 'has not confirmed'],
   [
     'no master yet',
     { phase: 'discovering', master: undefined, verified: false },
-    silence,
+    timeout,
     'down',
     'no master',
   ],
@@ -63,13 +63,13 @@ const cases: [
 ];
 
 test.each(cases)('%s', (_, seen, ping, state, why) => {
-  const health = judge({ ...healthy, ...seen }, ping);
+  const health = evaluateHealth({ ...healthy, ...seen }, ping);
   expect(health.state).toBe(state);
   expect(health.data.message ?? '').toContain(why);
 });
 
 test('the data says where the master is and how many sentinels are connected', () => {
-  expect(judge({ ...healthy, sentinels: [one, lost] }, undefined).data).toEqual({
+  expect(evaluateHealth({ ...healthy, sentinels: [one, lost] }, undefined).data).toEqual({
     master: 'm:1',
     phase: 'following',
     sentinels: '1 of 2',

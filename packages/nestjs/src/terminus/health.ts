@@ -19,12 +19,12 @@ export interface HealthData {
 /**
  * Judges a connection by what its resolver knows and by what became of a ping through its client.
  *
- * @param whyNoMaster What the resolver says where it knows no master.
+ * @param noMasterReason What the resolver says where it knows no master.
  */
-export function judge(
+export function evaluateHealth(
   topology: TopologySnapshot,
   failure: Error | undefined,
-  whyNoMaster = 'no master is known yet',
+  noMasterReason = 'no master is known yet',
 ): Health {
   const { master, phase, sentinels } = topology;
   const connected = sentinels.filter(({ state }) => state === 'connected').length;
@@ -33,13 +33,13 @@ export function judge(
     phase,
     sentinels: `${connected} of ${sentinels.length}`,
   };
-  const concerns = concernsOf(topology, connected, whyNoMaster);
+  const problems = problemsOf(topology, connected, noMasterReason);
   if (failure) {
     const state = isFailover(topology) ? 'degraded' : 'down';
-    return { state, data: { ...data, message: [failure.message, ...concerns].join('; ') } };
+    return { state, data: { ...data, message: [failure.message, ...problems].join('; ') } };
   }
-  if (concerns.length === 0) return { state: 'up', data };
-  return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: concerns.join('; ') } };
+  if (problems.length === 0) return { state: 'up', data };
+  return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: problems.join('; ') } };
 }
 
 /** During a hold, commands wait for a moment. Without a majority of the sentinels, nobody knows for how long. */
@@ -47,16 +47,16 @@ function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
   return phase === 'provisional' || candidate !== undefined || (phase === 'holding' && !minority);
 }
 
-function concernsOf(topology: TopologySnapshot, connected: number, whyNoMaster: string): string[] {
+function problemsOf(topology: TopologySnapshot, connected: number, noMasterReason: string): string[] {
   const { phase, verified, minority } = topology;
-  const concerns: string[] = [];
-  if (phase === 'closed') concerns.push('the resolver was closed');
-  if (phase === 'discovering') concerns.push(whyNoMaster);
-  if (isFailover(topology)) concerns.push('a failover is under way');
+  const problems: string[] = [];
+  if (phase === 'closed') problems.push('the resolver was closed');
+  if (phase === 'discovering') problems.push(noMasterReason);
+  if (isFailover(topology)) problems.push('a failover is under way');
   // Without Sentinel there are none.
   if (connected === 0 && topology.sentinels.length > 0)
-    concerns.push('no sentinel is connected: the topology may be stale');
-  else if (minority) concerns.push('a majority of the sentinels is out of sight');
-  if (phase === 'following' && !verified) concerns.push('the master has not confirmed that it is one');
-  return concerns;
+    problems.push('no sentinel is connected: the topology may be stale');
+  else if (minority) problems.push('a majority of the sentinels is out of sight');
+  if (phase === 'following' && !verified) problems.push('the master has not confirmed that it is one');
+  return problems;
 }

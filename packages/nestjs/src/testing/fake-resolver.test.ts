@@ -7,59 +7,59 @@ const [a, b] = [
   { host: 'b', port: 2 },
 ];
 
-function make(): FakeResolver {
+function createFake(): FakeResolver {
   return new FakeResolver({ name: 'n', master: a, replicas: [b] });
 }
 
 /** The calls that a follower gets, in words. */
-async function follow(resolver: FakeResolver): Promise<{ told: string[]; unfollow: () => void }> {
-  const told: string[] = [];
+async function follow(resolver: FakeResolver): Promise<{ calls: string[]; unfollow: () => void }> {
+  const calls: string[] = [];
   const follower: Follower = {
-    hold: (reason) => told.push(`hold ${reason}`),
-    move: (to, reason) => told.push(`move ${to.host} ${reason}`),
-    release: (reason) => told.push(`release ${reason}`),
+    hold: (reason) => calls.push(`hold ${reason}`),
+    move: (to, reason) => calls.push(`move ${to.host} ${reason}`),
+    release: (reason) => calls.push(`release ${reason}`),
   };
   const unfollow = resolver.follow(follower);
   await Promise.resolve();
-  return { told, unfollow };
+  return { calls, unfollow };
 }
 
 test('it is a resolver for every adapter', () => {
-  expect(isResolver(make())).toBe(true);
+  expect(isResolver(createFake())).toBe(true);
 });
 
 describe('followers', () => {
   test('are told of a failover that a test plays', async () => {
-    const resolver = make();
-    const { told } = await follow(resolver);
+    const resolver = createFake();
+    const { calls } = await follow(resolver);
     expect(await resolver.failover()).toEqual(b);
-    expect(told).toEqual(['hold failover', 'move b promotion']);
+    expect(calls).toEqual(['hold failover', 'move b promotion']);
     expect(resolver.topology).toMatchObject({ phase: 'following', master: b, replicas: [a], configEpoch: 1 });
   });
 
   test('are told of one that is called off', async () => {
-    const resolver = make();
-    const { told } = await follow(resolver);
+    const resolver = createFake();
+    const { calls } = await follow(resolver);
     resolver.hold();
     resolver.hold();
     resolver.release();
     resolver.release();
-    expect(told).toEqual(['hold failover', 'release aborted']);
+    expect(calls).toEqual(['hold failover', 'release aborted']);
     expect(resolver.topology.master).toEqual(a);
   });
 
   test('who joins during a hold is told, and who has left is not', async () => {
-    const resolver = make();
+    const resolver = createFake();
     resolver.hold('demoted');
-    const { told, unfollow } = await follow(resolver);
+    const { calls, unfollow } = await follow(resolver);
     unfollow();
     resolver.move();
-    expect(told).toEqual(['hold demoted']);
+    expect(calls).toEqual(['hold demoted']);
   });
 });
 
 test('master() waits for the end of a hold', async () => {
-  const resolver = make();
+  const resolver = createFake();
   expect(await resolver.master()).toEqual(a);
   resolver.hold();
   const waiting = resolver.master();
@@ -71,16 +71,16 @@ test('master() waits for the end of a hold', async () => {
 });
 
 test('listeners hear what a real one would tell', async () => {
-  const resolver = make();
-  const heard: unknown[] = [];
-  resolver.on('hold', ({ master, candidate }) => heard.push([master.host, candidate?.host]));
+  const resolver = createFake();
+  const events: unknown[] = [];
+  resolver.on('hold', ({ master, candidate }) => events.push([master.host, candidate?.host]));
   const off = resolver.on('switch', ({ from, to, phases }) =>
-    heard.push([from?.host, to.host, Object.keys(phases)]),
+    events.push([from?.host, to.host, Object.keys(phases)]),
   );
   await resolver.failover();
   off();
   await resolver.failover();
-  expect(heard).toEqual([
+  expect(events).toEqual([
     ['a', 'b'],
     ['a', 'b', ['heldAt', 'movedAt']],
     ['b', 'a'],
@@ -88,13 +88,13 @@ test('listeners hear what a real one would tell', async () => {
 });
 
 test('suspicions are there to be looked at', () => {
-  const resolver = make();
+  const resolver = createFake();
   resolver.suspect(a, 'READONLY');
   expect(resolver.suspicions).toEqual([{ address: a, error: 'READONLY' }]);
 });
 
 test('after close() it is closed', async () => {
-  const resolver = make();
+  const resolver = createFake();
   resolver.hold();
   const waiting = resolver.master();
   await resolver.close();

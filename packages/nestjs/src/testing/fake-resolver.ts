@@ -152,7 +152,7 @@ export class FakeResolver implements Resolver {
       if (this.#isClosed) throw this.#closedError();
       const { master, verified, phase } = this.#topology;
       if (master && verified && phase !== 'holding') return master;
-      await this.#news(signal);
+      await this.#nextChange(signal);
     }
   }
 
@@ -253,7 +253,7 @@ export class FakeResolver implements Resolver {
     this.#waiting.clear();
   }
 
-  #news(signal: AbortSignal | undefined): Promise<void> {
+  #nextChange(signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const abort = (): void => reject(abortError(this.name, signal));
       if (signal?.aborted) return abort();

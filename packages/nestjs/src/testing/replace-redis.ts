@@ -1,20 +1,25 @@
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { createResolver, SwitchmasterError, type NodeAddress, type ServerOptions } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
-import type { ClientRecipe } from '../client-recipe.ts';
+import {
+  check,
+  createResolver,
+  SwitchmasterError,
+  type NodeAddress,
+  type ServerOptions,
+} from '@switchmaster/core';
+import type { ClientDriver } from '../client-driver.ts';
 import { Connections } from '../connection/connections.ts';
-import type { Makers } from '../connection/makers.ts';
+import type { Factories } from '../connection/factories.ts';
 import { connectionsToken, type RedisReference } from '../tokens.ts';
 import { FakeResolver, unresolvableHost } from './fake-resolver.ts';
 import { guardMock } from './guard-mock.ts';
 
-type MakeClient = (redis: RedisReference) => object;
+type ClientFactory = (redis: RedisReference) => object;
 
 /** The replacement for an application's Redis: either `client` or `master`. */
 export type Replacement =
   | {
       /** The object to inject for each client, or a function that makes it. */
-      readonly client: object | MakeClient;
+      readonly client: object | ClientFactory;
     }
   | {
       /**
@@ -47,14 +52,18 @@ interface Builder {
  * @example
  * replaceRedis(builder, { master: { host: 'localhost', port: 6379 } });
  */
-export function replaceRedis<Of extends Builder>(builder: Of, by: Replacement): Of {
-  validate.knownKeys(by, 'replaceRedis()', ['client', 'master']);
-  const makers = 'master' in by ? followingOne(by.master) : injecting(by.client);
+export function replaceRedis<TestBuilder extends Builder>(
+  builder: TestBuilder,
+  replacement: Replacement,
+): TestBuilder {
+  check.knownKeys(replacement, 'replaceRedis()', ['client', 'master']);
+  const factories =
+    'master' in replacement ? singleServerFactories(replacement.master) : mockFactories(replacement.client);
   let isReplaced = false;
   builder.overrideProvider(connectionsToken).useFactory({
     factory: (moduleRef, modules) => {
       isReplaced = true;
-      return new Connections(moduleRef, modules, makers);
+      return new Connections(moduleRef, modules, factories);
     },
     inject: [ModuleRef, ModulesContainer],
   });
@@ -71,14 +80,14 @@ export function replaceRedis<Of extends Builder>(builder: Of, by: Replacement): 
 const nothingReplaced =
   'replaceRedis() has replaced nothing: expected a module that imports SwitchmasterModule.forRoot() or forRootAsync()';
 
-function followingOne(master: NodeAddress | string): Makers {
+function singleServerFactories(master: NodeAddress | string): Factories {
   return {
     resolver: ({ name, node }, connectionName) =>
       createResolver({
         name: name ?? connectionName,
         ...(typeof master === 'string' ? { url: master } : { nodes: [master], node: passwordOf(node) }),
       }),
-    client: (recipe) => recipe,
+    client: (driver) => driver,
   };
 }
 
@@ -87,17 +96,17 @@ function passwordOf({ username, password }: ServerOptions = {}): ServerOptions |
   return password === undefined ? undefined : { username, password };
 }
 
-function injecting(client: object | MakeClient): Makers {
-  const make = typeof client === 'function' ? (client as MakeClient) : () => client;
+function mockFactories(client: object | ClientFactory): Factories {
+  const create = typeof client === 'function' ? (client as ClientFactory) : () => client;
   return {
     resolver: ({ name }, connectionName) =>
       new FakeResolver({ name: name ?? connectionName, master: { host: unresolvableHost, port: 6379 } }),
-    client: (_, redis) => recipeOf(() => guardMock(make(redis))),
+    client: (_, redis) => mockDriver(() => guardMock(create(redis))),
   };
 }
 
 /** The client belongs to the test, so it is neither connected nor closed here. */
-function recipeOf(create: () => object): ClientRecipe {
+function mockDriver(create: () => object): ClientDriver {
   return {
     library: 'a test',
     create,

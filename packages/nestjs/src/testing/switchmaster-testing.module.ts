@@ -31,7 +31,7 @@ export class SwitchmasterTestingModule {
   static forRoot(options: SwitchmasterTestingOptions = {}): DynamicModule {
     const { client = {}, clients = {}, resolver = new FakeResolver(), connectionName } = options;
     const providers = [
-      { provide: getConnectionToken(connectionName), useValue: source(resolver, clients) },
+      { provide: getConnectionToken(connectionName), useValue: mockSource(resolver, clients) },
       { provide: getResolverToken(connectionName), useValue: resolver },
       { provide: getRedisToken(connectionName), useValue: guardMock(client) },
     ];
@@ -46,13 +46,13 @@ export class SwitchmasterTestingModule {
 }
 Module({})(SwitchmasterTestingModule);
 
-function source(resolver: Resolver, clients: Readonly<Record<string, object>>): ClientSource {
+function mockSource(resolver: Resolver, clients: Readonly<Record<string, object>>): ClientSource {
   return {
     name: resolver.name,
-    recipe: false,
+    driver: false,
     resolver,
-    started: async () => {},
-    client: async (_recipe, _resolver, name = '') => {
+    waitForStartup: async () => {},
+    client: async (_driver, _resolver, name = '') => {
       const fake = clients[name];
       if (!fake) throw new Error(`SwitchmasterTestingModule.forRoot() has no \`clients.${name}\` to inject`);
       return guardMock(fake);

@@ -2,10 +2,10 @@ import { createResolver } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';
 import { startCluster } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
-import { destroy, end } from '../src/ioredis/ending.ts';
+import { destroy, close } from '../src/ioredis/lifecycle.ts';
 
 test.each([
-  ['end', end],
+  ['end', close],
   ['destroy', destroy],
 ])('%s: an ioredis client between two attempts ends, and settles its queue', async (_, finish) => {
   await using cluster = await startCluster({ replicas: 0, sentinels: 1 });

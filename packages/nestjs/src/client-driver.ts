@@ -4,7 +4,7 @@ import type { Resolver } from '@switchmaster/core';
  * How to make a client of some library, and how to end it. `ioredis()` of `@switchmaster/nestjs/ioredis` and
  * `nodeRedis()` of `@switchmaster/nestjs/node-redis` return one. For another library, write these six members.
  */
-export interface ClientRecipe<Client extends object = object> {
+export interface ClientDriver<Client extends object = object> {
   /** The library's name, for logs and errors. */
   readonly library: string;
   /** Makes the client. From the next tick on, its `error` event has a listener. */
@@ -21,7 +21,7 @@ export interface ClientRecipe<Client extends object = object> {
 
 const methods = ['create', 'connect', 'onError', 'close', 'destroy'] as const;
 
-export function isClientRecipe(value: unknown): value is ClientRecipe {
-  const recipe = value as Partial<ClientRecipe> | null | undefined;
-  return typeof recipe === 'object' && methods.every((method) => typeof recipe?.[method] === 'function');
+export function isClientDriver(value: unknown): value is ClientDriver {
+  const driver = value as Partial<ClientDriver> | null | undefined;
+  return typeof driver === 'object' && methods.every((method) => typeof driver?.[method] === 'function');
 }
