@@ -21,8 +21,15 @@ catalog:
   '@valkey/valkey-glide': ^2.5.3
   redis: ^6.4.0
 
+# The cache's tests have Keyv 5 under the name `keyv`, so @keyv/redis 6 needs its own copy of Keyv 6.
+packageExtensions:
+  '@keyv/redis@6':
+    dependencies:
+      keyv: ^6.2.0
+
 # The newest versions of these ask for Node 22; the ones named run on Node 20 too.
 overrides:
+  '@keyv/redis@6>keyv:peer': '-'
   ast-kit@^3: 3.0.0-beta.1
   '@babel/helper-string-parser@^8': 8.0.0-rc.3
   '@babel/helper-validator-identifier@^8': 8.0.0-rc.3

@@ -1,4 +1,4 @@
-/* oxlint-disable eslint/no-console -- it prints */
+/* oxlint-disable eslint/no-console -- the benchmark prints its results */
 import KeyvRedis from '@keyv/redis';
 import { createResolver } from '@switchmaster/core';
 import { startCluster } from '@switchmaster/testing';
@@ -8,8 +8,8 @@ import { createStore } from '../src/index.ts';
 import { clientKinds } from '../test/clients.ts';
 
 /**
- * Many entries in one call, on a healthy server, next to @keyv/redis: `pnpm bench:bulk [count...]`, 20,000 and 100,000
- * unless told otherwise. The caches take turns at each step, after one round that does not count.
+ * Compares bulk operations with @keyv/redis on a healthy server: `pnpm bench:bulk [count...]` (default: 20,000 and
+ * 100,000 entries). The order of the caches rotates, and the first round is a warm-up.
  */
 const counts = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [20_000, 100_000];
 const rounds = 5;
@@ -19,7 +19,7 @@ interface Row {
   readonly value: { readonly id: number; readonly name: string };
 }
 
-/** Each returns how many entries were not as they should be. */
+/** Each step returns the number of wrong results. */
 const steps: Record<string, (cache: Cache, rows: readonly Row[]) => Promise<number>> = {
   async mset(cache, rows) {
     await cache.mset([...rows]);
@@ -30,9 +30,9 @@ const steps: Record<string, (cache: Cache, rows: readonly Row[]) => Promise<numb
     return values.filter((value, at) => value?.id !== rows[at]?.value.id).length;
   },
   async wrap(cache, rows) {
-    let asked = 0;
-    await Promise.all(rows.map(({ key, value }) => cache.wrap(key, () => (asked++, value))));
-    return asked;
+    let calls = 0;
+    await Promise.all(rows.map(({ key, value }) => cache.wrap(key, () => (calls++, value))));
+    return calls;
   },
   async mdel(cache, rows) {
     await cache.mdel(rows.map(({ key }) => key));
@@ -66,31 +66,31 @@ for (const count of counts) {
     value: { id, name: `row ${id}` },
   }));
   const times: Times = {};
-  const processor: Times = {};
+  const cpuTimes: Times = {};
   let wrong = 0;
   for (let round = 0; round <= rounds; round++) {
     for (const [step, run] of Object.entries(steps)) {
       const names = Object.keys(caches);
       for (const name of [...names.slice(round % names.length), ...names.slice(0, round % names.length)]) {
-        // What one cache leaves is not for the next one to clear away.
+        // Collect the previous cache's garbage outside the measurement.
         globalThis.gc?.();
         const cache = createCache({ stores: [caches[name] as Keyv], ttl: 600_000 });
         const [at, cpu] = [performance.now(), process.cpuUsage()];
         wrong += await run(cache, rows);
         const { user, system } = process.cpuUsage(cpu);
         if (round === 0) continue;
-        note(times, name, step, performance.now() - at);
-        note(processor, name, step, (user + system) / 1000);
+        record(times, name, step, performance.now() - at);
+        record(cpuTimes, name, step, (user + system) / 1000);
       }
     }
   }
   console.log(`\n${count} entries: ${wrong} lost, missed or left over. Medians of ${rounds}, milliseconds`);
   console.table(medians(times));
-  console.log('Processor time of the same');
-  console.table(medians(processor));
+  console.log('CPU time');
+  console.table(medians(cpuTimes));
 }
 
-function note(times: Times, name: string, step: string, ms: number): void {
+function record(times: Times, name: string, step: string, ms: number): void {
   ((times[name] ??= {})[step] ??= []).push(ms);
 }
 

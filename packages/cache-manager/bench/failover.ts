@@ -1,4 +1,4 @@
-/* oxlint-disable eslint/no-console, unicorn/no-process-exit -- it prints, and ends what hangs */
+/* oxlint-disable eslint/no-console, unicorn/no-process-exit -- the benchmark prints its results, and @keyv/redis can keep the process alive */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import KeyvRedis from '@keyv/redis';
@@ -10,8 +10,8 @@ import { clientKinds } from '../test/clients.ts';
 import { Load, worst, type LoadedCache, type LoadReport } from '../test/load.ts';
 
 /**
- * The same load on each cache at once, through the same fault: `pnpm bench [runs] [store]`, with `store` one of
- * `ioredis`, `node-redis` and `own` (default: all three), next to @keyv/redis.
+ * Compares the store with @keyv/redis under the same load and fault: `pnpm bench [runs] [store]`, where `store` is
+ * `ioredis`, `node-redis` or `own` (default: all three).
  */
 const runs = Number(process.argv[2] ?? 3);
 const only = process.argv[3];
@@ -19,37 +19,37 @@ const perSecond = 1000;
 
 type Fault = 'kill' | 'freeze' | 'failover';
 
-interface Contestant {
+interface Candidate {
   readonly name: string;
   readonly cache: LoadedCache;
   readonly openMs: () => number;
   readonly end: () => void;
 }
 
-async function contestants(resolver: Resolver, cluster: Cluster): Promise<Contestant[]> {
-  const given = await Promise.all(
+async function candidates(resolver: Resolver, cluster: Cluster): Promise<Candidate[]> {
+  const withUserClients = await Promise.all(
     clientKinds
       .filter(({ name }) => isWanted(name))
       .map(async ({ name, connect }) => {
         const { client, end } = await connect(resolver);
         const keyv = createStore({ client, resolver, namespace: `bench-${name}` });
         const close = (): void => void keyv.disconnect().then(end);
-        return { ...contestant(`createStore, ${name} client`, keyv), end: close };
+        return { ...candidate(`createStore, ${name} client`, keyv), end: close };
       }),
   );
-  return [...given, ...(isWanted('own') ? [own(resolver)] : []), peer(cluster)];
+  return [...withUserClients, ...(isWanted('own') ? [own(resolver)] : []), peer(cluster)];
 }
 
-function own(resolver: Resolver): Contestant {
+function own(resolver: Resolver): Candidate {
   const keyv = createStore({ resolver, namespace: 'bench-own' });
-  return { ...contestant('createStore, own client', keyv), end: () => void keyv.disconnect() };
+  return { ...candidate('createStore, own client', keyv), end: () => void keyv.disconnect() };
 }
 
 function isWanted(name: string): boolean {
   return only === undefined || only === name;
 }
 
-function contestant(name: string, keyv: Keyv): Omit<Contestant, 'end'> {
+function candidate(name: string, keyv: Keyv): Omit<Candidate, 'end'> {
   let openMs = 0;
   let since: number | undefined;
   (keyv.store as SwitchmasterStore).on('state', (state) => {
@@ -61,7 +61,7 @@ function contestant(name: string, keyv: Keyv): Omit<Contestant, 'end'> {
   return { name, cache: keyv, openMs: () => openMs };
 }
 
-function peer(cluster: Cluster): Contestant {
+function peer(cluster: Cluster): Candidate {
   const sentinelRootNodes = [...cluster.sentinels];
   const store = new KeyvRedis({ name: cluster.name, sentinelRootNodes }, { namespace: 'bench-keyv' });
   const keyv = new Keyv({ store, namespace: 'bench-keyv', useKeyPrefix: false });
@@ -78,7 +78,7 @@ async function run(fault: Fault): Promise<void> {
   await using cluster = await startCluster({ replicas: 2, sentinels: 3, downAfterMs: 1000 });
   await using observer = await cluster.observe();
   const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-  const all = await contestants(resolver, cluster);
+  const all = await candidates(resolver, cluster);
   const delay = monitorEventLoopDelay({ resolution: 1 });
   const loads = all.map(({ cache }) => new Load(cache, perSecond));
   await sleep(2000);
@@ -96,10 +96,10 @@ async function run(fault: Fault): Promise<void> {
   const reports = await Promise.all(loads.map((load) => load.stop()));
   const rows = all.map(({ name, openMs }, i) => [
     name,
-    reports[i] && figures(reports[i], promotedAt, openMs()),
+    reports[i] && summarize(reports[i], promotedAt, openMs()),
   ]);
   const [heldAt = 0, switchedAt = 0] = holds;
-  const lag = `event loop late by ${(delay.max / 1e6).toFixed(0)} ms at the most`;
+  const lag = `maximum event-loop delay ${(delay.max / 1e6).toFixed(0)} ms`;
   console.log(
     `\n${fault}: promoted after ${(promotedAt - at).toFixed(0)} ms, held for ${(switchedAt - heldAt).toFixed(0)} ms; ${lag}`,
   );
@@ -113,7 +113,7 @@ function promotionAfter(observer: Observer, old: string, at: number): number {
   return seen?.atMs ?? NaN;
 }
 
-function figures(report: LoadReport, promotedAt: number, openMs: number): Record<string, number | string> {
+function summarize(report: LoadReport, promotedAt: number, openMs: number): Record<string, number | string> {
   const back = report.hits.find((at) => at > promotedAt);
   return {
     operations: report.samples.length,
@@ -122,7 +122,7 @@ function figures(report: LoadReport, promotedAt: number, openMs: number): Record
     'hit after promotion ms': back === undefined ? 'never' : Math.round(back - promotedAt),
     misses: report.misses.length,
     'deleted but served': `${report.deletedButServed.length} of ${report.deleted}`,
-    'never ended': report.pending,
+    'never settled': report.pending,
     'breaker open ms': Math.round(openMs),
   };
 }

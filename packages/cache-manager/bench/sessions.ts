@@ -1,19 +1,19 @@
-/* oxlint-disable eslint/no-console -- it prints */
+/* oxlint-disable eslint/no-console -- the benchmark prints its results */
 import { createResolver } from '@switchmaster/core';
 import { startCluster, until } from '@switchmaster/testing';
 import { createStore, type SwitchmasterStore } from '../src/index.ts';
-import { forSessions, Visitors } from '../test/sessions.ts';
+import { sessionTimeouts, Visitors } from '../test/sessions.ts';
 
 /**
- * 500 sessions through planned failovers and crashes, at 500 visits a second: `pnpm bench:sessions [planned] [crashes]`, ten
- * and two unless told otherwise. Each takes the deployment some 20 s to settle.
+ * Runs 500 sessions at 500 visits per second through planned failovers and crashes: `pnpm bench:sessions [planned]
+ * [crashes]` (default: 10 and 2). The deployment needs about 20 s to settle after each.
  */
 const [planned = 10, crashes = 2] = process.argv.slice(2).map(Number);
 const faults = Array.from({ length: planned + crashes }, (_, at) => (at < planned ? 'failover' : 'kill'));
 
 await using cluster = await startCluster({ replicas: 2, sentinels: 3, downAfterMs: 1000 });
 const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-const keyv = createStore({ resolver, namespace: 'sessions', ...forSessions });
+const keyv = createStore({ resolver, namespace: 'sessions', ...sessionTimeouts });
 const visitors = new Visitors(keyv, 500);
 await visitors.start(500);
 
@@ -30,7 +30,7 @@ for (const [at, fault] of faults.entries()) {
   const { failures, journal, replayed } = (keyv.store as SwitchmasterStore).stats;
   console.log(
     `${at + 1} ${fault}: ${visitors.loggedOut.length} logged out, ${failures} operations failed, ` +
-      `${replayed} keys deleted again, ${journal} to go; the longest visit took ${visitors.takeLongestMs().toFixed(0)} ms`,
+      `${replayed} keys deleted again, ${journal} pending; the longest visit took ${visitors.takeLongestMs().toFixed(0)} ms`,
   );
 }
 const gone = await visitors.stop();

@@ -1,14 +1,14 @@
-import { Keyv, type Deserialize } from 'keyv';
-import { expectKeyv5 } from './keyv-version.ts';
-import { readEntry } from './layout/keyv-text.ts';
+import type { Keyv } from 'keyv';
+import { createKeyv } from './create-keyv.ts';
+import { legacyStoreOf } from './legacy-store.ts';
 import type { StoreOptions } from './options.ts';
-import { SwitchmasterStore } from './store.ts';
 
 /**
- * What `stores:` of cache-manager and of Nest's `CacheModule` takes: a Keyv 5 whose `store` is a
- * {@link SwitchmasterStore}. Every operation has a deadline, and a failover costs misses and not hangs.
+ * Creates a store for the `stores` option of cache-manager 6 and 7 and of Nest's `CacheModule`. It is a Keyv 5 whose
+ * `store` is a `SwitchmasterStore`, whichever Keyv version the application uses. Every operation has a timeout, so reads
+ * miss during an outage instead of hanging. For cache-manager 5, use `createLegacyStore()`.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, at once.
+ * @throws SwitchmasterError `INVALID_OPTION` if an option is invalid.
  *
  * @example
  * const cache = createCache({ stores: [createStore({ resolver, namespace: 'app' })] });
@@ -17,15 +17,8 @@ import { SwitchmasterStore } from './store.ts';
  * const store = createStore({ client: redis, resolver, namespace: 'app', memory: { ttlMs: 1000 } });
  */
 export function createStore(options: StoreOptions): Keyv {
-  expectKeyv5();
-  const store = new SwitchmasterStore(options);
-  const deserialize = readEntry as Deserialize;
-  // The store puts the namespace before keys. If Keyv did so as well, the layout would not be that of @keyv/redis.
-  // Nest applies the `namespace` of its CacheModule only to a Keyv that has none, so the default stays in the store.
-  const namespace = options.namespace as string;
-  return new Keyv({ store, namespace, useKeyPrefix: false, deserialize, ...ttlOf(options) });
-}
-
-function ttlOf({ ttlMs }: StoreOptions): { ttl?: number } {
-  return ttlMs === undefined ? {} : { ttl: ttlMs };
+  const keyv = createKeyv(options);
+  // cache-manager 5 accepts any object as its `store`, and would fail only at the first del() or reset().
+  const { create, del, reset, mget, mset, mdel, keys } = legacyStoreOf(keyv);
+  return Object.assign(keyv, { create, del, reset, mget, mset, mdel, keys });
 }

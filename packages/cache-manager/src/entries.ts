@@ -1,11 +1,11 @@
-import { isReply, unknown, type Guard } from './breaker/guard.ts';
+import { isReply, outcomeUnknown, type ProtectedConnection } from './breaker/protected-connection.ts';
 import type { Journal } from './journal/journal.ts';
 import type { Layout } from './layout/layout.ts';
-import type { Fill, Memory } from './memory.ts';
-import { clear, mostKeys, scan } from './redis/scan.ts';
+import type { PendingRead, Memory } from './memory.ts';
+import { clear, maxKeysPerCommand, scan } from './redis/scan.ts';
 
 export interface EntriesOptions {
-  readonly guard: Guard;
+  readonly connection: ProtectedConnection;
   readonly journal: Journal;
   readonly layout: Layout;
   readonly memory: Memory | undefined;
@@ -14,7 +14,7 @@ export interface EntriesOptions {
   readonly clearTimeoutMs: number;
 }
 
-/** A text to store, and its ttl in milliseconds, if it has one. */
+/** A serialized value and its TTL in milliseconds, if any. */
 export interface Write {
   readonly name: string;
   readonly value: string;
@@ -22,15 +22,14 @@ export interface Write {
 }
 
 /**
- * Up to this number, each value has a command of its own: the values may be long, and a deadline counts from the last
- * answer.
+ * Up to this many keys are read with one `GET` each instead of `MGET`. The values may be large, and every reply resets
+ * the timeout.
  */
-const fewValues = 32;
+const maxSingleGets = 32;
 
 /**
- * Reads and writes entries in memory, in Redis, and in the journal if Redis cannot be trusted. `read()`, `write()` and
- * `deleteOne()` are not `async`, which takes more memory while they wait: cache-manager calls them for each of many
- * keys.
+ * Reads and writes entries across the in-memory cache, Redis and the journal. `read()`, `write()` and `deleteOne()`
+ * avoid `async` to save memory, because cache-manager calls them once per key in bulk operations.
  */
 export class Entries {
   readonly #options: EntriesOptions;
@@ -40,24 +39,25 @@ export class Entries {
     this.#options = options;
   }
 
-  /** The value, `undefined` for a miss. */
+  /** Resolves with `undefined` on a miss. */
   read(name: string): Promise<string | undefined> {
-    const { guard, journal, layout, memory, readTimeoutMs } = this.#options;
-    const kept = this.#kept(name);
-    if (kept !== undefined || journal.fences(name)) return Promise.resolve(this.#serve(name, kept));
-    const fill = memory?.beginFill(name);
-    const serve = (text: unknown): string | undefined => this.#serve(name, this.#take(name, text, fill));
-    if (!layout.values) return guard.requestFor(['GET', name], readTimeoutMs, serve);
-    const reply = guard.request(['GET', name], readTimeoutMs);
+    const { connection, journal, layout, memory, readTimeoutMs } = this.#options;
+    const cached = this.#fromMemory(name);
+    if (cached !== undefined || journal.isInvalid(name)) return Promise.resolve(this.#serve(name, cached));
+    const pendingRead = memory?.beginRead(name);
+    const serve = (text: unknown): string | undefined =>
+      this.#serve(name, this.#acceptReply(name, text, pendingRead));
+    if (!layout.values) return connection.requestFor(['GET', name], readTimeoutMs, serve);
+    const reply = connection.request(['GET', name], readTimeoutMs);
     return reply.then((stored) => this.#unpack(name, stored)).then(serve);
   }
 
   async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
     const { journal } = this.#options;
-    const found = names.map((name) => this.#kept(name));
+    const found = names.map((name) => this.#fromMemory(name));
     const missing: number[] = [];
     for (const [at, name] of names.entries()) {
-      if (found[at] === undefined && !journal.fences(name)) missing.push(at);
+      if (found[at] === undefined && !journal.isInvalid(name)) missing.push(at);
     }
     await this.#inBatches(missing, async (batch) => {
       const values = await this.#readBatch(batch.map((at) => names[at] ?? ''));
@@ -67,113 +67,124 @@ export class Entries {
   }
 
   async exists(name: string): Promise<boolean> {
-    const { guard, journal, readTimeoutMs } = this.#options;
-    if (journal.fences(name)) return false;
-    if (!guard.isClosed && this.#isInMemory(name)) return true;
-    const reply = await guard.request(['EXISTS', name], readTimeoutMs);
-    return isReply(reply) ? Number(reply) > 0 : !guard.isClosed && this.#isInMemory(name);
+    const { connection, journal, readTimeoutMs } = this.#options;
+    if (journal.isInvalid(name)) return false;
+    if (!connection.isAvailable && this.#isInMemory(name)) return true;
+    const reply = await connection.request(['EXISTS', name], readTimeoutMs);
+    return isReply(reply) ? Number(reply) > 0 : !connection.isAvailable && this.#isInMemory(name);
   }
 
   /**
-   * Whether Redis has the value now. If nobody knows, the key will be deleted. If the write was not executed, the old
-   * value stays.
+   * Resolves with `true` if the value was stored. If the outcome is unknown, the key is deleted later. If the write did
+   * not run, the old value remains.
    */
   write(write: Write): Promise<boolean> {
-    const { journal, memory, guard, writeTimeoutMs } = this.#options;
+    const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now());
     const { mark } = journal;
-    return guard.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
-      this.#written(write.name, mark, reply),
+    return connection.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
+      this.#recordWrite(write.name, mark, reply),
     );
   }
 
   async writeMany(writes: readonly Write[]): Promise<boolean[]> {
-    const { journal, memory, guard, writeTimeoutMs } = this.#options;
+    const { journal, memory, connection, writeTimeoutMs } = this.#options;
     const now = performance.now();
     for (const { name, value } of writes) memory?.written(name, value, now);
     const { mark } = journal;
     const done: boolean[] = [];
     await this.#inBatches(writes, async (batch, from) => {
-      const replies = await guard.requestAll(
+      const replies = await connection.requestAll(
         batch.map((write) => this.#toSet(write)),
         writeTimeoutMs,
       );
-      for (const [at, { name }] of batch.entries()) done[from + at] = this.#written(name, mark, replies[at]);
+      for (const [at, { name }] of batch.entries())
+        done[from + at] = this.#recordWrite(name, mark, replies[at]);
     });
     return done;
   }
 
-  /** Whether there was an entry. cache-manager's `mdel()` calls this for each of its keys. */
+  /** Resolves with `true` if the key existed. */
   deleteOne(name: string, prefix: string): Promise<boolean> {
-    const { memory, guard, writeTimeoutMs } = this.#options;
+    const { memory, connection, writeTimeoutMs } = this.#options;
     memory?.deleted(name);
-    return guard.requestFor(
+    return connection.requestFor(
       ['UNLINK', name],
       writeTimeoutMs,
-      (reply) => this.#unlinked([name], prefix, reply) > 0,
+      (reply) => this.#recordUnlink([name], prefix, reply) > 0,
     );
   }
 
-  /** How many of the entries there were. If too many deletes fail, the namespace with this `prefix` is cleared. */
+  /** Resolves with the number of keys that existed. If too many deletes fail, everything under `prefix` is cleared. */
   async delete(names: readonly string[], prefix: string): Promise<number> {
     const { memory } = this.#options;
     for (const name of names) memory?.deleted(name);
-    if (names.length <= mostKeys) return await this.#unlink(names, prefix);
+    if (names.length <= maxKeysPerCommand) return await this.#unlink(names, prefix);
     const batches: Promise<number>[] = [];
-    for (let at = 0; at < names.length; at += mostKeys) {
-      batches.push(this.#unlink(names.slice(at, at + mostKeys), prefix));
+    for (let at = 0; at < names.length; at += maxKeysPerCommand) {
+      batches.push(this.#unlink(names.slice(at, at + maxKeysPerCommand), prefix));
     }
     return (await Promise.all(batches)).reduce((sum, count) => sum + count, 0);
   }
 
   async clear(prefix: string): Promise<void> {
-    const { journal, memory, guard, clearTimeoutMs } = this.#options;
+    const { journal, memory, connection, clearTimeoutMs } = this.#options;
     memory?.clear();
-    if (!guard.isClosed) return journal.clearFailed(prefix);
+    if (!connection.isAvailable) return journal.clearFailed(prefix);
     const { mark } = journal;
     try {
-      await clear(prefix, { ...this.#options, link: guard.link, limitMs: clearTimeoutMs });
+      await clear(prefix, { ...this.#options, queue: connection.queue, timeoutMs: clearTimeoutMs });
       journal.cleared(prefix, performance.now(), mark);
     } catch (error) {
-      guard.report(error, 'clear()');
+      connection.report(error, 'clear()');
       journal.clearFailed(prefix);
-      void guard.flush();
+      void connection.flush();
     }
   }
 
   async *list(prefix: string): AsyncGenerator<[string, string], void> {
-    const { guard, readTimeoutMs } = this.#options;
-    if (guard.isOver) return;
-    const options = { ...this.#options, link: guard.link, limitMs: readTimeoutMs };
+    for await (const names of this.names(prefix)) {
+      const values = await this.readMany(names);
+      for (const [at, name] of names.entries()) {
+        const value = values[at];
+        if (value !== undefined) yield [name, value];
+      }
+    }
+  }
+
+  /** Yields the keys that match `prefix` followed by `glob`, a page at a time. An error is reported and ends the scan. */
+  async *names(prefix: string, glob?: string): AsyncGenerator<readonly string[], void> {
+    const { connection, journal, layout, readTimeoutMs } = this.#options;
+    if (connection.isDisconnected) return;
     try {
-      for await (const names of scan(prefix, options)) {
-        const values = await this.readMany(names);
-        for (const [at, name] of names.entries()) {
-          const value = values[at];
-          if (value !== undefined) yield [name, value];
-        }
+      for await (const names of scan(
+        prefix,
+        { layout, queue: connection.queue, timeoutMs: readTimeoutMs },
+        glob,
+      )) {
+        yield names.filter((name) => !journal.isInvalid(name));
       }
     } catch (error) {
-      guard.report(error, 'the iteration');
+      connection.report(error, 'SCAN');
     }
   }
 
   /**
-   * Two batches at a time keep the server busy and leave room for other commands in between. The first batches are
-   * small, since only their answers show how long these values are.
+   * Runs two batches at a time, which keeps the server busy and lets other commands in between. The first batches are
+   * small, because the size of the values is not known yet.
    */
   async #inBatches<T>(items: readonly T[], run: (batch: T[], from: number) => Promise<void>): Promise<void> {
-    const { link } = this.#options.guard;
+    const { queue } = this.#options.connection;
     let next = 0;
-    const goOn = async (): Promise<void> => {
+    const worker = async (): Promise<void> => {
       while (next < items.length) {
         const from = next;
-        const batch = items.slice(from, from + Math.min(link.batchSize, Math.max(fewValues, from)));
+        const batch = items.slice(from, from + Math.min(queue.batchSize, Math.max(maxSingleGets, from)));
         next += batch.length;
         await run(batch, from);
       }
     };
-    await Promise.all([goOn(), goOn()]);
+    await Promise.all([worker(), worker()]);
   }
 
   #toSet({ name, value, ttlMs }: Write): string[] {
@@ -181,15 +192,15 @@ export class Entries {
     return ttlMs === undefined ? ['SET', name, stored] : ['SET', name, stored, 'PX', ttlMs];
   }
 
-  /** Whether the write that began at `mark` has stored the value. */
-  #written(name: string, mark: number, reply: unknown): boolean {
-    const { journal, guard, memory } = this.#options;
+  /** Records the result of a write that started at `mark`, and returns whether the value was stored. */
+  #recordWrite(name: string, mark: number, reply: unknown): boolean {
+    const { journal, connection, memory } = this.#options;
     if (isReply(reply)) journal.written(name, mark);
-    else if (reply === unknown) {
+    else if (reply === outcomeUnknown) {
       journal.writeFailed(name);
-      void guard.flush();
-    } else if (guard.isClosed) {
-      // The server has refused the write, and readers still get the old value.
+      void connection.flush();
+    } else if (connection.isAvailable) {
+      // The server rejected the write, so memory must not serve the new value.
       memory?.deleted(name);
     }
     return isReply(reply);
@@ -197,63 +208,66 @@ export class Entries {
 
   async #readBatch(names: readonly string[]): Promise<(string | undefined)[]> {
     const { layout, memory } = this.#options;
-    const fills = names.map((name) => memory?.beginFill(name));
-    let replies = await this.#ask(names);
+    const pendingReads = names.map((name) => memory?.beginRead(name));
+    let replies = await this.#fetch(names);
     if (layout.values) {
       replies = await Promise.all(replies.map((reply, at) => this.#unpack(names[at] ?? '', reply)));
     }
-    return names.map((name, at) => this.#take(name, replies[at], fills[at]));
+    return names.map((name, at) => this.#acceptReply(name, replies[at], pendingReads[at]));
   }
 
-  async #ask(names: readonly string[]): Promise<readonly unknown[]> {
-    const { guard, readTimeoutMs } = this.#options;
-    if (names.length <= fewValues) {
-      return await guard.requestAll(
+  async #fetch(names: readonly string[]): Promise<readonly unknown[]> {
+    const { connection, readTimeoutMs } = this.#options;
+    if (names.length <= maxSingleGets) {
+      return await connection.requestAll(
         names.map((name) => ['GET', name]),
         readTimeoutMs,
       );
     }
-    const reply = await guard.request(['MGET', ...names], readTimeoutMs);
+    const reply = await connection.request(['MGET', ...names], readTimeoutMs);
     return isReply(reply) ? (reply as unknown[]) : names.map(() => reply);
   }
 
   async #unlink(names: readonly string[], prefix: string): Promise<number> {
-    const { guard, writeTimeoutMs } = this.#options;
-    return this.#unlinked(names, prefix, await guard.request(['UNLINK', ...names], writeTimeoutMs));
+    const { connection, writeTimeoutMs } = this.#options;
+    return this.#recordUnlink(names, prefix, await connection.request(['UNLINK', ...names], writeTimeoutMs));
   }
 
-  #unlinked(names: readonly string[], prefix: string, reply: unknown): number {
-    const { journal, guard } = this.#options;
+  #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
+    const { journal, connection } = this.#options;
     if (isReply(reply)) {
       journal.deleted(names, performance.now());
       return Number(reply);
     }
     for (const name of names) journal.deleteFailed(name, prefix);
-    void guard.flush();
+    void connection.flush();
     return 0;
   }
 
-  /** Keyv finds the time of expiry only in its own texts. With another layout, Redis has to say. */
+  /**
+   * Converts a value of another layout to a Keyv entry. Such values do not contain their expiry, so it is read with
+   * `PTTL`.
+   */
   async #unpack(name: string, reply: unknown): Promise<unknown> {
-    const { guard, layout, readTimeoutMs } = this.#options;
-    const stored = asText(reply);
+    const { connection, layout, readTimeoutMs } = this.#options;
+    const stored = asString(reply);
     if (stored === undefined) return reply;
-    const left = await guard.request(['PTTL', name], readTimeoutMs);
-    if (!isReply(left)) return left;
-    const ttlMs = Number(left);
-    // -1: it never expires. -2: it has expired since.
+    const pttl = await connection.request(['PTTL', name], readTimeoutMs);
+    if (!isReply(pttl)) return pttl;
+    const ttlMs = Number(pttl);
+    // -1: no expiry. -2: the key expired after the GET.
     if (ttlMs < -1) return undefined;
     return layout.values?.unpack(stored, ttlMs === -1 ? undefined : Date.now() + ttlMs);
   }
 
-  /** The answer of Redis, or a miss if it cannot be trusted. */
-  #take(name: string, reply: unknown, fill: Fill | undefined): string | undefined {
+  /** Returns the value in a reply, or `undefined` if the journal has invalidated the key. */
+  #acceptReply(name: string, reply: unknown, pendingRead: PendingRead | undefined): string | undefined {
     const { journal, memory } = this.#options;
-    const value = asText(reply);
-    if (fill && !isReply(reply)) memory?.dropFill(fill);
-    else if (fill) memory?.endFill(fill, value, performance.now());
-    // Since the question, a delete of this key may have failed.
-    return journal.fences(name) ? undefined : value;
+    const value = asString(reply);
+    if (pendingRead && !isReply(reply)) memory?.cancelRead(pendingRead);
+    else if (pendingRead) memory?.completeRead(pendingRead, value, performance.now());
+    // A delete of this key may have failed while the read was in flight.
+    return journal.isInvalid(name) ? undefined : value;
   }
 
   #serve(name: string, value: string | undefined): string | undefined {
@@ -262,8 +276,7 @@ export class Entries {
     return served;
   }
 
-  /** The entries that memory has, without a question to Redis. */
-  #kept(name: string): string | undefined {
+  #fromMemory(name: string): string | undefined {
     return this.#options.memory?.fresh(name, performance.now()) ?? this.#stale(name);
   }
 
@@ -273,21 +286,21 @@ export class Entries {
   }
 
   #stale(name: string): string | undefined {
-    const { guard, memory } = this.#options;
-    if (guard.isClosed) return undefined;
+    const { connection, memory } = this.#options;
+    if (connection.isAvailable) return undefined;
     const value = memory?.stale(name, performance.now());
     if (value !== undefined) this.counts.stale++;
     return value;
   }
 }
 
-/** Keyv writes the time of expiry behind the value. It checks the time after `get()`, and not after `has()`. */
+/** Keyv stores the expiry after the value. It checks it in `get()` but not in `has()`. */
 function hasExpired(text: string): boolean {
   const [, expires] = /"expires":(\d+)\}$/.exec(text) ?? [];
   return expires !== undefined && Number(expires) < Date.now();
 }
 
-/** Clients may be set to return buffers. */
-function asText(reply: unknown): string | undefined {
+/** A client can be configured to return buffers. */
+function asString(reply: unknown): string | undefined {
   return typeof reply === 'string' ? reply : Buffer.isBuffer(reply) ? reply.toString() : undefined;
 }

@@ -1,7 +1,9 @@
+import { runInThisContext } from 'node:vm';
 import { Keyv } from 'keyv';
 import { Keyv as Keyv6 } from 'keyv6';
-import { describe, expect, it, vi } from 'vitest';
-import { expectKeyv5 } from './keyv-version.ts';
+import { expect, it } from 'vitest';
+import { createStore } from './create-store.ts';
+import { assertKeyv5 } from './keyv-version.ts';
 import { SwitchmasterStore } from './store.ts';
 
 const client = {
@@ -13,32 +15,29 @@ const client = {
   on() {},
 };
 
-describe('keyv', () => {
-  it('5 is what is needed', () => {
-    expect(() => expectKeyv5(Keyv)).not.toThrow();
-  });
+/** Wraps a store in a Keyv from a stack frame inside @nestjs/cache-manager, as CacheModule does. */
+const wrapAsNest = runInThisContext('(Keyv, store) => new Keyv({ store })', {
+  filename: '/app/node_modules/@nestjs/cache-manager/dist/cache.providers.js',
+}) as (Constructor: typeof Keyv | typeof Keyv6, store: object) => object;
 
-  it('6 is refused by createStore(), and told how to get rid of', () => {
-    expect(() => expectKeyv5(Keyv6)).toThrow(
-      /not version 5.*wrap\(\) never hits.*npm install keyv@\^5\.6\.0/,
-    );
-  });
+it('accepts Keyv 5 as the dependency', () => {
+  expect(() => assertKeyv5(Keyv)).not.toThrow();
+});
 
-  it('6 over a bare store is warned of, once', () => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-    try {
-      const keyv = new Keyv({ store: new SwitchmasterStore({ client }) });
-      expect(keyv.opts.store).toBeDefined();
-      expect(warn).not.toHaveBeenCalled();
-      const [first, second] = [1, 2].map(() => new Keyv6({ store: new SwitchmasterStore({ client }) }));
-      expect(first).not.toBe(second);
-      expect(warn).toHaveBeenCalledOnce();
-      expect(warn.mock.calls[0]).toEqual([
-        expect.stringContaining('used by a Keyv 6'),
-        { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_KEYV_6' },
-      ]);
-    } finally {
-      warn.mockRestore();
-    }
-  });
+it('rejects Keyv 6 as the dependency, with the reason and the fix', () => {
+  expect(() => assertKeyv5(Keyv6)).toThrow(
+    /needs its own dependency keyv@5.*wrap\(\) never hits.*Remove the override/,
+  );
+});
+
+it('lets an application wrap the store in Keyv 6, and CacheModule in Keyv 5', () => {
+  expect(() => new Keyv6({ store: new SwitchmasterStore({ client }) })).not.toThrow();
+  expect(() => wrapAsNest(Keyv, new SwitchmasterStore({ client }))).not.toThrow();
+});
+
+it.each([
+  ['a SwitchmasterStore', () => new SwitchmasterStore({ client })],
+  ['the result of createStore()', () => createStore({ client })],
+])('throws if CacheModule wraps %s in Keyv 6', (_, create) => {
+  expect(() => wrapAsNest(Keyv6, create())).toThrow(/wrapped the store in Keyv 6.*wrap\(\) never hits/);
 });

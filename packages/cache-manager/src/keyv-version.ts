@@ -1,28 +1,27 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { Keyv } from 'keyv';
 
-const cure =
-  'Keyv 6 does not pass on what cache-manager asks of a store: over it wrap() never hits and ttl() is always undefined. ' +
-  'Run `npm install keyv@^5.6.0`, and see with `npm ls keyv` that no other is used';
+const reason = "On top of Keyv 6, cache-manager's wrap() never hits and ttl() always returns undefined.";
 
-/**
- * @throws SwitchmasterError `INVALID_OPTION` if the keyv that this package finds is not a Keyv 5, the only one that
- * cache-manager 6 and 7 work with.
- */
-export function expectKeyv5(Constructor: new () => object = Keyv): void {
+/** @throws SwitchmasterError `INVALID_OPTION` if a package override has replaced our Keyv 5 dependency. */
+export function assertKeyv5(Constructor: new () => object = Keyv): void {
   if ('opts' in new Constructor()) return;
   throw new SwitchmasterError(
     'INVALID_OPTION',
-    `createStore() found a \`keyv\` that is not version 5. ${cure}.`,
+    `createStore() needs its own dependency keyv@5, but loaded another version. ${reason} Remove the override of \`keyv\`; \`npm ls keyv\` shows it.`,
   );
 }
 
-let warned = false;
-
-/** Says once that a SwitchmasterStore was given to a Keyv 6. */
-export function warnOfKeyv6(): void {
-  if (warned) return;
-  warned = true;
-  const message = `A SwitchmasterStore is used by a Keyv 6. ${cure}, or give createStore() in place of the bare store.`;
-  process.emitWarning(message, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_KEYV_6' });
+/**
+ * Call this when a Keyv 6 adopts a store. That is fine in general, but Nest's `CacheModule` then passes the Keyv to
+ * cache-manager. A store has no reference to its Keyv, so the stack is the only sign of who created it.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION` if the Keyv 6 is being created by `CacheModule`.
+ */
+export function assertNotWrappedByNest(): void {
+  const error = new SwitchmasterError(
+    'INVALID_OPTION',
+    `Nest's CacheModule wrapped the store in Keyv 6. ${reason} Pass createStore() in \`stores\` with @nestjs/cache-manager 3.1.3 or later, or run \`npm install keyv@5\`.`,
+  );
+  if (/@nestjs[\\/]cache-manager[\\/]/.test(error.stack ?? '')) throw error;
 }

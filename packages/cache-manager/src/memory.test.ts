@@ -4,25 +4,25 @@ import { Memory } from './memory.ts';
 const settings = { maxEntries: 2, maxBytes: 1000, ttlMs: 100, staleIfErrorMs: 1000 };
 
 describe('Memory', () => {
-  it('is fresh for a while, and stale for another', () => {
+  it('serves a value as fresh for ttlMs, and then as stale for staleIfErrorMs', () => {
     const memory = new Memory(settings);
     memory.written('a', '1', 0);
     expect([memory.fresh('a', 99), memory.fresh('a', 100)]).toEqual(['1', undefined]);
     expect([memory.stale('a', 1099), memory.stale('a', 1100)]).toEqual(['1', undefined]);
   });
 
-  it('keeps what was read', () => {
+  it('caches the result of a read', () => {
     const memory = new Memory(settings);
-    memory.endFill(memory.beginFill('a'), '1', 0);
+    memory.completeRead(memory.beginRead('a'), '1', 0);
     expect(memory.fresh('a', 0)).toBe('1');
   });
 
-  it('forgets what Redis has no more, and keeps what it could not be asked for', () => {
+  it('keeps a value if the read fails, and drops it on a miss', () => {
     const memory = new Memory(settings);
     memory.written('a', '1', 0);
-    memory.dropFill(memory.beginFill('a'));
+    memory.cancelRead(memory.beginRead('a'));
     expect(memory.stale('a', 0)).toBe('1');
-    memory.endFill(memory.beginFill('a'), undefined, 0);
+    memory.completeRead(memory.beginRead('a'), undefined, 0);
     expect(memory.stale('a', 0)).toBe(undefined);
   });
 
@@ -30,15 +30,15 @@ describe('Memory', () => {
     ['deleted', (memory) => memory.deleted('a'), undefined],
     ['written', (memory) => memory.written('a', 'new', 0), 'new'],
     ['cleared', (memory) => memory.clear(), undefined],
-  ])('does not keep what was read before it was %s', (_, happens, expected) => {
+  ])('ignores a read that was in flight when its key was %s', (_, change, expected) => {
     const memory = new Memory(settings);
-    const fill = memory.beginFill('a');
-    happens(memory);
-    memory.endFill(fill, 'old', 0);
+    const fill = memory.beginRead('a');
+    change(memory);
+    memory.completeRead(fill, 'old', 0);
     expect(memory.fresh('a', 0)).toBe(expected);
   });
 
-  it('lets the least recently used go', () => {
+  it('evicts the least recently used entry', () => {
     const memory = new Memory(settings);
     memory.written('a', '1', 0);
     memory.written('b', '2', 0);
@@ -46,7 +46,7 @@ describe('Memory', () => {
     memory.written('c', '3', 0);
     expect(['a', 'b', 'c'].map((key) => memory.fresh(key, 0))).toEqual(['1', undefined, '3']);
   });
-  it('keeps no more than fits, and nothing that is too long by itself', () => {
+  it('stays within maxBytes, and skips a value that exceeds it', () => {
     const memory = new Memory({ ...settings, maxEntries: 100 });
     const held = (): string[] => ['a', 'b', 'c'].filter((key) => memory.fresh(key, 0) !== undefined);
     memory.written('a', 'x'.repeat(200), 0);

@@ -12,22 +12,22 @@ interface Entry {
   readonly at: number;
 }
 
-/** The most that a character takes. In a text of Latin-1 alone, it takes half of that. */
+/** The worst case. V8 uses one byte per character for Latin-1 strings. */
 const bytesPerCharacter = 2;
 
-/** A read from Redis that is under way. If its key is written meanwhile, the answer is too old to keep. */
-export interface Fill {
+/** A read from Redis that is in flight. If the key changes in the meantime, the reply is not cached. */
+export interface PendingRead {
   readonly key: string;
 }
 
 /**
- * The first level: the latest values, in memory. It keeps the texts that Redis would return, so nobody can change a
- * value in it, and Keyv finds the time of expiry inside.
+ * The in-process LRU cache in front of Redis. It holds serialized entries, so callers cannot mutate cached values and
+ * Keyv can check their expiry.
  */
 export class Memory {
   readonly #settings: MemorySettings;
   readonly #entries: LRUCache<string, Entry>;
-  readonly #fills = new Map<string, Set<Fill>>();
+  readonly #pendingReads = new Map<string, Set<PendingRead>>();
 
   constructor(settings: MemorySettings) {
     this.#settings = settings;
@@ -38,52 +38,52 @@ export class Memory {
     });
   }
 
-  /** The value, if it is young enough to be served without asking Redis. */
+  /** Returns the value if it is recent enough to be served without querying Redis. */
   fresh(key: string, now: number): string | undefined {
     return this.#read(key, now, this.#settings.ttlMs);
   }
 
-  /** The value, if it may be served while Redis does not answer. */
+  /** Returns the value if it is recent enough to be served during an outage. */
   stale(key: string, now: number): string | undefined {
     return this.#read(key, now, this.#settings.ttlMs + this.#settings.staleIfErrorMs);
   }
 
   written(key: string, value: string, now: number): void {
-    this.#fills.delete(key);
+    this.#pendingReads.delete(key);
     this.#entries.set(key, { value, at: now });
   }
 
   deleted(key: string): void {
-    this.#fills.delete(key);
+    this.#pendingReads.delete(key);
     this.#entries.delete(key);
   }
 
   clear(): void {
-    this.#fills.clear();
+    this.#pendingReads.clear();
     this.#entries.clear();
   }
 
-  beginFill(key: string): Fill {
-    const fill: Fill = { key };
-    const others = this.#fills.get(key);
-    if (others) others.add(fill);
-    else this.#fills.set(key, new Set([fill]));
-    return fill;
+  beginRead(key: string): PendingRead {
+    const read: PendingRead = { key };
+    const others = this.#pendingReads.get(key);
+    if (others) others.add(read);
+    else this.#pendingReads.set(key, new Set([read]));
+    return read;
   }
 
-  /** `undefined`: there is no value to keep. */
-  endFill(fill: Fill, value: string | undefined, now: number): void {
-    const fills = this.#fills.get(fill.key);
-    if (!fills?.delete(fill)) return;
-    if (fills.size === 0) this.#fills.delete(fill.key);
-    if (value === undefined) this.#entries.delete(fill.key);
-    else this.#entries.set(fill.key, { value, at: now });
+  /** Caches the result of a read. `undefined` means that the key does not exist. */
+  completeRead(read: PendingRead, value: string | undefined, now: number): void {
+    const reads = this.#pendingReads.get(read.key);
+    if (!reads?.delete(read)) return;
+    if (reads.size === 0) this.#pendingReads.delete(read.key);
+    if (value === undefined) this.#entries.delete(read.key);
+    else this.#entries.set(read.key, { value, at: now });
   }
 
-  /** Redis did not answer, so the old value stays. */
-  dropFill(fill: Fill): void {
-    const fills = this.#fills.get(fill.key);
-    if (fills?.delete(fill) && fills.size === 0) this.#fills.delete(fill.key);
+  /** Ends a read that failed, and keeps the cached value. */
+  cancelRead(read: PendingRead): void {
+    const reads = this.#pendingReads.get(read.key);
+    if (reads?.delete(read) && reads.size === 0) this.#pendingReads.delete(read.key);
   }
 
   #read(key: string, now: number, maxAgeMs: number): string | undefined {

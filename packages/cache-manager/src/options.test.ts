@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { CacheClient } from './redis/client.ts';
 import { createStore } from './create-store.ts';
-import { checkStoreOptions, type StoreOptions } from './options.ts';
+import { parseStoreOptions, type StoreOptions } from './options.ts';
 
 const client = {} as CacheClient;
 
-describe('checkStoreOptions()', () => {
+describe('parseStoreOptions()', () => {
   it('fills in the defaults', () => {
-    expect(checkStoreOptions({ client })).toEqual({
+    expect(parseStoreOptions({ client })).toEqual({
       resolver: undefined,
       client,
       namespace: 'cache',
@@ -20,7 +20,7 @@ describe('checkStoreOptions()', () => {
       journal: { maxKeys: 10_000, windowMs: 10_000 },
       memory: undefined,
     });
-    expect(checkStoreOptions({ client, memory: true }).memory).toEqual({
+    expect(parseStoreOptions({ client, memory: true }).memory).toEqual({
       maxEntries: 1000,
       maxBytes: 33_554_432,
       ttlMs: 5000,
@@ -29,7 +29,7 @@ describe('checkStoreOptions()', () => {
   });
 
   it.each<[object, RegExp]>([
-    [{}, /`resolver`: expected a resolver, options of one, or a `client`/],
+    [{}, /`resolver`: expected a resolver or resolver options, unless `client` is set/],
     [{ client, timeout: 1 }, /unknown option `timeout` in createStore\(\); known are resolver, client/],
     [{ client, namespace: '' }, /`namespace`: expected/],
     [
@@ -43,17 +43,20 @@ describe('checkStoreOptions()', () => {
     [{ client, memory: { ttlMs: '1s' } }, /`memory.ttlMs`: expected/],
     [{ client, memory: 'yes' }, /`memory` expects an object, got a string/],
     [{ client, layout: 'yet' }, /`layout`: expected 'keyv' or 'no-namespace' or 'json', got 'yet'/],
-    [{ client, layout: 'json', namespace: 'app' }, /`namespace`: expected nothing with the layout 'json'/],
-  ])('%s is refused', (options, message) => {
-    expect(() => checkStoreOptions(options as StoreOptions)).toThrow(message);
+    [
+      { client, layout: 'json', namespace: 'app' },
+      /`namespace`: expected no value, because the layout 'json'/,
+    ],
+  ])('rejects %s', (options, message) => {
+    expect(() => parseStoreOptions(options as StoreOptions)).toThrow(message);
   });
 
   it.each<[string, () => unknown]>([
-    ['a URL in place of options', () => createStore('redis://:s3cret@h' as StoreOptions)],
-    ['a URL in place of a client', () => createStore({ client: 'redis://:s3cret@h' as never })],
-    ['a URL in place of an object', () => createStore({ client, memory: 'redis://:s3cret@h' as never })],
-  ])('%s is refused without its password', (_, create) => {
-    expect(create).toThrow(/expect/);
+    ['a URL instead of options', () => createStore('redis://:s3cret@h' as StoreOptions)],
+    ['a URL instead of a client', () => createStore({ client: 'redis://:s3cret@h' as never })],
+    ['a URL instead of an object', () => createStore({ client, memory: 'redis://:s3cret@h' as never })],
+  ])('rejects %s without printing the password', (_, create) => {
+    expect(create).toThrow(/expect|must be/);
     expect(create).not.toThrow(/s3cret/);
   });
 });

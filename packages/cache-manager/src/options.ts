@@ -3,94 +3,99 @@ import { validate } from '@switchmaster/core/internal';
 import type { BreakerSettings } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { JournalSettings } from './journal/journal.ts';
-import { checkNamespace } from './layout/keys.ts';
+import { parseNamespace } from './layout/keys.ts';
 import { layouts, type LayoutName } from './layout/layout.ts';
 import type { MemorySettings } from './memory.ts';
 
-/** When the store stops sending operations, and when it tries again. */
+/** Options of the circuit breaker, which stops sending commands during an outage. */
 export interface BreakerOptions {
-  /** How many operations in a row must fail. News of the resolver opens the breaker at once. Default 3. */
+  /** The number of consecutive failures that opens the breaker. A failover opens it at once. Default: 3. */
   readonly failures?: number | undefined;
   /**
-   * The pause before the first attempt to recover, in milliseconds. It doubles with each failed attempt. News of the
-   * resolver or of the client ends it. Default 500.
+   * The delay before the first recovery attempt, in milliseconds. It doubles after each failed attempt, and is cut
+   * short by a reconnect or a new master. Default: 500.
    */
   readonly retryMs?: number | undefined;
-  /** The longest pause between two attempts, in milliseconds. Default 5000. */
+  /** The maximum delay between recovery attempts, in milliseconds. Default: 5000. */
   readonly maxRetryMs?: number | undefined;
 }
 
-/** What the store remembers of deletes, so that no deleted value comes back. */
+/** Options of the journal, which keeps deleted values from reappearing after a failover. */
 export interface JournalOptions {
   /**
-   * How many keys are remembered whose delete failed, and as many whose write failed. With more deletes, the whole
-   * namespace is cleared in their place. Default 10000.
+   * The maximum number of failed deletes to remember, and likewise of failed writes. If more deletes fail, the whole
+   * namespace is cleared instead. Default: 10000.
    */
   readonly maxKeys?: number | undefined;
   /**
-   * Successful deletes of this time before a failover, in milliseconds, are repeated at the new master, which may
-   * lack them. Default 10000.
+   * Deletes that succeeded within this many milliseconds before a failover are repeated on the new master, which may
+   * have missed them. Default: 10000.
    */
   readonly windowMs?: number | undefined;
 }
 
-/** The first level, in the memory of this process. */
+/** Options of the in-process cache in front of Redis. */
 export interface MemoryOptions {
-  /** How many values are kept; the least recently used leaves first. Default 1000. */
+  /** The maximum number of entries. The least recently used is evicted first. Default: 1000. */
   readonly maxEntries?: number | undefined;
-  /** How much memory they may take, in bytes, at two for each character. Default 33554432, which is 32 MiB. */
+  /** The maximum total size in bytes, counting two bytes per character. Default: 33554432 (32 MiB). */
   readonly maxBytes?: number | undefined;
   /**
-   * How long a value is served without asking Redis, in milliseconds. Writes of other processes are seen that late.
-   * Default 5000.
+   * How long a value is served without querying Redis, in milliseconds. Changes by other processes can take this long
+   * to become visible. Default: 5000.
    */
   readonly ttlMs?: number | undefined;
   /**
-   * How much longer a value is served while Redis does not answer, in milliseconds, within its own ttl. Default
-   * 60000.
+   * How much longer a value is served while Redis is unavailable, in milliseconds. The entry's own TTL still applies.
+   * Default: 60000.
    */
   readonly staleIfErrorMs?: number | undefined;
 }
 
-/** Options of {@link createStore}. `resolver`, `client` or both are needed. */
+/** Options of {@link createStore}. Set `resolver`, `client` or both. */
 export interface StoreOptions {
   /**
-   * A resolver, or the options of one, which is closed with the store. Without `client`, the store makes a client of
-   * its own, with `@switchmaster/node-redis` or else `@switchmaster/ioredis`. With `client`, the resolver tells the
-   * store of failovers before the client notices them.
+   * A resolver, or options to create one that is closed with the store. Without `client`, the store creates a client
+   * with `@switchmaster/node-redis` or, failing that, `@switchmaster/ioredis`. With `client`, the resolver lets the
+   * store react to a failover before commands fail.
    */
   readonly resolver?: Resolver | Deployment | undefined;
-  /** A client of ioredis, iovalkey or node-redis. It stays yours: the store does not close it. */
+  /** An ioredis, iovalkey or node-redis client. The store does not close it. */
   readonly client?: CacheClient | undefined;
-  /** Stands before each key, followed by `::`. `clear()` deletes nothing else. Default `'cache'`. */
+  /**
+   * Keys are stored as `namespace::key`, and `clear()` deletes only these. Default: the `namespace` of Nest's
+   * `CacheModule`, or else `'cache'`.
+   */
   readonly namespace?: string | undefined;
   /**
-   * How keys and values look in Redis: for a cache that another library has filled, or goes on to use.
+   * The storage format. Set it to share a cache with another library.
    *
-   * - `'keyv'`: `namespace::key`, and values as Keyv writes them, which is what `@keyv/redis` does with a namespace.
-   * - `'no-namespace'`: the same without `namespace::`, as `createKeyv(url)` and `new KeyvRedis(url)` in Nest do.
-   *   `clear()` then deletes all texts whose key has no `::` in it.
-   * - `'json'`: keys as they are and values as plain JSON, as `cache-manager-redis-yet` and `cache-manager-ioredis-yet` do.
-   *   `clear()` then deletes all texts of the database. A read costs a second command, for the time of expiry.
-   *
-   * Default `'keyv'`.
+   * - `'keyv'` (default): `namespace::key` and Keyv's value format, like `@keyv/redis` with a namespace.
+   * - `'no-namespace'`: the same without the prefix, like `@keyv/redis` without a namespace. `clear()` deletes every
+   *   string whose key does not contain `::`.
+   * - `'json'`: unprefixed keys and plain JSON values, like `cache-manager-redis-yet` and `cache-manager-ioredis-yet`.
+   *   `clear()` deletes every string in the database, and each read needs an extra `PTTL`.
    */
   readonly layout?: LayoutName | undefined;
-  /** The ttl of a `set()` without one, in milliseconds. Default: that of cache-manager or Nest, else none. */
+  /**
+   * The TTL for a `set()` that has none, in milliseconds. Default: the TTL of cache-manager or Nest, or else no expiry.
+   */
   readonly ttlMs?: number | undefined;
-  /** Deadline of `get`, `getMany`, `has` and of each page of an iteration, in milliseconds. Default 250. */
+  /** The timeout of reads and of each `SCAN` page, in milliseconds since the server's last reply. Default: 250. */
   readonly readTimeoutMs?: number | undefined;
-  /** Deadline of `set`, `setMany`, `delete` and `deleteMany`, in milliseconds. Default 500. */
+  /** The timeout of writes and deletes, in milliseconds since the server's last reply. Default: 500. */
   readonly writeTimeoutMs?: number | undefined;
-  /** Deadline of `clear`, in milliseconds. Default 5000. */
+  /** The timeout of `clear()`, in milliseconds since the server's last reply. Default: 5000. */
   readonly clearTimeoutMs?: number | undefined;
+  /** Tunes the circuit breaker. */
   readonly breaker?: BreakerOptions | undefined;
+  /** Tunes the journal of deletes. */
   readonly journal?: JournalOptions | undefined;
-  /** Keeps the latest values in memory, in front of Redis. Default `false`. */
+  /** Caches recently used values in process memory, in front of Redis. Default: `false`. */
   readonly memory?: boolean | MemoryOptions | undefined;
 }
 
-export interface CheckedStoreOptions {
+export interface ParsedStoreOptions {
   readonly resolver: Resolver | Deployment | undefined;
   readonly client: CacheClient | undefined;
   readonly namespace: string;
@@ -104,7 +109,7 @@ export interface CheckedStoreOptions {
   readonly memory: MemorySettings | undefined;
 }
 
-const names = [
+const optionNames = [
   'resolver',
   'client',
   'namespace',
@@ -118,44 +123,44 @@ const names = [
   'memory',
 ] as const satisfies (keyof StoreOptions)[];
 
-/** Checks everything at once, so that the error comes from the call with the wrong option. */
-export function checkStoreOptions(options: StoreOptions): CheckedStoreOptions {
-  validate.knownKeys(options, 'createStore()', names);
+/** Validates all options and fills in the defaults. */
+export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
+  validate.knownKeys(options, 'createStore()', optionNames);
   const { resolver, client } = options;
-  if (!isGiven(resolver) && !isGiven(client)) {
-    throw validate.invalid('resolver', 'a resolver, options of one, or a `client` in its place', 'none');
+  if (!isSet(resolver) && !isSet(client)) {
+    throw validate.invalid('resolver', 'a resolver or resolver options, unless `client` is set', 'none');
   }
   return {
-    resolver: isGiven(resolver) ? resolver : undefined,
-    client: isGiven(client) ? client : undefined,
-    namespace: checkNamespace(options.namespace ?? 'cache'),
-    layout: checkLayout(options.layout, options.namespace),
-    ttlMs: checkTtl(options.ttlMs),
+    resolver: isSet(resolver) ? resolver : undefined,
+    client: isSet(client) ? client : undefined,
+    namespace: parseNamespace(options.namespace ?? 'cache'),
+    layout: parseLayout(options.layout, options.namespace),
+    ttlMs: parseTtl(options.ttlMs),
     readTimeoutMs: validate.duration(options.readTimeoutMs, 'readTimeoutMs', 250),
     writeTimeoutMs: validate.duration(options.writeTimeoutMs, 'writeTimeoutMs', 500),
     clearTimeoutMs: validate.duration(options.clearTimeoutMs, 'clearTimeoutMs', 5000),
-    breaker: checkBreaker(options.breaker ?? {}),
-    journal: checkJournal(options.journal ?? {}),
-    memory: checkMemory(options.memory ?? false),
+    breaker: parseBreaker(options.breaker ?? {}),
+    journal: parseJournal(options.journal ?? {}),
+    memory: parseMemory(options.memory ?? false),
   };
 }
 
-function checkLayout(layout: LayoutName = 'keyv', namespace: string | undefined): LayoutName {
+function parseLayout(layout: LayoutName = 'keyv', namespace: string | undefined): LayoutName {
   if (!Object.hasOwn(layouts, layout)) {
     const choices = Object.keys(layouts).map(validate.show);
     throw validate.invalid('layout', choices.join(' or '), validate.show(layout));
   }
-  if (layout !== 'keyv' && isGiven(namespace)) {
+  if (layout !== 'keyv' && isSet(namespace)) {
     throw validate.invalid(
       'namespace',
-      `nothing with the layout '${layout}', whose keys have none`,
+      `no value, because the layout '${layout}' has no namespaces`,
       validate.show(namespace),
     );
   }
   return layout;
 }
 
-function checkBreaker(breaker: BreakerOptions): BreakerSettings {
+function parseBreaker(breaker: BreakerOptions): BreakerSettings {
   validate.knownKeys(breaker, '`breaker`', ['failures', 'retryMs', 'maxRetryMs']);
   const retryMs = validate.duration(breaker.retryMs, 'breaker.retryMs', 500);
   return {
@@ -165,7 +170,7 @@ function checkBreaker(breaker: BreakerOptions): BreakerSettings {
   };
 }
 
-function checkJournal(journal: JournalOptions): JournalSettings {
+function parseJournal(journal: JournalOptions): JournalSettings {
   validate.knownKeys(journal, '`journal`', ['maxKeys', 'windowMs']);
   return {
     maxKeys: validate.count(journal.maxKeys, 'journal.maxKeys', 10_000),
@@ -173,7 +178,7 @@ function checkJournal(journal: JournalOptions): JournalSettings {
   };
 }
 
-function checkMemory(memory: boolean | MemoryOptions): MemorySettings | undefined {
+function parseMemory(memory: boolean | MemoryOptions): MemorySettings | undefined {
   if (memory === false) return undefined;
   const { maxEntries, maxBytes, ttlMs, staleIfErrorMs } = memory === true ? {} : memory;
   if (memory !== true)
@@ -187,12 +192,12 @@ function checkMemory(memory: boolean | MemoryOptions): MemorySettings | undefine
   };
 }
 
-function isGiven<T>(value: T | null | undefined): value is T {
+function isSet<T>(value: T | null | undefined): value is T {
   return value !== undefined && value !== null;
 }
 
-/** No timer runs for this duration, so it may be long. */
-function checkTtl(value: unknown): number | undefined {
+/** Unlike a timeout, a TTL is not limited to the maximum delay of a Node.js timer. */
+function parseTtl(value: unknown): number | undefined {
   if (value === undefined || (typeof value === 'number' && value > 0)) return value;
   throw validate.invalid('ttlMs', 'a duration in milliseconds greater than 0', validate.show(value));
 }

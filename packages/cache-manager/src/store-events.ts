@@ -1,22 +1,22 @@
 import type { SwitchmasterError } from '@switchmaster/core';
 import type { Breaker } from './breaker/breaker.ts';
 
-/** The events of a store. */
+/** The events that a store emits. */
 export interface StoreEvents {
-  /** An operation has failed. There is no such event while the breaker is open. */
+  /** An operation failed. Not emitted while the circuit breaker is open. */
   error: SwitchmasterError;
-  /** The breaker opened, began to recover, or closed. */
+  /** The state of the circuit breaker changed. */
   state: Breaker['state'];
 }
 
 type Listeners = { [Name in keyof StoreEvents]: Set<(event: StoreEvents[Name]) => void> };
 
-/** Drops events without a listener. A listener that throws disturbs nobody. */
+/** An emitter that never throws, even if a listener does or `error` has no listener. */
 export class StoreEmitter {
   readonly #listeners: Listeners = { error: new Set(), state: new Set() };
 
   on<Name extends keyof StoreEvents>(name: Name, listener: (event: StoreEvents[Name]) => void): void {
-    // Keyv may ask for events of its own, which never come.
+    // Keyv may subscribe to events that the store does not emit.
     this.#listeners[name]?.add(listener);
   }
 
@@ -29,7 +29,7 @@ export class StoreEmitter {
       try {
         listener(event);
       } catch {
-        // Keyv 6 throws an `error` event without a listener back at us.
+        // Keyv 6 re-emits our `error` event, and throws if it has no listener itself.
       }
     }
   }

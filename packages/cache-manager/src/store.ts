@@ -4,32 +4,34 @@ import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 import { isLasting, whyNoMaster } from './why-no-master.ts';
 import { Entries, type Write } from './entries.ts';
-import { Guard } from './breaker/guard.ts';
+import { ProtectedConnection } from './breaker/protected-connection.ts';
 import { Journal } from './journal/journal.ts';
-import { checkNamespace } from './layout/keys.ts';
+import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
-import { warnOfKeyv6 } from './keyv-version.ts';
-import { NotSent } from './redis/link.ts';
+import { assertNotWrappedByNest } from './keyv-version.ts';
+import { NotSentError } from './redis/request-queue.ts';
+import { rejectionCodeOf } from './redis/server-errors.ts';
 import { Memory } from './memory.ts';
-import { checkStoreOptions, type StoreOptions } from './options.ts';
-import { connectOwn } from './redis/own-client.ts';
+import { parseStoreOptions, type StoreOptions } from './options.ts';
+import { createDefaultClient } from './redis/default-client.ts';
 import { StoreEmitter, type StoreEvents } from './store-events.ts';
 import { untilAborted } from './until-aborted.ts';
 
-/** What a store has done since it was made. */
+/** Counters since the store was created, and its current state. */
 export interface StoreStats {
+  /** The state of the circuit breaker. */
   readonly state: Breaker['state'];
   readonly hits: number;
   readonly misses: number;
-  /** Hits from memory while Redis did not answer. `hits` has them as well. */
+  /** Hits served from memory while Redis was unavailable. Included in `hits`. */
   readonly stale: number;
-  /** Operations that Redis did not answer in time, or refused. */
+  /** Commands that timed out or were rejected. */
   readonly failures: number;
-  /** Operations that were answered at once, because the breaker was not closed. */
+  /** Commands that were skipped because the circuit breaker was not closed. */
   readonly bypassed: number;
-  /** Keys that wait to be deleted (again). Until then they are misses. */
+  /** Keys that still have to be deleted. They are misses until then. */
   readonly journal: number;
-  /** Keys of the journal that were deleted (again). */
+  /** Keys that were deleted by replaying the journal. */
   readonly replayed: number;
 }
 
@@ -42,127 +44,152 @@ export interface StoreEntry {
 }
 
 /**
- * The Keyv 5 adapter that `createStore()` wraps. No method rejects: a failed read is a miss, and a failed write
- * returns `false`. Each ends within its deadline.
+ * The storage adapter behind `createStore()`. It works with Keyv 5 and 6. Cache operations never reject or hang: a
+ * failed read is a miss, and a failed write resolves with `false`.
  */
 export class SwitchmasterStore {
-  /** Keyv reads it before it iterates. */
+  /** Keyv 5 enables its iterator only for known dialects. */
   readonly opts: { dialect: string; [name: string]: unknown } = { dialect: 'redis' };
 
-  readonly #standardNamespace: string;
+  readonly #defaultNamespace: string;
   readonly #resolver: Resolver | undefined;
   readonly #ownsResolver: boolean;
   readonly #ownsClient: boolean;
   readonly #journal: Journal;
   readonly #layout: Layout;
-  readonly #guard: Guard;
+  readonly #connection: ProtectedConnection;
   readonly #entries: Entries;
   readonly #emitter = new StoreEmitter();
+  readonly #warnings = new Set<string>();
   #namespace: string;
   #client: CacheClient | undefined;
-  #hasWarned = false;
-  #hasRefusedTtl = false;
+  #isUsedByKeyv6 = false;
+  #hasReportedTtl = false;
   #disconnected: Promise<void> | undefined;
 
   constructor(options: StoreOptions) {
-    const { resolver, client, layout: layoutName, ...checked } = checkStoreOptions(options);
+    const { resolver, client, layout: layoutName, ...settings } = parseStoreOptions(options);
     const layout = layouts[layoutName];
-    const given = client && connectionOf(client);
+    const userConnection = client && connectionOf(client);
     this.#client = client;
-    this.#standardNamespace = checked.namespace;
-    this.#namespace = checked.namespace;
+    this.#defaultNamespace = settings.namespace;
+    this.#namespace = settings.namespace;
     this.#ownsResolver = resolver !== undefined && !isResolver(resolver);
     this.#resolver = resolver === undefined || isResolver(resolver) ? resolver : createResolver(resolver);
-    this.#ownsClient = given === undefined;
-    this.#journal = new Journal(checked.journal);
+    this.#ownsClient = userConnection === undefined;
+    this.#journal = new Journal(settings.journal);
     this.#layout = layout;
-    const memory = checked.memory && new Memory(checked.memory);
-    this.#guard = new Guard(
+    const memory = settings.memory && new Memory(settings.memory);
+    this.#connection = new ProtectedConnection(
       {
-        ...checked,
-        source: given ?? this.#connectOwn(),
+        ...settings,
+        source: userConnection ?? this.#createClient(),
         resolver: this.#resolver,
         journal: this.#journal,
         layout,
       },
       {
         state: (state) => {
-          // Other processes may have deleted entries meanwhile that memory still has.
+          // Other processes may have deleted entries during the outage.
           if (state === 'closed') memory?.clear();
           this.#emitter.emit('state', state);
         },
         error: (error) => void this.#report(error),
       },
     );
-    this.#entries = new Entries({ ...checked, guard: this.#guard, journal: this.#journal, layout, memory });
+    this.#entries = new Entries({
+      ...settings,
+      connection: this.#connection,
+      journal: this.#journal,
+      layout,
+      memory,
+    });
   }
 
-  /** Set by Keyv. Nest makes `undefined` of it, which stands for the namespace of the options. */
+  /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
   get namespace(): string {
     return this.#namespace;
   }
 
   set namespace(namespace: string | undefined) {
-    this.#namespace = namespace === undefined ? this.#standardNamespace : checkNamespace(namespace);
+    this.#namespace = namespace === undefined ? this.#defaultNamespace : parseNamespace(namespace);
   }
 
-  /** Only Keyv 6 asks for it, and cache-manager 7 does not work with Keyv 6. */
+  /** Keyv 6 reads this when it adopts the store. `undefined` tells it to pass TTLs instead of expiry timestamps. */
   get capabilities(): undefined {
-    warnOfKeyv6();
+    assertNotWrappedByNest();
+    this.#isUsedByKeyv6 = true;
     return undefined;
   }
 
-  /** The client that the store uses. If the store makes its own, this is `undefined` for the first moments. */
+  /** The Redis client. If the store creates its own, this is `undefined` until the client library has loaded. */
   get client(): CacheClient | undefined {
     return this.#client;
   }
 
-  /** `closed`: all is well. `open` and `recovering`: operations wait, as long as they have time left. */
+  /**
+   * The state of the circuit breaker. `closed` is healthy. In `open` and `recovering`, operations wait until they time
+   * out.
+   */
   get state(): Breaker['state'] {
-    return this.#guard.state;
+    return this.#connection.state;
   }
 
+  /** A snapshot of the store's counters. */
   get stats(): StoreStats {
-    const { state, counts, replayed } = this.#guard;
+    const { state, counts, replayed } = this.#connection;
     return { state, ...this.#entries.counts, ...counts, journal: this.#journal.size, replayed };
   }
 
   /**
-   * Resolves when Redis has been reached: for applications that would rather not start without.
+   * Resolves once the store is connected. Use it if the application must not start without Redis.
    *
-   * @throws SwitchmasterError What the resolver says at the signal's timeout, or `TIMED_OUT`.
+   * @throws SwitchmasterError When `signal` times out: the reason why there is no master, or `TIMED_OUT`.
    *
    * @example
    * await store.ready({ signal: AbortSignal.timeout(5000) });
    */
   async ready({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
     await this.#resolver?.master({ signal });
-    await untilAborted(this.#guard.link.ready(), signal, 'the client has not connected');
+    await untilAborted(
+      this.#connection.queue.ready(),
+      signal,
+      "The cache's Redis client did not connect in time.",
+    );
   }
 
+  /** Resolves with the serialized value, or `undefined` on a miss or failure. */
   get(key: string): Promise<string | undefined> {
-    return this.#entries.read(this.#name(key));
+    return this.#entries.read(this.#redisKey(key));
   }
 
+  /** Like {@link get} for each key, in order. */
   async getMany(keys: readonly string[]): Promise<(string | undefined)[]> {
-    return await this.#entries.readMany(keys.map((key) => this.#name(key)));
+    return await this.#entries.readMany(keys.map((key) => this.#redisKey(key)));
   }
 
+  /** Resolves with whether the key exists. A failure counts as `false`. */
   async has(key: string): Promise<boolean> {
-    return await this.#entries.exists(this.#name(key));
+    return await this.#entries.exists(this.#redisKey(key));
   }
 
+  /** Like {@link has} for each key, in order. */
   async hasMany(keys: readonly string[]): Promise<boolean[]> {
     return await Promise.all(keys.map((key) => this.has(key)));
   }
 
-  /** @param ttl In milliseconds from now; none or `Infinity`: for ever; 0 or less: it has expired already. */
+  /**
+   * Resolves with whether the value was stored.
+   *
+   * @param ttl In milliseconds. `undefined` or `Infinity` means no expiry; 0 or less deletes the key.
+   */
   set(key: string, value: string, ttl?: number): Promise<boolean> {
     const ttlMs = this.#duration(ttl);
     if (ttlMs > 0) return this.#entries.write(this.#write(key, value, ttlMs));
-    return this.#entries.delete([this.#name(key)], this.#prefix).then(() => true);
+    return this.#entries.delete([this.#redisKey(key)], this.#prefix).then(() => true);
   }
 
+  /** Like {@link set} for each entry, in order. */
   async setMany(entries: readonly StoreEntry[]): Promise<boolean[]> {
     const durations = entries.map(({ ttl }) => this.#duration(ttl));
     if (durations.every((ttlMs) => ttlMs > 0)) {
@@ -172,42 +199,64 @@ export class SwitchmasterStore {
     return await Promise.all(entries.map(({ key, value, ttl }) => this.set(key, value, ttl)));
   }
 
+  /** Resolves with whether the key existed. A failed delete resolves with `false` and is retried from the journal. */
   delete(key: string): Promise<boolean> {
-    return this.#entries.deleteOne(this.#name(key), this.#prefix);
+    return this.#entries.deleteOne(this.#redisKey(key), this.#prefix);
   }
 
-  /** Whether at least one of the keys was there. */
+  /**
+   * Resolves with whether any of the keys existed. Keyv 6 gets one boolean per key instead, as its contract requires.
+   */
   async deleteMany(keys: readonly string[]): Promise<boolean> {
+    if (this.#isUsedByKeyv6) return (await Promise.all(keys.map((key) => this.delete(key)))) as never;
     if (keys.length === 0) return false;
-    const names = keys.map((key) => this.#name(key));
+    const names = keys.map((key) => this.#redisKey(key));
     return (await this.#entries.delete(names, this.#prefix)) > 0;
   }
 
-  /** Deletes the namespace, and nothing else. */
+  /** Deletes all keys in the namespace. */
   async clear(): Promise<void> {
     await this.#entries.clear(this.#prefix);
   }
 
-  /** All entries of a namespace. If Redis stops answering, an `error` event reports the early end. */
+  /**
+   * Lists the keys that match a Redis glob pattern, without the namespace and in no particular order. It scans the whole
+   * database with `SCAN`. If Redis fails, the list is incomplete and an `error` event is emitted.
+   *
+   * @example
+   * await keyv.deleteMany(await keyv.store.keys('user:*'));
+   */
+  async keys(pattern: string = '*'): Promise<string[]> {
+    const prefix = this.#prefix;
+    const keys = new Set<string>();
+    for await (const names of this.#entries.names(prefix, pattern)) {
+      for (const name of names) keys.add(name.slice(prefix.length));
+    }
+    return [...keys];
+  }
+
+  /** Iterates over the entries of a namespace. If Redis fails, the iteration ends early with an `error` event. */
   async *iterator(namespace: string = this.#namespace): AsyncGenerator<[string, string], void> {
-    const prefix = this.#layout.prefixOf(checkNamespace(namespace));
+    const prefix = this.#layout.prefixOf(parseNamespace(namespace));
     for await (const [name, value] of this.#entries.list(prefix)) yield [name.slice(prefix.length), value];
   }
 
   /**
-   * Ends the client and resolver that the store has made. Those that it was given stay open. Later reads are misses.
-   * May be called again, as Nest does for each module that has the store.
+   * Closes the client and the resolver if the store created them. Afterwards, reads are misses. Safe to call
+   * repeatedly.
    */
   async disconnect(): Promise<void> {
     this.#disconnected ??= this.#disconnect();
     await this.#disconnected;
   }
 
+  /** Adds an event listener. */
   on<Name extends keyof StoreEvents>(name: Name, listener: (event: StoreEvents[Name]) => void): this {
     this.#emitter.on(name, listener);
     return this;
   }
 
+  /** Removes an event listener. */
   off<Name extends keyof StoreEvents>(name: Name, listener: (event: StoreEvents[Name]) => void): this {
     this.#emitter.off(name, listener);
     return this;
@@ -218,24 +267,21 @@ export class SwitchmasterStore {
   }
 
   #write(key: string, value: string, ttlMs: number = Infinity): Write {
-    // Redis refuses fractions.
+    // Redis rejects a fractional TTL.
     const text = ttlMs === Infinity ? undefined : String(Math.ceil(ttlMs));
-    return { name: this.#name(key), value, ttlMs: text };
+    return { name: this.#redisKey(key), value, ttlMs: text };
   }
 
-  /**
-   * `Number(process.env.UNSET)` is `NaN`. The value is then kept for ever, as by `@keyv/redis`, and the mistake
-   * reported once.
-   */
+  /** A TTL of `NaN`, as from `Number(process.env.UNSET)`, is reported once and means no expiry, as in `@keyv/redis`. */
   #duration(ttl: unknown): number {
     const ttlMs = Number(ttl ?? Infinity);
     if (!Number.isNaN(ttlMs)) return ttlMs;
-    if (!this.#hasRefusedTtl) {
-      this.#hasRefusedTtl = true;
+    if (!this.#hasReportedTtl) {
+      this.#hasReportedTtl = true;
       const error = validate.invalid(
         'ttl',
         'a duration in milliseconds',
-        `${validate.show(ttl)}: such values never expire`,
+        `${validate.show(ttl)}. These entries are stored without expiry`,
       );
       process.emitWarning(error.message, 'SwitchmasterWarning');
       this.#emitter.emit('error', error);
@@ -243,13 +289,13 @@ export class SwitchmasterStore {
     return Infinity;
   }
 
-  #name(key: string): string {
+  #redisKey(key: string): string {
     return this.#prefix + key;
   }
 
-  async #connectOwn(): Promise<Connection> {
+  async #createClient(): Promise<Connection> {
     try {
-      const connection = await connectOwn(this.#resolver as Resolver);
+      const connection = await createDefaultClient(this.#resolver as Resolver);
       this.#client = connection.client;
       return connection;
     } catch (error) {
@@ -260,22 +306,25 @@ export class SwitchmasterStore {
   }
 
   async #report(error: SwitchmasterError): Promise<void> {
-    const cause = error instanceof NotSent && this.#resolver && (await whyNoMaster(this.#resolver));
+    const rejection = rejectionCodeOf(error.cause);
+    if (rejection) this.#warn(error, rejection);
+    const cause = error instanceof NotSentError && this.#resolver && (await whyNoMaster(this.#resolver));
     if (!cause) return this.#emitter.emit('error', error);
     const explained = new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, { cause });
     if (isLasting(cause)) this.#warn(explained);
     this.#emitter.emit('error', explained);
   }
 
-  /** Nothing is cached until the options are corrected, and there may be no listener for errors. */
-  #warn({ message }: SwitchmasterError): void {
-    if (!this.#hasWarned) process.emitWarning(message, 'SwitchmasterWarning');
-    this.#hasWarned = true;
+  /** cache-manager and Nest ignore `error` events, so each kind of error that needs a fix is also printed once. */
+  #warn({ code, message }: SwitchmasterError, kind: string = code): void {
+    if (this.#warnings.has(kind)) return;
+    this.#warnings.add(kind);
+    process.emitWarning(message, 'SwitchmasterWarning');
   }
 
   async #disconnect(): Promise<void> {
-    await this.#guard.close();
-    if (this.#ownsClient) this.#guard.link.destroy();
+    await this.#connection.close();
+    if (this.#ownsClient) this.#connection.queue.destroy();
     if (this.#ownsResolver) await this.#resolver?.close();
   }
 }

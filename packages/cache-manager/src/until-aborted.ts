@@ -1,9 +1,10 @@
 import { SwitchmasterError } from '@switchmaster/core';
 
 /**
- * Settles as `promise` does, unless `signal` aborts first.
+ * Settles like `promise`, unless `signal` aborts first.
  *
- * @throws SwitchmasterError `TIMED_OUT` with `diagnosis` at a timeout; the signal's own reason at any other abort.
+ * @throws SwitchmasterError `TIMED_OUT` with `diagnosis` as its message if the signal timed out, or else the signal's
+ * reason.
  */
 export function untilAborted<T>(
   promise: Promise<T>,

@@ -3,7 +3,7 @@ import { startCluster, type Cluster } from '@switchmaster/testing';
 import { createCache } from 'cache-manager';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, type SwitchmasterStore } from '../src/index.ts';
-import { clientKinds, patient } from './clients.ts';
+import { clientKinds, longTimeouts } from './clients.ts';
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -19,8 +19,8 @@ afterAll(async () => {
 });
 
 describe.each(clientKinds)('with a $name client', ({ connect }) => {
-  // The default deadlines. Many entries must not miss one.
-  it('20,000 entries in one call are there, and nothing else is gone', async () => {
+  // Uses the default timeouts on purpose: a large batch must not exceed them.
+  it('writes, reads and deletes 20,000 entries per call without touching other keys', async () => {
     const { client, end } = await connect(resolver);
     onTestFinished(end);
     const store = createStore({ client, resolver, namespace: 'bulk' });
@@ -31,17 +31,17 @@ describe.each(clientKinds)('with a $name client', ({ connect }) => {
     const keys = rows.map(({ key }) => key);
     await cache.mset(rows);
     expect(await cache.mget(keys)).toEqual(rows.map(({ value }) => value));
-    let asked = 0;
-    await Promise.all(keys.slice(0, 5000).map((key) => cache.wrap(key, () => asked++)));
+    let calls = 0;
+    await Promise.all(keys.slice(0, 5000).map((key) => cache.wrap(key, () => calls++)));
     await cache.mdel(keys);
-    expect([asked, await cache.get('row:0'), await cache.get('other')]).toEqual([0, undefined, 'kept']);
+    expect([calls, await cache.get('row:0'), await cache.get('other')]).toEqual([0, undefined, 'kept']);
   });
 
-  it('300 long values in one call come in answers that are short enough for a deadline, though all before them were shorter', async () => {
+  it('reads 300 large values in replies of at most 4 MiB, even after many small ones', async () => {
     const { client, end } = await connect(resolver);
     onTestFinished(end);
-    const writer = createStore({ client, resolver, namespace: 'long', ...patient });
-    const reader = createStore({ client, resolver, namespace: 'long', ...patient });
+    const writer = createStore({ client, resolver, namespace: 'long', ...longTimeouts });
+    const reader = createStore({ client, resolver, namespace: 'long', ...longTimeouts });
     onTestFinished(async () => void (await Promise.all([writer.disconnect(), reader.disconnect()])));
     const value = 'x'.repeat(512 * 1024);
     const keys = Array.from({ length: 300 }, (_, id) => `page:${id}`);
@@ -49,7 +49,7 @@ describe.each(clientKinds)('with a $name client', ({ connect }) => {
     await reader.getMany(Array.from({ length: 5000 }, (_, id) => `none:${id}`));
     const sent = 'call' in client ? vi.spyOn(client, 'call') : vi.spyOn(client, 'sendCommand');
     const found = await (reader.store as SwitchmasterStore).getMany(keys);
-    const lengths = sent.mock.settledResults.map((answer) => [answer.value].flat().join('').length);
+    const lengths = sent.mock.settledResults.map((reply) => [reply.value].flat().join('').length);
     sent.mockRestore();
     await writer.clear();
     expect(found.filter((one) => one === value)).toHaveLength(300);

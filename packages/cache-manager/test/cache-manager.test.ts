@@ -4,11 +4,12 @@ import { CACHE_MANAGER, CACHE_MODULE_OPTIONS, CacheModule } from '@nestjs/cache-
 import { Test } from '@nestjs/testing';
 import { createCache, type Cache } from 'cache-manager';
 import { createCache as createCache6 } from 'cache-manager6';
+import { caching } from 'cache-manager5';
 import { Redis } from 'ioredis';
 import { Keyv } from 'keyv';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { createStore, SwitchmasterStore } from '../src/index.ts';
-import { clientKinds, patient, type TestClient } from './clients.ts';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { createLegacyStore, createStore, SwitchmasterStore } from '../src/index.ts';
+import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 import 'reflect-metadata';
 
 let cluster: Cluster;
@@ -45,27 +46,27 @@ async function viaNest(store: Keyv): Promise<AnyCache> {
   return cache;
 }
 
-const makers: Record<string, (store: Keyv) => AnyCache | Promise<AnyCache>> = {
+const factories: Record<string, (store: Keyv) => AnyCache | Promise<AnyCache>> = {
   'cache-manager 7': (store) => createCache({ stores: [store], ttl: 60_000 }),
   'cache-manager 6': (store) => createCache6({ stores: [store], ttl: 60_000 }) as AnyCache,
   "Nest's CacheModule": viaNest,
 };
 
-describe.each(clientKinds)('with the $name client of a user', (kind) => {
-  let given: TestClient;
+describe.each(clientKinds)('with a user-supplied $name client', (kind) => {
+  let userClient: TestClient;
   beforeAll(async () => {
-    given = await kind.connect(resolver);
+    userClient = await kind.connect(resolver);
   });
-  afterAll(() => given.end());
+  afterAll(() => userClient.end());
 
-  describe.each(Object.entries(makers))('%s', (_, make) => {
+  describe.each(Object.entries(factories))('%s', (_, make) => {
     async function open(): Promise<AnyCache> {
-      const store = createStore({ client: given.client, resolver, namespace: 'app', ...patient });
+      const store = createStore({ client: userClient.client, resolver, namespace: 'app', ...longTimeouts });
       onTestFinished(async () => void (await store.disconnect()));
       return await make(store);
     }
 
-    it('reads, writes and deletes, one or many', async () => {
+    it('reads, writes and deletes single keys and batches', async () => {
       const cache = await open();
       await cache.set('a', { n: 1 });
       await cache.mset([
@@ -82,7 +83,7 @@ describe.each(clientKinds)('with the $name client of a user', (kind) => {
       expect(await redis.keys('*')).toEqual(['app::c']);
     });
 
-    it('knows how long a value lives', async () => {
+    it('reports the TTL', async () => {
       const cache = await open();
       await cache.set('a', 1, 30_000);
       const expires = (await cache.ttl('a')) ?? 0;
@@ -90,14 +91,14 @@ describe.each(clientKinds)('with the $name client of a user', (kind) => {
       expect(await redis.pttl('app::a')).toBeGreaterThan(25_000);
     });
 
-    it('wraps: the source is asked once', async () => {
+    it('wrap() calls the source once', async () => {
       const cache = await open();
-      let asked = 0;
-      const source = async (): Promise<number> => ++asked;
-      expect([await cache.wrap('a', source), await cache.wrap('a', source), asked]).toEqual([1, 1, 1]);
+      let calls = 0;
+      const source = async (): Promise<number> => ++calls;
+      expect([await cache.wrap('a', source), await cache.wrap('a', source), calls]).toEqual([1, 1, 1]);
     });
 
-    it('clears its namespace alone', async () => {
+    it('clears only its namespace', async () => {
       const cache = await open();
       await redis.set('other::a', 'foreign');
       await cache.set('a', 1);
@@ -105,7 +106,7 @@ describe.each(clientKinds)('with the $name client of a user', (kind) => {
       expect(await redis.keys('*')).toEqual(['other::a']);
     });
 
-    it('a disconnected cache misses, and wrap() still has the result of its source', async () => {
+    it('after disconnect(), reads miss and wrap() returns the result of the source', async () => {
       const cache = await open();
       await cache.disconnect();
       expect([(await cache.get('a')) ?? 'none', await cache.wrap('a', () => 1)]).toEqual(['none', 1]);
@@ -114,8 +115,8 @@ describe.each(clientKinds)('with the $name client of a user', (kind) => {
 });
 
 describe("Nest's CacheModule", () => {
-  it('takes the bare store, and closes it with the application', async () => {
-    const store = new SwitchmasterStore({ resolver, namespace: 'app', ...patient });
+  it('accepts a SwitchmasterStore, and closes it with the application', async () => {
+    const store = new SwitchmasterStore({ resolver, namespace: 'app', ...longTimeouts });
     const imports = [CacheModule.register({ isGlobal: true, stores: store as never })];
     const module = await Test.createTestingModule({ imports }).compile();
     onTestFinished(() => store.disconnect());
@@ -126,11 +127,11 @@ describe("Nest's CacheModule", () => {
     expect(await cache.get('a')).toBe(undefined);
   });
 
-  it('over a mock, a test has to keep it in memory, and is told how', async () => {
+  it('rejects a mock client, with a hint that works', async () => {
     const useFactory = (): object => ({ stores: [createStore({ client: {} as never, resolver })] });
     const builder = (): ReturnType<typeof Test.createTestingModule> =>
       Test.createTestingModule({ imports: [CacheModule.registerAsync({ useFactory })] });
-    await expect(builder().compile()).rejects.toThrow('override `CACHE_MODULE_OPTIONS` by `{}`');
+    await expect(builder().compile()).rejects.toThrow('override `CACHE_MODULE_OPTIONS` with `{}`');
     const module = await builder().overrideProvider(CACHE_MODULE_OPTIONS).useValue({}).compile();
     const cache = module.get<Cache>(CACHE_MANAGER);
     await cache.set('a', 1);
@@ -143,7 +144,7 @@ describe("Nest's CacheModule", () => {
     { ofModule: 'shop', ofStore: 'cache', key: 'cache::a' },
   ])('uses $key with namespace $ofModule on the module and $ofStore on the store', async (row) => {
     await redis.set(row.key, '{"value":"stored earlier"}');
-    const stores = [createStore({ client: redis, namespace: row.ofStore, ...patient })];
+    const stores = [createStore({ client: redis, namespace: row.ofStore, ...longTimeouts })];
     const imports = [CacheModule.register({ namespace: row.ofModule as string, stores })];
     const module = await Test.createTestingModule({ imports }).compile();
     onTestFinished(() => module.close());
@@ -153,8 +154,17 @@ describe("Nest's CacheModule", () => {
     expect(await redis.keys('*')).toEqual([row.key]);
   });
 
-  it('two modules may have one store', async () => {
-    const store = createStore({ resolver, namespace: 'app', ...patient });
+  it('warns if the layout cannot apply its namespace', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const stores = [createStore({ client: redis, layout: 'json' })];
+    const imports = [CacheModule.register({ namespace: 'shop', stores })];
+    await (await Test.createTestingModule({ imports }).compile()).close();
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("'shop' is ignored"), 'SwitchmasterWarning');
+  });
+
+  it('two modules can share a store', async () => {
+    const store = createStore({ resolver, namespace: 'app', ...longTimeouts });
     const imports = [CacheModule.register({ stores: [store] }), CacheModule.register({ stores: [store] })];
     const module = await Test.createTestingModule({ imports }).compile();
     await store.set('a', 1);
@@ -163,11 +173,55 @@ describe("Nest's CacheModule", () => {
   });
 });
 
+describe('cache-manager 5', () => {
+  it.each([
+    ['createLegacyStore()', createLegacyStore],
+    ['createStore()', createStore as unknown as typeof createLegacyStore],
+  ])('reads, writes, lists and deletes with %s', async (_, create) => {
+    const cache = await caching(create({ client: redis, ...longTimeouts }));
+    onTestFinished(() => cache.store.disconnect());
+    await redis.set('other::a', 'foreign');
+    await cache.set('a', { n: 1 });
+    await cache.store.mset(
+      [
+        ['b', 2],
+        ['c', 3],
+      ],
+      0,
+    );
+    expect(await cache.wrap('a', async () => ({ n: 2 }))).toEqual({ n: 1 });
+    expect(await cache.store.mget('b', 'none', 'c')).toEqual([2, undefined, 3]);
+    await cache.del('a');
+    await cache.store.mdel('b');
+    expect(await cache.store.keys()).toEqual(['c']);
+    await cache.reset();
+    expect(await redis.keys('*')).toEqual(['other::a']);
+  });
+
+  it.each([
+    { ttlMs: undefined, seconds: 60 },
+    { ttlMs: 120_000, seconds: 120 },
+  ])(
+    'applies the namespace and TTL of the factory options, with ttlMs $ttlMs',
+    async ({ ttlMs, seconds }) => {
+      const store = createLegacyStore({ client: redis, ttlMs, ...longTimeouts });
+      onTestFinished(() => store.disconnect());
+      const cache = await caching(store.create, { ttl: 60_000, namespace: 'shop' });
+      await cache.set('a', 1);
+      await cache.set('forever', 1, 0);
+      for (const ttl of [await redis.pttl('shop::a'), await cache.store.ttl('a')]) {
+        expect(Math.ceil(ttl / 60_000) * 60).toBe(seconds);
+      }
+      expect([await cache.store.ttl('forever'), await cache.store.ttl('none')]).toEqual([-1, -2]);
+    },
+  );
+});
+
 describe('plain Keyv', () => {
-  it('iterates, with createStore() and over the bare store', async () => {
+  it('iterates with createStore() and with a SwitchmasterStore', async () => {
     for (const keyv of [
-      createStore({ resolver, ...patient }),
-      new Keyv({ store: new SwitchmasterStore({ resolver, ...patient }) }),
+      createStore({ resolver, ...longTimeouts }),
+      new Keyv({ store: new SwitchmasterStore({ resolver, ...longTimeouts }) }),
     ]) {
       onTestFinished(() => keyv.disconnect());
       await keyv.set('a', 1);
@@ -183,8 +237,8 @@ describe('plain Keyv', () => {
     }
   });
 
-  it('takes the ttl of the store', async () => {
-    const keyv = createStore({ resolver, ttlMs: 30_000, ...patient });
+  it('applies ttlMs', async () => {
+    const keyv = createStore({ resolver, ttlMs: 30_000, ...longTimeouts });
     onTestFinished(() => keyv.disconnect());
     await keyv.set('a', 1);
     expect(await redis.pttl('cache::a')).toBeGreaterThan(25_000);

@@ -3,7 +3,7 @@ import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import type { CacheClient, StoreOptions } from '../src/index.ts';
 
-/** A user's client of each kind, and how to end it. */
+/** A connected client and a function that closes it. */
 export interface TestClient {
   readonly client: CacheClient;
   readonly end: () => void;
@@ -14,7 +14,7 @@ export interface ClientKind {
   readonly connect: (resolver: Resolver) => Promise<TestClient>;
 }
 
-/** The clients of the two adapters, with their own defaults. */
+/** The clients of both adapters, with default options. */
 export const clientKinds: readonly ClientKind[] = [
   {
     name: 'ioredis',
@@ -36,8 +36,8 @@ export const clientKinds: readonly ClientKind[] = [
   },
 ];
 
-/** For tests that are not about deadlines, which a busy machine would miss. */
-export const patient: Pick<StoreOptions, 'readTimeoutMs' | 'writeTimeoutMs' | 'clearTimeoutMs'> = {
+/** For tests that are not about timeouts, so that they pass on a busy machine. */
+export const longTimeouts: Pick<StoreOptions, 'readTimeoutMs' | 'writeTimeoutMs' | 'clearTimeoutMs'> = {
   readTimeoutMs: 20_000,
   writeTimeoutMs: 20_000,
   clearTimeoutMs: 20_000,

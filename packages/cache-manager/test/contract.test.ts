@@ -6,11 +6,13 @@ import { Redis } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
 import { Keyv } from 'keyv';
+import { createKeyv as createKeyv6 } from 'keyv-redis6';
+import { Keyv as Keyv6 } from 'keyv6';
 import { createClient } from 'redis';
 import { createClient as createClient5 } from 'redis5';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, SwitchmasterStore, type CacheClient, type StoreOptions } from '../src/index.ts';
-import { clientKinds, patient } from './clients.ts';
+import { clientKinds, longTimeouts } from './clients.ts';
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -34,7 +36,7 @@ beforeEach(async () => {
   await redis.flushall();
 });
 
-/** A client of each kind, with the connection's own defaults. It ends with the test. */
+/** Creates each kind of client with default options. The client is closed when the test ends. */
 const clients: Record<string, () => Promise<CacheClient>> = {
   ...Object.fromEntries(
     clientKinds.map((kind) => [
@@ -46,16 +48,16 @@ const clients: Record<string, () => Promise<CacheClient>> = {
       },
     ]),
   ),
-  'ioredis 6': async () => ended(new Redis(port)),
-  'ioredis 5': async () => ended(new Redis5(port)),
-  iovalkey: async () => ended(new Valkey(port)),
-  'ioredis 6, lazily': async () => ended(new Redis({ port, lazyConnect: true })),
-  'ioredis 6 with a prefix': async () => ended(new Redis({ port, keyPrefix: 'p*:' })),
-  'node-redis 6': async () => ended(createClient({ socket: { port } })),
-  'node-redis 5': async () => ended(createClient5({ socket: { port } })),
+  'ioredis 6': async () => autoDestroy(new Redis(port)),
+  'ioredis 5': async () => autoDestroy(new Redis5(port)),
+  iovalkey: async () => autoDestroy(new Valkey(port)),
+  'ioredis 6 with lazyConnect': async () => autoDestroy(new Redis({ port, lazyConnect: true })),
+  'ioredis 6 with a prefix': async () => autoDestroy(new Redis({ port, keyPrefix: 'p*:' })),
+  'node-redis 6': async () => autoDestroy(createClient({ socket: { port } })),
+  'node-redis 5': async () => autoDestroy(createClient5({ socket: { port } })),
 };
 
-function ended<Client extends { destroy(): void } | { disconnect(): void }>(client: Client): Client {
+function autoDestroy<Client extends { destroy(): void } | { disconnect(): void }>(client: Client): Client {
   onTestFinished(() => {
     if ('destroy' in client) client.destroy();
     else client.disconnect();
@@ -63,8 +65,8 @@ function ended<Client extends { destroy(): void } | { disconnect(): void }>(clie
   return client;
 }
 
-/** Disconnects the store with the test. An open store would go on asking for its client, even an ended one. */
-function closing<Store extends { disconnect(): Promise<unknown> }>(store: Store): Store {
+/** Disconnects the store when the test ends. Otherwise it would keep retrying on its closed client. */
+function autoDisconnect<Store extends { disconnect(): Promise<unknown> }>(store: Store): Store {
   onTestFinished(async () => void (await store.disconnect()));
   return store;
 }
@@ -73,7 +75,9 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
   const prefix = name.includes('prefix') ? 'p*:' : '';
 
   async function open(options: Partial<StoreOptions> = {}): Promise<SwitchmasterStore> {
-    const store = closing(new SwitchmasterStore({ client: await connect(), ...patient, ...options }));
+    const store = autoDisconnect(
+      new SwitchmasterStore({ client: await connect(), ...longTimeouts, ...options }),
+    );
     await store.ready({ signal: AbortSignal.timeout(20_000) });
     return store;
   }
@@ -105,21 +109,21 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     [60_000, 50_000, 60_000],
     [undefined, -1, -1],
     [Infinity, -1, -1],
-  ])('a ttl of %s ms', async (ttl, least, most) => {
+  ])('stores a TTL of %s ms', async (ttl, min, max) => {
     const store = await open();
     expect(await store.set('a', '1', ttl)).toBe(true);
     const left = await redis.pttl(`${prefix}cache::a`);
-    expect(left).toSatisfy((ms: number) => ms >= least && ms <= most);
+    expect(left).toSatisfy((ms: number) => ms >= min && ms <= max);
   });
 
-  it.each([0, -1, -0.5])('a ttl of %s ms has expired already', async (ttl) => {
+  it.each([0, -1, -0.5])('a TTL of %s ms deletes the key', async (ttl) => {
     const store = await open();
     await store.set('a', '1');
     expect(await store.set('a', '2', ttl)).toBe(true);
     expect(await store.get('a')).toBe(undefined);
   });
 
-  it('clears its namespace and nothing else', async () => {
+  it('clears only its namespace', async () => {
     const foreign = ['abc::x', 'a::x', 'plain', 'a*', 'p*:plain', 'p*:abc::x'];
     await Promise.all(foreign.map((key) => redis.set(key, 'foreign')));
     await redis.hset(`${prefix}a*::hash`, 'field', 'not a value of the store');
@@ -129,7 +133,7 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect((await redis.keys('*')).toSorted()).toEqual([...foreign, `${prefix}a*::hash`].toSorted());
   });
 
-  it('lists its namespace and nothing else', async () => {
+  it('iterates over only its namespace', async () => {
     const store = await open({ namespace: 'a?' });
     await redis.set('ab::x', 'foreign');
     const entries = Array.from({ length: 700 }, (_, i) => [`k${i}`, `v${i}`] as const);
@@ -139,7 +143,16 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect(listed).toEqual(new Map(entries));
   });
 
-  it('a refused command is an error and a miss, and opens nothing', async () => {
+  it('lists the keys that match a pattern', async () => {
+    const store = await open({ namespace: 'a?' });
+    await redis.set(`${prefix}ab::user:1`, 'foreign');
+    const users = Array.from({ length: 700 }, (_, i) => `user:${i}`);
+    await store.setMany([...users, 'order:1'].map((key) => ({ key, value: 'v' })));
+    expect((await store.keys('user:*')).toSorted()).toEqual(users.toSorted());
+    expect([await store.keys('order:?'), (await store.keys()).length]).toEqual([['order:1'], 701]);
+  });
+
+  it('reports an error reply as a miss and an event, and keeps the breaker closed', async () => {
     const store = await open({ breaker: { failures: 1 } });
     const errors: string[] = [];
     store.on('error', (error) => errors.push(error.message));
@@ -149,9 +162,9 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect(errors[0]).toMatch(/^GET failed: WRONGTYPE/);
   });
 
-  it('after disconnect() everything is a miss, and the client is as it was', async () => {
+  it('after disconnect(), reads miss and the client stays connected', async () => {
     const client = await connect();
-    const keyv = createStore({ client, ...patient });
+    const keyv = createStore({ client, ...longTimeouts });
     await (keyv.store as SwitchmasterStore).ready({ signal: AbortSignal.timeout(20_000) });
     await keyv.set('a', 1);
     await Promise.all([keyv.disconnect(), keyv.disconnect()]);
@@ -170,28 +183,28 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
 describe('the layout of @keyv/redis', () => {
   it.each<[string, (client: CacheClient, url: string) => [Keyv, Keyv]]>([
     [
-      'of its createKeyv()',
+      'matches createKeyv()',
       (client, url) => [
-        createStore({ client, namespace: 'app', ...patient }),
+        createStore({ client, namespace: 'app', ...longTimeouts }),
         new Keyv({ store: new KeyvRedis(url), namespace: 'app', useKeyPrefix: false }),
       ],
     ],
     [
-      'of new Keyv({ store })',
+      'matches new Keyv({ store })',
       (client, url) => [
-        new Keyv({ store: new SwitchmasterStore({ client, ...patient }) }),
+        new Keyv({ store: new SwitchmasterStore({ client, ...longTimeouts }) }),
         new Keyv({ store: new KeyvRedis(url) }),
       ],
     ],
     [
-      'of new Keyv({ store, namespace })',
+      'matches new Keyv({ store, namespace })',
       (client, url) => [
-        new Keyv({ store: new SwitchmasterStore({ client, ...patient }), namespace: 'app' }),
+        new Keyv({ store: new SwitchmasterStore({ client, ...longTimeouts }), namespace: 'app' }),
         new Keyv({ store: new KeyvRedis(url), namespace: 'app' }),
       ],
     ],
   ])('%s', async (_, make) => {
-    const [ours, theirs] = make(redis, `redis://127.0.0.1:${port}`).map(closing) as [Keyv, Keyv];
+    const [ours, theirs] = make(redis, `redis://127.0.0.1:${port}`).map(autoDisconnect) as [Keyv, Keyv];
     await theirs.set('a', { deep: ['x'] }, 60_000);
     expect(await ours.get('a')).toEqual({ deep: ['x'] });
     await ours.set('b', 2, 60_000);
@@ -200,54 +213,75 @@ describe('the layout of @keyv/redis', () => {
   });
 });
 
+describe.each([undefined, 'app'])('the layout of @keyv/redis 6 with the namespace %s', (namespace) => {
+  const options = namespace === undefined ? ({ layout: 'no-namespace' } as const) : { namespace };
+
+  it.each<[string, () => Keyv | Keyv6]>([
+    ['createStore()', () => createStore({ client: redis, ...options, ...longTimeouts })],
+    [
+      'Keyv 6',
+      () => new Keyv6({ store: new SwitchmasterStore({ client: redis, ...options, ...longTimeouts }) }),
+    ],
+  ])('is shared with %s', async (_, create) => {
+    const ours = autoDisconnect(create() as Keyv);
+    const theirs = autoDisconnect(createKeyv6(`redis://127.0.0.1:${port}`, namespace ? { namespace } : {}));
+    const value = { text: ':x', bytes: Buffer.from('hi'), big: 10n };
+    await theirs.set('a', value, 60_000);
+    expect(await ours.get('a')).toEqual(value);
+    await ours.set('b', [':y'], 60_000);
+    expect(await theirs.get('b')).toEqual([':y']);
+    await ours.delete('a');
+    expect(await redis.keys('*')).toEqual([namespace ? 'app::b' : 'b']);
+    expect(await redis.pttl(namespace ? 'app::b' : 'b')).toSatisfy((ms: number) => ms > 0 && ms <= 60_000);
+  });
+});
+
 describe('the namespace', () => {
-  it('is its own again when it is set to nothing, as Nest does', async () => {
-    const store = closing(new SwitchmasterStore({ client: redis, namespace: 'app' }));
+  it('reverts to the option when it is set to undefined, as Nest does', async () => {
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis, namespace: 'app' }));
     const keyv = new Keyv({ store, namespace: 'other' });
     expect([store.namespace, keyv.namespace]).toEqual(['other', 'other']);
     Object.assign(store, { namespace: undefined });
     expect(store.namespace).toBe('app');
   });
 
-  it('cannot be one that is in another', () => {
-    const store = closing(new SwitchmasterStore({ client: redis }));
+  it('cannot contain the separator', () => {
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
     expect(() => {
       store.namespace = 'a::b';
     }).toThrow(/`namespace`: expected/);
   });
 });
 
-it('the client that a store uses can be had', async () => {
-  expect(closing(new SwitchmasterStore({ client: redis })).client).toBe(redis);
-  const own = closing(new SwitchmasterStore({ resolver }));
+it('exposes its client', async () => {
+  expect(autoDisconnect(new SwitchmasterStore({ client: redis })).client).toBe(redis);
+  const own = autoDisconnect(new SwitchmasterStore({ resolver }));
   await own.ready();
   expect(own.client).toMatchObject({ isReady: true });
 });
 
 describe('errors', () => {
-  it('of a listener disturb nobody', async () => {
-    const store = closing(new SwitchmasterStore({ client: redis }));
+  it('thrown by a listener do not affect the operation', async () => {
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
     store.on('error', () => {
-      throw new Error('of the listener');
+      throw new Error('listener failed');
     });
     await redis.lpush('cache::list', 'x');
     expect(await store.get('list')).toBe(undefined);
   });
 
   it.each([
-    ['nothing of a client', {}],
-    ['a cluster of ioredis', { isCluster: true, call: () => {} }],
-    ['a pool of node-redis', { sendCommand: () => {}, isOpen: true }],
-    ['a sentinel client of node-redis', { sendCommand: () => {}, getSentinelNode: () => {} }],
-  ])('%s is no client', (_, client) => {
-    expect(() => createStore({ client: client as CacheClient })).toThrow(
-      /`client` expects a client of ioredis/,
-    );
+    ['an empty object', {}],
+    ['an ioredis cluster', { isCluster: true, call: () => {} }],
+    ['a node-redis pool', { sendCommand: () => {}, isOpen: true }],
+    ['a node-redis sentinel client', { sendCommand: () => {}, getSentinelNode: () => {} }],
+  ])('%s is rejected as the client', (_, client) => {
+    expect(() => createStore({ client: client as CacheClient })).toThrow(/`client` must be an ioredis/);
   });
 
-  it.each([NaN, '60s'])('a ttl of %s is told once, and such values are kept', async (ttl) => {
+  it.each([NaN, '60s'])('a TTL of %s is reported once, and the values are stored', async (ttl) => {
     const warned = once(process, 'warning');
-    const store = closing(new SwitchmasterStore({ client: redis }));
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
     const errors: SwitchmasterError[] = [];
     store.on('error', (error) => errors.push(error));
     await store.set('a', '1', ttl as number);
@@ -259,7 +293,20 @@ describe('errors', () => {
     expect((await warned)[0]).toHaveProperty('message', errors[0]?.message);
   });
 
-  it('ready() says why there is no master', async () => {
+  it('writes that are rejected for lack of memory cause one process warning', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const keyv = autoDisconnect(createStore({ client: redis, ...longTimeouts }));
+    await redis.config('SET', 'maxmemory', '1');
+    const results = [await keyv.set('a', 1), ...(await keyv.setMany([{ key: 'b', value: 2 }]))];
+    await redis.config('SET', 'maxmemory', '0');
+    expect(results).toEqual([false, false]);
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/^SET failed: OOM .* Raise `maxmemory`/), 'SwitchmasterWarning'],
+    ]);
+  });
+
+  it('ready() rejects with the reason why there is no master', async () => {
     const store = new SwitchmasterStore({ resolver: { name: 'nobody', sentinels: cluster.sentinels } });
     await expect(store.ready({ signal: AbortSignal.timeout(20_000) })).rejects.toMatchObject({
       code: 'NAME_UNKNOWN',
@@ -267,13 +314,13 @@ describe('errors', () => {
     await store.disconnect();
   });
 
-  it('a name that no sentinel knows is told, also to those who do not listen', async () => {
+  it('an unknown master name causes an error event and a process warning', async () => {
     const warned = once(process, 'warning');
     const store = new SwitchmasterStore({ resolver: { name: 'nobody', sentinels: cluster.sentinels } });
     const errors: SwitchmasterError[] = [];
     store.on('error', (error) => errors.push(error));
     expect(await store.get('a')).toBe(undefined);
-    const message = /^GET could not be sent within 250 ms: no master named 'nobody' is known to /;
+    const message = /^GET could not be sent within 250 ms: .*'nobody'/;
     expect((await warned)[0]).toHaveProperty('message', expect.stringMatching(message));
     expect(errors).toMatchObject([{ code: 'TIMED_OUT', cause: { code: 'NAME_UNKNOWN' } }]);
     await store.disconnect();
@@ -281,8 +328,10 @@ describe('errors', () => {
 });
 
 describe('memory', () => {
-  it('answers without Redis for a while, and hears of its own writes', async () => {
-    const store = closing(new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...patient }));
+  it('serves cached values without querying Redis, and sees local writes', async () => {
+    const store = autoDisconnect(
+      new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...longTimeouts }),
+    );
     await store.set('a', '1');
     await redis.set('cache::a', 'changed by another');
     expect(await store.getMany(['a', 'a'])).toEqual(['1', '1']);
@@ -292,8 +341,10 @@ describe('memory', () => {
     expect(await store.get('a')).toBe(undefined);
   });
 
-  it('forgets a value that the server has refused', async () => {
-    const store = closing(new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...patient }));
+  it('drops a value that the server rejected', async () => {
+    const store = autoDisconnect(
+      new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...longTimeouts }),
+    );
     await store.set('a', 'old');
     await redis.config('SET', 'maxmemory', '1');
     const isStored = await store.set('a', 'new');
@@ -301,9 +352,9 @@ describe('memory', () => {
     expect([isStored, await store.get('a')]).toEqual([false, 'old']);
   });
 
-  it('keeps no value beyond its own ttl', async () => {
-    const keyv = closing(createStore({ client: redis, memory: { ttlMs: 60_000 }, ...patient }));
-    // On a busy machine, this state may be over before the test looks.
+  it('respects the TTL of an entry', async () => {
+    const keyv = autoDisconnect(createStore({ client: redis, memory: { ttlMs: 60_000 }, ...longTimeouts }));
+    // Retried, because on a busy machine the entry can expire before it is read.
     await eventually(async () => {
       await keyv.set('a', 1, 100);
       expect(await keyv.get('a')).toBe(1);
@@ -311,8 +362,8 @@ describe('memory', () => {
     await eventually(async () => expect(await keyv.get('a')).toBe(undefined));
   });
 
-  it('keeps values as they were', async () => {
-    const keyv = closing(createStore({ client: redis, memory: true, ...patient }));
+  it('is not affected when a caller mutates a value', async () => {
+    const keyv = autoDisconnect(createStore({ client: redis, memory: true, ...longTimeouts }));
     await keyv.set('a', { list: [1] });
     (await keyv.get<{ list: number[] }>('a'))?.list.push(2);
     expect(await keyv.get('a')).toEqual({ list: [1] });

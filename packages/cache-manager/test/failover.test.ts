@@ -12,34 +12,34 @@ import {
 import type { Keyv } from 'keyv';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createStore, type SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { clientKinds, patient } from './clients.ts';
+import { clientKinds, longTimeouts } from './clients.ts';
 import { Load, type LoadReport } from './load.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
 
-/** A cache in front of `resolver`, with a user's client or one of its own. */
+/** Opens a cache on `resolver`. */
 type Open = (resolver: Resolver, options?: Partial<StoreOptions>) => Promise<Keyv>;
 
-const owns: [string, Open][] = [
-  ['a client of its own', (resolver, options) => opened({ resolver, ...options })],
+const defaultClients: [string, Open][] = [
+  ['the default client', (resolver, options) => openStore({ resolver, ...options })],
   [
-    'a client of its own where there is no node-redis',
-    (resolver, options) => withoutNodeRedis(() => opened({ resolver, ...options })),
+    'the default client without node-redis installed',
+    (resolver, options) => withoutNodeRedis(() => openStore({ resolver, ...options })),
   ],
 ];
 
-const opens: [string, Open][] = [
+const clientSetups: [string, Open][] = [
   ...clientKinds.map((kind): [string, Open] => [
-    `the ${kind.name} client of a user`,
+    `a user-supplied ${kind.name} client`,
     async (resolver, options) => {
       const { client, end } = await kind.connect(resolver);
       onTestFinished(end);
-      return await opened({ client, resolver, ...options });
+      return await openStore({ client, resolver, ...options });
     },
   ]),
-  ...owns,
+  ...defaultClients,
 ];
 
-async function opened(options: StoreOptions): Promise<Keyv> {
+async function openStore(options: StoreOptions): Promise<Keyv> {
   const keyv = createStore(options);
   onTestFinished(() => keyv.disconnect());
   await storeOf(keyv).ready({ signal: AbortSignal.timeout(20_000) });
@@ -63,23 +63,23 @@ async function clusterAndResolver(): Promise<[Cluster, Resolver]> {
 const faults = ['kill', 'freeze', 'failover'] as const;
 
 /** In every fault, no operation hangs or rejects, and no deleted value is read. */
-const unharmed = { deletedButServed: [], rejected: 0, pending: 0 };
+const noViolations = { deletedButServed: [], rejected: 0, pending: 0 };
 
-/** A client of each library, one of them the store's own; the other two with `--all`. */
-const representatives = opens.filter((_, i) => isFullRun || i % 2 === 0);
+/** One setup per client library. `--all` runs the other two as well. */
+const selectedSetups = clientSetups.filter((_, i) => isFullRun || i % 2 === 0);
 
-/** Every kind of cache that behaves in its own way in a failover. */
+/** The configurations that behave differently in a failover. */
 const caches: readonly (readonly [string, Open])[] = [
-  ...representatives,
+  ...selectedSetups,
   ...clientKinds.map((kind): [string, Open] => [
-    `a ${kind.name} client and nobody else to tell of failovers`,
+    `a ${kind.name} client and no resolver`,
     async (resolver, options) => {
       const { client, end } = await kind.connect(resolver);
       onTestFinished(end);
-      return await opened({ client, ...options });
+      return await openStore({ client, ...options });
     },
   ]),
-  ['memory', (resolver, options) => opened({ resolver, memory: { ttlMs: 50 }, ...options })],
+  ['memory', (resolver, options) => openStore({ resolver, memory: { ttlMs: 50 }, ...options })],
 ];
 
 async function loadThrough(fault: (typeof faults)[number]): Promise<Record<string, LoadReport>> {
@@ -111,16 +111,16 @@ async function loadThrough(fault: (typeof faults)[number]): Promise<Record<strin
 }
 
 // After a standstill, the process may delete before it hears of the new master. That delete may be lost.
-it.each(faults)('caches of every kind are unharmed under load through a %s', (fault) =>
+it.each(faults)('under load, nothing hangs, rejects or serves a deleted value during a %s', (fault) =>
   retryOnStall(async () =>
     expect(await loadThrough(fault)).toMatchObject(
-      Object.fromEntries(caches.map(([name]) => [name, unharmed])),
+      Object.fromEntries(caches.map(([name]) => [name, noViolations])),
     ),
   ),
 );
 
-describe.each(representatives)('with %s', (_, open) => {
-  it('answers at once while there is no Redis, and comes back with it', async () => {
+describe.each(selectedSetups)('with %s', (_, open) => {
+  it('fails fast while Redis is down, and recovers when it restarts', async () => {
     const [cluster, resolver] = await clusterAndResolver();
     const keyv = await open(resolver, { breaker: { retryMs: 50, maxRetryMs: 100 } });
     await keyv.set('a', 1);
@@ -139,24 +139,24 @@ describe.each(representatives)('with %s', (_, open) => {
     await eventually(async () => expect(await keyv.get('a')).toBe(3));
   });
 
-  it('a planned failover does not open it before the hold, and hardly longer', () =>
+  it('opens the breaker at the hold of a planned failover, and closes it afterwards', () =>
     retryOnStall(async () => {
       const [cluster, resolver] = await clusterAndResolver();
       const keyv = await open(resolver);
-      const happened: string[] = [];
-      resolver.on('hold', () => happened.push('hold'));
-      resolver.on('switch', () => happened.push('switch'));
-      storeOf(keyv).on('state', (state) => happened.push(state));
+      const events: string[] = [];
+      resolver.on('hold', () => events.push('hold'));
+      resolver.on('switch', () => events.push('switch'));
+      storeOf(keyv).on('state', (state) => events.push(state));
       const load = new Load(keyv, 200);
       await cluster.failover();
-      await until(() => happened.at(-1) === 'closed');
+      await until(() => events.at(-1) === 'closed');
       await load.stop();
-      expect(happened.filter((what) => what === 'hold' || what === 'switch')).toEqual(['hold', 'switch']);
-      expect(new Set(happened.slice(0, 2))).toEqual(new Set(['hold', 'open']));
+      expect(events.filter((event) => event === 'hold' || event === 'switch')).toEqual(['hold', 'switch']);
+      expect(new Set(events.slice(0, 2))).toEqual(new Set(['hold', 'open']));
     }));
 });
 
-it.each(owns)('with %s, leaves nothing behind', async (_, open) => {
+it.each(defaultClients)('with %s, disconnect() leaks no handles', async (_, open) => {
   const [, resolver] = await clusterAndResolver();
   await resolver.master();
   const before = snapshotHandles();
@@ -168,9 +168,9 @@ it.each(owns)('with %s, leaves nothing behind', async (_, open) => {
 });
 
 describe('memory', () => {
-  it('serves what it has while there is no Redis, but nothing that was deleted', async () => {
+  it('serves stale values while Redis is down, but not deleted ones', async () => {
     const [cluster, resolver] = await clusterAndResolver();
-    const keyv = await opened({ resolver, memory: { ttlMs: 1 } });
+    const keyv = await openStore({ resolver, memory: { ttlMs: 1 } });
     await keyv.set('a', 1);
     await keyv.set('b', 2);
     await Promise.all(cluster.nodes.map((node) => cluster.kill(node)));
@@ -189,17 +189,17 @@ describe('memory', () => {
 });
 
 describe('with resolver options', () => {
-  it('makes a resolver, which is closed with it', async () => {
+  it('creates a resolver and closes it on disconnect()', async () => {
     const [cluster] = await clusterAndResolver();
     const before = snapshotHandles();
     const { name, sentinels } = cluster;
-    const keyv = createStore({ resolver: { name, sentinels }, ...patient });
+    const keyv = createStore({ resolver: { name, sentinels }, ...longTimeouts });
     expect(await keyv.set('a', 1)).toBe(true);
     await keyv.disconnect();
     await expectNoLeaks(before);
   });
 
-  it('an application starts while nobody is there, and finds them later', async () => {
+  it('starts while the sentinels are down, and connects when they are back', async () => {
     const [cluster] = await clusterAndResolver();
     await Promise.all([0, 1, 2].map((sentinel) => cluster.stopSentinel(sentinel)));
     const keyv = createStore({ resolver: { name: cluster.name, sentinels: cluster.sentinels } });

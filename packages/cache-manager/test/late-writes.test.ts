@@ -6,7 +6,7 @@ import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, type ClientKind } from './clients.ts';
 import { withoutNodeRedis } from './without-node-redis.ts';
 
-/** There is no failover: the master is away for less time than the sentinels wait. */
+/** These tests cause no failover: every outage is shorter than `down-after-milliseconds`. */
 let cluster: Cluster;
 let master: ClusterNode;
 
@@ -25,9 +25,9 @@ async function openWith(
   options: Partial<StoreOptions> = {},
 ): Promise<SwitchmasterStore> {
   const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-  const given = await kind?.connect(resolver);
+  const userClient = await kind?.connect(resolver);
   const store = new SwitchmasterStore({
-    client: given?.client,
+    client: userClient?.client,
     resolver,
     writeTimeoutMs: 500,
     readTimeoutMs: 500,
@@ -36,7 +36,7 @@ async function openWith(
   await store.ready();
   onTestFinished(async () => {
     await store.disconnect();
-    given?.end();
+    userClient?.end();
     await resolver.close();
   });
   return store;
@@ -50,20 +50,23 @@ async function calls(node: ClusterNode, command: string): Promise<number> {
 
 type Open = (options?: Partial<StoreOptions>) => Promise<SwitchmasterStore>;
 
-const openOwn: Open = (options) => openWith(undefined, options);
+const openDefault: Open = (options) => openWith(undefined, options);
 
-const opens: [string, Open][] = [
+const clientSetups: [string, Open][] = [
   ...clientKinds.map((kind): [string, Open] => [
-    `the ${kind.name} client of a user`,
+    `a user-supplied ${kind.name} client`,
     (options) => openWith(kind, options),
   ]),
-  ['a client of its own', openOwn],
-  ['a client of its own where there is no node-redis', (options) => withoutNodeRedis(() => openOwn(options))],
+  ['the default client', openDefault],
+  [
+    'the default client without node-redis installed',
+    (options) => withoutNodeRedis(() => openDefault(options)),
+  ],
 ];
 
-// A client of each library, one of them the store's own; the other two with `--all`.
-describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[, open]) => {
-  it('a write that a frozen master executes when it thaws does not last', async () => {
+// One setup per client library. `--all` runs the other two as well.
+describe.each(clientSetups.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[, open]) => {
+  it('deletes a timed-out write that a frozen master runs after it resumes', async () => {
     const store = await open();
     await store.set('a', 'old');
     await cluster.freeze(master);
@@ -74,7 +77,7 @@ describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[
     expect(await master.command('EXISTS', 'cache::a', 'cache::b')).toBe(0);
   });
 
-  it('a delete that was not answered is done before its key is read again', async () => {
+  it('treats a key as a miss until its timed-out delete has been replayed', async () => {
     const store = await open();
     await store.set('a', 'old');
     await cluster.freeze(master);
@@ -85,7 +88,7 @@ describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[
     expect(await store.get('a')).toBe(undefined);
   });
 
-  it('more deletes than it can remember become one of the namespace, and of nothing else', async () => {
+  it('clears only its namespace if the journal overflows', async () => {
     const store = await open({ journal: { maxKeys: 5 }, breaker: { retryMs: 20, maxRetryMs: 50 } });
     const keys = Array.from({ length: 20 }, (_, i) => `k${i}`);
     await store.setMany(keys.map((key) => ({ key, value: 'old' })));
@@ -99,7 +102,7 @@ describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[
     expect(await store.get('k0')).toBe('new');
   });
 
-  it('a clear() that failed is made up for', async () => {
+  it('retries a failed clear()', async () => {
     const store = await open({ clearTimeoutMs: 500, breaker: { retryMs: 20, maxRetryMs: 50 } });
     await store.set('a', 'old');
     await cluster.freeze(master);
@@ -110,7 +113,7 @@ describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[
     await until(() => store.stats.journal === 0);
   });
 
-  it('what is written while the connection is down is not executed when it is up again', async () => {
+  it('does not send writes from an outage after it reconnects', async () => {
     const store = await open();
     expect(await store.set('a', 'old')).toBe(true);
     await cluster.kill(master);
@@ -124,10 +127,10 @@ describe.each(opens.filter((_, i) => isFullRun || i % 2 === 0))('with %s', (...[
   });
 });
 
-it('what a client of node-redis could not send by its deadline is never sent', async () => {
+it('node-redis never sends a command that timed out in the queue', async () => {
   const store = await openWith(clientKinds.find(({ name }) => name === 'node-redis'));
   await cluster.freeze(master);
-  // More than the system takes for a connection that nobody reads from.
+  // Larger than the socket buffers, so the write blocks.
   expect(await store.set('a', 'x'.repeat(64 * 1024 * 1024))).toBe(false);
   expect(await store.set('b', 'late')).toBe(false);
   await cluster.thaw(master);

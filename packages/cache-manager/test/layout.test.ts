@@ -4,7 +4,7 @@ import { createCache, type Cache } from 'cache-manager';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { createStore, type StoreOptions } from '../src/index.ts';
-import { patient } from './clients.ts';
+import { longTimeouts } from './clients.ts';
 
 let cluster: Cluster;
 let redis: Redis;
@@ -24,26 +24,28 @@ beforeEach(async () => {
 });
 
 function open(layout: StoreOptions['layout'], options: Partial<StoreOptions> = {}): Cache {
-  const cache = createCache({ stores: [createStore({ client: redis, layout, ...patient, ...options })] });
+  const cache = createCache({
+    stores: [createStore({ client: redis, layout, ...longTimeouts, ...options })],
+  });
   onTestFinished(async () => void (await cache.disconnect()));
   return cache;
 }
 
 describe("'no-namespace'", () => {
-  it('reads what createKeyv(url) has written, and is read by it', async () => {
+  it('shares entries with createKeyv(url)', async () => {
     const keyv = createKeyv(`redis://127.0.0.1:${redis.options.port}`);
     const theirs = createCache({ stores: [keyv] });
     const values = { a: { deep: [1] }, b: ':text', c: Buffer.from('hi') };
     for (const [key, value] of Object.entries(values)) await theirs.set(key, value, 60_000);
     const ours = open('no-namespace');
     expect(await ours.mget(Object.keys(values))).toEqual(Object.values(values));
-    expect(await ours.wrap('a', () => 'asked again')).toEqual({ deep: [1] });
+    expect(await ours.wrap('a', () => 'recomputed')).toEqual({ deep: [1] });
     await ours.set('d', 2, 60_000);
     expect([await theirs.get('d'), await theirs.ttl('d')]).toEqual([2, await ours.ttl('d')]);
     await theirs.disconnect();
   });
 
-  it('clears what has no namespace, as @keyv/redis does', async () => {
+  it('clears string keys without a namespace, like @keyv/redis', async () => {
     await redis.mset('a', '1', 'app::a', '1');
     await redis.lpush('queue', 'job');
     await open('no-namespace').clear();
@@ -52,18 +54,18 @@ describe("'no-namespace'", () => {
 });
 
 describe("'json'", () => {
-  // As cache-manager-redis-yet 5.1 and cache-manager-ioredis-yet 2.1 have written them.
+  // Values as written by cache-manager-redis-yet 5.1 and cache-manager-ioredis-yet 2.1.
   it.each<[string, string, unknown]>([
     ['an object', '{"a":[1]}', { a: [1] }],
-    ['a text', '":x"', ':x'],
-    ['a date of redis-yet', '"1970-01-01T00:00:00.000Z"', '1970-01-01T00:00:00.000Z'],
-    ['a date of ioredis-yet', '"_date_1970-01-01T00:00:00.000Z"', '1970-01-01T00:00:00.000Z'],
+    ['a string', '":x"', ':x'],
+    ['a date from redis-yet', '"1970-01-01T00:00:00.000Z"', '1970-01-01T00:00:00.000Z'],
+    ['a date from ioredis-yet', '"_date_1970-01-01T00:00:00.000Z"', '1970-01-01T00:00:00.000Z'],
     [
-      'an object that ioredis-yet has seen before',
+      'a shared reference from ioredis-yet',
       String.raw`{"a":{"x":1},"b":"_duplicate_[\"v\",\"a\"]"}`,
       { a: { x: 1 }, b: { x: 1 } },
     ],
-    ['what is no JSON', 'plain', undefined],
+    ['invalid JSON as a miss', 'plain', undefined],
   ])('reads %s', async (_, stored, expected) => {
     await redis.set('key', stored, 'PX', 60_000);
     const cache = open('json');
@@ -74,7 +76,7 @@ describe("'json'", () => {
     ]);
   });
 
-  it('writes values as they do', async () => {
+  it('writes plain JSON', async () => {
     const cache = open('json');
     await cache.set('a', { text: ':x', date: new Date(0) }, 60_000);
     await cache.mset([{ key: 'b', value: 1 }]);
@@ -82,7 +84,7 @@ describe("'json'", () => {
     expect(await redis.pttl('a')).toBeGreaterThan(25_000);
   });
 
-  it('knows how long a value lives, also in memory', async () => {
+  it('reports the TTL, from Redis and from memory', async () => {
     await redis.mset('long', '1', 'forever', '2');
     await redis.pexpire('long', 60_000);
     const cache = open('json', { memory: { ttlMs: 60_000 } });

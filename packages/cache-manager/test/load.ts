@@ -10,7 +10,7 @@ export interface LoadedCache {
 
 export type Operation = 'get' | 'set' | 'delete';
 
-/** The time on the scale of `performance.now()`, and the duration in milliseconds. */
+/** One operation. `at` is a `performance.now()` timestamp. */
 export interface Sample {
   readonly operation: Operation;
   readonly at: number;
@@ -18,9 +18,9 @@ export interface Sample {
 }
 
 export interface LoadReport {
-  /** Every operation. One that never ended took until the load was stopped. */
+  /** All operations. One that never settled is counted until the load was stopped. */
   readonly samples: readonly Sample[];
-  /** When a read of an existing key returned its value. */
+  /** The timestamps of cache hits. */
   readonly hits: readonly number[];
   readonly misses: readonly number[];
   /** Keys that were read after their `delete()` had ended. */
@@ -33,8 +33,7 @@ export interface LoadReport {
 const hotKeys = 200;
 
 /**
- * Calls a cache `perSecond` times in a second, as an application would: reads values and writes those that are missing,
- * writes keys, deletes them, and looks for deleted ones.
+ * Runs `perSecond` cache operations per second: read-through of hot keys, writes, deletes, and reads of deleted keys.
  */
 export class Load {
   readonly #cache: LoadedCache;
@@ -81,17 +80,17 @@ export class Load {
       const due = ((performance.now() - from) * perSecond) / 1000;
       for (; issued < due; issued++) this.#issue(issued);
     }
-    // The last operations get their time. Those that hang are counted after it.
+    // Wait for the last operations. Any that remain are reported as pending.
     await until(() => this.#pending.size === 0).catch(() => {});
   }
 
   #issue(count: number): void {
-    const turn = count % 20;
+    const slot = count % 20;
     const deleted = this.#deleted[Math.floor(Math.random() * this.#deleted.length)];
-    const written = turn === 0 ? this.#written.shift() : undefined;
+    const written = slot === 0 ? this.#written.shift() : undefined;
     if (written !== undefined) void this.#delete(written);
-    else if (turn < 3) void this.#write(`once:${count}`);
-    else if (turn < 8 && deleted !== undefined) void this.#lookFor(deleted);
+    else if (slot < 3) void this.#write(`once:${count}`);
+    else if (slot < 8 && deleted !== undefined) void this.#readDeleted(deleted);
     else void this.#readThrough(`hot:${count % hotKeys}`);
   }
 
@@ -114,7 +113,7 @@ export class Load {
     this.#deleted.push(key);
   }
 
-  async #lookFor(key: string): Promise<void> {
+  async #readDeleted(key: string): Promise<void> {
     const value = await this.#call('get', () => this.#cache.get(key));
     if (value !== undefined) this.#served.add(key);
   }
@@ -135,9 +134,9 @@ export class Load {
   }
 }
 
-/** The longest of some operations, in milliseconds. */
+/** The maximum duration of the given kinds of operation, in milliseconds. */
 export function worst({ samples }: LoadReport, ...operations: readonly Operation[]): number {
   return samples
-    .filter((one) => operations.includes(one.operation))
-    .reduce((most, one) => Math.max(most, one.tookMs), 0);
+    .filter(({ operation }) => operations.includes(operation))
+    .reduce((max, { tookMs }) => Math.max(max, tookMs), 0);
 }

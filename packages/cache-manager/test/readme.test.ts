@@ -5,14 +5,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 
-describe('the examples of the README run', () => {
+describe('README examples', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ replicas: 0, sentinels: 1 });
   });
   afterAll(() => cluster.stop());
 
-  test('there are some', () => expect(examples.length).toBeGreaterThan(1));
+  test('are found', () => expect(examples.length).toBeGreaterThan(1));
 
   test.each(examples)('$heading', async (example) => {
     const { sentinels } = cluster;

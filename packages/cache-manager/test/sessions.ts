@@ -6,16 +6,16 @@ interface Session {
   readonly visits: number;
 }
 
-/** Longer than a failover. A request waits for its session, because its user would be logged out otherwise. */
-export const forSessions = { readTimeoutMs: 10_000, writeTimeoutMs: 10_000 };
+/** Longer than a failover, because a miss would log the user out. */
+export const sessionTimeouts = { readTimeoutMs: 10_000, writeTimeoutMs: 10_000 };
 
-/** Visitors with a session each, who come back again and again: their session is read, and written with a new ttl. */
+/** Simulates returning visitors. Each visit reads a session and writes it back with a new TTL. */
 export class Visitors {
   readonly #keyv: Keyv;
   readonly #ids: readonly string[];
   readonly #loggedOut = new Set<string>();
   #running: Promise<void> | undefined;
-  #isOver = false;
+  #isStopped = false;
   #visits = 0;
   #longestMs = 0;
 
@@ -41,15 +41,15 @@ export class Visitors {
     return longest;
   }
 
-  /** Logs all visitors in, and has `perSecond` of them come back each second. */
+  /** Logs all visitors in, and starts `perSecond` visits per second. */
   async start(perSecond: number): Promise<void> {
     await Promise.all(this.#ids.map((id) => this.#save(id, { user: id, visits: 0 })));
     this.#running = this.#run(perSecond);
   }
 
-  /** Visitors without a session at the end. */
+  /** Stops the visits, and returns the visitors whose session is missing. */
   async stop(): Promise<readonly string[]> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.#running;
     const sessions = await this.#keyv.getMany<Session>([...this.#ids]);
     return this.#ids.filter((_, at) => sessions[at] === undefined);
@@ -57,16 +57,16 @@ export class Visitors {
 
   async #run(perSecond: number): Promise<void> {
     const from = performance.now();
-    const underWay = new Set<Promise<void>>();
-    for (let count = 0; !this.#isOver; await sleep(2)) {
+    const inFlight = new Set<Promise<void>>();
+    for (let count = 0; !this.#isStopped; await sleep(2)) {
       const due = ((performance.now() - from) * perSecond) / 1000;
       for (; count < due; count++) {
         const visit = this.#visit(this.#ids[count % this.#ids.length] ?? '');
-        underWay.add(visit);
-        void visit.then(() => underWay.delete(visit));
+        inFlight.add(visit);
+        void visit.then(() => inFlight.delete(visit));
       }
     }
-    await Promise.all(underWay);
+    await Promise.all(inFlight);
   }
 
   async #visit(id: string): Promise<void> {

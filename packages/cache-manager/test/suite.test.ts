@@ -2,11 +2,20 @@ import { createResolver, type Resolver } from '@switchmaster/core';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
 import { Keyv } from 'keyv';
+import { Keyv as Keyv6 } from 'keyv6';
 import * as vitest from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
-import { clientKinds, patient, type TestClient } from './clients.ts';
+import { clientKinds, longTimeouts, type TestClient } from './clients.ts';
 
 const { afterAll, beforeAll, describe } = vitest;
+
+/** The published suite is written for Keyv 5. One of its tests expects a boolean where Keyv 6 returns an array. */
+const forKeyv6 = {
+  ...vitest,
+  it: (title: string, ...rest: [() => void]) => {
+    if (title !== '.deleteMany([keys]) with nonexistent keys resolves to false') vitest.it(title, ...rest);
+  },
+} as typeof vitest;
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -24,13 +33,13 @@ afterAll(async () => {
 for (const kind of clientKinds) {
   describe(kind.name, () => {
     const stores: SwitchmasterStore[] = [];
-    let given: TestClient;
+    let userClient: TestClient;
     beforeAll(async () => {
-      given = await kind.connect(resolver);
+      userClient = await kind.connect(resolver);
     });
     afterAll(async () => {
       for (const store of stores) await store.disconnect();
-      given.end();
+      userClient.end();
     });
 
     const variants: readonly [string, Partial<StoreOptions>][] = [
@@ -38,14 +47,25 @@ for (const kind of clientKinds) {
       ['Redis behind memory', { memory: { staleIfErrorMs: 0 } }],
     ];
     describe.each(variants)('%s', (_, options) => {
-      // All stores of a test share their data, so memory helps only if the same store is asked again.
+      // The suite expects a new store on each call, on top of the same data.
       const store = (): SwitchmasterStore => {
-        const opened = new SwitchmasterStore({ client: given.client, ...patient, ...options });
+        const opened = new SwitchmasterStore({ client: userClient.client, ...longTimeouts, ...options });
         stores.push(opened);
         return opened;
       };
-      keyvTestSuite(vitest, Keyv, store);
-      keyvIteratorTests(vitest, Keyv, store);
+      describe('Keyv 5', () => {
+        keyvTestSuite(vitest, Keyv, store);
+        keyvIteratorTests(vitest, Keyv, store);
+      });
+      describe('Keyv 6', () => {
+        keyvTestSuite(forKeyv6, Keyv6 as never, store);
+        keyvIteratorTests(forKeyv6, Keyv6 as never, store);
+        vitest.it('deleteMany() resolves with one boolean per key', async () => {
+          const keyv = new Keyv6({ store: store() });
+          await keyv.set('a', 1);
+          vitest.expect(await keyv.deleteMany(['none', 'a'])).toEqual([false, true]);
+        });
+      });
     });
   });
 }

@@ -14,19 +14,19 @@ import { createStore, SwitchmasterStore, type CacheClient } from '../src/index.t
 
 declare const resolver: Resolver;
 
-test('createStore() returns what each takes', () => {
+test('cache-manager 6 and 7 accept the result of createStore()', () => {
   const store = createStore({ resolver, namespace: 'app' });
   expectTypeOf(store).toEqualTypeOf<Keyv>();
   createCache({ stores: [store] });
   createCache6({ stores: [store] });
 });
 
-test('the store is an adapter of Keyv 5', () => {
+test('SwitchmasterStore is a Keyv 5 adapter', () => {
   expectTypeOf<SwitchmasterStore>().toExtend<Omit<KeyvStoreAdapter, 'get' | 'getMany' | 'setMany' | 'on'>>();
   expectTypeOf(new Keyv({ store: new SwitchmasterStore({ resolver }) })).toEqualTypeOf<Keyv>();
 });
 
-test('each client is one', () => {
+test('the supported clients are CacheClients', () => {
   expectTypeOf<Redis>().toExtend<CacheClient>();
   expectTypeOf<Redis5>().toExtend<CacheClient>();
   expectTypeOf<Valkey>().toExtend<CacheClient>();
@@ -36,7 +36,7 @@ test('each client is one', () => {
   createStore({ client: createFollowing(resolver), resolver });
 });
 
-test('pools and the sentinel client of node-redis are none', () => {
+test('node-redis pools and sentinel clients are not CacheClients', () => {
   expectTypeOf<ReturnType<typeof createSentinel>>().not.toExtend<CacheClient>();
   expectTypeOf<ReturnType<typeof createClientPool>>().not.toExtend<CacheClient>();
 });
@@ -45,15 +45,15 @@ test('options are checked', () => {
   expectTypeOf(
     createStore({ resolver: { name: 'mymaster', sentinels: ['s1:26379'] }, memory: true }),
   ).toEqualTypeOf<Keyv>();
-  // @ts-expect-error it is called readTimeoutMs
+  // @ts-expect-error unknown option
   createStore({ resolver, timeout: 1 });
-  // @ts-expect-error no client
+  // @ts-expect-error a URL is not a client
   createStore({ client: 'redis://localhost' });
-  // @ts-expect-error no event of a store
+  // @ts-expect-error unknown event
   new SwitchmasterStore({ resolver }).on('ready', () => {});
 });
 
-test('events have their types', () => {
+test('events are typed', () => {
   const store = new SwitchmasterStore({ resolver });
   store.on('state', (state) => expectTypeOf(state).toEqualTypeOf<'closed' | 'open' | 'recovering'>());
   store.on('error', (error) => expectTypeOf(error).toExtend<Error>());

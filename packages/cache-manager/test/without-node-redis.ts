@@ -2,7 +2,7 @@ import { vi } from 'vitest';
 
 const adapter = '@switchmaster/node-redis';
 
-/** Opens a store that makes a client of ioredis, as if nothing else were installed. */
+/** Runs `open` as if node-redis were not installed, so the store falls back to ioredis. */
 export async function withoutNodeRedis<Store>(open: () => Promise<Store>): Promise<Store> {
   vi.doMock(adapter, () => {
     throw new Error('not installed');

@@ -3,11 +3,13 @@ import { closed, step, type Breaker, type BreakerInput } from './breaker.ts';
 
 const settings = { failures: 3, retryMs: 500, maxRetryMs: 2000 };
 
-/** Inputs with their milliseconds, and the state after each. Of an open breaker it has the cause and the next try. */
+/**
+ * Timed inputs and the expected state after each. An open breaker is shown as its cause and the time of its next retry.
+ */
 type History = readonly (readonly [at: number, input: BreakerInput, expected: string])[];
 
 const histories: Record<string, History> = {
-  'failures in a row open it, and time lets it recover': [
+  'consecutive failures open it, and it recovers after the retry delay': [
     [0, 'failure', 'closed'],
     [1, 'failure', 'closed'],
     [2, 'failure', 'failing until 502'],
@@ -15,14 +17,14 @@ const histories: Record<string, History> = {
     [502, 'tick', 'recovering'],
     [505, 'recovered', 'closed'],
   ],
-  'a success in between counts anew': [
+  'a success resets the failure count': [
     [0, 'failure', 'closed'],
     [1, 'failure', 'closed'],
     [2, 'success', 'closed'],
     [3, 'failure', 'closed'],
     [4, 'failure', 'closed'],
   ],
-  'each recovery that fails doubles the pause, up to the longest': [
+  'each failed recovery doubles the delay, up to the maximum': [
     [0, 'lost', 'lost until 500'],
     [500, 'tick', 'recovering'],
     [1000, 'unrecovered', 'failing until 2000'],
@@ -34,30 +36,30 @@ const histories: Record<string, History> = {
     [7001, 'recovered', 'closed'],
     [8000, 'lost', 'lost until 8500'],
   ],
-  'a planned failover: held, and recovering from the move on': [
+  'a planned failover opens it at the hold and starts recovery at the move': [
     [0, 'hold', 'held until Infinity'],
     [50, 'tick', 'held until Infinity'],
     [80, 'move', 'recovering'],
     [85, 'recovered', 'closed'],
   ],
-  'the connection is lost by the move, and there is another': [
+  'a reconnect after the move restarts recovery': [
     [0, 'hold', 'held until Infinity'],
     [80, 'move', 'recovering'],
     [81, 'lost', 'lost until 581'],
     [90, 'ready', 'recovering'],
     [91, 'recovered', 'closed'],
   ],
-  'a hold that is called off': [
+  'a released hold starts recovery': [
     [0, 'hold', 'held until Infinity'],
     [70, 'release', 'recovering'],
     [71, 'recovered', 'closed'],
   ],
-  'a release ends nothing but a hold': [
+  'a release without a hold is ignored': [
     [0, 'release', 'closed'],
     [1, 'lost', 'lost until 501'],
     [2, 'release', 'lost until 501'],
   ],
-  'neither time nor the client ends a hold': [
+  'timers and client events do not end a hold': [
     [0, 'lost', 'lost until 500'],
     [1, 'hold', 'held until Infinity'],
     [2, 'ready', 'held until Infinity'],
@@ -65,14 +67,14 @@ const histories: Record<string, History> = {
     [4, 'lost', 'held until Infinity'],
     [600, 'tick', 'held until Infinity'],
   ],
-  'a hold ends recovering, and what comes of it is too late': [
+  'a hold cancels a recovery and ignores its result': [
     [0, 'lost', 'lost until 500'],
     [1, 'ready', 'recovering'],
     [2, 'hold', 'held until Infinity'],
     [3, 'recovered', 'held until Infinity'],
     [4, 'unrecovered', 'held until Infinity'],
   ],
-  'operations that fail after it opened say nothing new': [
+  'failures after it has opened are ignored': [
     [0, 'lost', 'lost until 500'],
     [200, 'failure', 'lost until 500'],
     [201, 'failure', 'lost until 500'],
@@ -80,19 +82,19 @@ const histories: Record<string, History> = {
     [203, 'failure', 'recovering'],
     [204, 'success', 'recovering'],
   ],
-  'a late answer: the server is back': [
+  'a late reply starts recovery': [
     [0, 'failure', 'closed'],
     [1, 'failure', 'closed'],
     [2, 'failure', 'failing until 502'],
     [20, 'late', 'recovering'],
   ],
-  'the first connection is no news': [
+  'the first connection leaves it closed': [
     [0, 'ready', 'closed'],
     [1, 'late', 'closed'],
     [2, 'tick', 'closed'],
     [3, 'recovered', 'closed'],
   ],
-  'a move that nothing announced': [
+  'a move without a hold starts recovery': [
     [0, 'move', 'recovering'],
     [500, 'unrecovered', 'failing until 1500'],
     [600, 'ready', 'recovering'],
@@ -109,7 +111,7 @@ describe('step()', () => {
     expect(seen).toEqual(history);
   });
 
-  it('returns the same object where nothing changes', () => {
+  it('returns the same object if nothing changes', () => {
     expect(step(closed, 'success', 0, settings)).toBe(closed);
   });
 });

@@ -1,9 +1,10 @@
 /**
- * - `closed`: operations go to Redis.
- * - `open`: none does; each waits until the server has been silent for its limit. `held`: the resolver holds traffic, and
- *   says when that ends. `lost`: the client has lost its connection, and says when there is another. `failing`: operations
- *   failed one after the other. Recovery is tried at `retryAt`, for the latter two.
- * - `recovering`: as `open`, while the journal is replayed at the (new) master.
+ * The state of the circuit breaker.
+ *
+ * - `closed`: commands are sent to Redis.
+ * - `open`: commands wait until they time out. The cause is `held` (the resolver is holding traffic), `lost` (the
+ *   client lost its connection) or `failing` (consecutive failures). For the last two, recovery starts at `retryAt`.
+ * - `recovering`: commands still wait, while the journal is replayed on the master.
  */
 export type Breaker =
   | { readonly state: 'closed'; readonly failures: number }
@@ -16,12 +17,12 @@ export type Breaker =
   | { readonly state: 'recovering'; readonly retryMs: number };
 
 /**
- * - `hold`, `move`, `release`: from the resolver.
- * - `lost`, `ready`: from the client.
- * - `success`, `failure`: of an operation.
- * - `late`: an answer came after its deadline, so somebody is there.
- * - `recovered`, `unrecovered`: how recovering went.
- * - `tick`: time has passed.
+ * - `hold`, `move`, `release`: resolver events.
+ * - `lost`, `ready`: client events.
+ * - `success`, `failure`: the result of a command.
+ * - `late`: a reply arrived after its timeout, so the server is responding again.
+ * - `recovered`, `unrecovered`: the result of a recovery attempt.
+ * - `tick`: the retry timer fired.
  */
 export type BreakerInput =
   | 'hold'
@@ -37,7 +38,7 @@ export type BreakerInput =
   | 'tick';
 
 export interface BreakerSettings {
-  /** How many failures in a row open the breaker. */
+  /** The number of consecutive failures that opens the breaker. */
   readonly failures: number;
   readonly retryMs: number;
   readonly maxRetryMs: number;
@@ -45,7 +46,7 @@ export interface BreakerSettings {
 
 export const closed: Breaker = { state: 'closed', failures: 0 };
 
-/** Every rule of the breaker, without a clock or timer. */
+/** Returns the next state of the breaker, or the same object if nothing changes. */
 export function step(breaker: Breaker, input: BreakerInput, now: number, settings: BreakerSettings): Breaker {
   const { retryMs } = settings;
   switch (input) {
@@ -83,7 +84,7 @@ function open(cause: 'lost' | 'failing', retryMs: number, now: number): Breaker 
   return { state: 'open', cause, retryMs, retryAt: now + retryMs };
 }
 
-/** Operations that were under way when the breaker opened may fail much later. Such failures are no news. */
+/** Commands that were in flight when the breaker opened can fail much later. Those failures are ignored. */
 function afterFailure(breaker: Breaker, now: number, { failures, retryMs }: BreakerSettings): Breaker {
   if (breaker.state !== 'closed') return breaker;
   const count = breaker.failures + 1;

@@ -1,40 +1,42 @@
-import { Deleted } from './deleted.ts';
+import { RecentDeletes } from './recent-deletes.ts';
 
 export interface JournalSettings {
-  /** How many keys of each kind are kept. */
+  /** The maximum number of failed deletes, of failed writes and of recent deletes to remember. */
   readonly maxKeys: number;
-  /** How long successful deletes are kept, since replication may have missed them. */
+  /** How long successful deletes are remembered, in case they were not replicated. */
   readonly windowMs: number;
 }
 
 /**
- * The keys that must not be read until they are deleted (again): those whose delete failed, those whose write failed,
- * since nobody knows their value, and namespaces that were not cleared. It is bounded: too many deletes become one of
- * the whole namespace, and the oldest of too many writes is forgotten.
+ * Tracks the keys that must be deleted before they can be read again: failed deletes, writes with an unknown outcome,
+ * and namespaces whose `clear()` failed. Memory is bounded: too many failed deletes become a clear of the namespace,
+ * and with too many failed writes the oldest is dropped.
  */
 export class Journal {
   readonly #settings: JournalSettings;
-  /** The failures by key, each with its number. */
+  /** These three map a key or prefix to the sequence number of its failure. */
   readonly #deletes = new Map<string, number>();
   readonly #writes = new Map<string, number>();
   readonly #clears = new Map<string, number>();
   readonly #replaying = new Set<string>();
-  readonly #deleted: Deleted;
-  readonly #cleared: Deleted;
+  readonly #recentDeletes: RecentDeletes;
+  readonly #recentClears: RecentDeletes;
   #failures = 0;
 
   constructor(settings: JournalSettings) {
     this.#settings = settings;
-    this.#deleted = new Deleted(settings.maxKeys);
-    this.#cleared = new Deleted(settings.maxKeys);
+    this.#recentDeletes = new RecentDeletes(settings.maxKeys);
+    this.#recentClears = new RecentDeletes(settings.maxKeys);
   }
 
-  /** Marks this moment. An operation that began before a failure does not undo that failure. */
+  /**
+   * The current sequence number. An operation that succeeds clears only failures up to the mark at which it started.
+   */
   get mark(): number {
     return this.#failures;
   }
 
-  /** How many keys and namespaces are to be deleted again. */
+  /** The number of keys and namespaces that still have to be deleted. */
   get size(): number {
     return this.#deletes.size + this.#writes.size + this.#replaying.size + this.#clears.size;
   }
@@ -43,8 +45,8 @@ export class Journal {
     return this.#deletes.size + this.#writes.size > 0;
   }
 
-  /** Whether the value that Redis has under `key` cannot be trusted. */
-  fences(key: string): boolean {
+  /** Whether the value of `key` in Redis may be stale. */
+  isInvalid(key: string): boolean {
     if (this.size === 0) return false;
     if (this.#deletes.has(key) || this.#writes.has(key) || this.#replaying.has(key)) return true;
     for (const prefix of this.#clears.keys()) if (key.startsWith(prefix)) return true;
@@ -70,44 +72,43 @@ export class Journal {
     }
   }
 
-  /** The write that began at `mark` has succeeded, so `key` has its value. */
+  /** Records the success of a write that started at `mark`. */
   written(key: string, mark: number): void {
-    if (this.size > 0) for (const keys of [this.#deletes, this.#writes]) forgive(keys, key, mark);
-    this.#deleted.written(key);
-    this.#cleared.writtenWithin(key);
+    if (this.size > 0) for (const keys of [this.#deletes, this.#writes]) clearFailure(keys, key, mark);
+    this.#recentDeletes.written(key);
+    this.#recentClears.writtenWithin(key);
   }
 
   deleted(keys: readonly string[], now: number): void {
     for (const key of keys) {
       this.#deletes.delete(key);
       this.#writes.delete(key);
-      this.#deleted.add(key, now);
+      this.#recentDeletes.add(key, now);
     }
   }
 
-  /** All keys that the namespace had at `mark` were deleted. */
+  /** Records the success of a `clear()` that started at `mark`. */
   cleared(prefix: string, now: number, mark: number): void {
-    forgive(this.#clears, prefix, mark);
-    this.#cleared.add(prefix, now);
+    clearFailure(this.#clears, prefix, mark);
+    this.#recentClears.add(prefix, now);
   }
 
   /**
-   * A new master may lack the last deletes, so they are added again: those of the window before `lastAnswerAt`, the
-   * last answer of the old master. A name that was written since is left out if the new master has the write
-   * (`kept`).
+   * Queues the deletes of the `windowMs` before the old master's last reply again, because the new master may have
+   * missed them. With `'kept'`, the new master has all acknowledged writes, so keys that were rewritten are skipped.
    */
-  recall(lastAnswerAt: number, written: 'kept' | 'unsure'): void {
-    const from = lastAnswerAt - this.#settings.windowMs;
+  requeueRecentDeletes(lastReplyAt: number, written: 'kept' | 'unsure'): void {
+    const from = lastReplyAt - this.#settings.windowMs;
     const isLost = ({ isRewritten }: { isRewritten: boolean }): boolean =>
       written === 'unsure' || !isRewritten;
-    for (const { name } of this.#deleted.takeSince(from).filter(isLost)) {
+    for (const { name } of this.#recentDeletes.takeSince(from).filter(isLost)) {
       if (!this.#writes.has(name)) this.#deletes.set(name, ++this.#failures);
     }
-    for (const { name } of this.#cleared.takeSince(from).filter(isLost))
+    for (const { name } of this.#recentClears.takeSince(from).filter(isLost))
       this.#clears.set(name, ++this.#failures);
   }
 
-  /** Takes up to `count` keys to delete. They stay unreadable until {@link settle}. */
+  /** Takes up to `count` keys to delete. They stay invalid until {@link settle} is called. */
   take(count: number): string[] {
     const keys: string[] = [];
     for (const from of [this.#deletes, this.#writes]) {
@@ -121,17 +122,17 @@ export class Journal {
     return keys;
   }
 
-  /** Notes which of the taken keys were deleted. */
+  /** Records whether keys from {@link take} were deleted. */
   settle(keys: readonly string[], outcome: 'done' | 'failed', now: number): void {
     for (const key of keys) {
       this.#replaying.delete(key);
-      if (outcome === 'done') this.#deleted.add(key, now);
+      if (outcome === 'done') this.#recentDeletes.add(key, now);
       else this.#deletes.set(key, ++this.#failures);
     }
   }
 
-  /** The server refuses to delete these keys. Asking again for ever would keep them unreadable for ever. */
-  giveUp(keys: readonly string[]): void {
+  /** Forgets keys that the server will never delete. Retrying would make them misses forever. */
+  discard(keys: readonly string[]): void {
     for (const key of keys) this.#replaying.delete(key);
   }
 
@@ -140,8 +141,8 @@ export class Journal {
   }
 }
 
-/** Removes a failure, unless it came after `mark`. */
-function forgive(failures: Map<string, number>, key: string, mark: number): void {
+/** Removes a failure, unless it happened after `mark`. */
+function clearFailure(failures: Map<string, number>, key: string, mark: number): void {
   if ((failures.get(key) ?? 0) <= mark) failures.delete(key);
 }
 

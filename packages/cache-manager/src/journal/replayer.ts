@@ -1,16 +1,16 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import type { Journal } from './journal.ts';
-import type { Link } from '../redis/link.ts';
-import { isRefusal } from '../redis/refusal.ts';
-import { clear, mostKeys, type ScanOptions } from '../redis/scan.ts';
+import type { RequestQueue } from '../redis/request-queue.ts';
+import { isPermanentServerError } from '../redis/server-errors.ts';
+import { clear, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 
-/** A key to delete if the journal is empty, since only a write shows that this node is a master. */
+/** Deleted when the journal is empty, because only a write proves that the node is a master. */
 const probeKey = 'switchmaster:probe';
 
 export interface ReplayerOptions extends ScanOptions {
-  readonly link: Link;
+  readonly queue: RequestQueue;
   readonly journal: Journal;
-  readonly onRefusal: (error: SwitchmasterError) => void;
+  readonly onRejected: (error: SwitchmasterError) => void;
 }
 
 /** Deletes the journal's keys from Redis. */
@@ -23,46 +23,46 @@ export class Replayer {
     this.#options = options;
   }
 
-  /** How many keys and namespaces the replayer has deleted. */
+  /** The number of keys and namespaces deleted so far. */
   get count(): number {
     return this.#count;
   }
 
   /**
-   * Whether all keys are deleted. Namespaces are cleared after that, however long it takes. Their keys stay
-   * unreadable meanwhile, and all others are served.
+   * Resolves with `true` once all keys are deleted. Namespaces are then cleared in the background; until that finishes,
+   * their keys are misses.
    */
   async replay(options: { readonly probe?: boolean } = {}): Promise<boolean> {
     const { journal } = this.#options;
     if (options.probe === true && !journal.hasKeys && !(await this.#unlink([]))) return false;
     while (journal.hasKeys) {
-      if (!(await this.#unlink(journal.take(mostKeys)))) return false;
+      if (!(await this.#unlink(journal.take(maxKeysPerCommand)))) return false;
     }
     void this.#clearAll();
     return true;
   }
 
   async #unlink(keys: readonly string[]): Promise<boolean> {
-    const { link, journal, limitMs } = this.#options;
+    const { queue, journal, timeoutMs } = this.#options;
     try {
-      await link.request(['UNLINK', ...(keys.length > 0 ? keys : [probeKey])], limitMs, true);
+      await queue.request(['UNLINK', ...(keys.length > 0 ? keys : [probeKey])], timeoutMs, true);
       journal.settle(keys, 'done', performance.now());
       this.#count += keys.length;
       return true;
     } catch (error) {
-      const refused = isRefusal(error);
-      if (refused) this.#giveUp(keys, error);
+      const isRejected = isPermanentServerError(error);
+      if (isRejected) this.#discard(keys, error);
       else journal.settle(keys, 'failed', performance.now());
-      return refused;
+      return isRejected;
     }
   }
 
-  #giveUp(keys: readonly string[], cause: unknown): void {
-    const { journal, onRefusal } = this.#options;
-    journal.giveUp(keys);
+  #discard(keys: readonly string[], cause: unknown): void {
+    const { journal, onRejected } = this.#options;
+    journal.discard(keys);
     if (keys.length === 0) return;
-    const message = `the server refuses to delete ${keys.length} keys that are out of date: ${String(cause)}`;
-    onRefusal(new SwitchmasterError('AUTH_REFUSED', message, { cause }));
+    const message = `Redis rejected the deletion of ${keys.length} stale cache keys, so they may be served again: ${String(cause)}`;
+    onRejected(new SwitchmasterError('AUTH_REFUSED', message, { cause }));
   }
 
   async #clearAll(): Promise<void> {
@@ -77,7 +77,7 @@ export class Replayer {
         this.#count++;
       }
     } catch {
-      // The namespace stays in the journal, and unreadable, until the next time.
+      // The namespace stays in the journal, so the next replay retries it.
     } finally {
       this.#clearing = false;
     }

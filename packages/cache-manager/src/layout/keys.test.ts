@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkNamespace, patternOf, prefixOf } from './keys.ts';
+import { parseNamespace, patternOf, prefixOf } from './keys.ts';
 
 describe('keys', () => {
-  it('have the layout of @keyv/redis', () => {
+  it('use the prefix of @keyv/redis', () => {
     expect(prefixOf('app')).toBe('app::');
   });
 
@@ -10,15 +10,15 @@ describe('keys', () => {
     ['app::', 'app::*'],
     ['a*b?::', String.raw`a\*b\?::*`],
     ['[x]^-\\::', String.raw`\[x\]\^\-\\::*`],
-  ])('%s is matched by %s alone', (prefix, pattern) => {
+  ])('the prefix %s is escaped as %s', (prefix, pattern) => {
     expect(patternOf(prefix)).toBe(pattern);
   });
 
-  it.each(['app', 'app:v1', 'a*', 'ä'])('%s is a namespace', (namespace) => {
-    expect(checkNamespace(namespace)).toBe(namespace);
+  it.each(['app', 'app:v1', 'a*', 'ä'])('%s is a valid namespace', (namespace) => {
+    expect(parseNamespace(namespace)).toBe(namespace);
   });
 
-  it.each(['', 'a::b', 'a:', null, 1])('%s is none', (namespace) => {
-    expect(() => checkNamespace(namespace)).toThrow(/`namespace`: expected/);
+  it.each(['', 'a::b', 'a:', null, 1])('%s is an invalid namespace', (namespace) => {
+    expect(() => parseNamespace(namespace)).toThrow(/`namespace`: expected/);
   });
 });

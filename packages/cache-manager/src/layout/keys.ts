@@ -2,26 +2,26 @@ import { validate } from '@switchmaster/core/internal';
 
 const separator = '::';
 
-/** The beginning of all keys of a namespace, as `@keyv/redis` has it, so that a warm cache survives the change. */
+/** The key prefix of a namespace. It matches `@keyv/redis`, so an existing cache stays usable. */
 export function prefixOf(namespace: string): string {
   return `${namespace}${separator}`;
 }
 
 /**
- * @throws SwitchmasterError `INVALID_OPTION`. With the separator in it, the keys of one namespace would be among those
- * of another, and `clear()` would not know them apart.
+ * Rejects a namespace that contains the separator: its keys would overlap with another namespace, and `clear()` would
+ * delete both.
  */
-export function checkNamespace(namespace: unknown): string {
-  const isOne = typeof namespace === 'string' && namespace !== '' && !namespace.includes(separator);
-  if (isOne && !namespace.endsWith(':')) return namespace;
+export function parseNamespace(namespace: unknown): string {
+  const isValid = typeof namespace === 'string' && namespace !== '' && !namespace.includes(separator);
+  if (isValid && !namespace.endsWith(':')) return namespace;
   throw validate.invalid(
     'namespace',
-    "a text that is not empty, has no '::' in it and does not end in ':'",
+    "a non-empty string that does not contain '::' or end in ':'",
     validate.show(namespace),
   );
 }
 
-/** A pattern of `SCAN` for the keys that begin with `prefix`. */
-export function patternOf(prefix: string): string {
-  return `${prefix.replaceAll(/[\\*?[\]^-]/g, String.raw`\$&`)}*`;
+/** A `SCAN` pattern for the literal `prefix` followed by `glob`. */
+export function patternOf(prefix: string, glob = '*'): string {
+  return `${prefix.replaceAll(/[\\*?[\]^-]/g, String.raw`\$&`)}${glob}`;
 }

@@ -1,24 +1,21 @@
 import { prefixOf } from './keys.ts';
-import { readEntry, writeEntry } from './keyv-text.ts';
+import { readEntry, writeEntry } from './keyv-entry.ts';
 import { revive } from './telejson.ts';
 
-/** How keys and values look in Redis. The store itself only handles Keyv's texts. */
+/** How keys and values are stored in Redis. The rest of the store sees only serialized Keyv entries. */
 export interface Layout {
-  /** The beginning of all keys. */
   prefixOf(namespace: string): string;
-  /** Whether a key with this beginning belongs to the cache. `clear()` deletes no other. */
+  /** Whether a key with the right prefix belongs to the cache. `clear()` deletes only such keys. */
   owns(key: string): boolean;
-  /**
-   * Converts values that are not stored as Keyv's texts, in both directions. `expires` is on the scale of
-   * `Date.now()`.
-   */
+  /** Converts between Keyv entries and the stored format, if they differ. `expires` is a Unix time in milliseconds. */
   readonly values?: {
     pack(text: string): string;
-    /** `undefined` if the text cannot be read. */
+    /** Returns `undefined` if `stored` cannot be parsed. */
     unpack(stored: string, expires: number | undefined): string | undefined;
   };
 }
 
+/** The values of the `layout` option. */
 export type LayoutName = 'keyv' | 'no-namespace' | 'json';
 
 export const layouts: Readonly<Record<LayoutName, Layout>> = {

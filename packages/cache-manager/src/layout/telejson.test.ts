@@ -5,24 +5,20 @@ import { revive } from './telejson.ts';
 it.each<[string, string, unknown]>([
   ['plain JSON', '{"a":[1,"_",null],"b":"_dated"}', { a: [1, '_', null], b: '_dated' }],
   ['a date', '"_date_1970-01-01T00:00:00.000Z"', '1970-01-01T00:00:00.000Z'],
-  ['what is not there', '{"a":"_undefined_","b":"_function_f|function(){}","c":1}', { c: 1 }],
-  ['what is no number', '["_NaN_","_Infinity_","_-Infinity_"]', [null, null, null]],
-  ['a big number', '"_bigint_10"', '10'],
+  ['undefined and functions', '{"a":"_undefined_","b":"_function_f|function(){}","c":1}', { c: 1 }],
+  ['non-finite numbers', '["_NaN_","_Infinity_","_-Infinity_"]', [null, null, null]],
+  ['a bigint', '"_bigint_10"', '10'],
   ['an instance of a class', '{"id":1,"_constructor-name_":"User"}', { id: 1 }],
   [
-    'an object that is there again',
+    'a shared reference',
     String.raw`{"a":{"b":{"x":"_date_now"}},"c":"_duplicate_[\"v\",\"a\",\"b\"]"}`,
     { a: { b: { x: 'now' } }, c: { x: 'now' } },
   ],
-  [
-    'an object that is there again, in a list',
-    String.raw`[{"x":1},"_duplicate_[\"v\",\"0\"]"]`,
-    [{ x: 1 }, { x: 1 }],
-  ],
+  ['a shared reference in an array', String.raw`[{"x":1},"_duplicate_[\"v\",\"0\"]"]`, [{ x: 1 }, { x: 1 }]],
 ])('%s', (_, stored, expected) => {
   expect(revive(JSON.parse(stored))).toEqual(expected);
 });
 
-it('an object within itself has no plain form', () => {
+it('throws on a circular reference', () => {
   expect(() => revive(JSON.parse(String.raw`{"self":"_duplicate_[\"v\"]"}`))).toThrow(RangeError);
 });

@@ -1,25 +1,25 @@
-/** Markers for values that JSON lacks. */
+/** telejson's prefixes for values that JSON cannot represent. */
 const marker =
   /^_(date|duplicate|undefined|function|symbol|gsymbol|NaN|Infinity|-Infinity|bigint|regexp)_(.*)$/s;
 const className = '_constructor-name_';
 
 /**
- * The plain form of a value that telejson has written, as `cache-manager-ioredis-yet` stores them: dates are texts, and an
- * object that is there twice is written out twice. A value without its markers stays as it is.
+ * Converts a value written by telejson, which `cache-manager-ioredis-yet` uses, to plain JSON: dates become strings and
+ * shared references become copies. Plain JSON is returned unchanged.
  */
 export function revive(root: unknown): unknown {
   return visit(root, { v: root });
 }
 
 function visit(value: unknown, root: object): unknown {
-  if (typeof value === 'string') return visitText(value, root);
+  if (typeof value === 'string') return visitString(value, root);
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => visit(item, root));
   const entries = Object.entries(value).filter(([key]) => key !== className);
   return Object.fromEntries(entries.map(([key, item]) => [key, visit(item, root)]));
 }
 
-function visitText(text: string, root: object): unknown {
+function visitString(text: string, root: object): unknown {
   const [, kind, rest = ''] = marker.exec(text) ?? [];
   switch (kind) {
     case undefined:

@@ -1,4 +1,4 @@
-/** Is told of a client's connection. */
+/** Receives changes of a client's connection state. */
 export interface ConnectionListener {
   ready(): void;
   lost(): void;
@@ -8,42 +8,40 @@ interface Emitter<Event extends string> {
   on(event: Event, listener: () => void): unknown;
 }
 
-/**
- * The listeners of each client. Many stores may share a client, and Node.js warns of an emitter with many listeners.
- */
-const audiences = new WeakMap<object, Set<ConnectionListener>>();
+/** Stores that share a client also share its event listeners, which avoids `MaxListenersExceededWarning`. */
+const listenersByClient = new WeakMap<object, Set<ConnectionListener>>();
 
-/** Tells `listener` of a client's connection, until the returned function is called. */
+/** Subscribes `listener` to the client's connection state, and returns a function that unsubscribes it. */
 export function listen<Event extends string>(
   client: Emitter<Event | 'ready' | 'error'>,
   lostEvents: readonly Event[],
   listener: ConnectionListener,
 ): () => void {
-  let audience = audiences.get(client);
-  if (!audience) {
-    audience = new Set();
-    audiences.set(client, audience);
-    attach(client, lostEvents, audience);
+  let listeners = listenersByClient.get(client);
+  if (!listeners) {
+    listeners = new Set();
+    listenersByClient.set(client, listeners);
+    attach(client, lostEvents, listeners);
   }
-  // An object of its own, so that each returned function removes only its listener.
+  // Wrapped, so that subscribing the same listener twice creates two subscriptions.
   const member: ConnectionListener = { ready: () => listener.ready(), lost: () => listener.lost() };
-  audience.add(member);
-  return () => audience.delete(member);
+  listeners.add(member);
+  return () => listeners.delete(member);
 }
 
 function attach<Event extends string>(
   client: Emitter<Event | 'ready' | 'error'>,
   lostEvents: readonly Event[],
-  audience: ReadonlySet<ConnectionListener>,
+  listeners: ReadonlySet<ConnectionListener>,
 ): void {
   client.on('ready', () => {
-    for (const listener of [...audience]) listener.ready();
+    for (const listener of [...listeners]) listener.ready();
   });
   for (const event of lostEvents) {
     client.on(event, () => {
-      for (const listener of [...audience]) listener.lost();
+      for (const listener of [...listeners]) listener.lost();
     });
   }
-  // Without a listener, the error of a connection would end the process.
+  // An `error` event without a listener would crash the process.
   client.on('error', () => {});
 }

@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { listen, type ConnectionListener } from './client-events.ts';
 
-/** The part that is used of a client of ioredis 5 or 6, or iovalkey. */
+/** The members that the store uses of an ioredis 5 or 6 client, or an iovalkey client. */
 export interface IoredisClient {
   readonly status: string;
   readonly options?: { readonly keyPrefix?: string | undefined } | undefined;
@@ -11,7 +11,7 @@ export interface IoredisClient {
   on(event: 'ready' | 'close' | 'end' | 'error', listener: () => void): unknown;
 }
 
-/** The part that is used of a client of node-redis 5 or 6. */
+/** The members that the store uses of a node-redis 5 or 6 client. */
 export interface NodeRedisClient {
   readonly isOpen: boolean;
   readonly isReady: boolean;
@@ -21,50 +21,49 @@ export interface NodeRedisClient {
   on(event: 'ready' | 'reconnecting' | 'end' | 'error', listener: () => void): unknown;
 }
 
-/** A client to store in: of ioredis, iovalkey or node-redis. */
+/** A client that the store accepts: ioredis, iovalkey or node-redis. */
 export type CacheClient = IoredisClient | NodeRedisClient;
 
-/** A client of whichever kind. */
+/** A common interface over the client libraries. */
 export interface Connection {
   readonly client: CacheClient;
   readonly isReady: boolean;
-  /**
-   * The prefix that the client itself puts before keys. It does not do so in patterns, and does not remove the prefix
-   * from keys that it returns.
-   */
+  /** The client's own key prefix. The client does not add it to `SCAN` patterns or strip it from results. */
   readonly keyPrefix: string;
   send(args: readonly string[]): Promise<unknown>;
-  /** Connects a client with `lazyConnect`, or one that was not connected yet. */
+  /** Connects the client if it has not started connecting. */
   open(): void;
   listen(listener: ConnectionListener): () => void;
   destroy(): void;
 }
 
-/** @throws SwitchmasterError `INVALID_OPTION` for what is no client, or one of a cluster. */
+/** @throws SwitchmasterError `INVALID_OPTION` if `client` is not a supported single-node client. */
 export function connectionOf(client: CacheClient): Connection {
   if (isIoredis(client)) return ioredisConnection(client);
   if (isNodeRedis(client)) return nodeRedisConnection(client);
   throw new SwitchmasterError(
     'INVALID_OPTION',
-    '`client` expects a client of ioredis, iovalkey or node-redis for one master, such as createRedis() of ' +
-      '@switchmaster/ioredis returns; clusters and the sentinel client of node-redis are not supported, nor are ' +
-      'mocks (in a test, give the cache `new Keyv()` in place of the store; with Nest, override `CACHE_MODULE_OPTIONS` by `{}`)',
+    '`client` must be an ioredis, iovalkey or node-redis client for a single master, such as the result of createRedis(). ' +
+      "Clusters, pools, node-redis' sentinel client and mocks are not supported. " +
+      'In a test, use `new Keyv()` instead of the store, or in Nest override `CACHE_MODULE_OPTIONS` with `{}`.',
   );
 }
 
-/** Clients for one master do not have these members. The first one is true for a cluster of ioredis. */
-const others = ['isCluster', 'getSentinelNode', 'getSlotMaster'];
+/** Members that identify cluster and sentinel clients. */
+const multiNodeMembers = ['isCluster', 'getSentinelNode', 'getSlotMaster'];
 
 function isIoredis(client: object): client is IoredisClient {
-  return isForOneMaster(client) && 'call' in client && typeof client.call === 'function';
+  return isSingleNode(client) && 'call' in client && typeof client.call === 'function';
 }
 
 function isNodeRedis(client: object): client is NodeRedisClient {
-  return isForOneMaster(client) && 'sendCommand' in client && 'isReady' in client;
+  return isSingleNode(client) && 'sendCommand' in client && 'isReady' in client;
 }
 
-function isForOneMaster(client: object): boolean {
-  return typeof client === 'object' && others.every((name) => !(client as Record<string, unknown>)[name]);
+function isSingleNode(client: object): boolean {
+  return (
+    typeof client === 'object' && multiNodeMembers.every((name) => !(client as Record<string, unknown>)[name])
+  );
 }
 
 function ioredisConnection(client: IoredisClient): Connection {
@@ -83,7 +82,7 @@ function ioredisConnection(client: IoredisClient): Connection {
   };
 }
 
-/** The client's own timeout would cost more time than the command, and the store has one. */
+/** The store has its own timeouts, and node-redis' per-command timer costs more CPU than the command. */
 const withoutTimeout = { timeout: 0 };
 
 function nodeRedisConnection(client: NodeRedisClient): Connection {

@@ -6,7 +6,7 @@ function drain(queue: Queue<number>): number[] {
 }
 
 describe('Queue', () => {
-  it('is first in, first out, however often it was emptied', () => {
+  it('returns items in insertion order', () => {
     const queue = new Queue<number>();
     const seen: (number | undefined)[] = [queue.shift()];
     for (const item of [1, 2, 3, 4]) {
@@ -22,7 +22,7 @@ describe('Queue', () => {
     ]);
   });
 
-  it.each([0, 1, 3])('puts what comes back in its place, %s taken before', (taken) => {
+  it.each([0, 1, 3])('puts items back in order after %s were removed', (taken) => {
     const queue = new Queue<number>();
     for (const item of [10, 11, 12, 13, 14, 15, 16]) queue.push(item);
     for (let i = 0; i < taken; i++) queue.shift();
@@ -30,7 +30,7 @@ describe('Queue', () => {
     expect(drain(queue)).toEqual([1, 2, 3, ...[10, 11, 12, 13, 14, 15, 16].slice(taken)]);
   });
 
-  it('gives up those that are asked for', () => {
+  it('removes and returns the items that match', () => {
     const queue = new Queue<number>();
     for (const item of [1, 2, 3, 4, 5]) queue.push(item);
     queue.shift();

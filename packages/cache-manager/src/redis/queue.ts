@@ -1,7 +1,7 @@
-/** An array that is mostly empty is not worth a copy. */
-const leastDropped = 32;
+/** The array is compacted only after this many items have been removed. */
+const minCompactionSize = 32;
 
-/** First in, first out, for many items. Taking the first item of an array would move all others. */
+/** A FIFO queue. `Array.prototype.shift()` is O(n) on large arrays. */
 export class Queue<T> {
   #items: (T | undefined)[] = [];
   #head = 0;
@@ -14,7 +14,7 @@ export class Queue<T> {
     this.#items.push(item);
   }
 
-  /** Puts `item` back to the front, behind the items that come before it. */
+  /** Returns `item` to the front of the queue, after any items for which `comesBefore` is true. */
   putBack(item: T, comesBefore: (other: T, item: T) => boolean): void {
     if (this.#head === 0) this.#items.unshift(item);
     else this.#head--;
@@ -30,7 +30,7 @@ export class Queue<T> {
     if (this.size === 0) return undefined;
     const item = this.#items[this.#head];
     this.#items[this.#head++] = undefined;
-    if (this.#head >= leastDropped && this.#head * 2 > this.#items.length) {
+    if (this.#head >= minCompactionSize && this.#head * 2 > this.#items.length) {
       this.#items.splice(0, this.#head);
       this.#head = 0;
     }

@@ -1,37 +1,37 @@
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
-import type { Link } from './link.ts';
+import type { RequestQueue } from './request-queue.ts';
 
 export interface ScanOptions {
-  readonly link: Pick<Link, 'request' | 'keyPrefix'>;
+  readonly queue: Pick<RequestQueue, 'request' | 'keyPrefix'>;
   readonly layout: Layout;
-  /** How long the server may be silent. */
-  readonly limitMs: number;
+  readonly timeoutMs: number;
 }
 
-/** How many keys one `UNLINK` takes: few enough that other clients do not wait. */
-export const mostKeys = 500;
+/** The batch size of `SCAN` and `UNLINK`, small enough not to block other clients. */
+export const maxKeysPerCommand = 500;
 
-/** The text keys of the cache that begin with `prefix`, page by page. A key may come twice. */
+/** Yields the cache's string keys that match `prefix` followed by `glob`, a page at a time. Keys can repeat. */
 export async function* scan(
   prefix: string,
-  { link, layout, limitMs }: ScanOptions,
+  { queue, layout, timeoutMs }: ScanOptions,
+  glob?: string,
 ): AsyncGenerator<readonly string[], void> {
-  const pattern = patternOf(link.keyPrefix + prefix);
+  const pattern = patternOf(queue.keyPrefix + prefix, glob);
   let cursor = '0';
   do {
-    const args = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(mostKeys), 'TYPE', 'string'];
-    const [next, keys] = (await link.request(args, limitMs)) as [unknown, unknown[]];
+    const args = ['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(maxKeysPerCommand), 'TYPE', 'string'];
+    const [next, keys] = (await queue.request(args, timeoutMs)) as [unknown, unknown[]];
     cursor = String(next);
-    // The client puts its own prefix before the keys again.
-    const names = keys.map((key) => String(key).slice(link.keyPrefix.length));
-    const own = names.filter((name) => layout.owns(name));
-    if (own.length > 0) yield own;
+    // Strip the client's prefix, because the client adds it again to later commands.
+    const names = keys.map((key) => String(key).slice(queue.keyPrefix.length));
+    const owned = names.filter((name) => layout.owns(name));
+    if (owned.length > 0) yield owned;
   } while (cursor !== '0');
 }
 
-/** Deletes these keys, without making other clients wait. */
+/** Deletes all of the cache's keys under `prefix`, in batches. */
 export async function clear(prefix: string, options: ScanOptions): Promise<void> {
-  const { link, limitMs } = options;
-  for await (const keys of scan(prefix, options)) await link.request(['UNLINK', ...keys], limitMs);
+  const { queue, timeoutMs } = options;
+  for await (const keys of scan(prefix, options)) await queue.request(['UNLINK', ...keys], timeoutMs);
 }

@@ -1,19 +1,19 @@
 import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { connectionOf, type Connection } from './client.ts';
 
-/** When the connection ends, unanswered commands are not sent again, and none is queued for later. */
+/** The store queues and resends commands itself, so the client must do neither. */
 const nodeRedisOptions = { disableOfflineQueue: true };
 const ioredisOptions = { enableOfflineQueue: false, autoResendUnfulfilledCommands: false };
 
 /**
- * A client of the store's own: node-redis, if its adapter and it are installed, for a command through it takes about
- * half of the processor; else ioredis.
+ * Creates a client for a store that was given none. node-redis is preferred, because it uses about half the CPU per
+ * command. ioredis is the fallback.
  *
- * @throws SwitchmasterError `INVALID_OPTION` when neither is.
+ * @throws SwitchmasterError `INVALID_OPTION` if neither is installed.
  */
-export async function connectOwn(resolver: Resolver): Promise<Connection> {
+export async function createDefaultClient(resolver: Resolver): Promise<Connection> {
   const reasons: unknown[] = [];
-  // A bundler accepts that a package is missing only if its import stands in a `try`.
+  // Bundlers tolerate a missing package only if its import is inside a `try` block.
   try {
     const { createClient } = await import('@switchmaster/node-redis');
     return connectionOf(createClient(resolver, nodeRedisOptions));
@@ -28,8 +28,8 @@ export async function connectOwn(resolver: Resolver): Promise<Connection> {
   }
   throw new SwitchmasterError(
     'INVALID_OPTION',
-    'createStore({ resolver }) found no client: install one (`npm install @switchmaster/node-redis redis` or ' +
-      '`npm install @switchmaster/ioredis ioredis`), or give a `client`',
+    'createStore() found no Redis client library. Run `npm install @switchmaster/node-redis redis` or ' +
+      '`npm install @switchmaster/ioredis ioredis`, or set the `client` option.',
     { cause: new AggregateError(reasons) },
   );
 }

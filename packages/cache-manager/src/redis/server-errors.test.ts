@@ -1,6 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { expect, it } from 'vitest';
-import { asStoreError, isRefusal } from './refusal.ts';
+import { asStoreError, isPermanentServerError } from './server-errors.ts';
 
 it.each([
   ['WRONGTYPE Operation against a key holding the wrong kind of value', true],
@@ -13,13 +13,13 @@ it.each([
   ['Connection is closed.', false],
   ['connect ECONNREFUSED 127.0.0.1:6379', false],
   ['Socket closed unexpectedly', false],
-])('%s: %s', (message, expected) => {
-  expect(isRefusal(new Error(message))).toBe(expected);
+])('%s: permanent is %s', (message, expected) => {
+  expect(isPermanentServerError(new Error(message))).toBe(expected);
 });
 
-it('takes no error of ours for one of the server', () => {
-  expect(isRefusal(new SwitchmasterError('TIMED_OUT', 'GET is late'))).toBe(false);
-  expect(isRefusal('ERR')).toBe(false);
+it('does not mistake other errors for error replies', () => {
+  expect(isPermanentServerError(new SwitchmasterError('TIMED_OUT', 'GET is late'))).toBe(false);
+  expect(isPermanentServerError('ERR')).toBe(false);
 });
 
 it.each([
@@ -27,12 +27,12 @@ it.each([
   ['WRONGTYPE Operation against', 'PROTOCOL_ERROR'],
   ['READONLY You cannot write', 'MASTER_UNREACHABLE'],
   ['Connection is closed.', 'MASTER_UNREACHABLE'],
-])('%s is told as %s', (message, code) => {
+])('reports %s as %s', (message, code) => {
   const cause = new Error(message);
   expect(asStoreError(cause, 'GET')).toMatchObject({ code, message: `GET failed: ${message}`, cause });
 });
 
-it('tells an error of ours as it is', () => {
+it('passes a SwitchmasterError through', () => {
   const error = new SwitchmasterError('TIMED_OUT', 'late');
   expect(asStoreError(error, 'GET')).toBe(error);
 });

@@ -1,6 +1,6 @@
 import { Keyv } from 'keyv';
 import { expect, test } from 'vitest';
-import { readEntry, writeEntry } from './keyv-text.ts';
+import { readEntry, writeEntry } from './keyv-entry.ts';
 
 const leaves = [
   1,
@@ -19,7 +19,7 @@ const leaves = [
 ];
 const values = leaves.flatMap((leaf) => [leaf, [leaf], [0, leaf], { a: leaf }, { ':a': [{ 'b,': leaf }] }]);
 
-test('an entry is read as it was written', () => {
+test('entries survive a round trip', () => {
   expect(values.map((value) => readEntry(writeEntry(value, 5) ?? ''))).toEqual(
     values.map((value) => ({ value, expires: 5 })),
   );
@@ -32,6 +32,6 @@ test.each([
   '{"value":[1,\t"::a"]}',
   String.raw`{"value":"\u003Abase64:AA=="}`,
   '{"value":{"__proto__":{"a":1}}}',
-])('%j of another writer is read as Keyv reads it', (text) => {
+])('parses %j like Keyv', (text) => {
   expect(readEntry(text)).toEqual(new Keyv().deserialize?.(text));
 });

@@ -1,6 +1,6 @@
 import type { Resolver } from '@switchmaster/core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { connectOwn } from './own-client.ts';
+import { createDefaultClient } from './default-client.ts';
 
 const resolver = {} as Resolver;
 const notInstalled = (): never => {
@@ -17,27 +17,27 @@ afterEach(() => {
   vi.doUnmock('@switchmaster/node-redis');
 });
 
-describe('connectOwn()', () => {
-  it('prefers node-redis, and lets it queue nothing', async () => {
+describe('createDefaultClient()', () => {
+  it('prefers node-redis, and disables its offline queue', async () => {
     const createClient = vi.fn<() => object>(() => client('node-redis'));
     vi.doMock('@switchmaster/node-redis', () => ({ createClient }));
-    expect((await connectOwn(resolver)).keyPrefix).toBe('node-redis');
+    expect((await createDefaultClient(resolver)).keyPrefix).toBe('node-redis');
     expect(createClient).toHaveBeenCalledWith(resolver, { disableOfflineQueue: true });
   });
 
-  it('takes ioredis where there is no node-redis, and lets it queue and send again nothing', async () => {
+  it('falls back to ioredis, and disables its offline queue and resending', async () => {
     const createRedis = vi.fn<() => object>(() => client('ioredis'));
     vi.doMock('@switchmaster/node-redis', () => ({ createClient: notInstalled }));
     vi.doMock('@switchmaster/ioredis', () => ({ createRedis }));
-    expect((await connectOwn(resolver)).keyPrefix).toBe('ioredis');
+    expect((await createDefaultClient(resolver)).keyPrefix).toBe('ioredis');
     const options = { enableOfflineQueue: false, autoResendUnfulfilledCommands: false };
     expect(createRedis).toHaveBeenCalledWith(resolver, options);
   });
 
-  it('says what to install where there is neither', async () => {
+  it('names the packages to install if both are missing', async () => {
     vi.doMock('@switchmaster/ioredis', notInstalled);
     vi.doMock('@switchmaster/node-redis', notInstalled);
-    await expect(connectOwn(resolver)).rejects.toMatchObject({
+    await expect(createDefaultClient(resolver)).rejects.toMatchObject({
       code: 'INVALID_OPTION',
       message: expect.stringContaining('npm install @switchmaster/node-redis redis') as string,
     });

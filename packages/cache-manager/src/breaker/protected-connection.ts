@@ -1,0 +1,262 @@
+import type { Follower, Resolver, SwitchmasterError } from '@switchmaster/core';
+import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
+import type { Connection } from '../redis/client.ts';
+import type { Journal } from '../journal/journal.ts';
+import type { Layout } from '../layout/layout.ts';
+import { RequestQueue, NotSentError } from '../redis/request-queue.ts';
+import { asStoreError, isServerError, isPermanentServerError } from '../redis/server-errors.ts';
+import { Replayer } from '../journal/replayer.ts';
+
+/** Returned instead of a reply when the command did not run, so Redis still has the old value. */
+export const notExecuted: unique symbol = Symbol('notExecuted');
+/** Returned instead of a reply when the command was sent but got no reply. It may have run. */
+export const outcomeUnknown: unique symbol = Symbol('outcomeUnknown');
+
+export function isReply(reply: unknown): boolean {
+  return reply !== notExecuted && reply !== outcomeUnknown;
+}
+
+export interface ProtectedConnectionOptions {
+  readonly source: Connection | Promise<Connection>;
+  readonly resolver: Resolver | undefined;
+  readonly journal: Journal;
+  readonly layout: Layout;
+  readonly breaker: BreakerSettings;
+  readonly readTimeoutMs: number;
+  readonly writeTimeoutMs: number;
+  readonly clearTimeoutMs: number;
+}
+
+export interface ProtectedConnectionListener {
+  state(state: Breaker['state']): void;
+  /** Called for each failure while the breaker is closed. */
+  error(error: SwitchmasterError): void;
+}
+
+/**
+ * The store's connection to Redis, behind a circuit breaker. While the breaker is not closed, commands wait until they
+ * time out. It closes again after the journal has been replayed on the master.
+ */
+export class ProtectedConnection {
+  readonly queue: RequestQueue;
+  readonly counts = { failures: 0, bypassed: 0 };
+  readonly #options: ProtectedConnectionOptions;
+  readonly #listener: ProtectedConnectionListener;
+  readonly #replayer: Replayer;
+  readonly #unfollow: readonly (() => void)[];
+  #breaker: Breaker = closed;
+  #attempt = 0;
+  #inFlight = 0;
+  #onIdle: (() => void) | undefined;
+  #lastReplyAt = 0;
+  /** The connection was lost or moved since the breaker last closed. */
+  #mayHaveNewMaster = false;
+  /** A lossless failover happened since the breaker last closed, so the new master has every acknowledged write. */
+  #wasLossless = false;
+  #isFlushing = false;
+  #timer: NodeJS.Timeout | undefined;
+  #isDisconnected = false;
+
+  constructor(options: ProtectedConnectionOptions, listener: ProtectedConnectionListener) {
+    this.#options = options;
+    this.#listener = listener;
+    const { source, resolver, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = options;
+    this.queue = new RequestQueue(source, Math.min(readTimeoutMs, writeTimeoutMs, clearTimeoutMs), {
+      ready: () => this.#dispatch('ready'),
+      lost: () => this.#dispatch('lost'),
+      late: () => this.#dispatch('late'),
+    });
+    this.#replayer = new Replayer({
+      ...options,
+      queue: this.queue,
+      timeoutMs: writeTimeoutMs,
+      onRejected: (error) => this.#listener.error(error),
+    });
+    this.#unfollow = resolver ? this.#follow(resolver) : [];
+  }
+
+  get state(): Breaker['state'] {
+    return this.#breaker.state;
+  }
+
+  get replayed(): number {
+    return this.#replayer.count;
+  }
+
+  /** Whether commands are being sent to Redis. */
+  get isAvailable(): boolean {
+    return this.#breaker.state === 'closed' && !this.#isDisconnected;
+  }
+
+  get isDisconnected(): boolean {
+    return this.#isDisconnected;
+  }
+
+  /** Resolves with the reply, {@link notExecuted} or {@link outcomeUnknown}. Never rejects. */
+  request(command: readonly string[], timeoutMs: number): Promise<unknown> {
+    return this.requestFor(command, timeoutMs, (reply) => reply);
+  }
+
+  /** Like `request().then(use)`, but allocates one promise fewer. */
+  requestFor<T>(command: readonly string[], timeoutMs: number, use: (reply: unknown) => T): Promise<T> {
+    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass()).then(use);
+    this.#inFlight++;
+    // Not `async`: a suspended function uses more memory, and 100,000 requests can be pending at once.
+    return this.queue.request(command, timeoutMs).then(
+      (reply) => {
+        this.#succeeded();
+        this.#settled();
+        return use(reply);
+      },
+      (error: unknown) => {
+        const reply = this.#failed(error, command);
+        this.#settled();
+        // Defer `use` until the breaker has seen all the failures of this event-loop iteration.
+        return Promise.resolve(reply).then(use);
+      },
+    );
+  }
+
+  /** Pipelines the commands and returns one result for each, as {@link request} does. */
+  async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
+    if (this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
+    this.#inFlight++;
+    try {
+      const replies = await this.queue.requestAll(commands, timeoutMs);
+      this.#succeeded();
+      return replies.map((reply, at) =>
+        reply instanceof Error ? this.#failed(reply, commands[at] ?? []) : reply,
+      );
+    } catch (error) {
+      return commands.map((command) => this.#failed(error, command));
+    } finally {
+      this.#settled();
+    }
+  }
+
+  /**
+   * Deletes the journal's keys in the next event-loop iteration, so that simultaneous failures are batched. The deletes
+   * follow the timed-out writes on the same connection, and therefore undo any that still run.
+   */
+  async flush(): Promise<void> {
+    if (this.#isFlushing) return;
+    this.#isFlushing = true;
+    await new Promise((resolve) => setImmediate(resolve));
+    this.#isFlushing = false;
+    if (!this.isAvailable) return;
+    if (!(await this.#replayer.replay())) this.#dispatch('failure');
+    this.#schedule();
+  }
+
+  /** Emits an error, unless the breaker is open and the outage has already been reported. */
+  report(error: unknown, operation: string): void {
+    if (this.isAvailable) this.#listener.error(asStoreError(error, operation));
+  }
+
+  /** Stops accepting commands, and waits until those in flight get a reply or time out. */
+  async close(): Promise<void> {
+    this.#isDisconnected = true;
+    this.#attempt++;
+    clearTimeout(this.#timer);
+    for (const unfollow of this.#unfollow) unfollow();
+    this.queue.close();
+    if (this.#inFlight === 0) return;
+    await new Promise<void>((resolve) => {
+      this.#onIdle = resolve;
+    });
+  }
+
+  #follow(resolver: Resolver): readonly (() => void)[] {
+    const follower: Follower = {
+      hold: () => this.#dispatch('hold'),
+      move: () => this.#dispatch('move'),
+      release: () => this.#dispatch('release'),
+    };
+    return [
+      resolver.follow(follower),
+      resolver.on('switch', ({ phases }) => {
+        this.#wasLossless = phases.heldAt !== undefined && phases.downAt === undefined;
+      }),
+    ];
+  }
+
+  #isBypassed(timeoutMs: number): boolean {
+    return this.#isDisconnected || (!this.isAvailable && this.queue.isSilentFor(timeoutMs));
+  }
+
+  #bypass(): typeof notExecuted {
+    this.counts.bypassed++;
+    return notExecuted;
+  }
+
+  #succeeded(): void {
+    this.#lastReplyAt = performance.now();
+    this.#dispatch('success', this.#lastReplyAt);
+  }
+
+  #failed(error: unknown, command: readonly string[]): typeof notExecuted | typeof outcomeUnknown {
+    this.counts.failures++;
+    this.#recordFailure(error, command);
+    return error instanceof NotSentError || isServerError(error) ? notExecuted : outcomeUnknown;
+  }
+
+  #settled(): void {
+    if (--this.#inFlight === 0) this.#onIdle?.();
+  }
+
+  #recordFailure(error: unknown, [command = '']: readonly string[]): void {
+    this.report(error, command);
+    if (isPermanentServerError(error)) return;
+    const { resolver } = this.#options;
+    const master = resolver?.topology.master;
+    if (this.isAvailable && master) resolver.suspect(master, error);
+    this.#dispatch('failure');
+  }
+
+  #dispatch(input: BreakerInput, now: number = performance.now()): void {
+    if (this.#isDisconnected) return;
+    if (input === 'lost' || input === 'move') this.#mayHaveNewMaster = true;
+    const before = this.#breaker;
+    this.#breaker = step(before, input, now, this.#options.breaker);
+    if (this.#breaker === before) return;
+    this.#schedule();
+    if (this.#breaker.state !== before.state) this.#listener.state(this.#breaker.state);
+    if (this.#breaker.state === 'recovering') void this.#recover();
+    if (this.isAvailable) this.#mayHaveNewMaster = this.#wasLossless = false;
+    this.queue.hold(!this.isAvailable);
+  }
+
+  async #recover(): Promise<void> {
+    const attempt = ++this.#attempt;
+    // The resolver notifies its followers one by one, so the client may not have left the old master yet.
+    await new Promise((resolve) => setImmediate(resolve));
+    if (attempt !== this.#attempt) return;
+    const { journal } = this.#options;
+    if (this.#mayHaveNewMaster)
+      journal.requeueRecentDeletes(this.#lastReplyAt, this.#wasLossless ? 'kept' : 'unsure');
+    const isReplayed = await this.#replayer.replay({ probe: true });
+    // A newer attempt may have closed the breaker. If this one failed, its keys are back in the journal and need a
+    // flush.
+    if (attempt !== this.#attempt) return this.#schedule();
+    this.#dispatch(isReplayed ? 'recovered' : 'unrecovered');
+  }
+
+  /** Reschedules as well, because a timer can fire slightly early. */
+  #tick(): void {
+    this.#dispatch('tick');
+    this.#schedule();
+  }
+
+  /** Schedules the next recovery attempt if the breaker is open, or the next journal flush if it is closed. */
+  #schedule(): void {
+    clearTimeout(this.#timer);
+    const breaker = this.#breaker;
+    if (this.#isDisconnected) return;
+    if (breaker.state === 'open' && breaker.retryAt < Infinity) {
+      const delayMs = Math.max(1, Math.ceil(breaker.retryAt - performance.now()));
+      this.#timer = setTimeout(() => this.#tick(), delayMs).unref();
+    } else if (breaker.state === 'closed' && this.#options.journal.size > 0) {
+      this.#timer = setTimeout(() => void this.flush(), this.#options.breaker.retryMs).unref();
+    }
+  }
+}

@@ -1,0 +1,47 @@
+import { Keyv, type Deserialize } from 'keyv';
+import { assertKeyv5, assertNotWrappedByNest } from './keyv-version.ts';
+import { readEntry } from './layout/keyv-entry.ts';
+import type { StoreOptions } from './options.ts';
+import { SwitchmasterStore } from './store.ts';
+
+/** Creates a Keyv 5 on a new {@link SwitchmasterStore}. */
+export function createKeyv(options: StoreOptions): Keyv {
+  assertKeyv5();
+  return new StoreKeyv(options);
+}
+
+class StoreKeyv extends Keyv {
+  readonly #options: StoreOptions;
+
+  constructor(options: StoreOptions) {
+    super({
+      store: new SwitchmasterStore(options),
+      // Nest applies the `namespace` of its CacheModule only to a Keyv that has none, so the default stays in the store.
+      namespace: options.namespace as string,
+      // The store adds the namespace. With Keyv's prefix as well, the keys would differ from those of @keyv/redis.
+      useKeyPrefix: false,
+      deserialize: readEntry as Deserialize,
+      ...(options.ttlMs !== undefined && { ttl: options.ttlMs }),
+    });
+    this.#options = options;
+  }
+
+  override get namespace(): string | undefined {
+    return super.namespace;
+  }
+
+  override set namespace(namespace: string | undefined) {
+    const { layout = 'keyv' } = this.#options;
+    if (namespace !== undefined && layout !== 'keyv') {
+      const message = `The cache namespace '${namespace}' is ignored, because the layout '${layout}' has no namespaces. Remove one of the two options.`;
+      process.emitWarning(message, 'SwitchmasterWarning');
+    }
+    super.namespace = namespace;
+  }
+
+  /** Keyv 6 reads this if an older `CacheModule` does not recognize this object as a Keyv and wraps it again. */
+  get capabilities(): undefined {
+    assertNotWrappedByNest();
+    return undefined;
+  }
+}

@@ -1,0 +1,78 @@
+import type { Keyv } from 'keyv';
+import { createKeyv } from './create-keyv.ts';
+import type { StoreOptions } from './options.ts';
+import type { SwitchmasterStore } from './store.ts';
+
+/** The options of cache-manager 5 and of Nest 10's `CacheModule` that the store uses. Its own options take precedence. */
+export interface LegacyStoreConfig {
+  /** The TTL for a `set()` that has none, in milliseconds. */
+  readonly ttl?: number | undefined;
+  /** The key prefix, as in `StoreOptions`. */
+  readonly namespace?: string | undefined;
+}
+
+/** A store for cache-manager 5. TTLs are in milliseconds, and 0 means no expiry. */
+export interface LegacyStore {
+  /** The underlying adapter, with `ready()`, `stats` and events. */
+  readonly adapter: SwitchmasterStore;
+  /** The store factory that `caching()` and `CacheModule` call with their options. It opens no further connection. */
+  readonly create: (config?: LegacyStoreConfig) => LegacyStore;
+  readonly get: <T>(key: string) => Promise<T | undefined>;
+  readonly set: (key: string, value: unknown, ttl?: unknown) => Promise<void>;
+  readonly del: (key: string) => Promise<void>;
+  readonly mget: (...keys: string[]) => Promise<unknown[]>;
+  readonly mset: (entries: [key: string, value: unknown][], ttl?: number) => Promise<void>;
+  readonly mdel: (...keys: string[]) => Promise<void>;
+  /** Deletes all keys in the namespace. */
+  readonly reset: () => Promise<void>;
+  /** Lists the keys that match a Redis glob pattern. */
+  readonly keys: (pattern?: string) => Promise<string[]>;
+  /** The remaining TTL, as `PTTL` reports it: -1 if the key never expires, and -2 if it does not exist. */
+  readonly ttl: (key: string) => Promise<number>;
+  /** Closes the client and the resolver if the store created them. cache-manager 5 and Nest 10 never call this. */
+  readonly disconnect: () => Promise<void>;
+}
+
+/**
+ * Creates a store for the `store` option of cache-manager 5 and of Nest 10's `CacheModule`. It takes the same options and
+ * stores the same data as `createStore()`.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION` if an option is invalid.
+ *
+ * @example
+ * const cache = await caching(createLegacyStore({ resolver, ttlMs: 60_000 }));
+ *
+ * @example
+ * CacheModule.register({ store: createLegacyStore({ resolver }), ttl: 60_000 });
+ */
+export function createLegacyStore(options: StoreOptions): LegacyStore {
+  return legacyStoreOf(createKeyv(options));
+}
+
+export function legacyStoreOf(keyv: Keyv, defaultTtl?: number): LegacyStore {
+  const adapter = keyv.store as SwitchmasterStore;
+  const ttlOr = (ttl: unknown): number | undefined => (ttl as number | undefined) ?? keyv.ttl ?? defaultTtl;
+  return {
+    adapter,
+    create: ({ ttl, namespace } = {}) => {
+      if (namespace && !keyv.namespace) keyv.namespace = namespace;
+      return legacyStoreOf(keyv, ttl);
+    },
+    get: (key) => keyv.get(key),
+    set: async (key, value, ttl) => void (await keyv.set(key, value, ttlOr(ttl))),
+    del: async (key) => void (await keyv.delete(key)),
+    mget: (...keys) => keyv.getMany(keys),
+    mset: async (entries, ttl) => {
+      await keyv.setMany(entries.map(([key, value]) => ({ key, value, ttl: ttlOr(ttl) as number })));
+    },
+    mdel: async (...keys) => void (await keyv.deleteMany(keys)),
+    reset: () => keyv.clear(),
+    keys: (pattern) => adapter.keys(pattern),
+    ttl: async (key) => {
+      const entry = await keyv.get(key, { raw: true });
+      if (entry === undefined) return -2;
+      return typeof entry.expires === 'number' ? Math.max(0, entry.expires - Date.now()) : -1;
+    },
+    disconnect: () => keyv.disconnect(),
+  };
+}

@@ -1,0 +1,59 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { InactivityTimer } from './inactivity-timer.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+describe('InactivityTimer', () => {
+  it('counts only while a request is waiting, and resets on a reply', async () => {
+    const timer = new InactivityTimer(250, () => {});
+    const seen: number[] = [];
+    const advance = async (ms: number): Promise<void> => {
+      await vi.advanceTimersByTimeAsync(ms);
+      seen.push(timer.ms);
+    };
+    await advance(100);
+    timer.setWaiting(true);
+    await advance(200);
+    timer.setWaiting(false);
+    await advance(200);
+    timer.setWaiting(true);
+    await advance(100);
+    timer.reset();
+    await advance(50);
+    expect(seen).toEqual([0, 200, 200, 300, 50]);
+  });
+
+  it('counts an event-loop stall as one tick', () => {
+    const timer = new InactivityTimer(250, () => {});
+    timer.setWaiting(true);
+    vi.setSystemTime(Date.now() + 10_000);
+    vi.advanceTimersToNextTimer();
+    expect(timer.ms).toBe(25);
+  });
+
+  it('leaves no timer behind', async () => {
+    const timer = new InactivityTimer(250, () => {});
+    timer.setWaiting(true);
+    timer.setWaiting(false);
+    await vi.advanceTimersByTimeAsync(25);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+
+  it('keeps the process alive only while a request is waiting', () => {
+    vi.useRealTimers();
+    const timers = (): number =>
+      process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length;
+    const before = timers();
+    const timer = new InactivityTimer(250_000, () => {});
+    const seen = [true, false, true, false].map((isWaiting) => {
+      timer.setWaiting(isWaiting);
+      return timers() - before;
+    });
+    expect(seen).toEqual([1, 0, 1, 0]);
+  });
+});

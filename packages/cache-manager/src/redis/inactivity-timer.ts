@@ -1,0 +1,53 @@
+const maxTickMs = 25;
+
+/**
+ * Measures how long requests have been waiting without any reply. It counts timer ticks instead of elapsed time, so an
+ * event-loop stall counts as one tick and causes no timeouts.
+ */
+export class InactivityTimer {
+  readonly #tickMs: number;
+  readonly #onTick: () => void;
+  #timer: NodeJS.Timeout | undefined;
+  #isWaiting = false;
+  #ms = 0;
+
+  /** `onTick` is called on every tick while a request is waiting. */
+  constructor(minTimeoutMs: number, onTick: () => void) {
+    this.#tickMs = Math.min(maxTickMs, Math.max(1, minTimeoutMs / 10));
+    this.#onTick = onTick;
+  }
+
+  get ms(): number {
+    return this.#ms;
+  }
+
+  /** Whether replies are overdue. A command sent now might get stuck in the client's write buffer. */
+  get isStalled(): boolean {
+    return this.#ms >= 2 * this.#tickMs;
+  }
+
+  /** Called on every reply. */
+  reset(): void {
+    this.#ms = 0;
+  }
+
+  /** The timer keeps the process alive only while a request is waiting. */
+  setWaiting(isWaiting: boolean): void {
+    if (isWaiting === this.#isWaiting) return;
+    this.#isWaiting = isWaiting;
+    if (!isWaiting) this.#timer?.unref();
+    else if (this.#timer) this.#timer.ref();
+    else this.#timer = setInterval(() => this.#tick(), this.#tickMs);
+  }
+
+  #tick(): void {
+    if (!this.#isWaiting) {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+      return;
+    }
+    this.#ms += this.#tickMs;
+    // Node.js runs timers before it polls sockets, so let it read pending replies first.
+    setImmediate(this.#onTick);
+  }
+}

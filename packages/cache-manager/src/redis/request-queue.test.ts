@@ -1,0 +1,245 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { ConnectionListener } from './client-events.ts';
+import type { Connection } from './client.ts';
+import { RequestQueue, NotSentError } from './request-queue.ts';
+
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+/** A fake connection whose replies the test delivers, in order. */
+class Client implements Connection {
+  readonly client = undefined as never;
+  isReady = true;
+  readonly keyPrefix = '';
+  readonly sent: string[] = [];
+  readonly #pending: { resolve(reply: unknown): void; reject(error: Error): void }[] = [];
+  #listener: ConnectionListener | undefined;
+
+  send(args: readonly string[]): Promise<unknown> {
+    this.sent.push(args.join(' '));
+    return new Promise((resolve, reject) => {
+      this.#pending.push({ resolve, reject });
+    });
+  }
+
+  reply(reply: unknown): void {
+    const pending = this.#pending.shift();
+    if (reply instanceof Error) pending?.reject(reply);
+    else pending?.resolve(reply);
+  }
+
+  lose(): void {
+    this.isReady = false;
+    for (const pending of this.#pending.splice(0)) pending.reject(new Error('Connection is closed.'));
+    this.#listener?.lost();
+  }
+
+  reconnect(): void {
+    this.isReady = true;
+    this.#listener?.ready();
+  }
+
+  open(): void {}
+  destroy(): void {}
+
+  listen(listener: ConnectionListener): () => void {
+    this.#listener = listener;
+    return () => {};
+  }
+}
+
+function queueFor(client: Client): { queue: RequestQueue; events: string[] } {
+  const events: string[] = [];
+  const record = (event: string) => () => void events.push(event);
+  return {
+    queue: new RequestQueue(client, 250, {
+      ready: record('ready'),
+      lost: record('lost'),
+      late: record('late'),
+    }),
+    events,
+  };
+}
+
+function outcomeOf(request: Promise<unknown>): { value: unknown } {
+  const outcome: { value: unknown } = { value: 'pending' };
+  request.then(
+    (value) => (outcome.value = value),
+    (error: unknown) =>
+      (outcome.value = error instanceof NotSentError ? 'not sent' : (error as Error).message),
+  );
+  return outcome;
+}
+
+const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
+
+describe('RequestQueue', () => {
+  it('does not time out while replies keep arriving', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    const all = Array.from({ length: 20 }, (_, i) => outcomeOf(queue.request(['GET', `${i}`], 250)));
+    for (const [i] of all.entries()) {
+      await advance(200);
+      client.reply(i);
+    }
+    await advance(0);
+    expect(all.map(({ value }) => value)).toEqual([...all.keys()]);
+  });
+
+  it('reduces the batch size to one after a large write', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    void queue.request(['SET', 'page', 'x'.repeat(5 * 1024 * 1024)], 250);
+    client.reply('OK');
+    await advance(0);
+    expect(queue.batchSize).toBe(1);
+  });
+
+  it('times out each request at its own timeout, and rejects later ones at once', async () => {
+    const client = new Client();
+    const { queue, events } = queueFor(client);
+    const read = outcomeOf(queue.request(['GET', 'a'], 250));
+    const write = outcomeOf(queue.request(['SET', 'a'], 500));
+    await advance(240);
+    expect(read.value).toBe('pending');
+    await advance(20);
+    const later = outcomeOf(queue.request(['GET', 'b'], 250));
+    await advance(0);
+    expect([read.value, write.value, later.value]).toEqual([
+      'Redis did not reply to GET within 250 ms',
+      'pending',
+      'not sent',
+    ]);
+    await advance(250);
+    expect(write.value).toBe('Redis did not reply to SET within 500 ms');
+    client.reply('late');
+    await advance(0);
+    expect([events, client.sent]).toEqual([
+      ['ready', 'late'],
+      ['GET a', 'SET a'],
+    ]);
+    const again = outcomeOf(queue.request(['GET', 'b'], 250));
+    client.reply('late');
+    client.reply('in time');
+    await advance(0);
+    expect(again.value).toBe('in time');
+  });
+
+  it('sends no more than the in-flight window allows', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    for (let i = 0; i < 100; i++) outcomeOf(queue.request(['SET', `${i}`], 500));
+    expect(client.sent.length).toBe(8);
+    client.reply('OK');
+    await advance(0);
+    expect(client.sent.length).toBe(10);
+    await advance(60);
+    outcomeOf(queue.request(['SET', 'late'], 500));
+    expect(client.sent).not.toContain('SET late');
+  });
+
+  it('sends only urgent commands during a hold, and never sends those that time out', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    queue.hold(true);
+    const short = outcomeOf(queue.request(['GET', 'a'], 250));
+    const long = outcomeOf(queue.request(['SET', 'a'], 500));
+    const urgent = outcomeOf(queue.request(['UNLINK', 'b'], 500, true));
+    await advance(300);
+    expect([short.value, long.value, client.sent]).toEqual(['not sent', 'pending', ['UNLINK b']]);
+    client.reply(1);
+    queue.hold(false);
+    await advance(0);
+    client.reply('OK');
+    await advance(0);
+    expect([urgent.value, long.value, client.sent]).toEqual([1, 'OK', ['UNLINK b', 'SET a']]);
+  });
+
+  it('resends in-flight commands in order after a reconnect', async () => {
+    const client = new Client();
+    const { queue, events } = queueFor(client);
+    const all = [1, 2, 3].map((n) => outcomeOf(queue.request(['SET', `${n}`], 500)));
+    client.reply('OK');
+    await advance(0);
+    client.lose();
+    await advance(0);
+    const later = outcomeOf(queue.request(['SET', '4'], 500));
+    client.reconnect();
+    for (let i = 0; i < 3; i++) client.reply('OK');
+    await advance(0);
+    expect([...all, later].map(({ value }) => value)).toEqual(['OK', 'OK', 'OK', 'OK']);
+    expect(client.sent.slice(3)).toEqual(['SET 2', 'SET 3', 'SET 4']);
+    expect(events).toEqual(['ready', 'lost', 'ready']);
+  });
+
+  it('distinguishes timeouts of sent and unsent commands', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    const sent = outcomeOf(queue.request(['SET', 'a'], 500));
+    client.lose();
+    await advance(0);
+    const unsent = outcomeOf(queue.request(['SET', 'b'], 500));
+    await advance(525);
+    expect([sent.value, unsent.value]).toEqual(['Redis did not reply to SET within 500 ms', 'not sent']);
+  });
+
+  it('does not time out a pipeline while replies or error replies keep arriving', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    const all = outcomeOf(
+      queue.requestAll(
+        [
+          ['GET', 'a'],
+          ['GET', 'b'],
+          ['GET', 'c'],
+        ],
+        250,
+      ),
+    );
+    const serverError = new Error('WRONGTYPE Operation against');
+    for (const reply of ['a', serverError, 'c']) {
+      await advance(200);
+      client.reply(reply);
+    }
+    await advance(0);
+    expect(all.value).toEqual(['a', serverError, 'c']);
+  });
+
+  it('resends a whole pipeline if part of it was in flight at a disconnect', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    const all = outcomeOf(
+      queue.requestAll(
+        [
+          ['SET', '1'],
+          ['SET', '2'],
+        ],
+        500,
+      ),
+    );
+    client.reply('OK');
+    await advance(0);
+    client.lose();
+    await advance(0);
+    client.reconnect();
+    for (let i = 0; i < 2; i++) client.reply('OK');
+    await advance(0);
+    expect([all.value, client.sent]).toEqual([
+      ['OK', 'OK'],
+      ['SET 1', 'SET 2', 'SET 1', 'SET 2'],
+    ]);
+  });
+
+  it('rejects with an error reply', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    const refused = outcomeOf(queue.request(['GET', 'a'], 250));
+    client.reply(new Error('WRONGTYPE Operation against'));
+    await advance(0);
+    expect(refused.value).toBe('WRONGTYPE Operation against');
+  });
+});

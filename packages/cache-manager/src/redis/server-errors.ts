@@ -1,0 +1,40 @@
+import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
+
+/** A Redis error reply starts with an uppercase code. */
+const serverError = /^[A-Z]{2,} /;
+/** Error replies of a server that is temporarily unavailable. They count as failures for the circuit breaker. */
+const unavailable = /^(?:READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED|NOREPLICAS|MISCONF) /;
+
+/** Whether `error` is an error reply from Redis, which means that the command did not run. */
+export function isServerError(error: unknown): error is Error {
+  return error instanceof Error && !isSwitchmasterError(error) && serverError.test(error.message);
+}
+
+/** Whether a healthy server rejected the command, so that retrying or failing over would not help. */
+export function isPermanentServerError(error: unknown): boolean {
+  return isServerError(error) && !unavailable.test(error.message);
+}
+
+/** The code of an error reply that needs an operator's attention, such as `OOM` or `MISCONF`. */
+export function rejectionCodeOf(error: unknown): string | undefined {
+  if (!isServerError(error)) return undefined;
+  const [code] = error.message.split(' ', 1);
+  return code === 'MISCONF' || isPermanentServerError(error) ? code : undefined;
+}
+
+const outOfMemoryHint = ' Raise `maxmemory`, or set a `maxmemory-policy` that evicts keys.';
+
+const authError = /^(?:NOPERM|NOAUTH|WRONGPASS) /;
+
+/** Wraps a client or server error in a `SwitchmasterError` that names the operation. */
+export function asStoreError(error: unknown, operation: string): SwitchmasterError {
+  if (isSwitchmasterError(error)) return error;
+  const message = error instanceof Error ? error.message : String(error);
+  const code = authError.test(message)
+    ? 'AUTH_REFUSED'
+    : isPermanentServerError(error)
+      ? 'PROTOCOL_ERROR'
+      : 'MASTER_UNREACHABLE';
+  const hint = message.startsWith('OOM ') ? outOfMemoryHint : '';
+  return new SwitchmasterError(code, `${operation} failed: ${message}${hint}`, { cause: error });
+}
