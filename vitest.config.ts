@@ -4,9 +4,9 @@ import { slowTests } from './test/slow-tests.ts';
 
 const conditions = ['@switchmaster/source', 'module', 'node', 'development|production'];
 
-/** These count the timers and sockets that are open in their process, so they share it with no other package. */
+/** These tests count the open timers and sockets of their process, so they share it with no other package. */
 const core = ['packages/core/test/**/*.test.ts'];
-/** The testing package starts servers in the tests beside its sources, too. */
+/** In the testing package, the tests in src/ start servers too. */
 const onServers = ['{packages,apps}/*/test/**/*.test.ts', 'packages/testing/src/**/*.test.ts'];
 const units = ['{packages,apps}/*/src/**/*.test.ts', 'test/*.test.ts'];
 
@@ -40,7 +40,9 @@ function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
   ];
 }
 
-/** Vitest takes projects by the alphabet, and the largest files first. A file that calls a suite is small, and takes long. */
+/**
+ * Vitest runs the largest files of a project first. Files that call a suite are small but slow, so start them first.
+ */
 class SuitesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rankOf = ({ moduleId }: TestSpecification): number =>
@@ -58,12 +60,11 @@ export default defineConfig(({ mode }) => ({
     projects: projectsOf(mode === 'short'),
     sequence: { sequencer: SuitesFirst },
     setupFiles: ['test/stall-retries.ts'],
-    // A process plays many files: loading clients and Nest again for each takes longer than most of the tests.
+    // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,
-    // Sentinels take seconds to elect, in which a core is free for others.
+    // More workers than cores, because tests mostly wait for Sentinel elections.
     maxWorkers: 5,
-    // Real servers need their time to elect, on a busy machine above all. Tests wait for conditions, so a passing
-    // one never waits this long.
+    // Elections on real servers are slow, especially on a busy machine. A passing test never waits this long.
     testTimeout: 60_000,
     hookTimeout: 60_000,
     teardownTimeout: 20_000,

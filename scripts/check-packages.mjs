@@ -1,5 +1,5 @@
-// Packs every publishable package and checks what is in the tarball: publint, attw, and a plain Node that imports
-// and requires each of its entries. Build first.
+// Packs every published package and checks the tarball with publint and attw, then imports and requires each entry
+// point in plain Node.js. Run the build first.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
@@ -87,7 +87,7 @@ function run(command, args, cwd) {
   const { status, stdout, stderr, error } = spawnSync(command, args, {
     cwd,
     encoding: 'utf8',
-    // Only against a hang: with a low priority on a busy machine, a check of five seconds has taken minutes.
+    // This timeout only catches a hang: at low priority on a busy machine, a 5 s check has taken minutes.
     timeout: 900_000,
   });
   return { ok: status === 0, output: `${error ? `${error.message}\n` : ''}${stdout ?? ''}${stderr ?? ''}` };
@@ -113,8 +113,8 @@ function pack(folder, name) {
 }
 
 /**
- * Unpacks a tarball as an installation does: our packages side by side, other dependencies from the package's own
- * folder.
+ * Unpacks a tarball as an installation would: our packages side by side, and other dependencies linked from the
+ * package's own folder.
  */
 function unpack(tarball, name, folder) {
   const target = join(MODULES, name);

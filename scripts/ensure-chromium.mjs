@@ -1,7 +1,7 @@
-// Finds a Chromium for this repository's own scripts, and installs the distribution's where there is none.
+// Finds Chromium for this repository's scripts, and installs the distribution's package if it is missing.
 //
-//   node scripts/ensure-chromium.mjs           one line that says what was found or done
-//   node scripts/ensure-chromium.mjs --print   the path of the browser, alone on stdout
+//   node scripts/ensure-chromium.mjs           prints one line about what was found or installed
+//   node scripts/ensure-chromium.mjs --print   prints the path of the browser and nothing else, on stdout
 
 import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
@@ -11,13 +11,13 @@ import { isExecutable, onPath } from './on-path.mjs';
 const BROWSERS = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const MANUAL = 'put chromium on PATH, or its path in CHROMIUM_PATH, and run this again';
 
-const say = (line) => process.stderr.write(`ensure-chromium: ${line}\n`);
+const log = (line) => process.stderr.write(`ensure-chromium: ${line}\n`);
 
-/** The path of a browser to run, installed first where there was none. */
+/** Returns the path of the browser, installing it first if necessary. */
 export function ensureChromium() {
   const path = findChromium()?.path ?? installWithApt();
   if (path) return path;
-  throw new Error(`there is no Chromium here and no way known to get one: ${MANUAL}`);
+  throw new Error(`Chromium was not found and cannot be installed automatically: ${MANUAL}`);
 }
 
 function findChromium() {
@@ -30,7 +30,7 @@ function findChromium() {
   return path ? { path, where: 'PATH' } : undefined;
 }
 
-/** As root, or where sudo asks for no password: the package of Debian and those that descend from it. */
+/** Installs the package on Debian and its derivatives. Needs root or passwordless sudo. */
 function installWithApt() {
   if (process.platform !== 'linux' || !onPath('apt-get')) return undefined;
   const isRoot = process.getuid?.() === 0;
@@ -41,18 +41,18 @@ function installWithApt() {
     );
   }
 
-  say('installing the package chromium with apt-get');
+  log('installing the package chromium with apt-get');
   const apt = [...sudo, 'env', 'DEBIAN_FRONTEND=noninteractive', 'apt-get', '-qq'];
   const done = run(...apt, 'update') && run(...apt, '-y', '--no-install-recommends', 'install', 'chromium');
   if (!done) throw new Error(`apt-get could not install chromium: ${MANUAL}`);
   return onPath('chromium');
 }
 
-/** Shows the command's output when it fails. */
+/** Runs a command, and prints its output only if it fails. */
 function run(command, ...args) {
   const { status, stdout, stderr, error } = spawnSync(command, args, { encoding: 'utf8', timeout: 300_000 });
   if (status === 0) return true;
-  say(
+  log(
     `${[command, ...args].join(' ')}: ${error?.message ?? `exit code ${status}`}\n${stdout ?? ''}${stderr ?? ''}`,
   );
   return false;
@@ -63,9 +63,9 @@ if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.me
     const before = findChromium();
     const path = before?.path ?? ensureChromium();
     if (process.argv.includes('--print')) process.stdout.write(`${path}\n`);
-    else say(before ? `using ${path} (from ${before.where})` : `using ${path}`);
+    else log(before ? `using ${path} (from ${before.where})` : `using ${path}`);
   } catch (error) {
-    say(error.message);
+    log(error.message);
     process.exitCode = 1;
   }
 }

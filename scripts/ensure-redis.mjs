@@ -1,7 +1,7 @@
-// Finds a redis-server (or valkey-server) for this repository's own scripts, and gets one where there is none.
+// Finds redis-server or valkey-server for this repository's scripts, and installs one if both are missing.
 //
-//   node scripts/ensure-redis.mjs           one line that says what was found or done
-//   node scripts/ensure-redis.mjs --print   the path of the server, alone on stdout
+//   node scripts/ensure-redis.mjs           prints one line about what was found or installed
+//   node scripts/ensure-redis.mjs --print   prints the path of the server and nothing else, on stdout
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync } from 'node:fs';
@@ -16,18 +16,18 @@ const UNPACKED = join(CACHE, 'redis/redis-server');
 const POLICY = '/usr/sbin/policy-rc.d';
 const MANUAL = 'put redis-server or valkey-server on PATH, or its path in REDIS_SERVER, and run this again';
 
-const say = (line) => process.stderr.write(`ensure-redis: ${line}\n`);
+const log = (line) => process.stderr.write(`ensure-redis: ${line}\n`);
 
-/** The path of a server to run, installed or unpacked first where there was none. */
+/** Returns the path of a server, installing or unpacking one first if necessary. */
 export async function ensureRedis() {
   const found = findRedis();
   if (found) return found.path;
   if (process.platform === 'linux' && onPath('apt-get')) return installWithApt() ?? unpackWithApt();
   if (process.platform === 'darwin' && onPath('brew')) return installWithBrew();
-  throw new Error(`there is no redis-server here and no way known to get one: ${MANUAL}`);
+  throw new Error(`redis-server was not found and cannot be installed automatically: ${MANUAL}`);
 }
 
-/** `process.env`, with REDIS_SERVER where the server would not be found on PATH. */
+/** `process.env`, plus `REDIS_SERVER` if the server is not on `PATH`. */
 export async function environmentWithRedis() {
   const path = await ensureRedis();
   return SERVERS.some(onPath) ? process.env : { ...process.env, REDIS_SERVER: path };
@@ -47,7 +47,7 @@ function findRedis() {
   return isExecutable(UNPACKED) ? { path: UNPACKED, where: 'the cache' } : undefined;
 }
 
-/** Runs a command, quietly. Its output is shown when it fails. */
+/** Runs a command and returns its stdout. If it fails, the error contains its output. */
 export function run(command, args, options = {}) {
   const { status, stdout, stderr, error } = spawnSync(command, args, {
     encoding: 'utf8',
@@ -66,14 +66,15 @@ function succeeds(command, args) {
   return spawnSync(command, args, { stdio: 'ignore', timeout: 10_000 }).status === 0;
 }
 
-/** As root, or where sudo asks for no password: the distribution's package, its service neither started nor enabled. */
+/** Installs the distribution's package without starting or enabling its service. Needs root or passwordless sudo. */
 function installWithApt() {
   const isRoot = process.getuid?.() === 0;
   if (!isRoot && !(onPath('sudo') && succeeds('sudo', ['-n', 'true']))) return undefined;
   const asRoot = (command, ...args) => (isRoot ? run(command, args) : run('sudo', ['-n', command, ...args]));
 
-  say('installing the package redis-server with apt-get (its service is not started)');
-  // `invoke-rc.d` runs this file before it starts a service, and the exit code 101 forbids it. An existing file is kept.
+  log('installing the package redis-server with apt-get (its service is not started)');
+  // `invoke-rc.d` runs this file before it starts a service, and exit code 101 prevents the start. An existing file is
+  // kept.
   const ownPolicy = !existsSync(POLICY);
   try {
     if (ownPolicy) asRoot('sh', '-c', `printf '#!/bin/sh\\nexit 101\\n' > ${POLICY} && chmod 755 ${POLICY}`);
@@ -82,7 +83,9 @@ function installWithApt() {
     asRoot(...noPrompt, 'apt-get', '-qq', '-y', '--no-install-recommends', 'install', 'redis-server');
     asRoot('sh', '-c', 'if command -v update-rc.d >/dev/null; then update-rc.d redis-server disable; fi');
   } catch (error) {
-    say(`that failed, so it is unpacked for this repository instead (${error.message.split('\n', 1)[0]})`);
+    log(
+      `the installation failed, so the package is unpacked into this repository instead (${error.message.split('\n', 1)[0]})`,
+    );
     return undefined;
   } finally {
     if (ownPolicy) asRoot('rm', '-f', POLICY);
@@ -90,9 +93,9 @@ function installWithApt() {
   return SERVERS.map(onPath).find(Boolean) ?? ['/usr/bin/redis-server'].find(isExecutable);
 }
 
-/** Without root: the packages' files under node_modules/.cache, with the libraries the machine lacks. */
+/** Without root: unpacks the package and the missing libraries into node_modules/.cache. */
 function unpackWithApt() {
-  say('unpacking the package redis-server into node_modules/.cache (nothing is installed)');
+  log('unpacking the package redis-server into node_modules/.cache (nothing is installed)');
   mkdirSync(CACHE, { recursive: true });
   const work = mkdtempSync(join(CACHE, 'redis-'));
   try {
@@ -101,7 +104,7 @@ function unpackWithApt() {
     try {
       packages = download(apt, work);
     } catch {
-      // The package lists of the machine are missing or old, so get new ones into a folder of our own.
+      // The machine's package lists are missing or outdated, so download new ones into a private folder.
       apt = privateLists(join(work, 'apt'));
       run('apt-get', [...apt, '-qq', 'update']);
       packages = download(apt, work);
@@ -121,7 +124,7 @@ function unpackWithApt() {
     chmodSync(wrapper, 0o755);
     if (!run(wrapper, ['--version']).includes('server')) throw new Error(`${wrapper} is not a server`);
 
-    // Another process may have done the same meanwhile.
+    // Another process may have unpacked it in the meantime.
     if (isExecutable(UNPACKED)) return UNPACKED;
     const target = dirname(UNPACKED);
     rmSync(target, { recursive: true, force: true });
@@ -134,7 +137,7 @@ function unpackWithApt() {
   }
 }
 
-/** Downloads the server's packages and those it needs that the machine does not have. Returns the file names. */
+/** Downloads the server's packages and their missing dependencies. Returns the file names. */
 function download(apt, folder) {
   const plan = run('apt-get', [...apt, '-s', '--no-install-recommends', 'install', 'redis-server']);
   const missing = plan.split('\n').flatMap((line) => /^Inst (\S+)/.exec(line)?.[1] ?? []);
@@ -158,11 +161,11 @@ export function* libraryFolders(folder) {
 }
 
 function installWithBrew() {
-  say('installing redis with brew (its service is not started)');
+  log('installing redis with brew (its service is not started)');
   run('brew', ['install', 'redis']);
   const path = onPath('redis-server') ?? join(run('brew', ['--prefix', 'redis']).trim(), 'bin/redis-server');
   if (isExecutable(path)) return path;
-  throw new Error(`brew installed redis, but ${path} is not there: ${MANUAL}`);
+  throw new Error(`brew installed redis, but ${path} does not exist: ${MANUAL}`);
 }
 
 if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
@@ -170,9 +173,9 @@ if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.me
     const before = findRedis();
     const path = before?.path ?? (await ensureRedis());
     if (process.argv.includes('--print')) process.stdout.write(`${path}\n`);
-    else say(before ? `using ${path} (from ${before.where})` : `using ${path}`);
+    else log(before ? `using ${path} (from ${before.where})` : `using ${path}`);
   } catch (error) {
-    say(error.message);
+    log(error.message);
     process.exitCode = 1;
   }
 }

@@ -2,7 +2,7 @@ import { readdirSync, rmSync } from 'node:fs';
 
 const folder = '/tmp';
 
-/** Valkey GLIDE leaves a socket for each process. This removes those of processes that are gone. */
+/** Valkey GLIDE leaves a Unix socket file behind for each process. Removes those of processes that have exited. */
 export function removeGlideLeftovers() {
   for (const name of readdirSync(folder)) {
     const [, pid] = /^glide-socket-(\d+)-/.exec(name) ?? [];

@@ -6,8 +6,8 @@ import { environmentWithRedis } from './ensure-redis.mjs';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
 /**
- * Runs a Node program from the root of the repository on this terminal, and ends as it ends. Its environment names a
- * redis-server, which is installed first if there is none.
+ * Runs a Node.js program in the repository root and exits with its exit code. Installs redis-server first if it is
+ * missing.
  */
 export async function runNode(args, env = {}) {
   try {
@@ -16,7 +16,7 @@ export async function runNode(args, env = {}) {
       env: { ...(await environmentWithRedis()), ...env },
       stdio: 'inherit',
     });
-    // A Ctrl-C reaches the child by itself, being of the same process group: wait for it to finish its clean-up.
+    // The child is in our process group, so it receives Ctrl-C too. Wait until it has cleaned up.
     process.on('SIGINT', () => {});
     process.on('SIGTERM', () => child.kill('SIGTERM'));
     child.on('error', fail);

@@ -2,9 +2,9 @@
 
 import { runNode } from './run.mjs';
 
-// `pnpm demo -- --json` hands the two dashes on.
+// `pnpm demo -- --json` forwards the two dashes.
 const [file = '', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');
-// The decorators of Nest are an option of a tsconfig.json.
+// Nest's decorators need the compiler options in the app's tsconfig.json.
 const folder = file.split('/').slice(0, 2).join('/');
 await runNode(['--conditions=@switchmaster/source', '--import=tsx', file, ...args], {
   TSX_TSCONFIG_PATH: `${folder}/tsconfig.json`,

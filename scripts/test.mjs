@@ -1,7 +1,8 @@
-// pnpm test [--long | --all] [--watch] [vitest's arguments]: all tests but the long ones, or those of the files named.
-// With --long, the long ones too (test/slow-tests.ts). With --all, each client also meets every scenario.
-// pnpm test:browser [--screenshots] [vitest's arguments]: the example's page in a real Chromium. With --screenshots the
-// pictures of its README are taken anew.
+// pnpm test [--long | --all] [--watch] [Vitest arguments]
+//   Runs the named files, or else all tests except the slow ones (test/slow-tests.ts). --long includes the slow ones.
+//   --all also runs every client in every scenario.
+// pnpm test:browser [--screenshots] [Vitest arguments]
+//   Tests the example's page in Chromium. --screenshots regenerates the images of its README.
 
 import { ensureChromium } from './ensure-chromium.mjs';
 import { removeGlideLeftovers } from './glide-leftovers.mjs';
@@ -9,34 +10,35 @@ import { runNode } from './run.mjs';
 
 const args = process.argv.slice(2);
 
-/** Whether an option of ours was given. Vitest does not see it. */
-function takes(option) {
+/** Removes one of our own flags from the arguments for Vitest, and returns whether it was there. */
+function takeFlag(option) {
   const at = args.indexOf(option);
   if (at >= 0) args.splice(at, 1);
   return at >= 0;
 }
 
-// Vitest ends its processes by a signal, so they cannot do it.
+// Vitest kills its workers with a signal, so they cannot clean up themselves.
 process.on('exit', removeGlideLeftovers);
 
-// Node reads this file at each start, which can take 0.2 s. The tests start hundreds of programs, all on this machine.
+// Node.js reads the extra certificates at every start, which can take 0.2 s. The tests start hundreds of programs that
+// connect only locally.
 const local = { NODE_EXTRA_CA_CERTS: undefined };
 
-const mode = takes('--watch') || takes('-w') ? 'watch' : 'run';
+const mode = takeFlag('--watch') || takeFlag('-w') ? 'watch' : 'run';
 const vitest = ['node_modules/vitest/vitest.mjs', mode];
-if (takes('--browser')) {
-  const screenshots = takes('--screenshots') ? { SCREENSHOTS: '1' } : {};
+if (takeFlag('--browser')) {
+  const screenshots = takeFlag('--screenshots') ? { SCREENSHOTS: '1' } : {};
   await runNode([...vitest, '--root=apps/example/browser', ...args], {
     CHROMIUM_PATH: ensureChromium(),
     ...local,
     ...screenshots,
   });
 } else {
-  const isAll = takes('--all');
-  const extent = isAll ? { SWITCHMASTER_TESTS: 'all' } : {};
-  const isLong = takes('--long');
+  const isAll = takeFlag('--all');
+  const level = isAll ? { SWITCHMASTER_TESTS: 'all' } : {};
+  const isLong = takeFlag('--long');
   const isNamed = args.some((argument) => !argument.startsWith('-'));
   if (!isAll && !isLong && !isNamed) args.push('--mode=short');
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
-  await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...extent });
+  await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...level });
 }

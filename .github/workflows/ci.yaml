@@ -28,7 +28,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npx --yes pnpm@12 test --all
 
-  # The images have the server on PATH, where the tests look for it.
+  # These images have the server on PATH, where the tests find it.
   servers:
     name: test (${{ matrix.server }})
     runs-on: ubuntu-latest
@@ -43,7 +43,7 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
-      # As in scripts/matrix.mjs.
+      # The same files as in scripts/matrix.mjs.
       - run: >-
           npx --yes pnpm@12 test --all packages/core/test packages/testing conformance packages/cache-manager/test
           packages/cli/test/doctor packages/cli/test/switchover

@@ -1,6 +1,6 @@
 name: latest
 
-# A new version of a client shows its faults here, not at the users'.
+# Tests the newest client versions daily, so that we see a breaking change before users do.
 on:
   schedule:
     - cron: '0 5 * * *'

@@ -1,12 +1,12 @@
-// Servers from the packages of other Debian releases, each unpacked into node_modules/.cache with the libraries that it
-// was built with.
+// Downloads servers from other Debian releases, and unpacks each into node_modules/.cache with the libraries that it
+// was built against.
 
 import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { CACHE, libraryFolders, privateLists, run } from '../ensure-redis.mjs';
 import { onPath } from '../on-path.mjs';
 
-/** By their names in the matrix. */
+/** Keyed by the name that `--server` accepts. */
 const PACKAGES = {
   'valkey-8.0': { release: 'bookworm-backports', libraries: 'bookworm', name: 'valkey-server' },
   'redis-8.0': { release: 'trixie', name: 'redis-server' },
@@ -17,7 +17,7 @@ const PACKAGES = {
 
 export const debianServers = Object.keys(PACKAGES);
 
-/** The path of a server from Debian, which is downloaded if it is missing. */
+/** Returns the path of a server, downloading it if necessary. */
 export function debianServer(which) {
   const wanted = PACKAGES[which];
   const folder = join(CACHE, which);
@@ -37,7 +37,7 @@ export function debianServer(which) {
   return program;
 }
 
-/** Downloads a package and everything that it needs, since this machine's own libraries may be older. */
+/** Downloads a package with all its dependencies, because this machine's libraries may be too old. */
 function download({ release, libraries, name }, folder) {
   const apt = privateLists(join(folder, 'apt'));
   const sources = join(folder, 'apt', 'sources.list');
@@ -65,21 +65,21 @@ function download({ release, libraries, name }, folder) {
   return readdirSync(folder).filter((file) => file.endsWith('.deb'));
 }
 
-/** The address from which this machine gets its packages. Undefined where that is not Debian. */
+/** The Debian mirror that this machine uses, or `undefined` on another system. */
 export function mirror() {
   if (!onPath('apt-get')) return undefined;
   const targets = run('apt-get', ['indextargets', '--format', '$(LABEL) $(SITE)']).split('\n');
   return targets.find((line) => line.startsWith('Debian '))?.split(' ')[1];
 }
 
-/** Starts the server with its own loader and C library. */
+/** A shell script that starts the server with its own dynamic loader and C library. */
 function startScript({ name }, folder, root) {
   const paths = [...new Set(libraryFolders(root))].map((path) => `$here/${relative(folder, path)}`);
   const loader = paths
     .map((path) => path.replace('$here', folder))
     .flatMap((path) => readdirSync(path).map((file) => join(path, file)))
     .find((file) => /\/ld-linux[^/]*\.so\.\d+$/.test(file));
-  if (!loader) throw new Error(`${name}: there is no loader among its libraries`);
+  if (!loader) throw new Error(`${name}: the downloaded packages contain no dynamic loader`);
   return [
     '#!/bin/sh',
     'here=$(dirname "$(readlink -f "$0")")',

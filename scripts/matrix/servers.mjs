@@ -1,5 +1,5 @@
-// Redis and Valkey, in other versions than this machine's own: from Debian, and from conda-forge what Debian does not
-// have. Each is kept in node_modules/.cache.
+// Provides other versions of Redis and Valkey: from Debian, or else from conda-forge. Each is cached in
+// node_modules/.cache.
 
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,23 +18,23 @@ const sources = [
   },
 ];
 
-/** The names of all servers. */
 export const servers = sources.flatMap(({ names }) => names).toSorted();
 
-/** The names of those that this machine can get. What the others need is said on stderr. */
+/** The servers that this machine can download. Prints to stderr what the others would need. */
 export function serversHere() {
   return sources.flatMap(({ names, has, needs }) => {
     if (has()) return names;
-    process.stderr.write(`matrix: without ${names.join(', ')}, which need ${needs}\n`);
+    process.stderr.write(`matrix: skipping ${names.join(', ')}, which need ${needs}\n`);
     return [];
   });
 }
 
-/** The path of a server, which is downloaded if it is missing. */
+/** Returns the path of a server, downloading it if necessary. */
 export function findServer(name) {
   const source = sources.find(({ names }) => names.includes(name));
-  if (!source) throw new Error(`there is no server ${name}: name ${servers.join(', ')}, or a path`);
-  if (!source.has()) throw new Error(`${name} needs ${source.needs}: or give the path of a server`);
+  if (!source) throw new Error(`Unknown server ${name}. Use one of ${servers.join(', ')}, or a path.`);
+  if (!source.has())
+    throw new Error(`${name} needs ${source.needs}. Alternatively, pass the path of a server.`);
   return source.get(name);
 }
 

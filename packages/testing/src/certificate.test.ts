@@ -5,7 +5,7 @@ import { connect, createServer } from 'node:tls';
 import { expect, test } from 'vitest';
 import { issueCertificate, selfSignedCertificate } from './certificate.ts';
 
-test('a client that trusts it accepts it for its hosts', async () => {
+test('a client that trusts the certificate accepts it only for its hosts', async () => {
   const { key, cert, ca } = selfSignedCertificate({ hosts: ['127.0.0.1', 'redis.test'] });
   const server = createServer({ key, cert }).listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -21,7 +21,7 @@ test('a client that trusts it accepts it for its hosts', async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-test('it is valid now, signed by itself, and names its hosts', () => {
+test('a self-signed certificate is currently valid and lists its hosts', () => {
   const { cert } = selfSignedCertificate({ hosts: ['localhost', '10.0.0.1', '::1', 'fe80::1:2'] });
   const certificate = new X509Certificate(cert);
   expect(certificate.ca).toBe(true);
@@ -32,7 +32,7 @@ test('it is valid now, signed by itself, and names its hosts', () => {
   expect(certificate.checkHost('localhost')).toBe('localhost');
 });
 
-test('one that was issued is vouched for by its authority, for its own hosts', () => {
+test('an issued certificate is signed by its CA and valid only for its own hosts', () => {
   const authority = selfSignedCertificate();
   const { cert, ca } = issueCertificate(authority, { hosts: ['redis.test'] });
   const [issuer, certificate] = [new X509Certificate(authority.cert), new X509Certificate(cert)];
@@ -44,7 +44,7 @@ test('one that was issued is vouched for by its authority, for its own hosts', (
   expect(certificate.checkHost('localhost')).toBeUndefined();
 });
 
-test('one that has expired was valid once', () => {
+test('an expired certificate has a validity period in the past', () => {
   for (const { cert } of [
     selfSignedCertificate({ expired: true }),
     issueCertificate(selfSignedCertificate(), { expired: true }),

@@ -9,16 +9,16 @@ import {
 import { isIP, isIPv6 } from 'node:net';
 import type { ClusterTls } from './cluster/cluster-options.ts';
 
-/** Options of a certificate. */
+/** Options of {@link selfSignedCertificate} and {@link issueCertificate}. */
 export interface CertificateOptions {
-  /** The names and addresses of the servers that show it. Default: `localhost`, `127.0.0.1` and `::1`. */
+  /** The host names and IP addresses that it is valid for. Default: `localhost`, `127.0.0.1` and `::1`. */
   readonly hosts?: readonly string[] | undefined;
-  /** Makes a certificate that expired a year ago. Default: `false`. */
+  /** Creates a certificate that expired a year ago. Default: `false`. */
   readonly expired?: boolean | undefined;
 }
 
 /**
- * Makes a key and a certificate that is its own authority, valid for ten years. For tests only.
+ * Creates a key and a self-signed CA certificate, valid for ten years. For tests only.
  *
  * @example
  * ```ts
@@ -34,7 +34,7 @@ export function selfSignedCertificate(options: CertificateOptions = {}): Cluster
 }
 
 /**
- * Makes a key and a certificate signed by a self-signed authority, for a server or a client.
+ * Creates a key and a server or client certificate, signed by a CA from {@link selfSignedCertificate}.
  *
  * @example
  * ```ts
@@ -79,7 +79,7 @@ function certificate(
   return pem(sequence(body, ecdsaWithSha256, tagged(0x03, signature)));
 }
 
-// What follows is DER: each value is a tag, a length and its bytes.
+// The rest of this file encodes DER, where each value is a tag, a length and the content.
 function tagged(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const bytes = Buffer.concat(parts);
   const { length } = bytes;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { eventually, until } from './eventually.ts';
 
-test('eventually asks until the check does not throw, and gives its result', async () => {
+test('eventually() retries until the check does not throw, and returns its result', async () => {
   let asked = 0;
   const check = (): number => {
     asked += 1;
@@ -11,24 +11,24 @@ test('eventually asks until the check does not throw, and gives its result', asy
   expect(await eventually(check, { intervalMs: 1 })).toBe(3);
 });
 
-test('eventually takes no result for fulfilled, and false for not yet', async () => {
+test('eventually() accepts undefined, and retries on false', async () => {
   await eventually(() => {});
   let asked = 0;
   await eventually(() => ++asked === 3, { intervalMs: 1 });
   expect(asked).toBe(3);
 });
 
-test('until waits for a value', async () => {
+test('until() waits for a truthy value', async () => {
   const values = [undefined, null, '', 0, 'there'];
   expect(await until(() => values.shift(), { intervalMs: 1 })).toBe('there');
 });
 
-test('a rejected check is asked again', async () => {
+test('retries a check that rejects', async () => {
   const answers = [Promise.reject(new Error('no')), Promise.resolve('yes')];
   expect(await until(() => answers.shift(), { intervalMs: 1 })).toBe('yes');
 });
 
-test('the error holds the last failure', async () => {
+test('the timeout error contains the last failure', async () => {
   const cause = new Error('still down');
   const check = (): never => {
     throw cause;

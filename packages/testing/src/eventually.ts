@@ -1,10 +1,10 @@
-/** How long and how often {@link eventually} and {@link until} ask. */
+/** Options of {@link eventually} and {@link until}. */
 export interface WaitOptions {
-  /** The time after which to give up, in milliseconds. Default: 20000. */
+  /** The timeout in milliseconds. Default: 20000. */
   readonly timeoutMs?: number | undefined;
-  /** The pause between two checks, in milliseconds. Default: 10. */
+  /** The delay between checks, in milliseconds. Default: 10. */
   readonly intervalMs?: number | undefined;
-  /** The awaited condition, for the message of the error. Default: `the condition`. */
+  /** Describes the condition in the timeout error. Default: `the condition`. */
   readonly what?: string | undefined;
 }
 
@@ -12,7 +12,7 @@ export interface WaitOptions {
  * Calls `check` until it neither throws nor returns `false`, and returns its result. For assertions; where a missing
  * value means "not yet", use {@link until}.
  *
- * @throws when the time is up. The message and `cause` hold the last failure.
+ * @throws on timeout. The message and `cause` contain the last failure.
  *
  * @example
  * ```ts
@@ -24,9 +24,9 @@ export function eventually<T>(check: () => T | Promise<T>, options: WaitOptions 
 }
 
 /**
- * Calls `check` until it returns something truthy, and returns that. A check that throws is asked again, too.
+ * Calls `check` until it returns a truthy value, and returns that value. A check that throws is retried too.
  *
- * @throws when the time is up. The message and `cause` hold the last failure.
+ * @throws on timeout. The message and `cause` contain the last failure.
  *
  * @example
  * ```ts

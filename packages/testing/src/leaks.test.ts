@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { expect, test } from 'vitest';
 import { expectNoLeaks, snapshotHandles } from './leaks.ts';
 
-test('an open server and a timer are named, closed ones are not', async () => {
+test('reports an open server and a timer until they are closed', async () => {
   const before = snapshotHandles();
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -18,7 +18,7 @@ test('an open server and a timer are named, closed ones are not', async () => {
   await expectNoLeaks(before);
 });
 
-test('what was unreferenced does not count', async () => {
+test('ignores unreferenced handles', async () => {
   const before = snapshotHandles();
   const timer = setInterval(() => {}, 1000).unref();
   await expect(expectNoLeaks(before, { timeoutMs: 0 })).resolves.toBeUndefined();

@@ -4,7 +4,7 @@ import { eventually, type WaitOptions } from './eventually.ts';
 export type HandleCounts = Readonly<Record<string, number>>;
 
 /**
- * Counts the handles that keep this process alive. Those that were `unref()`ed do not.
+ * Counts the handles that keep this process alive. Handles that were `unref()`ed are not counted.
  *
  * @example
  * ```ts
@@ -22,7 +22,7 @@ export function snapshotHandles(): HandleCounts {
 /**
  * Waits until there are no more handles of any kind than in `before`.
  *
- * @throws when the time is up: the message names the kinds that are left over
+ * @throws on timeout. The message names the kinds of handle that leaked.
  */
 export async function expectNoLeaks(before: HandleCounts, options: WaitOptions = {}): Promise<void> {
   const check = (): void => {

@@ -1,10 +1,10 @@
-/** Numbers that look random, and are the same for the same seed. */
+/** A seeded pseudo-random number generator. */
 export interface Random {
-  /** A whole number from 0 to `limit - 1`. */
+  /** An integer from 0 to `limit - 1`. */
   readonly below: (limit: number) => number;
   /** One of the items. */
   readonly pick: <T>(all: readonly [T, ...T[]]) => T;
-  /** `least` to `most` items that `make` returns. */
+  /** An array of `min` to `max` items from `make`. */
   readonly array: <T>(min: number, max: number, make: () => T) => T[];
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Writer } from './writer.ts';
 
 describe('a writer', () => {
-  test('counts what was acknowledged, failed and lost, key by key', async () => {
+  test('counts acknowledged, failed and lost writes', async () => {
     const stored = new Map<string, string>();
     const writer = new Writer({
       prefix: 'k:',
@@ -25,7 +25,7 @@ describe('a writer', () => {
     expect(hung).toBe(0);
   });
 
-  test('tells which writes in a row are gone', async () => {
+  test('groups consecutive lost writes', async () => {
     const stored = new Map<string, string>();
     const gone = (number: number): boolean => (number >= 10 && number < 14) || number >= 30;
     const writer = new Writer({
@@ -43,7 +43,7 @@ describe('a writer', () => {
     for (const { fromMs, toMs } of lostRuns) expect(fromMs).toBeLessThanOrEqual(toMs);
   });
 
-  test('begins no more than may be without an answer, and counts what never gets one', async () => {
+  test('respects maxPending, and counts the writes that never settle', async () => {
     let begun = 0;
     const writer = new Writer({
       maxPending: 3,
@@ -51,14 +51,14 @@ describe('a writer', () => {
     });
     writer.start();
     await writer.more(5);
-    await expect(writer.more(1, { timeoutMs: 50 })).rejects.toThrow(/1 to come, 3 under way, 0 failed/);
+    await expect(writer.more(1, { timeoutMs: 50 })).rejects.toThrow(/1 remaining, 3 in flight, 0 failed/);
     await writer.stop({ timeoutMs: 20 });
     const { acked, hung, longestGapMs } = await writer.check(async (keys) => keys.map((_, i) => String(i)));
     expect({ acked, hung, begun }).toEqual({ acked: 5, hung: 3, begun: 8 });
     expect(longestGapMs).toBeGreaterThanOrEqual(50);
   });
 
-  test('knows when the longest gap ended', async () => {
+  test('records when the longest gap ended', async () => {
     let release = (): void => {};
     const gate = new Promise<void>((resolve) => {
       release = resolve;

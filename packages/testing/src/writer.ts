@@ -1,29 +1,29 @@
 import { eventually } from './eventually.ts';
 
-/** What a {@link Writer} writes with, and how. */
+/** Options of a {@link Writer}. */
 export interface WriterOptions {
-  /** Writes one key. Its promise is the acknowledgement. */
+  /** Writes one key. The write counts as acknowledged when the promise resolves. */
   readonly set: (key: string, value: string) => Promise<unknown>;
-  /** How many writes to begin per second. Default: 1000. */
+  /** How many writes to start per second. Default: 1000. */
   readonly perSecond?: number | undefined;
-  /** How many writes may be without an answer before no further one is begun. Default: 50. */
+  /** The maximum number of writes in flight. Default: 50. */
   readonly maxPending?: number | undefined;
-  /** What every key begins with. Writers that share a server need one each. Default: `write:`. */
+  /** The key prefix. Writers that share a server need different ones. Default: `write:`. */
   readonly prefix?: string | undefined;
 }
 
-/** A run of acknowledged writes that are all lost, such as the last writes of a killed master. */
+/** Consecutive acknowledged writes that were all lost, such as the last writes to a killed master. */
 export interface LostRun {
   readonly count: number;
   /** When the first write of the run was acknowledged, by `performance.now()`. */
   readonly fromMs: number;
   /** When the last write of the run was acknowledged. */
   readonly toMs: number;
-  /** When the next write that is still there was acknowledged. Undefined: there is none. */
+  /** When the next write that survived was acknowledged, or `undefined` if there is none. */
   readonly untilMs: number | undefined;
 }
 
-/** What a writer has seen. */
+/** The result of {@link Writer.check}. */
 export interface WriterStats {
   /** Writes that were acknowledged. */
   readonly acked: number;
@@ -31,21 +31,21 @@ export interface WriterStats {
   readonly lost: number;
   /** Writes that were rejected. */
   readonly failed: number;
-  /** Writes that had neither been acknowledged nor rejected when the writer gave up. */
+  /** Writes that were still in flight when the writer stopped waiting. */
   readonly hung: number;
   /** The longest time without an acknowledgement, in milliseconds. */
   readonly longestGapMs: number;
   /** The time from the first lost write to the last, in milliseconds. */
   readonly lostForMs: number;
-  /** The lost writes, in the order in which they were begun. */
+  /** The lost writes, in the order in which they were sent. */
   readonly lostRuns: readonly LostRun[];
-  /** The messages of the rejections, each once. */
+  /** The distinct error messages of the rejected writes. */
   readonly errors: readonly string[];
-  /** Each acknowledgement in order: when it came, by `performance.now()`, and whether the write is gone. */
+  /** Every acknowledgement in order, with its `performance.now()` time and whether the write was lost. */
   readonly acks: readonly { readonly atMs: number; readonly lost: boolean }[];
 }
 
-/** Reads the values of keys: `null` for one that is absent. */
+/** Reads the values of keys, as `MGET` does: `null` for a missing key. */
 export type ReadMany = (keys: readonly string[]) => Promise<readonly (string | null)[]>;
 
 /** Options of {@link Writer.stop}. */
@@ -64,8 +64,7 @@ interface Acknowledgement {
 const keysPerRead = 500;
 
 /**
- * Writes a new key at a steady pace and records every acknowledgement, so that what was acknowledged and lost
- * can be counted key by key.
+ * Writes new keys at a steady rate and records every acknowledgement, so that lost writes can be counted exactly.
  *
  * @example
  * ```ts
@@ -104,12 +103,12 @@ export class Writer {
     return this.#failed;
   }
 
-  /** How many writes have no answer yet. */
+  /** How many writes are in flight. */
   get pending(): number {
     return this.#pending;
   }
 
-  /** When the last write was acknowledged, as `performance.now()` tells it. */
+  /** When the last write was acknowledged, by `performance.now()`. */
   get lastAckAt(): number {
     return this.#lastAckAt;
   }
@@ -124,19 +123,20 @@ export class Writer {
     return this.#resumedAt;
   }
 
+  /** Starts writing. */
   start(): void {
     if (this.#timer) return;
     this.#lastAckAt = this.#lastTickAt = performance.now();
     this.#timer = setInterval(() => this.#tick(), tickMs(this.#options.perSecond));
   }
 
-  /** Resolves after `count` more acknowledgements: the way to know that writing goes on. */
+  /** Resolves after `count` more acknowledgements. Use it to check that writes still succeed. */
   async more(count: number, options: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     const target = this.acked + count;
     const check = (): boolean => {
       if (this.acked >= target) return true;
       throw new Error(
-        `${target - this.acked} to come, ${this.#pending} under way, ${this.#failed} failed: ${this.#errorSummary}`,
+        `${target - this.acked} remaining, ${this.#pending} in flight, ${this.#failed} failed: ${this.#errorSummary}`,
       );
     };
     await eventually(check, {
@@ -145,7 +145,7 @@ export class Writer {
     });
   }
 
-  /** Begins no further write, and resolves when all have their answer or the patience is over. */
+  /** Stops writing, and waits until no write is in flight or the timeout expires. */
   async stop(options: StopOptions = {}): Promise<void> {
     clearInterval(this.#timer);
     this.#timer = undefined;
@@ -157,7 +157,7 @@ export class Writer {
     if (this.#pending > 0) this.#recordGap();
   }
 
-  /** Looks every acknowledged key up on the master. */
+  /** Reads every acknowledged key with `read`, normally from the current master, and counts the missing ones. */
   async check(read: ReadMany): Promise<WriterStats> {
     const lost = new Set<Acknowledgement>();
     for (let from = 0; from < this.#acked.length; from += keysPerRead) {
@@ -182,7 +182,7 @@ export class Writer {
   #tick(): void {
     const { perSecond = 1000, maxPending = 50 } = this.#options;
     const now = performance.now();
-    // Catches up on the writes that a busy machine has missed, but not in one burst.
+    // Catch up on the writes that a busy machine missed, but limit the size of the burst.
     this.#due = Math.min(this.#due + ((now - this.#lastTickAt) * perSecond) / 1000, perSecond / 20);
     this.#lastTickAt = now;
     for (; this.#due >= 1 && this.#pending < maxPending; this.#due--) this.#write(this.#started++);
@@ -233,7 +233,7 @@ export class Writer {
   }
 }
 
-/** A slow writer need not wake its process each millisecond. */
+/** A slow writer does not need to wake the process every millisecond. */
 function tickMs(perSecond = 1000): number {
   return Math.max(1, Math.min(10, Math.floor(1000 / perSecond)));
 }

@@ -5,9 +5,9 @@ import type { MemberRegistry } from './member-registry.ts';
 import { checkStable, checkDemoted, masterAddress } from './sentinel-view.ts';
 
 /**
- * The node that most of the running sentinels name, if it says itself that it is the master.
+ * The node that a majority of the running sentinels report as the master, if its `ROLE` confirms it.
  *
- * @throws while there is none, or it is `except`
+ * @throws if there is no such node, or if it is `except`
  */
 export async function agreedMaster(
   poller: PollingClient,
@@ -23,19 +23,19 @@ export async function agreedMaster(
   const address = reported.find(
     (one) => reported.filter((other) => other === one).length > running.length / 2,
   );
-  if (address === undefined) throw new Error(`the sentinels say [${reported.join(', ')}]`);
-  // The old master is not asked for its role: a frozen one would not answer.
-  if (address === except) throw new Error(`the sentinels still say ${address}`);
+  if (address === undefined) throw new Error(`the sentinels report [${reported.join(', ')}]`);
+  // Do not query the old master's role, because it may be frozen.
+  if (address === except) throw new Error(`the sentinels still report ${address}`);
   const node = roster.node(address);
   const role = toText(toList(await poller.command(node, 'ROLE'))[0]);
-  if (role !== 'master') throw new Error(`the sentinels say ${address}, which says that it is a ${role}`);
+  if (role !== 'master') throw new Error(`the sentinels report ${address}, but its role is ${role}`);
   return node;
 }
 
 /**
- * The master that all sentinels in reach name, none of which has a failover in progress.
+ * The master that all reachable sentinels report, while none of them has a failover in progress.
  *
- * @throws while there is none
+ * @throws if there is none yet
  */
 async function stableMaster(
   poller: PollingClient,
@@ -51,7 +51,7 @@ async function stableMaster(
 /**
  * The agreed master, once all other nodes replicate it and the sentinels know them as replicas.
  *
- * @throws while there is none
+ * @throws if there is none yet
  */
 export async function settledMaster(
   poller: PollingClient,
@@ -66,7 +66,7 @@ export async function settledMaster(
   return master;
 }
 
-/** Has every other node that says `master` replicate the master, as a sentinel does some ten seconds after a failover. */
+/** Turns every other master into a replica now. Sentinel would do so about ten seconds after a failover. */
 export async function demoteOldMasters(
   poller: PollingClient,
   roster: MemberRegistry,
@@ -76,7 +76,7 @@ export async function demoteOldMasters(
   const roles = await Promise.all(
     others.map(async (node) => toText(toList(await poller.command(node, 'ROLE'))[0])),
   );
-  // The sentinels are asked after the roles: a node that says `master` too early belongs to a failover that goes on.
+  // Query the sentinels after the roles, so that a node promoted by a running failover is not demoted.
   const master = await stableMaster(poller, roster, name);
   const old = others.filter((node, i) => node !== master && roles[i] === 'master');
   for (const node of old) {
@@ -94,6 +94,6 @@ async function checkReplicates(poller: PollingClient, node: ClusterNode, master:
     .map(toText)
     .join(' ');
   if (role !== `slave ${master.host} ${master.port} connected`) {
-    throw new Error(`${node.address} says that it is ${role}`);
+    throw new Error(`${node.address} reports the role ${role}`);
   }
 }

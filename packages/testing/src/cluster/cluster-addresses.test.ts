@@ -7,7 +7,7 @@ const hasIPv6 = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ address }) => address === '::1'),
 );
 
-test('a name that all announce', async () => {
+test('all servers announce `hostname`', async () => {
   await using cluster = await startCluster({ hostname: 'localhost', replicas: 1 });
   const old = await cluster.master();
   expect(old.address).toBe(`localhost:${old.port}`);
@@ -17,7 +17,7 @@ test('a name that all announce', async () => {
   expect((await cluster.masterAfter(old)).host).toBe('localhost');
 });
 
-test.runIf(hasIPv6)('an address of IPv6', async () => {
+test.runIf(hasIPv6)('fails over on an IPv6 address', async () => {
   await using cluster = await startCluster({ host: '::1', replicas: 1 });
   const old = await cluster.master();
   expect(old.address).toBe(`[::1]:${old.port}`);
@@ -25,7 +25,7 @@ test.runIf(hasIPv6)('an address of IPv6', async () => {
   await cluster.masterAfter(old);
 });
 
-test('with proxies, other ports are announced than those of the servers', async () => {
+test('proxied servers announce the port of their proxy', async () => {
   await using cluster = await startCluster({ proxied: true, replicas: 1, sentinels: 1 });
   const master = await cluster.master();
   const [port, announced] = await Promise.all(
@@ -38,9 +38,9 @@ test('with proxies, other ports are announced than those of the servers', async 
 });
 
 test.each([
-  [{ host: '::1', proxied: true }, /^host is for/],
-  [{ host: '::1', addressing: 'hosts' }, /^host is for/],
-  [{ hostname: 'localhost', addressing: 'hosts' }, /^hostname is one for all/],
-] as const)('%o go not together', async (options, message) => {
+  [{ host: '::1', proxied: true }, /^host cannot be combined/],
+  [{ host: '::1', addressing: 'hosts' }, /^host cannot be combined/],
+  [{ hostname: 'localhost', addressing: 'hosts' }, /^hostname cannot be combined/],
+] as const)('rejects the combination %o', async (options, message) => {
   await expect(startCluster(options)).rejects.toThrow(message);
 });

@@ -2,45 +2,45 @@ import type { Directives } from './config-file.ts';
 import type { Addressing } from './network.ts';
 import { serverBinary } from '../process/server-binary.ts';
 
-/** A certificate for every server of a cluster, in PEM. */
+/** The TLS certificate for every server of a cluster, in PEM format. */
 export interface ClusterTls {
   /** The private key. */
   readonly key: string;
   /** The certificate. */
   readonly cert: string;
-  /** The authority that signed it; for a self-signed certificate, the certificate itself. */
+  /** The CA certificate. For a self-signed certificate, the certificate itself. */
   readonly ca: string;
 }
 
-/** What {@link startCluster} starts. Every option has a default. */
+/** Options of {@link startCluster}. All are optional. */
 export interface ClusterOptions {
   /** How many replicas each master has. Default: 2. */
   readonly replicas?: number | undefined;
-  /** How many sentinels watch. Default: 3. */
+  /** How many sentinels to start. Default: 3. */
   readonly sentinels?: number | undefined;
-  /** How many sentinels must see a master down before a failover. Default: the majority of `sentinels`. */
+  /** How many sentinels must agree that the master is down. Default: a majority of `sentinels`. */
   readonly quorum?: number | undefined;
-  /** After how much silence a sentinel takes a node for down, in milliseconds. Default: 1000. */
+  /** Sentinel's `down-after-milliseconds`. Default: 1000. */
   readonly downAfterMs?: number | undefined;
   /**
-   * Sentinel's `failover-timeout`, in milliseconds. A second *automatic* failover of the same master begins at the
-   * earliest twice this time after the one before; `failover()` is not bound by it. Default: 10000.
+   * Sentinel's `failover-timeout`, in milliseconds. Two *automatic* failovers of one master start at least twice this
+   * time apart; the limit does not apply to `failover()`. Default: 10000.
    */
   readonly failoverTimeoutMs?: number | undefined;
   /** The master's name. Default: `mymaster`. */
   readonly name?: string | undefined;
-  /** Several masters, each with replicas of its own, on the same sentinels. Default: only `name`. */
+  /** Starts several masters, each with its own replicas, on the same sentinels. Default: only `name`. */
   readonly names?: readonly string[] | undefined;
   /**
-   * `ports`: everything is on 127.0.0.1, each server on a port of its own. `hosts`: each server has a loopback
-   * address of its own and all nodes share one port, as do all sentinels; Linux only. Default: `ports`.
+   * `ports`: all servers share 127.0.0.1, each with its own port. `hosts` (Linux only): each server has its own
+   * loopback address, all nodes share one port, and all sentinels another. Default: `ports`.
    */
   readonly addressing?: Addressing | undefined;
-  /** The address that everything listens at with `ports`, such as `::1`. Default: `127.0.0.1`. */
+  /** The address that all servers listen on with `addressing: 'ports'`, such as `::1`. Default: `127.0.0.1`. */
   readonly host?: string | undefined;
   /**
-   * A name for {@link host} that all servers announce, such as `localhost`. The sentinels then resolve and announce
-   * names. Default: the address itself.
+   * A host name for {@link host} that all servers announce, such as `localhost`. The sentinels then resolve and
+   * announce host names. Default: the IP address.
    */
   readonly hostname?: string | undefined;
   /** Puts a proxy in front of every server, which `isolate()` needs. Default: false. */
@@ -53,15 +53,15 @@ export interface ClusterOptions {
   readonly nodeUsers?: readonly string[] | undefined;
   /** ACL lines for the sentinels. Default: none. */
   readonly sentinelUsers?: readonly string[] | undefined;
-  /** Makes every server speak TLS only. Default: no TLS. */
+  /** Makes every server accept only TLS connections. Default: no TLS. */
   readonly tls?: ClusterTls | undefined;
   /** The path of the server's executable. Default: what `serverBinary()` finds. */
   readonly server?: string | undefined;
-  /** Further directives for every node, such as `{ maxmemory: '10mb' }`. Default: none. */
+  /** Extra configuration directives for every node, such as `{ maxmemory: '10mb' }`. Default: none. */
   readonly nodeConfig?: Directives | undefined;
-  /** Further directives for every sentinel. Default: none. */
+  /** Extra configuration directives for every sentinel. Default: none. */
   readonly sentinelConfig?: Directives | undefined;
-  /** How long the start may take, in milliseconds, before it fails. Default: 20000. */
+  /** The startup timeout in milliseconds. Default: 20000. */
   readonly startTimeoutMs?: number | undefined;
 }
 
@@ -86,17 +86,19 @@ export function resolveOptions(
   }
   const { addressing = 'ports', proxied = false } = options;
   if (options.host !== undefined && (addressing === 'hosts' || proxied)) {
-    throw new Error("host is for `addressing: 'ports'` without `proxied`: otherwise hosts are given out.");
+    throw new Error(
+      "host cannot be combined with `addressing: 'hosts'` or `proxied`, which assign their own addresses.",
+    );
   }
   if (options.hostname !== undefined && addressing === 'hosts') {
     throw new Error(
-      "hostname is one for all, and with `addressing: 'hosts'` every server has a host of its own.",
+      "hostname cannot be combined with `addressing: 'hosts'`, where every server has its own address.",
     );
   }
   checkInteger('replicas', replicas, 0);
   checkInteger('sentinels', sentinels, 1);
   if (names.length === 0 || new Set(names).size !== names.length) {
-    throw new Error(`names must hold at least one name and none twice; it is [${names.join(', ')}].`);
+    throw new Error(`names must be a non-empty list without duplicates, but is [${names.join(', ')}].`);
   }
   return {
     replicas,
@@ -123,6 +125,6 @@ export function resolveOptions(
 
 function checkInteger(name: string, value: number, min: number): void {
   if (!Number.isInteger(value) || value < min) {
-    throw new Error(`${name} must be a whole number from ${min}; it is ${value}.`);
+    throw new Error(`${name} must be an integer of at least ${min}, but is ${value}.`);
   }
 }

@@ -49,7 +49,7 @@ describe('Cluster', () => {
       }
     });
 
-    test('several at once keep apart', async () => {
+    test('concurrent clusters are independent', async () => {
       const all = await Promise.all([start(), start({ replicas: 1 }), start({ sentinels: 1 })]);
       const addresses = all
         .flatMap((cluster) => [...cluster.nodes, ...cluster.sentinelHandles])
@@ -62,7 +62,7 @@ describe('Cluster', () => {
       expect(await second.master()).toBe(second.nodes[0]);
     });
 
-    test('takes passwords', async () => {
+    test('supports passwords', async () => {
       const cluster = await start({ nodePassword: 'say "hi"', sentinelPassword: 'other', replicas: 1 });
       const master = await cluster.master();
       await expect(ping(master)).rejects.toThrow('NOAUTH');
@@ -70,7 +70,7 @@ describe('Cluster', () => {
       await expect(ping(cluster.sentinels[0], { password: 'other' })).resolves.toBe('PONG');
     });
 
-    test('takes ACL users, even ones that lock the default user out', async () => {
+    test('supports ACL users, even with the default user disabled', async () => {
       const users = ['user default off', 'user app on >secret ~* &* +@all'];
       const cluster = await start({ nodeUsers: users, sentinelUsers: users, replicas: 1 });
       const master = await cluster.master();
@@ -80,7 +80,7 @@ describe('Cluster', () => {
       }
     });
 
-    test('takes a certificate', async () => {
+    test('supports TLS', async () => {
       const tls = selfSignedCertificate();
       const cluster = await start({ tls, replicas: 1 });
       for (const member of [await cluster.master(), cluster.sentinels[0]]) {
@@ -89,7 +89,7 @@ describe('Cluster', () => {
       }
     });
 
-    test('takes a certificate that it asks its clients for as well', async () => {
+    test('supports mutual TLS', async () => {
       const tls = selfSignedCertificate();
       const demand = { 'tls-auth-clients': 'yes' };
       const cluster = await start({ tls, replicas: 1, nodeConfig: demand, sentinelConfig: demand });
@@ -99,7 +99,7 @@ describe('Cluster', () => {
       }
     });
 
-    test('takes several names and further directives', async () => {
+    test('supports several master names and extra directives', async () => {
       const cluster = await start({
         names: ['one', 'two'],
         replicas: 1,
@@ -117,7 +117,7 @@ describe('Cluster', () => {
     });
 
     test.runIf(process.platform === 'linux')(
-      'gives each server a host, and one port to all of a kind',
+      "with `addressing: 'hosts'`, servers have their own hosts and share ports",
       async () => {
         const cluster = await start({ addressing: 'hosts' });
         expect(new Set(cluster.nodes.map(({ port }) => port)).size).toBe(1);
@@ -134,7 +134,7 @@ describe('Cluster', () => {
       await expect(start({ nodeConfig: { 'no-such-directive': 'x' } })).rejects.toThrow(/no-such-directive/);
     });
 
-    test('takes other ports when one was taken in the meantime', async () => {
+    test('retries with other ports if one was taken in the meantime', async () => {
       const folder = mkdtempSync(join(tmpdir(), 'cluster-test-'));
       const server = join(folder, 'server');
       // A server that cannot bind at first, and works from then on.
@@ -146,15 +146,15 @@ describe('Cluster', () => {
       rmSync(folder, { recursive: true });
     });
 
-    test('reports a missing server and wrong options', async () => {
+    test('reports a missing server and invalid options', async () => {
       await expect(start({ server: '/nowhere/redis-server' })).rejects.toThrow(
-        /ended at once[^]*\/nowhere\/redis-server: /,
+        /exited during startup[^]*\/nowhere\/redis-server: /,
       );
       await expect(start({ sentinels: 0 })).rejects.toThrow(
-        'sentinels must be a whole number from 1; it is 0.',
+        'sentinels must be an integer of at least 1, but is 0.',
       );
       await expect(start({ names: ['a', 'a'] })).rejects.toThrow(
-        'names must hold at least one name and none twice',
+        'names must be a non-empty list without duplicates',
       );
     });
   });
@@ -164,7 +164,7 @@ describe('Cluster', () => {
       const cluster = await start({ proxied: true });
       const [first, second, third] = cluster.nodes;
       const pids = [...cluster.nodes, ...cluster.sentinelHandles].map(({ pid }) => pid);
-      if (!first || !second || !third) throw new Error('three nodes were to be started');
+      if (!first || !second || !third) throw new Error('expected three nodes');
       await cluster.freeze(first);
       await cluster.kill(second);
       await cluster.isolate(third);
@@ -176,7 +176,7 @@ describe('Cluster', () => {
       await eventually(() => expect(client.open).toBe(false));
     });
 
-    test('happens at the end of a block', async () => {
+    test('runs at the end of an `await using` block', async () => {
       let pids: (number | undefined)[];
       {
         await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
@@ -188,7 +188,7 @@ describe('Cluster', () => {
   });
 
   describe('faults', () => {
-    test('kill: another node becomes the master, and the old one comes back as it was', async () => {
+    test('kill: a replica is promoted, and the old master restarts as a master', async () => {
       const cluster = await start();
       const old = await cluster.master();
       await cluster.kill(old);
@@ -198,19 +198,20 @@ describe('Cluster', () => {
       expect(await master.role()).toBe('master');
       await cluster.restart(old);
       expect(await old.role()).toBe('master');
-      // One master is left then. On a busy machine, the sentinels may have failed over again, even to the old one.
+      // Exactly one master remains. On a busy machine, the sentinels may have failed over again, even back to the old
+      // one.
       const last = await cluster.settled();
       const others = cluster.nodes.filter((node) => node !== last);
       expect(await Promise.all(others.map((node) => node.role()))).toEqual(['replica', 'replica']);
     });
 
-    test('freeze: the port is open and nobody answers, until thaw', async () => {
+    test('freeze: the node accepts connections but does not reply until it is thawed', async () => {
       const cluster = await start();
       const old = await cluster.master();
       await cluster.freeze(old.address);
       expect(old.state).toBe('frozen');
-      // A short deadline, for an answer that cannot come.
-      await expect(ping(old, { timeoutMs: 100 })).rejects.toThrow('gave no reply to PING');
+      // A short timeout, because no reply can arrive.
+      await expect(ping(old, { timeoutMs: 100 })).rejects.toThrow('did not reply to PING');
       const master = await cluster.masterAfter(old);
       await cluster.thaw(old);
       expect(await old.role()).toBe('master');
@@ -220,9 +221,9 @@ describe('Cluster', () => {
     test('a sentinel can be frozen and killed as well', async () => {
       const cluster = await start({ replicas: 1 });
       const [first, second] = cluster.sentinels;
-      if (!first || !second) throw new Error('three sentinels were to be started');
+      if (!first || !second) throw new Error('expected three sentinels');
       await cluster.freeze(first);
-      await expect(ping(first, { timeoutMs: 100 })).rejects.toThrow('gave no reply to PING');
+      await expect(ping(first, { timeoutMs: 100 })).rejects.toThrow('did not reply to PING');
       expect(await cluster.master()).toBe(cluster.nodes[0]);
       await cluster.thaw(first);
       await cluster.kill(second);
@@ -230,12 +231,12 @@ describe('Cluster', () => {
       expect(await cluster.master()).toBe(cluster.nodes[0]);
     });
 
-    test('failover: by the sentinel that is asked, one after the other', async () => {
+    test('failover: uses the requested leader, and waits for the previous failover', async () => {
       const cluster = await start({ replicas: 1 });
       await using observer = await cluster.observe();
       const [first, second] = cluster.nodes;
       const leader = cluster.sentinelHandles[2];
-      if (!first || !second || !leader) throw new Error('two nodes and three sentinels were to be started');
+      if (!first || !second || !leader) throw new Error('expected two nodes and three sentinels');
       await cluster.failover('mymaster', { via: leader });
       expect(await cluster.masterAfter(first)).toBe(second);
       expect(observer.events.find(({ channel }) => channel === '+elected-leader')?.sentinel).toBe(
@@ -246,7 +247,7 @@ describe('Cluster', () => {
       expect(await cluster.masterAfter(second)).toBe(first);
     });
 
-    test('settled: many who wait for it leave the sentinels as they were', async () => {
+    test("settled: concurrent calls restore the sentinels' settings", async () => {
       const cluster = await start({ replicas: 1 });
       // Sentinels before Redis 7 have no such settings.
       const settings = (): Promise<unknown> =>
@@ -263,7 +264,7 @@ describe('Cluster', () => {
       expect(await settings()).toEqual(usual);
     });
 
-    test('wrong names are named', async () => {
+    test('errors name an unknown member or master', async () => {
       const cluster = await start({ replicas: 0, sentinels: 1 });
       await expect(cluster.kill('127.0.0.1:1')).rejects.toThrow(
         '127.0.0.1:1 is not a member of this cluster.',
@@ -297,20 +298,20 @@ describe('Cluster', () => {
       await cluster.masterAfter(master);
     });
 
-    test('one that stood still goes on long before the 30 s that it takes by default', async ({ skip }) => {
+    test('leave TILT mode long before the default of 30 s', async ({ skip }) => {
       const cluster = await start({ replicas: 0, sentinels: 1 });
       await cluster.restart(cluster.sentinels[0] ?? '');
       const inTilt = async (is: 0 | 1): Promise<void> =>
         expect(await cluster.sentinelCommand(0, 'INFO', 'sentinel')).toContain(`sentinel_tilt:${is}`);
       const setTiltTrigger = (ms: number): Promise<unknown> =>
         cluster.sentinelCommand(0, 'SENTINEL', 'DEBUG', 'TILT-TRIGGER', ms);
-      await setTiltTrigger(1).catch(() => skip('Before Redis 7 a sentinel cannot be told.'));
+      await setTiltTrigger(1).catch(() => skip('Sentinel has no DEBUG subcommand before Redis 7.'));
       await eventually(() => inTilt(1));
       await setTiltTrigger(2000);
       await eventually(() => inTilt(0), { timeoutMs: 20_000 });
     });
 
-    test('one that was away learns what has happened', async () => {
+    test('a restarted sentinel learns the new master', async () => {
       const cluster = await start({ replicas: 1 });
       const old = await cluster.master();
       await cluster.stopSentinel(0);
@@ -331,7 +332,7 @@ async function ping(
   to: { readonly host: string; readonly port: number } | undefined,
   options: Partial<Parameters<typeof connectRedis>[0]> = {},
 ): Promise<unknown> {
-  if (!to) throw new Error('there is nobody to ask');
+  if (!to) throw new Error('expected an address');
   using client = await connectRedis({ host: to.host, port: to.port, ...options });
   return await client.command('PING');
 }
@@ -340,7 +341,7 @@ function isAlive(pid: Member['pid']): boolean {
   if (pid === undefined) return false;
   try {
     process.kill(pid, 0);
-    // A child that nobody has waited for counts as dead.
+    // A zombie process counts as dead.
     return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
   } catch {
     return false;

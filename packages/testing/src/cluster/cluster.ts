@@ -15,21 +15,21 @@ import { currentGroup } from './sentinel-view.ts';
 import type { Servers } from './servers.ts';
 import type { TcpProxy } from '../wire/tcp-proxy.ts';
 
-/** How a part of a cluster is cut off. */
+/** Options of {@link Cluster.isolate}. */
 export interface IsolateOptions {
   /**
-   * `blackhole`: connections stay open and silent. `drop`: the present ones are reset, new ones are silent. `refuse`:
-   * the present ones are reset, new ones are refused. Default: `blackhole`.
+   * `blackhole`: connections stay open, but no data passes. `drop`: open connections are reset, and new ones get no
+   * data. `refuse`: open connections are reset, and new ones are refused. Default: `blackhole`.
    */
   readonly mode?: 'blackhole' | 'drop' | 'refuse' | undefined;
   /**
-   * Where the clients are: `outside` with the rest, `inside` with the isolated ones, or `both`, when they reach
-   * everybody. Default: `outside`.
+   * Which side of the partition the clients are on: `outside` with the rest, `inside` with the isolated members, or
+   * `both`. Default: `outside`.
    */
   readonly clients?: ClientSide | undefined;
 }
 
-/** How long to wait. */
+/** The timeout of a method that waits. */
 export interface TimeoutOption {
   /** In milliseconds. */
   readonly timeoutMs?: number | undefined;
@@ -38,8 +38,8 @@ export interface TimeoutOption {
 /**
  * A running deployment of nodes and sentinels. Get one from {@link startCluster}.
  *
- * A method that changes something resolves when it has happened: after `kill()` the process is gone, after
- * `restart()` the node answers.
+ * Methods resolve once their change has taken effect: after `kill()` the process has exited, and after `restart()` the
+ * node responds.
  */
 export class Cluster implements AsyncDisposable {
   /** The name of the (first) master. */
@@ -66,14 +66,14 @@ export class Cluster implements AsyncDisposable {
     this.#discovery = new SentinelDiscovery(roster, options);
   }
 
-  /** All nodes, in the order in which they were made: of each name the first master, then its replicas. */
+  /** All nodes in the order of creation: for each name, the initial master and then its replicas. */
   get nodes(): readonly ClusterNode[] {
     return this.#roster.nodes;
   }
 
   /**
-   * The addresses of all sentinels, to give to a client: those of the start and those that were added, whether they
-   * run or not. The position is the number that `stopSentinel()` and others take.
+   * The addresses of all sentinels, to pass to a client, including added and stopped ones. Methods such as
+   * `stopSentinel()` accept an index into this list.
    */
   get sentinels(): readonly Address[] {
     return this.#roster.sentinels.map(({ host, port }) => ({ host, port }));
@@ -90,10 +90,11 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * The master: the node that most of the running sentinels name, once it says so itself. Waits while there is none.
+   * Waits until a majority of the running sentinels agree on a master and its `ROLE` confirms it, and returns that
+   * node.
    *
    * @param name Default: {@link name}.
-   * @param options `timeoutMs` is enough by default for an election that has to be repeated.
+   * @param options The default `timeoutMs` allows for one repeated election.
    */
   async master(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
     using poller = new PollingClient();
@@ -105,10 +106,9 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Waits for the end of a failover: a master other than `old`. If the sentinels call off a failover that `failover()`
-   * began, it is ordered again.
+   * Waits for a master other than `old`. If the sentinels abort a failover that `failover()` started, it is retried.
    *
-   * @param options `timeoutMs` is enough by default for an election that has to be repeated.
+   * @param options The default `timeoutMs` allows for one repeated election.
    *
    * @example
    * ```ts
@@ -136,12 +136,12 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * The master once a failover is over in every respect: no sentinel has one in progress, all that run agree, and
-   * every other node that runs replicates it, which all sentinels know. Sentinel demotes an old master after some
-   * ten seconds: here it is done at once.
+   * Waits until a failover is completely finished, and returns the master: no failover is in progress, all running
+   * sentinels agree, and they see every other running node as its replica. An old master is demoted immediately, where
+   * Sentinel would take about ten seconds.
    *
    * @param name Default: {@link name}.
-   * @param options `timeoutMs` defaults to 30000; with 0 it only looks, and changes nothing.
+   * @param options `timeoutMs` defaults to 30000. With 0, it checks once and changes nothing.
    */
   async settled(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
     using poller = new PollingClient();
@@ -158,7 +158,7 @@ export class Cluster implements AsyncDisposable {
     );
   }
 
-  /** The nodes of a name that are not its master now. */
+  /** All nodes of a name except its current master. */
   async replicas(name: string = this.name): Promise<readonly ClusterNode[]> {
     const master = await this.master(name);
     return this.#roster.nodesOf(name).filter((node) => node !== master);
@@ -169,24 +169,27 @@ export class Cluster implements AsyncDisposable {
     return this.#roster.node(which);
   }
 
-  /** `SIGKILL`, for a node or a sentinel. */
+  /** Kills a node or a sentinel with `SIGKILL`. */
   async kill(which: MemberName): Promise<void> {
     await this.#roster.member(which).process.kill();
   }
 
-  /** `SIGSTOP`, for a node or a sentinel: connections stay open, new ones are accepted, nothing is answered. */
+  /**
+   * Stops a node or a sentinel with `SIGSTOP`. Connections stay open and new ones are accepted, but nothing gets a
+   * reply.
+   */
   async freeze(which: MemberName): Promise<void> {
     await this.#roster.member(which).process.freeze();
   }
 
-  /** `SIGCONT`: ends {@link freeze}. */
+  /** Resumes a frozen member with `SIGCONT`. */
   async thaw(which: MemberName): Promise<void> {
     this.#roster.member(which).process.thaw();
   }
 
   /**
-   * Starts a node or a sentinel again, at the same address and with the configuration that it had: a master comes
-   * back as a master, until the sentinels demote it. Kills it first if it runs.
+   * Restarts a node or a sentinel with the same address and configuration, killing it first if necessary. A master
+   * comes back as a master until the sentinels demote it.
    */
   async restart(which: MemberName): Promise<void> {
     const member = this.#roster.member(which);
@@ -195,12 +198,12 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * `SENTINEL FAILOVER`: a planned failover. Asks again while one is in progress or no replica is fit. Resolves when
-   * a sentinel has accepted; see {@link masterAfter} for the end.
+   * Starts a planned failover with `SENTINEL FAILOVER`. Retries while another one is in progress or no replica is
+   * eligible. Resolves when a sentinel has accepted; use {@link masterAfter} to wait for the result.
    *
    * @param name Default: {@link name}.
-   * @param options `via` is the sentinel that shall lead, by default the first that runs; `timeoutMs` defaults to
-   *   30000: a master that was replaced before is demoted ten seconds later, and fit only then.
+   * @param options The default `timeoutMs` of 30000 allows for the ten seconds until a previous master is demoted and
+   * becomes eligible.
    */
   async failover(
     name: string = this.name,
@@ -208,7 +211,7 @@ export class Cluster implements AsyncDisposable {
   ): Promise<void> {
     const leader =
       options.via === undefined ? this.#roster.reachableSentinels()[0] : this.#roster.sentinel(options.via);
-    if (!leader) throw new Error('No sentinel is running that could lead a failover.');
+    if (!leader) throw new Error('Cannot start a failover: no sentinel is running.');
     const timeoutMs = options.timeoutMs ?? 30_000;
     await eventually(() => this.#planned.begin(leader, name), {
       timeoutMs,
@@ -218,15 +221,15 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Cuts members off from the rest of the cluster, by a partition: a node, a sentinel, or several that still reach
-   * each other. Needs `proxied: true`. `cluster`'s own questions and its observers are not affected. Outside Linux
-   * connections *of* an isolated member are not cut, only those *to* it.
+   * Partitions one or more members from the rest of the cluster. The isolated members still reach each other. Needs
+   * `proxied: true`. The cluster's own methods and observers are not affected. Except on Linux, only connections *to*
+   * an isolated member are cut, not those *from* it.
    *
    * @example
    * ```ts
    * const master = await cluster.master();
    * await cluster.isolate([master, cluster.sentinels[0]], { clients: 'inside' });
-   * await cluster.masterAfter(master); // the majority has elected another one, and the clients cannot know
+   * await cluster.masterAfter(master); // the majority elects a new master, which the clients cannot reach
    * await cluster.heal();
    * ```
    */
@@ -239,15 +242,15 @@ export class Cluster implements AsyncDisposable {
     await this.#servers.network.isolate(new Set(members.map((member) => member.addresses)), mode, clients);
   }
 
-  /** Ends every partition. What was held back is delivered. */
+  /** Ends all partitions, and delivers the data that they held back. */
   async heal(): Promise<void> {
     this.#roster.isolated.clear();
     await this.#servers.network.heal();
   }
 
   /**
-   * The proxy in front of a member, to delay, drip or cut what passes. Its mode belongs to {@link isolate}. Needs
-   * `proxied: true`.
+   * The proxy in front of a member, to delay, throttle or cut its traffic. Use {@link isolate} instead of changing its
+   * mode. Needs `proxied: true`.
    *
    * @example
    * ```ts
@@ -265,7 +268,7 @@ export class Cluster implements AsyncDisposable {
     await this.#roster.sentinel(which).process.kill();
   }
 
-  /** Starts a stopped sentinel again, with what it knew. Resolves when it and the others see each other. */
+  /** Restarts a stopped sentinel with its saved configuration. Resolves when it and the others know each other. */
   async startSentinel(which: number | MemberName): Promise<void> {
     const sentinel = this.#roster.sentinel(which);
     await this.#servers.launch(sentinel);
@@ -275,7 +278,7 @@ export class Cluster implements AsyncDisposable {
   /** Starts one more sentinel. Resolves when it and the others know each other. */
   async addSentinel(): Promise<ClusterSentinel> {
     const [source] = this.#roster.reachableSentinels();
-    if (!source) throw new Error('No sentinel is running that could tell a new one about the master.');
+    if (!source) throw new Error('Cannot add a sentinel: no running sentinel knows the current master.');
     const { names, quorum } = this.#options;
     const groups = await Promise.all(names.map((name) => currentGroup(source, name, quorum)));
     const sentinel = await this.#servers.sentinel(groups);
@@ -287,8 +290,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Sends `SENTINEL RESET *` to every running sentinel, so that it forgets the members that are gone. Resolves when the
-   * sentinels have found the running members again.
+   * Sends `SENTINEL RESET *` to every running sentinel, which makes it forget stopped members. Resolves when the
+   * sentinels have rediscovered the running ones.
    */
   async resetSentinels(): Promise<void> {
     const reachable = this.#roster.reachableSentinels();
@@ -311,13 +314,13 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Records what every sentinel publishes and which role every node has, past the proxies. Resolves when it listens.
+   * Starts recording all Sentinel events and node roles, bypassing the proxies. Resolves once it is recording.
    *
    * @example
    * ```ts
    * await using observer = await cluster.observe();
    * await cluster.failover();
-   * const { atMs } = await observer.waitFor((seen) => seen.kind === 'event' && seen.channel === '+switch-master');
+   * const { atMs } = await observer.waitFor((one) => one.kind === 'event' && one.channel === '+switch-master');
    * ```
    */
   async observe(options: ObserverOptions = {}): Promise<Observer> {
@@ -329,7 +332,7 @@ export class Cluster implements AsyncDisposable {
     return observer;
   }
 
-  /** Kills every server, frozen ones too, closes proxies and observers and removes the folder. May be called twice. */
+  /** Kills all servers, closes the proxies and observers, and removes the folder. Safe to call more than once. */
   stop(): Promise<void> {
     this.#stopped ??= this.#stop();
     return this.#stopped;
@@ -350,7 +353,7 @@ export class Cluster implements AsyncDisposable {
     await this.#servers.close();
   }
 
-  /** Sentinels that vote each for themselves try again after twice the failover timeout. */
+  /** After a split vote, the sentinels retry after twice the failover timeout. */
   get #electionTimeoutMs(): number {
     const { downAfterMs, failoverTimeoutMs } = this.#options;
     return downAfterMs + 2 * failoverTimeoutMs + 20_000;

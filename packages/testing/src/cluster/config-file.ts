@@ -4,7 +4,6 @@ import type { Address } from '../wire/address.ts';
 /** Extra directives: the name (which may hold spaces, such as `sentinel resolve-hostnames`) and the value. */
 export type Directives = Readonly<Record<string, string>>;
 
-/** Who may log in. */
 export interface Credentials {
   /** Undefined: the default user. */
   readonly username: string | undefined;
@@ -20,11 +19,11 @@ export interface TlsFiles {
 
 /** What nodes and sentinels have in common. */
 interface ServerConfig {
-  /** Where the process listens. */
+  /** The address that the process listens on. */
   readonly listen: Address;
-  /** Where others are told to find it. */
+  /** The address that it announces to other servers. */
   readonly announce: Address;
-  /** The address that its own connections come from. Undefined: the system or the server chooses. */
+  /** The source address of its outgoing connections, or `undefined` for the default. */
   readonly source: string | undefined;
   readonly password: string | undefined;
   readonly users: readonly string[];
@@ -33,9 +32,9 @@ interface ServerConfig {
 }
 
 export interface NodeConfig extends ServerConfig {
-  /** Undefined: it starts as a master. */
+  /** `undefined` for a node that starts as a master. */
   readonly replicaOf: Address | undefined;
-  /** For its link to the master. */
+  /** The credentials for replication. */
   readonly replication: Credentials | undefined;
 }
 
@@ -45,13 +44,13 @@ export interface SentinelConfig extends ServerConfig {
   readonly groups: readonly MonitoredGroup[];
   readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
-  /** For its links to nodes. */
+  /** The credentials for its connections to nodes. */
   readonly nodes: Credentials | undefined;
-  /** For its links to other sentinels. */
+  /** The credentials for its connections to other sentinels. */
   readonly sentinels: Credentials | undefined;
 }
 
-/** A master as a sentinel is told to watch it. */
+/** A master that a sentinel monitors. */
 export interface MonitoredGroup {
   readonly name: string;
   readonly master: Address;
@@ -67,8 +66,8 @@ export function nodeConfigFile(config: NodeConfig): string {
     ...serverLines(config),
     'save ""',
     'appendonly no',
-    // Without a file, the master keeps new writes back until the replica's first acknowledgement, up to a second later.
-    // A failover in that second would lose them, whatever a client does.
+    // After a diskless sync, the master buffers new writes until the replica's first ACK, up to a second later. A
+    // failover in that second would lose them, whatever the client does.
     'repl-diskless-sync no',
     `replica-announce-ip ${announce.host}`,
     `replica-announce-port ${announce.port}`,
@@ -80,7 +79,7 @@ export function nodeConfigFile(config: NodeConfig): string {
   ]);
 }
 
-/** The configuration file of a sentinel, which it rewrites as it learns. */
+/** The initial configuration file of a sentinel, which rewrites it at runtime. */
 export function sentinelConfigFile(config: SentinelConfig): string {
   const { announce, id, sentinels, tls } = config;
   return lines([
@@ -115,7 +114,7 @@ function groupLines(
 
 function serverLines({ listen, announce, source, password, users, tls }: ServerConfig): string[] {
   return [
-    // A name such as `localhost` may lead to IPv4 and IPv6. The dash lets a server start on a machine without IPv6.
+    // A name such as `localhost` may resolve to IPv4 and IPv6. The dash makes the IPv6 address optional.
     `bind ${listen.host}${isIP(announce.host) ? '' : ' -::1'}`,
     ...(tls ? ['port 0', `tls-port ${listen.port}`, 'tls-auth-clients no'] : [`port ${listen.port}`]),
     ...(tls ? [`tls-cert-file ${tls.cert}`, `tls-key-file ${tls.key}`, `tls-ca-cert-file ${tls.ca}`] : []),

@@ -1,11 +1,13 @@
 import type { ClusterSentinel } from './member.ts';
 import { toList, toText } from '../wire/resp.ts';
 
-/** Has sentinels look at all nodes ten times a second while some work lasts. By default they do so each ten seconds. */
+/** Temporarily makes sentinels poll the nodes every 100 ms, instead of every ten seconds. */
 export class FastPolling {
   #last: Promise<unknown> = Promise.resolve();
 
-  /** Runs one task at a time. An overlapping task would take the short period for the original, and restore it. */
+  /**
+   * Runs one task at a time. An overlapping task would mistake the short period for the original one, and restore it.
+   */
   during<T>(sentinels: readonly ClusterSentinel[], work: () => Promise<T>): Promise<T> {
     const result = this.#last.then(() => withFastPolling(sentinels, work));
     this.#last = result.catch(() => {});
@@ -24,7 +26,7 @@ async function withFastPolling<T>(sentinels: readonly ClusterSentinel[], work: (
 
 const period = 'INFO-PERIOD';
 
-/** Leaves a sentinel alone that is gone, or too old for `SENTINEL DEBUG`. */
+/** Returns a function that restores the period. Ignores a sentinel that is down, or too old for `SENTINEL DEBUG`. */
 async function speedUp(sentinel: ClusterSentinel): Promise<() => Promise<void>> {
   try {
     const settings = toList(await sentinel.command('SENTINEL', 'DEBUG')).map(toText);

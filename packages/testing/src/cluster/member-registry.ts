@@ -1,7 +1,7 @@
 import { type Address, formatAddress } from '../wire/address.ts';
 import { ClusterNode, ClusterSentinel, type Member } from './member.ts';
 
-/** A server of a cluster: what `cluster.nodes` holds, its address, or `host:port`. */
+/** Identifies a server of a cluster: an element of `cluster.nodes`, an address, or `host:port`. */
 export type MemberName = Member | Address | string;
 
 /** The members of a cluster, and which of them the others can reach. */
@@ -28,7 +28,7 @@ export class MemberRegistry {
     throw new Error(`${member.address} is a sentinel, not a node.`);
   }
 
-  /** By its name, or its position. */
+  /** Finds a sentinel by its address or index. */
   sentinel(which: number | MemberName): ClusterSentinel {
     const member = typeof which === 'number' ? this.sentinels[which] : this.member(which);
     if (member instanceof ClusterSentinel) return member;

@@ -6,7 +6,6 @@ import { connectRedis, type RedisClient, type RedisClientOptions } from '../wire
 import type { ProcessState, RedisProcess } from '../process/redis-process.ts';
 import { type Reply, toList } from '../wire/resp.ts';
 
-/** What a cluster gives to its members. */
 export interface MemberOptions {
   readonly addresses: MemberAddresses;
   readonly process: RedisProcess;
@@ -16,9 +15,9 @@ export interface MemberOptions {
 
 /** One server of a cluster: a {@link ClusterNode} or a {@link ClusterSentinel}. */
 export abstract class Member {
-  /** The host to give to a client. */
+  /** The host that clients connect to. */
   readonly host: string;
-  /** The port to give to a client. */
+  /** The port that clients connect to. */
   readonly port: number;
   /** `host:port`. */
   readonly address: string;
@@ -45,7 +44,7 @@ export abstract class Member {
     return this.addresses;
   }
 
-  /** Undefined while it is stopped. */
+  /** The process ID, or `undefined` while it is stopped. */
   get pid(): number | undefined {
     return this.process.pid;
   }
@@ -56,7 +55,8 @@ export abstract class Member {
   }
 
   /**
-   * Connects to the server itself, past the proxy: it works in a partition as well. Close it when done.
+   * Connects directly to the server, bypassing its proxy, so this also works during a partition. Close the client when
+   * done.
    *
    * @example
    * ```ts
@@ -67,13 +67,13 @@ export abstract class Member {
   client(
     options: Pick<RedisClientOptions, 'timeoutMs' | 'onMessage' | 'onClose'> = {},
   ): Promise<RedisClient> {
-    // Any certificate will do: a test may have given the server a wrong one on purpose.
+    // Accept any certificate, because a test may have configured a bad one on purpose.
     const tls = { ...this.#tls, anyCertificate: true };
     return connectRedis({ ...this.addresses.listen, ...this.#credentials, ...tls, ...options });
   }
 
   /**
-   * Sends one command on a connection of its own.
+   * Sends one command on a new connection.
    *
    * @example
    * ```ts
@@ -88,7 +88,7 @@ export abstract class Member {
 
 /** A Redis node of a cluster. */
 export class ClusterNode extends Member {
-  /** The name of the group of a master and its replicas, as the sentinels know it. */
+  /** The master name under which the sentinels monitor it. */
   readonly name: string;
 
   /** @internal */
@@ -97,7 +97,7 @@ export class ClusterNode extends Member {
     this.name = name;
   }
 
-  /** What the node says it is. */
+  /** The role that the node reports. */
   async role(): Promise<'master' | 'replica'> {
     return toList(await this.command('ROLE'))[0] === 'master' ? 'master' : 'replica';
   }

@@ -7,7 +7,7 @@ import type { ClusterNode } from './member.ts';
 import { connectRedis, type RedisClient } from '../wire/redis-client.ts';
 import { toList } from '../wire/resp.ts';
 
-// Outside Linux only the way to a member is cut, not the way from it.
+// Other systems cut only the connections to a member, not those from it.
 describe.runIf(process.platform === 'linux')('isolate', () => {
   let before: HandleCounts;
   let cluster: Cluster;
@@ -16,7 +16,7 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
 
   beforeEach(async () => {
     before = snapshotHandles();
-    // Two sentinels are left to elect one of them. After a split vote, they try again after 2 × 2 s.
+    // Only two sentinels can vote. After a split vote, they retry after 2 × 2 s.
     cluster = await startCluster({ proxied: true, failoverTimeoutMs: 2000 });
     master = await cluster.master();
   });
@@ -27,14 +27,14 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
     await expectNoLeaks(before);
   });
 
-  /** Through the proxy, as any client. */
+  /** Connects through the proxy, as an application would. */
   async function client(to: { readonly host: string; readonly port: number }): Promise<RedisClient> {
     const one = await connectRedis({ host: to.host, port: to.port, timeoutMs: 30_000 });
     clients.push(one);
     return one;
   }
 
-  test('a master: silence, another master, and what was held back arrives after the heal', async () => {
+  test('an isolated master is replaced, and buffered commands arrive after the heal', async () => {
     const writer = await client(master);
     await writer.command('SET', 'key', 'before');
     await cluster.isolate(master);
@@ -54,7 +54,7 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
   test('a master and a sentinel, with the clients: each side has its own view', async () => {
     const minority = cluster.sentinelHandles[0];
     const majority = cluster.sentinelHandles[1];
-    if (!minority || !majority) throw new Error('three sentinels were to be started');
+    if (!minority || !majority) throw new Error('expected three sentinels');
     await cluster.isolate([master, minority], { clients: 'inside' });
     const next = await cluster.masterAfter(master);
     const inside = await client(master);
@@ -73,20 +73,20 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
     );
   });
 
-  test('a replica: it does not hear from its master either', async () => {
+  test('an isolated replica receives no writes from its master', async () => {
     const [replica] = await cluster.replicas();
-    if (!replica) throw new Error('two replicas were to be started');
+    if (!replica) throw new Error('expected two replicas');
     await cluster.isolate(replica);
     const writer = await client(master);
     await writer.command('SET', 'key', 'value');
-    // The other replica has the write by now, so this one would have it as well.
+    // The other replica has the write now, so this one would have it too if it were connected.
     expect(await writer.command('WAIT', 1, 20_000)).toBe(1);
     expect(await replica.command('GET', 'key')).toBeNull();
     await cluster.heal();
     await eventually(async () => expect(await replica.command('GET', 'key')).toBe('value'));
   });
 
-  test('drop: what is open is reset, what is new is silent', async () => {
+  test('drop: resets open connections, and new ones get no reply', async () => {
     const open = await client(master);
     await cluster.isolate(master, { mode: 'drop' });
     await eventually(() => expect(open.open).toBe(false));
@@ -96,7 +96,7 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
     expect(await pong).toBe('PONG');
   });
 
-  test('refuse: what is open is reset, what is new is refused', async () => {
+  test('refuse: resets open connections and refuses new ones', async () => {
     const open = await client(master);
     await cluster.isolate(master, { mode: 'refuse' });
     await eventually(() => expect(open.open).toBe(false));

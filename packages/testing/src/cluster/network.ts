@@ -6,26 +6,26 @@ import { type ProxyMode, TcpProxy } from '../wire/tcp-proxy.ts';
 export interface MemberAddresses {
   /** The announced address: that of the proxy, if there is one. */
   readonly announce: Address;
-  /** Where the server itself listens. */
+  /** The address that the server itself listens on. */
   readonly listen: Address;
-  /** The address that its own connections come from, if they can be told apart. */
+  /** The source address of its outgoing connections, if it has a distinct one. */
   readonly source: string | undefined;
 }
 
-/** How members are told apart: by ports on one host, or by hosts with one port for all. */
+/** How members are addressed: by different ports on one host, or by different hosts with the same port. */
 export type Addressing = 'ports' | 'hosts';
 
 /** Which side of a partition the clients are on. */
 export type ClientSide = 'outside' | 'inside' | 'both';
 
-/** Places that are cut off from the rest, together. */
+/** A group of members that is isolated from the rest. */
 interface Partition {
   readonly inside: ReadonlySet<MemberAddresses>;
   readonly mode: ProxyMode;
   readonly clients: ClientSide;
 }
 
-// Linux answers on all of 127.0.0.0/8; elsewhere only on what was configured.
+// Linux routes all of 127.0.0.0/8 to loopback. Other systems route only the configured addresses.
 const hasManyLoopbacks: boolean = process.platform === 'linux';
 const privateHosts = 128;
 
@@ -37,7 +37,7 @@ export interface NetworkOptions {
   readonly proxied: boolean;
 }
 
-/** Gives each member its place, and runs the proxies through which members and clients reach each other. */
+/** Assigns addresses to members, and runs the proxies through which members and clients reach each other. */
 export class Network {
   readonly #reservations: Reservations;
   readonly #options: NetworkOptions;
@@ -52,7 +52,7 @@ export class Network {
     this.#options = options;
   }
 
-  /** Finds a place and starts its proxy, if there are proxies. */
+  /** Assigns the addresses of a new member, and starts its proxy if the cluster is proxied. */
   async allocate(kind: 'node' | 'sentinel'): Promise<MemberAddresses> {
     this.#members += 1;
     const number = this.#members;
@@ -67,7 +67,7 @@ export class Network {
     return addresses;
   }
 
-  /** Cuts the places inside off from the rest. `drop` resets what is open, and is silent from then on. */
+  /** Isolates the members in `inside`. `drop` resets the open connections and then acts as a black hole. */
   async isolate(
     inside: ReadonlySet<MemberAddresses>,
     mode: 'blackhole' | 'drop' | 'refuse',
@@ -107,7 +107,7 @@ export class Network {
     return { host, port: await this.#sharedPorts[kind] };
   }
 
-  /** Another port than the one that is announced, as behind a NAT. */
+  /** Behind a proxy, the server listens on a different address than it announces, as behind a NAT. */
   async #privateAddresses(number: number): Promise<Omit<MemberAddresses, 'announce'>> {
     if (!hasManyLoopbacks) return { listen: await this.#port(), source: undefined };
     const host = this.#loopback(privateHosts + number);

@@ -13,7 +13,7 @@ describe('Observer', () => {
 
   beforeEach(async () => {
     before = snapshotHandles();
-    // Nobody is taken for down in the meantime.
+    // No automatic failover starts during these tests.
     cluster = await startCluster({ downAfterMs: 60_000 });
     observer = await cluster.observe();
   });
@@ -23,7 +23,7 @@ describe('Observer', () => {
     await expectNoLeaks(before);
   });
 
-  test('knows every role from the beginning', async () => {
+  test('knows every role as soon as it is created', async () => {
     await using tolerant = await cluster.observe({ hungAfterMs: 60_000 });
     expect(cluster.nodes.map(({ address }) => tolerant.role(address))).toEqual([
       'master',
@@ -33,9 +33,9 @@ describe('Observer', () => {
     expect(tolerant.roleChanges).toHaveLength(3);
   });
 
-  test('sees nodes hang, die and come back, which is no promotion', async () => {
+  test('records a hang, a kill and a restart, and counts none as a promotion', async () => {
     const [node] = cluster.nodes;
-    if (!node) throw new Error('three nodes were to be started');
+    if (!node) throw new Error('expected three nodes');
     const roles = (): string[] =>
       observer.roleChanges.filter((seen) => seen.node === node.address).map(({ role }) => role);
     await cluster.freeze(node);
@@ -49,14 +49,14 @@ describe('Observer', () => {
     expect(observer.promotedAt(node.address)).toBeUndefined();
   });
 
-  test('follows a sentinel that is added, and one that comes back', async () => {
+  test('records events of added and restarted sentinels', async () => {
     const added = await cluster.addSentinel();
     await cluster.stopSentinel(0);
     await cluster.startSentinel(0);
     const publishers = new Set<string>();
     const all = [added, ...cluster.sentinelHandles].map(({ address }) => address);
     await eventually(async () => {
-      // Each says that something was set, if somebody listens.
+      // Each `SENTINEL SET` publishes a `+set` event.
       for (const i of cluster.sentinels.keys()) {
         await cluster.sentinelCommand(i, 'SENTINEL', 'SET', 'mymaster', 'parallel-syncs', 1);
       }
@@ -65,7 +65,7 @@ describe('Observer', () => {
     });
   });
 
-  test('says what it has seen when it waits in vain', async () => {
+  test('a timeout error includes the current roles', async () => {
     const waiting = observer.waitFor(() => false, { timeoutMs: 10 });
     await expect(waiting).rejects.toThrow(/within 10 ms\. Roles: .* is master/);
   });

@@ -2,18 +2,18 @@ import type { ClusterNode, ClusterSentinel, Member } from './member.ts';
 import type { RedisClient } from '../wire/redis-client.ts';
 import { type Reply, toList } from '../wire/resp.ts';
 
-/** What a node is seen to be: `hung` does not answer in time, `down` takes no connection. */
+/** The observed state of a node. `hung`: it does not reply in time. `down`: it refuses connections. */
 export type ObservedRole = 'master' | 'replica' | 'hung' | 'down';
 
-/** When something was seen. */
+/** The time of an observation. */
 interface Timestamp {
   /** By `performance.now()` of this process, in milliseconds. */
   readonly atMs: number;
-  /** The same moment in milliseconds since 1970. */
+  /** The same time in milliseconds since the Unix epoch. */
   readonly wallMs: number;
 }
 
-/** Something that a sentinel has published. */
+/** An event that a sentinel published. */
 export interface SentinelEvent extends Timestamp {
   readonly kind: 'event';
   /** The sentinel's `host:port`. */
@@ -33,17 +33,17 @@ export interface RoleChange extends Timestamp {
 /** Anything that an {@link Observer} records. */
 export type Observation = SentinelEvent | RoleChange;
 
-/** How closely to look. */
+/** Options of `cluster.observe()`. */
 export interface ObserverOptions {
-  /** The pause between two questions to a node, in milliseconds. Default: 5. */
+  /** The interval between `ROLE` queries to a node, in milliseconds. Default: 5. */
   readonly pollMs?: number | undefined;
-  /** After how long without an answer a node counts as hung, in milliseconds. Default: 250. */
+  /** A node counts as hung after this many milliseconds without a reply. Default: 250. */
   readonly hungAfterMs?: number | undefined;
 }
 
-/** Which of the recorded things count. */
+/** Limits a query to recent observations. */
 export interface AfterOption {
-  /** Only what was seen after this moment of `performance.now()`. Default: everything. */
+  /** Considers only observations after this `performance.now()` time. Default: all. */
   readonly afterMs?: number | undefined;
 }
 
@@ -52,12 +52,12 @@ interface Waiter extends AfterOption {
   readonly resolve: (observation: Observation) => void;
 }
 
-/** The pause before an unreachable server is dialled again. */
+/** The delay before reconnecting to an unreachable server. */
 const retryMs = 10;
 
 /**
- * The record of what happens to a cluster: what the sentinels publish, and when a node's role changes, each to within
- * a few milliseconds. Get one from `cluster.observe()`. Its connections are its own and go past the proxies.
+ * Records a cluster's Sentinel events and role changes, accurate to a few milliseconds. Get one from
+ * `cluster.observe()`. It has its own connections, which bypass the proxies.
  */
 export class Observer implements AsyncDisposable {
   readonly #pollMs: number;
@@ -95,9 +95,9 @@ export class Observer implements AsyncDisposable {
   }
 
   /**
-   * The first observation that `predicate` accepts, recorded already or to come.
+   * Resolves with the first observation, past or future, that matches `predicate`.
    *
-   * @param options `timeoutMs` defaults to 30000; `afterMs` leaves out what was seen before.
+   * @param options `timeoutMs` defaults to 30000. `afterMs` excludes earlier observations.
    *
    * @example
    * ```ts
@@ -117,7 +117,7 @@ export class Observer implements AsyncDisposable {
     return observation as T;
   }
 
-  /** When a replica first said that it is a master, by `performance.now()`. Undefined if it has not. */
+  /** When a replica first reported the master role, by `performance.now()`, or `undefined` if it has not. */
   promotedAt(address: string, { afterMs = -Infinity }: AfterOption = {}): number | undefined {
     let settled: ObservedRole | undefined;
     for (const { node, role, atMs } of this.#roleChanges) {
@@ -140,7 +140,7 @@ export class Observer implements AsyncDisposable {
     return this.#events.find(matches)?.atMs;
   }
 
-  /** Closes all connections. What was recorded stays. */
+  /** Closes all connections. The recorded observations remain available. */
   async close(): Promise<void> {
     this.#closed = true;
     for (const client of this.#clients) client.close();
@@ -163,7 +163,7 @@ export class Observer implements AsyncDisposable {
     this.#startLoop((onReady) => this.#listen(sentinel, onReady));
   }
 
-  /** @internal Resolves when each member was heard of once. */
+  /** @internal Resolves after the first result from every member. */
   async ready(): Promise<void> {
     await Promise.all(this.#firstResults);
   }
@@ -207,7 +207,7 @@ export class Observer implements AsyncDisposable {
     }
   }
 
-  /** Returns at once when the connection breaks: a promoted node has just killed its clients. */
+  /** Returns as soon as the connection breaks, because a promoted node disconnects its clients. */
   async #pollRole(node: ClusterNode, client: RedisClient, onReady: () => void): Promise<void> {
     while (client.open) {
       const reply = await this.#withHangDetection(
@@ -224,7 +224,7 @@ export class Observer implements AsyncDisposable {
 
   async #withHangDetection<T>(node: ClusterNode, promise: Promise<T>): Promise<T> {
     let immediate: NodeJS.Immediate | undefined;
-    // This process may have stood still: it reads an answer that has come before it takes the node for hung.
+    // After an event-loop stall the reply may already be in the socket, so poll for I/O once more first.
     const timer = setTimeout(() => {
       immediate = setImmediate(() => this.#setRole(node, 'hung'));
     }, this.#hungAfterMs);
@@ -286,7 +286,7 @@ export class Observer implements AsyncDisposable {
       };
       const timer = setTimeout(() => {
         done();
-        reject(new Error(`Nothing of the kind was observed within ${timeoutMs} ms. ${this.#summary()}`));
+        reject(new Error(`No matching observation within ${timeoutMs} ms. ${this.#summary()}`));
       }, timeoutMs);
       this.#waiters.add(waiter);
     });

@@ -3,12 +3,9 @@ import type { ClusterSentinel } from './member.ts';
 import { PollingClient } from './polling-client.ts';
 import { masterAddress } from './sentinel-view.ts';
 
-/**
- * Sentinels call a failover off if a step of it takes too long, as on a busy machine. A caller that waits for the end
- * orders it again.
- */
+/** Starts planned failovers, and retries those that Sentinel aborts because a step timed out, as on a busy machine. */
 export class PlannedFailovers {
-  /** The sentinel that was asked last, by the name of the master. */
+  /** The last leader for each master name. */
   readonly #leaders = new Map<
     string,
     { readonly leader: ClusterSentinel; readonly from: string | undefined }
@@ -21,7 +18,7 @@ export class PlannedFailovers {
     this.#leaders.set(name, { leader, from });
   }
 
-  /** Asks again if the leader has given up a failover from this master. */
+  /** Sends `SENTINEL FAILOVER` again if the leader has aborted its failover from this master. */
   async retryIfAborted(poller: PollingClient, name: string, from: string): Promise<void> {
     const planned = this.#leaders.get(name);
     if (planned?.from !== from || planned.leader.state !== 'running') return;

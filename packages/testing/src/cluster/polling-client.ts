@@ -2,12 +2,11 @@ import type { Member } from './member.ts';
 import type { RedisClient } from '../wire/redis-client.ts';
 import { type Reply, ReplyError } from '../wire/resp.ts';
 
-/** The pause between two looks at sentinels. They act on their timer, which ticks each 52 to 100 ms. */
+/** The interval between polls of a sentinel. Sentinel acts on a timer that fires every 52 to 100 ms. */
 export const pollIntervalMs = 50;
 
 /**
- * Asks servers the same questions again and again. It keeps a connection to each, since a new one costs more than a
- * question. It gives a server a second to answer.
+ * Polls servers with a one-second timeout. It keeps one connection to each, because connecting costs more than a query.
  */
 export class PollingClient implements Disposable {
   readonly #clients = new Map<Member, Promise<RedisClient>>();
@@ -18,7 +17,7 @@ export class PollingClient implements Disposable {
     try {
       return await (await client).command(...args);
     } catch (error) {
-      // An error reply leaves the connection as it is.
+      // An error reply leaves the connection usable.
       if (!(error instanceof ReplyError) && this.#clients.get(member) === client)
         this.#clients.delete(member);
       throw error;

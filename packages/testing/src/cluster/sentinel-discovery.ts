@@ -7,7 +7,7 @@ import { toList, toText } from '../wire/resp.ts';
 import type { MemberRegistry } from './member-registry.ts';
 import { checkView, sendHello, masterAddress } from './sentinel-view.ts';
 
-/** Introduces sentinels to each other, which would take them some seconds, and waits until they know everybody. */
+/** Speeds up the sentinels' discovery of each other, which normally takes seconds, and waits until it is complete. */
 export class SentinelDiscovery {
   readonly #roster: MemberRegistry;
   readonly #options: Pick<ResolvedOptions, 'names' | 'startTimeoutMs'>;
@@ -24,7 +24,7 @@ export class SentinelDiscovery {
     await this.#check(sentinels, true);
   }
 
-  /** Resolves when a sentinel that has just started and the others that can be reached see each other. */
+  /** Resolves when a sentinel that has just started and the other reachable sentinels know each other. */
   async introduceOne(sentinel: ClusterSentinel): Promise<void> {
     const others = this.#roster.reachableSentinels().filter((other) => other !== sentinel);
     await this.#sendHellos(
@@ -47,7 +47,7 @@ export class SentinelDiscovery {
       eventually(() => this.#checkOne(poller, sentinel, name, healthy), {
         timeoutMs,
         intervalMs: pollIntervalMs,
-        what: 'the sentinels to know everybody',
+        what: 'the sentinels to discover all members',
       });
     await Promise.all(sentinels.flatMap((sentinel) => names.map((name) => waitForView(sentinel, name))));
   }
@@ -67,7 +67,7 @@ export class SentinelDiscovery {
     await checkView(poller, sentinel, { name, replicas, others, healthy });
   }
 
-  /** The nodes that run and replicate this master. An old master that came back is not among them yet. */
+  /** The running replicas of this master. An old master that has just restarted is not among them yet. */
   async #replicasOf(master: ClusterNode | undefined): Promise<readonly ClusterNode[]> {
     if (!master || !this.#roster.isReachable(master)) return [];
     const rows = toList(toList(await master.command('ROLE'))[2] ?? null).map(toList);

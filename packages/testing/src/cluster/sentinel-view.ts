@@ -7,16 +7,16 @@ import { type Reply, toList, toText } from '../wire/resp.ts';
 /** The fields of one instance as a sentinel lists them. */
 export type InstanceRow = Readonly<Record<string, string | undefined>>;
 
-/** The state that a sentinel should know before a test goes on. */
+/** The state that a sentinel must report before a test continues. */
 export interface ExpectedView {
   readonly name: string;
   readonly replicas: readonly Address[];
   readonly others: readonly ClusterSentinel[];
-  /** All members are up: the links are good, and the quorum is reached. */
+  /** Also requires that all members are up and connected, and that the quorum is reachable. */
   readonly healthy: boolean;
 }
 
-/** The master's address by one sentinel, or undefined if it does not know the name. */
+/** The master's address according to one sentinel, or `undefined` if it does not monitor the name. */
 export async function masterAddress(
   poller: PollingClient,
   sentinel: ClusterSentinel,
@@ -26,7 +26,7 @@ export async function masterAddress(
   return host === undefined ? undefined : formatAddress({ host: toText(host), port: Number(port) });
 }
 
-/** A group as one sentinel sees it now, to be told to a new sentinel. */
+/** One sentinel's current view of a master, from which to configure a new sentinel. */
 export async function currentGroup(
   sentinel: ClusterSentinel,
   name: string,
@@ -43,8 +43,7 @@ export async function currentGroup(
 }
 
 /**
- * Makes `sentinel` known to `other` by sending its hello directly. On the nodes, a hello is published only every two
- * seconds.
+ * Sends the hello message of `sentinel` directly to `other`. Through the nodes, it is published only every two seconds.
  */
 export async function sendHello(
   sentinel: ClusterSentinel,
@@ -56,7 +55,7 @@ export async function sendHello(
   await other.command('PUBLISH', '__sentinel__:hello', hello.join(','));
 }
 
-/** Throws until `sentinel` knows the expected state. The message names the difference. */
+/** Throws unless `sentinel` reports the expected state. The message lists the differences. */
 export async function checkView(
   poller: PollingClient,
   sentinel: ClusterSentinel,
@@ -73,7 +72,7 @@ export async function checkView(
   if (healthy) await query('SENTINEL', 'CKQUORUM', name);
 }
 
-/** Throws while a sentinel has a failover in progress, or names another master. */
+/** Throws if a sentinel has a failover in progress, or reports a different master. */
 export async function checkStable(
   poller: PollingClient,
   sentinel: ClusterSentinel,
@@ -86,13 +85,13 @@ export async function checkStable(
     .split(',')
     .find((flag) => /^(failover_in_progress|[so]_down)$/.test(flag));
   if (busy !== undefined || address !== master) {
-    throw new Error(`sentinel ${sentinel.address} says ${address} ${row['flags']}`);
+    throw new Error(`sentinel ${sentinel.address} reports ${address} with flags ${row['flags']}`);
   }
 }
 
 /**
- * Throws while a sentinel still takes a replica for a master. If that replica were promoted now, the sentinel would demote
- * it, and the failover would never end.
+ * Throws if a sentinel still sees a replica in the master role. If that replica were promoted now, the sentinel would
+ * demote it, and the failover would never finish.
  */
 export async function checkDemoted(
   poller: PollingClient,
@@ -104,7 +103,9 @@ export async function checkDemoted(
   const undemoted = replicas.find((one) => isUp(one) && one['role-reported'] !== 'slave');
   if (undemoted) {
     const { host, port } = addressOf(undemoted);
-    throw new Error(`sentinel ${sentinel.address} takes ${host}:${port} for a ${undemoted['role-reported']}`);
+    throw new Error(
+      `sentinel ${sentinel.address} still sees ${host}:${port} as a ${undemoted['role-reported']}`,
+    );
   }
 }
 
@@ -131,8 +132,8 @@ function missingSentinels(known: readonly InstanceRow[], { others }: ExpectedVie
 }
 
 function problemsOf(what: string, row: InstanceRow): string[] {
-  // An instance has a run id once it has answered INFO.
-  if (!row['runid']) return [`${what} has not answered yet`];
+  // An instance has a run ID once it has replied to INFO.
+  if (!row['runid']) return [`${what} has not replied yet`];
   const bad = (row['flags'] ?? '').split(',').filter((flag) => /^(disconnected|s_down|o_down)$/.test(flag));
   return bad.length > 0 ? [`${what} is ${bad.join(', ')}`] : [];
 }

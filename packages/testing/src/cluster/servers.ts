@@ -19,13 +19,13 @@ import { RedisProcess } from '../process/redis-process.ts';
 import { isBefore7 } from '../process/server-binary.ts';
 import { ReplyError } from '../wire/resp.ts';
 
-/** The port was free when it was picked, and is taken now. */
+/** Another process took a port between its selection and the server's start. */
 export class PortTakenError extends Error {}
 
-// This user is added to given ACL lines, because those may switch the default user off.
+// The kit adds its own user to custom ACL lines, because they may disable the default user.
 const administrator = 'switchmaster';
 
-/** Makes the servers of one cluster, in a temporary folder of its own, and removes all traces. */
+/** Creates the servers of one cluster in a temporary folder, and removes them again. */
 export class Servers {
   readonly network: Network;
   readonly #options: ResolvedOptions;
@@ -35,7 +35,7 @@ export class Servers {
   readonly #nodeAuth: Credentials | undefined;
   readonly #sentinelAuth: Credentials | undefined;
   readonly #tls: TlsFiles | undefined;
-  /** Before Redis 7.0, the address that a server listens at is also the one that its own connections come from. */
+  /** Before Redis 7.0, outgoing connections use the listening address, so `bind-source-addr` is not needed. */
   readonly #needsSource: boolean;
   #closed = false;
 
@@ -104,7 +104,7 @@ export class Servers {
     );
   }
 
-  /** Starts a server and resolves when it answers. */
+  /** Starts a server and resolves when it responds. */
   async launch(member: Member): Promise<void> {
     await this.#startAndPing(member);
     if (member instanceof ClusterSentinel) await shortenTilt(member);
@@ -120,15 +120,15 @@ export class Servers {
         (error: unknown) => error,
       );
       if (failure === undefined) return;
-      if (member.state === 'stopped') throw startError(member, 'ended at once', failure);
+      if (member.state === 'stopped') throw startError(member, 'exited during startup', failure);
       const timedOut = performance.now() >= deadline;
       const denied = failure instanceof ReplyError && /^(NOAUTH|WRONGPASS|NOPERM)$/.test(failure.code);
-      if (timedOut || denied) throw startError(member, 'gave no good answer to PING', failure);
+      if (timedOut || denied) throw startError(member, 'did not respond to PING', failure);
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
   }
 
-  /** Kills every server, closes the proxies, removes the folder and gives the ports back. */
+  /** Kills every server, closes the proxies, removes the folder and releases the ports. */
   async close(): Promise<void> {
     this.#closed = true;
     await Promise.all(this.#members.map((member) => member.process.kill()));
@@ -149,7 +149,7 @@ export class Servers {
     args: readonly string[],
   ): RedisProcess {
     const file = `${kind}-${this.#members.length + 1}`;
-    // Each server has a folder of its own, where a replica keeps the master's data as `dump.rdb`.
+    // Each server needs its own folder, because replicas write `dump.rdb` during a sync.
     const cwd = join(this.#folder, file);
     mkdirSync(cwd);
     return new RedisProcess({
@@ -169,8 +169,8 @@ export class Servers {
 }
 
 /**
- * A sentinel that stood still for two seconds is in TILT mode, in which it takes part in no failover: for 30 s by default,
- * and here for one.
+ * A sentinel that was stopped for two seconds enters TILT mode and takes no part in failovers. Shortens that mode from
+ * 30 s to one second.
  */
 async function shortenTilt(sentinel: ClusterSentinel): Promise<void> {
   // Sentinels before Redis 7 have no such setting.

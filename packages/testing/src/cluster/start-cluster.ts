@@ -11,10 +11,10 @@ const startTries = 5;
 /**
  * Starts real servers on free ports in a temporary folder, and resolves when a failover would work.
  *
- * A sentinel tries a lost connection again once a second, so what is killed in the first second is noticed up to a
- * second late. Who measures that waits a little first.
+ * Sentinel reconnects at most once a second, so it notices a kill in the first second up to a second late. Wait briefly
+ * before you measure failover times.
  *
- * @throws with advice when no server is installed, and with the server's log when one does not start
+ * @throws if no server is installed, or if one fails to start. The message has installation hints or the server's log.
  *
  * @example
  * ```ts

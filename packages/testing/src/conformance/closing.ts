@@ -3,9 +3,9 @@ import { eventually, until } from '../eventually.ts';
 import { expectNoLeaks, snapshotHandles } from '../leaks.ts';
 import type { Scenario, Started, ScenarioRun } from './scenario.ts';
 
-/** A client may be closed at any moment, and leaves nothing behind. */
+/** A client can be closed at any moment without leaking connections or timers. */
 export const closing: readonly Scenario[] = [
-  leakFreeScenario('a client that is idle or busy is closed', async (t) => {
+  leakFreeScenario('closes an idle client and a busy client', async (t) => {
     const { client, resolver } = await t.start();
     await client.close();
     const busy = await t.connect(resolver);
@@ -13,7 +13,7 @@ export const closing: readonly Scenario[] = [
     await Promise.all([...replies, busy.close()]);
     return { client: busy, resolver };
   }),
-  leakFreeScenario('a client is destroyed before it is connected', async (t) => {
+  leakFreeScenario('destroys a client that is not connected yet', async (t) => {
     const resolver = t.resolver({ sentinels: [{ host: '127.0.0.1', port: 1 }] });
     const client = await t.connect(resolver);
     const pending = client.command('SET', 'key', 'value');
@@ -22,7 +22,7 @@ export const closing: readonly Scenario[] = [
     return { client, resolver };
   }),
   {
-    ...leakFreeScenario('a client is destroyed while there is no master', async (t) => {
+    ...leakFreeScenario('destroys a client while there is no master', async (t) => {
       const { client, resolver } = await t.start();
       await t.cluster.kill(await t.cluster.master());
       await until(() => !resolver.topology.verified, { what: 'the loss to be noticed' });
@@ -31,11 +31,11 @@ export const closing: readonly Scenario[] = [
       await assert.rejects(pending);
       return { client, resolver };
     }),
-    // No replica is promoted meanwhile.
+    // Without replicas, no failover can start.
     cluster: { replicas: 0 },
   },
   ...(['hold', 'switch'] as const).map((event) =>
-    leakFreeScenario(`a client is destroyed at the ${event} of a failover`, async (t) => {
+    leakFreeScenario(`destroys a client at the ${event} event of a failover`, async (t) => {
       const { client, resolver } = await t.start();
       const writer = t.write(client);
       await writer.more(100);
@@ -56,7 +56,7 @@ function leakFreeScenario(title: string, run: (t: ScenarioRun) => Promise<Starte
     run: async (t) => {
       const before = snapshotHandles();
       const { client, resolver } = await run(t);
-      await eventually(() => client.isEnded(), { what: 'the client to have ended' });
+      await eventually(() => client.isEnded(), { what: 'the client to close' });
       await resolver.close();
       const noConnections = async (): Promise<void> => assert.deepEqual(await t.connections(), []);
       await eventually(noConnections, { what: 'every connection to be closed' });

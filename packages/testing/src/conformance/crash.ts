@@ -3,10 +3,10 @@ import { eventually } from '../eventually.ts';
 import type { Writer } from '../writer.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Two sentinels that vote each for themselves try again after twice this time. */
+/** After a split vote between two sentinels, the election is repeated after twice this timeout. */
 const quickReelection = { failoverTimeoutMs: 2000 };
 
-/** The master is lost without a warning. */
+/** The master fails without warning. */
 export const crashes: readonly Scenario[] = [
   {
     title: 'the master is killed',
@@ -26,7 +26,7 @@ export const crashes: readonly Scenario[] = [
     },
   },
   {
-    title: 'the master hangs, and nobody goes back to it when it wakes up',
+    title: 'the master hangs, and no client returns to it when it resumes',
     run: async (t) => {
       await using observer = await t.cluster.observe();
       const { client, resolver } = await t.start();
@@ -40,18 +40,18 @@ export const crashes: readonly Scenario[] = [
       let switches = 0;
       resolver.on('switch', () => switches++);
       await t.cluster.thaw(old);
-      assert.equal(await old.role(), 'master', 'it does not know better yet');
+      assert.equal(await old.role(), 'master', 'the old master should not be demoted yet');
       const another = await t.connect(resolver);
       const late = t.write(another, { prefix: 'late:', perSecond: 200 });
       await late.more(200);
-      t.assertLossless(await t.finish(late, master, 'a client that came after it woke up'));
+      t.assertLossless(await t.finish(late, master, 'a client created after the old master resumed'));
       t.assertRecovered(await t.finish(writer, master));
       assert.equal(switches, 0);
       assert.equal(client.isEnded(), false);
     },
   },
   {
-    title: 'the master and the first sentinel are gone at once',
+    title: 'the master and the first sentinel are killed at the same time',
     cluster: quickReelection,
     run: async (t) => {
       const { client } = await t.start();
@@ -80,7 +80,7 @@ export const crashes: readonly Scenario[] = [
     },
   },
   {
-    title: 'the connections to the master are dead, and it is well',
+    title: 'the connections to a healthy master are silently dropped',
     cluster: { proxied: true },
     run: async (t) => {
       const { client } = await t.start();
@@ -94,7 +94,7 @@ export const crashes: readonly Scenario[] = [
     },
   },
   {
-    title: 'the master is restarted before anybody could replace it',
+    title: 'the master restarts before a failover begins',
     cluster: { downAfterMs: 5000 },
     run: async (t) => {
       const { client } = await t.start();
@@ -104,7 +104,7 @@ export const crashes: readonly Scenario[] = [
       await t.cluster.restart(master);
       await writer.more(200);
       await writer.stop();
-      // The master keeps nothing on disk, so it has only what was written after its restart.
+      // The master has no persistence, so it holds only the writes since its restart.
       assert.equal(writer.pending, 0);
       await eventually(async () => assert.equal(await client.command('GET', 'late'), null));
       await client.command('SET', 'late', 'yes');

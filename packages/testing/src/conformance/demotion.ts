@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import type { Scenario } from './scenario.ts';
 
-/** Roles change without any message of a sentinel. */
+/** Roles change without any Sentinel event. */
 export const demotions: readonly Scenario[] = [
   {
-    title: 'the master is demoted behind the back of the sentinels',
+    title: 'the master is demoted without the sentinels',
     brief: true,
     run: async (t) => {
       const { client } = await t.start();
@@ -15,10 +15,10 @@ export const demotions: readonly Scenario[] = [
       assert.ok(successor);
       await successor.command('REPLICAOF', 'NO', 'ONE');
       await old.command('REPLICAOF', successor.host, successor.port);
-      // Writes that the old master acknowledged after the first of these commands are lost, whatever a client does.
+      // No client can save the writes that the old master acknowledged between these two commands.
       const after = t.write(client, { prefix: 'after:' });
       await after.more(500);
-      const stats = await t.finish(after, successor, 'what was written after the demotion');
+      const stats = await t.finish(after, successor, 'writes after the demotion');
       const { lost, failed, hung } = stats;
       assert.deepEqual({ lost, hung }, { lost: 0, hung: 0 });
       if (t.capabilities.refused !== 'rejected') assert.equal(failed, 0, stats.errors.join('; '));

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Features beside plain commands work on after a failover. */
+/** Features other than plain commands keep working after a failover. */
 export const features: readonly Scenario[] = [
   {
-    title: 'a subscription is there again on the new master',
+    title: 'a subscription is restored on the new master',
     brief: true,
     needs: 'pubSub',
     run: async (t) => {
@@ -13,20 +13,20 @@ export const features: readonly Scenario[] = [
       const subscriber = await t.connect(resolver);
       const received = new Set<string>();
       assert.ok(subscriber.subscribe);
-      await subscriber.subscribe('news', (message) => received.add(message));
+      await subscriber.subscribe('events', (message) => received.add(message));
       const old = await t.cluster.master();
       await t.cluster.failover();
       await t.cluster.masterAfter(old);
-      // The subscription comes up a moment after the connection, and nobody keeps messages for it.
+      // Pub/Sub does not buffer messages, and the subscription is restored just after the connection.
       const receives = async (): Promise<void> => {
-        await client.command('PUBLISH', 'news', 'after');
+        await client.command('PUBLISH', 'events', 'after');
         assert.ok(received.has('after'));
       };
       await eventually(receives, { what: 'a message after the failover' });
     },
   },
   {
-    title: 'a blocking command is answered by the new master',
+    title: 'a blocking command completes on the new master',
     brief: true,
     needs: 'blocking',
     run: async (t) => {
@@ -39,14 +39,14 @@ export const features: readonly Scenario[] = [
       await t.cluster.masterAfter(old);
       await client.command('SET', 'key', 'value');
       await client.command('RPUSH', 'list', 'item');
-      // A client may repeat this command by itself, though it rejects others.
+      // A client may resend a blocking command even if it rejects other in-flight commands.
       const mayFail = t.capabilities.inFlight === 'rejected';
       const reply = mayFail ? popped.catch(() => blocked.command('BLPOP', 'list', '0')) : popped;
       assert.deepEqual(await reply, ['list', 'item']);
     },
   },
   {
-    title: 'a duplicate and its duplicate follow as well',
+    title: 'a duplicate and its duplicate also follow the master',
     needs: 'duplicate',
     run: async (t) => {
       const { client } = await t.start();

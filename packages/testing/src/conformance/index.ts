@@ -31,20 +31,20 @@ const groups: Readonly<Record<string, readonly Scenario[]>> = {
   'planned failovers': planned,
   crashes,
   sentinels,
-  'a lost leader': leaders,
+  'leader failures': leaders,
   'unannounced demotions': demotions,
   features,
   closing,
 };
 
-/** The resolver alone decides these. */
-const resolverOnly: ReadonlySet<string> = new Set(['sentinels', 'a lost leader']);
+/** These groups test only the resolver, and not the adapter. */
+const resolverOnly: ReadonlySet<string> = new Set(['sentinels', 'leader failures']);
 
-/** A scenario takes long on a busy machine, though it waits for conditions only. */
+/** Generous, because a scenario can take long on a busy machine. */
 const timeoutMs = 90_000;
 
 /**
- * The scenarios that every adapter has to pass, each on real servers of its own.
+ * Registers the tests that every adapter must pass. Each one starts its own Sentinel deployment.
  *
  * @example
  * ```ts

@@ -7,10 +7,10 @@ import { maxInFlight, type Scenario, type ScenarioRun } from './scenario.ts';
 
 const waitPromotionChannel = '+failover-state-wait-promotion';
 
-/** The sentinel that leads a failover is lost in the middle of it. */
+/** The leading sentinel dies during the failover. */
 export const leaders: readonly Scenario[] = [
   {
-    title: 'the leading sentinel is killed at the promotion, and the others never hear of it',
+    title: 'the leading sentinel is killed at the promotion, before the others learn of it',
     run: async (t) => {
       await using observer = await t.cluster.observe({ pollMs: 1000 });
       await loseLeader(t, async () => {
@@ -21,8 +21,8 @@ export const leaders: readonly Scenario[] = [
     },
   },
   {
-    title: 'the master is killed, and then the sentinel that promotes a replica: the others do it again',
-    // The next failover may begin after twice this time.
+    title: 'the master is killed, then the leading sentinel, and the others repeat the failover',
+    // The next failover can start after twice this timeout.
     cluster: { failoverTimeoutMs: 2000 },
     run: async (t) => {
       await using observer = await t.cluster.observe({ pollMs: 1000 });
@@ -45,7 +45,7 @@ export const leaders: readonly Scenario[] = [
   },
 ];
 
-/** The sentinel may crash before it sends its answer. Then only its end shows that it had accepted. */
+/** The sentinel may crash before it replies, so wait for its exit instead of the reply. */
 async function crashLeader(t: ScenarioRun, when: string): Promise<void> {
   const leader = t.sentinel(0);
   await leader.command('SENTINEL', 'SIMULATE-FAILURE', when);
@@ -56,7 +56,7 @@ async function crashLeader(t: ScenarioRun, when: string): Promise<void> {
   await eventually(crashed, { timeoutMs: 30_000, what: 'the leading sentinel to crash' });
 }
 
-/** Ends on the master that the sentinels agree on. */
+/** Checks that the client ends up on the master that the remaining sentinels agree on. */
 async function loseLeader(t: ScenarioRun, lose: () => Promise<void>): Promise<void> {
   const { client, resolver } = await t.start();
   const writer = t.write(client);
@@ -68,7 +68,7 @@ async function loseLeader(t: ScenarioRun, lose: () => Promise<void>): Promise<vo
     assert.equal(phase, 'following');
     assert.ok(
       isSame(followed, master),
-      `the resolver follows ${followed?.port}, the sentinels say ${master.port}`,
+      `the resolver follows ${followed?.port}, but the sentinels report ${master.port}`,
     );
     return master;
   };
@@ -78,7 +78,10 @@ async function loseLeader(t: ScenarioRun, lose: () => Promise<void>): Promise<vo
   const maxFailures = t.capabilities.inFlight === 'rejected' ? 2 * maxInFlight : 0;
   assert.ok(stats.failed <= maxFailures, `${stats.failed} writes failed: ${stats.errors.join('; ')}`);
   assert.equal(stats.hung, 0);
-  assert.ok(isSame(resolver.topology.master, await t.cluster.master()), 'and stays there');
+  assert.ok(
+    isSame(resolver.topology.master, await t.cluster.master()),
+    'the resolver should stay on that master',
+  );
   assert.equal(client.isEnded(), false);
 }
 

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Failovers that somebody asked for: the old master is alive, and nothing needs to be lost. */
+/** Planned failovers: the old master stays alive, so no write may be lost. */
 export const planned: readonly Scenario[] = [
   {
-    title: 'a planned failover loses, fails and repeats nothing',
+    title: 'a planned failover loses, fails and duplicates no writes',
     brief: true,
     run: async (t) => {
       const { client } = await t.start();
@@ -28,7 +28,7 @@ export const planned: readonly Scenario[] = [
     },
   },
   {
-    title: 'a process that stands still over the promotion writes nothing to the old master afterwards',
+    title: 'a process that stalls during the promotion does not write to the old master afterwards',
     run: async (t) => {
       const { client, resolver } = await t.start();
       const old = await t.cluster.master();
@@ -36,7 +36,7 @@ export const planned: readonly Scenario[] = [
         const undo = resolver.on('topology', () => {
           if (!resolver.topology.candidate) return;
           undo();
-          // Some clients write it at once, others when the turn of the event loop ends.
+          // Some clients send a command immediately, others at the end of the event-loop iteration.
           const early = client.command('SET', 'early', '1');
           blockEventLoop(maxPromotionDelayMs);
           resolve(Promise.all([early, client.command('SET', 'late', '1')]));
@@ -61,13 +61,13 @@ export const planned: readonly Scenario[] = [
       const second = await t.cluster.masterAfter(first);
       let switches = 0;
       resolver.on('switch', () => switches++);
-      // The leader of the first failover needs another second to finish it.
+      // Use another leader: the first one needs about a second more to finish its failover.
       const third = await t.failOver(second, 1);
       const late = t.write(client, { prefix: 'late:' });
       await late.more(200);
-      t.assertLossless(await t.finish(late, third, 'what came after it'));
-      // The replicas had not yet found the second master, so the third master may lack its writes. And the first leader
-      // may demote the third master. Each of these switches ends a connection on which a `WAIT` may be in flight.
+      t.assertLossless(await t.finish(late, third, 'writes after the second failover'));
+      // The third master may lack writes of the second, because the replicas had not yet synced with it. The first
+      // leader may also demote the third master. Each switch closes a connection that may have a `WAIT` in flight.
       const { failed, hung, errors } = await t.finish(writer, third);
       assert.equal(hung, 0);
       const message = `${failed} writes failed in ${switches} switches: ${errors.join('; ')}`;
@@ -75,8 +75,8 @@ export const planned: readonly Scenario[] = [
     },
   },
   {
-    title: 'several failovers in a row lose nothing and leave nothing behind',
-    // By default the replicas change masters one after the other, a second each.
+    title: 'consecutive failovers lose no writes and leak no connections',
+    // By default, Sentinel reconfigures one replica at a time, which takes a second each.
     cluster: { replicas: 4, sentinelConfig: { 'sentinel parallel-syncs mymaster': '4' } },
     run: async (t) => {
       const { client } = await t.start();
@@ -98,7 +98,7 @@ export const planned: readonly Scenario[] = [
     },
   },
   {
-    title: 'another master name on the same sentinels fails over: nothing happens',
+    title: 'a failover of another master name does not affect the client',
     cluster: { names: ['mymaster', 'other'], replicas: 1 },
     run: async (t) => {
       const { client, resolver } = await t.start();
@@ -113,11 +113,11 @@ export const planned: readonly Scenario[] = [
       await writer.more(200);
       t.assertLossless(await t.finish(writer, await t.cluster.master()));
       assert.deepEqual(seen, []);
-      assert.equal(await client.command('CLIENT', 'ID'), id, 'it is the same connection');
+      assert.equal(await client.command('CLIENT', 'ID'), id, 'the client should keep its connection');
     },
   },
   {
-    title: 'transactions and pipelines go through a failover whole and once',
+    title: 'transactions and pipelines run completely and exactly once during a failover',
     brief: true,
     run: async (t) => {
       const { client } = await t.start();
@@ -142,7 +142,7 @@ export const planned: readonly Scenario[] = [
   },
 ];
 
-/** The longest time from the choice of a replica to its promotion: a sentinel acts at least ten times a second. */
+/** The longest time from replica selection to promotion. Sentinel's timer runs at least ten times a second. */
 const maxPromotionDelayMs = 150;
 
 /** Blocks this process, as garbage collection or the lack of a free core does. */

@@ -17,25 +17,25 @@ import type {
   ConformanceSentinelSet,
 } from './types.ts';
 
-/** One fault, and how a client has to react. */
+/** A fault, and the checks on how a client handles it. */
 export interface Scenario {
   readonly title: string;
-  /** The deployment that the fault happens to. */
+  /** Options for the scenario's deployment. */
   readonly cluster?: ClusterOptions | undefined;
-  /** The ability that a client needs for this scenario. Without it, the scenario is left out. */
+  /** The scenario is skipped for clients without this capability. */
   readonly needs?: 'pubSub' | 'blocking' | 'duplicate' | 'replicas' | undefined;
-  /** Whether it is also played with `scenarios: 'brief'`. */
+  /** Whether it also runs with `scenarios: 'brief'`. */
   readonly brief?: true | undefined;
   readonly run: (run: ScenarioRun) => Promise<void>;
 }
 
-/** How most scenarios begin. */
+/** A connected client and its resolver. */
 export interface Started {
   readonly resolver: ConformanceResolver;
   readonly client: ConformanceClient;
 }
 
-/** How many writes may have been under way when a server was lost. No client can know whether they were run. */
+/** The most writes that can be in flight when a server fails. No client can know whether they ran. */
 export const maxInFlight = 50;
 
 /** How many writes a process may lose if it stood still. */
@@ -43,12 +43,12 @@ class LostWrites extends Error {
   readonly count: number;
 
   constructor(count: number) {
-    super(`${count} acknowledged writes are lost`);
+    super(`${count} acknowledged writes were lost`);
     this.count = count;
   }
 }
 
-/** A scenario that is being played: its cluster, and everything that has to be closed after it. */
+/** One run of a scenario. It owns the cluster, and the clients and resolvers to close afterwards. */
 export class ScenarioRun {
   readonly cluster: Cluster;
   readonly capabilities: ConformanceCapabilities;
@@ -103,7 +103,7 @@ export class ScenarioRun {
     }
   }
 
-  /** A resolver and a client of it that is connected. */
+  /** Creates a resolver and a connected client. */
   async start(): Promise<Started> {
     const resolver = this.resolver();
     const client = await this.connect(resolver);
@@ -129,7 +129,6 @@ export class ScenarioRun {
     return this.destroyLater(await this.#harness.connect(resolver, { role }));
   }
 
-  /** Ends a client after the scenario. */
   destroyLater(client: ConformanceClient): ConformanceClient {
     this.#clients.push(client);
     return client;
@@ -142,7 +141,7 @@ export class ScenarioRun {
     return writer;
   }
 
-  /** Stops writing, and looks up all writes on the final master. */
+  /** Stops the writer, and verifies its writes on the final master. */
   async finish(writer: Writer, master: ClusterNode, label: string = ''): Promise<WriterStats> {
     await writer.stop();
     const stats = await writer.check(readFrom(master));
@@ -155,18 +154,18 @@ export class ScenarioRun {
     this.#report({ harness: this.#harness.name, scenario, ...stats });
   }
 
-  /** If the old master was alive to finish the open writes, none may be lost, fail or hang. */
+  /** While the old master is alive, no write may be lost, fail or hang. */
   assertLossless({ lost, failed, hung, errors }: WriterStats): void {
     assert.deepEqual({ failed, hung, errors }, { failed: 0, hung: 0, errors: [] });
     if (lost > 0) throw new LostWrites(lost);
   }
 
-  /** How many of the writes that were under way when a connection broke may fail, by the client's own rule. */
+  /** How many in-flight writes may fail when a connection breaks, according to the client's resend policy. */
   get maxFailures(): number {
     return this.capabilities.inFlight === 'rejected' ? maxInFlight : 0;
   }
 
-  /** The client decides about the writes that were under way when the master was lost. All others must be there. */
+  /** After a crash, only the writes that were in flight may fail or be lost. */
   assertRecovered({ lost, failed, hung, errors }: WriterStats): void {
     assert.equal(hung, 0);
     assert.ok(failed <= this.maxFailures, `${failed} writes failed: ${errors.join('; ')}`);
@@ -174,7 +173,7 @@ export class ScenarioRun {
     if (lost > maxInFlight) throw new LostWrites(lost);
   }
 
-  /** Orders a planned failover. If the leader gives up while replicas change masters, it is ordered again. */
+  /** Runs a planned failover. Retries if the leader aborts it while the replicas are still being reconfigured. */
   failOver(old: ClusterNode, leader: number): Promise<ClusterNode> {
     const attempt = async (): Promise<ClusterNode> => {
       await this.cluster.failover(old.name, { via: leader });
@@ -183,7 +182,7 @@ export class ScenarioRun {
     return eventually(attempt, { timeoutMs: 30_000, what: `a failover led by sentinel ${leader}` });
   }
 
-  /** Resolves when every replica is connected to the master, so that none that lags can be promoted. */
+  /** Waits until every replica is connected to the master, so that a lagging one cannot be promoted. */
   async waitForReplicas(master: ClusterNode): Promise<void> {
     const isInSync = async (node: ClusterNode): Promise<boolean> => {
       const role = await node.command('ROLE');
@@ -192,7 +191,7 @@ export class ScenarioRun {
     };
     const all = async (): Promise<boolean> =>
       (await Promise.all(this.cluster.nodes.map(isInSync))).every(Boolean);
-    await eventually(all, { timeoutMs: 20_000, what: 'the replicas to be in step' });
+    await eventually(all, { timeoutMs: 20_000, what: 'the replicas to be in sync' });
   }
 
   sentinel(index: number): ClusterSentinel {
@@ -201,23 +200,21 @@ export class ScenarioRun {
     return sentinel;
   }
 
-  /** The connections of clients to all servers. */
+  /** The client connections on all running servers. */
   async connections(): Promise<string[]> {
     const members = [...this.cluster.nodes, ...this.cluster.sentinelHandles];
     const running = members.filter((member) => member.state === 'running');
     return (await Promise.all(running.map((member) => connectionsTo(member)))).flat();
   }
 
-  /** The state of the nodes and resolvers, for the message of a scenario that failed. */
+  /** The state of the nodes and resolvers, to append to the error of a failed scenario. */
   #describeState(): string {
     const topologies = this.#resolvers.flatMap((one) =>
       'topology' in one ? [JSON.stringify(one.topology)] : [],
     );
-    return [
-      `\nThe nodes: ${this.cluster.nodes.map(({ address, state }) => `${address} ${state}`).join(', ')}`,
-    ]
+    return [`\nNodes: ${this.cluster.nodes.map(({ address, state }) => `${address} ${state}`).join(', ')}`]
       .concat(topologies)
-      .join('\nThe resolver: ');
+      .join('\nResolver: ');
   }
 
   async #cleanUp(): Promise<void> {
@@ -240,7 +237,7 @@ function readFrom(node: ClusterNode): ReadMany {
   };
 }
 
-/** The clients of a server, without the other servers and without the question itself. */
+/** The `CLIENT LIST` lines of a server, excluding sentinels, replication and this query's own connection. */
 export async function connectionsTo(member: Member): Promise<string[]> {
   const reply = await member.command('CLIENT', 'LIST');
   const list = typeof reply === 'string' ? reply.trim().split('\n') : [];

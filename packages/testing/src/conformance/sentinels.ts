@@ -4,7 +4,7 @@ import type { Address } from '../wire/address.ts';
 import { eventually, until } from '../eventually.ts';
 import { connectionsTo, type Scenario, type ScenarioRun } from './scenario.ts';
 
-/** Something happens to the sentinels. */
+/** Sentinels fail or are replaced. */
 export const sentinels: readonly Scenario[] = [
   {
     title: 'all sentinels are replaced one by one, then the master fails over',
@@ -17,7 +17,7 @@ export const sentinels: readonly Scenario[] = [
           resolver.topology.sentinels.some(({ port, host, state }) => {
             return port === fresh.port && host === fresh.host && state === 'connected';
           });
-        await until(isKnown, { timeoutMs: 20_000, what: 'the new sentinel to be learnt' });
+        await until(isKnown, { timeoutMs: 20_000, what: 'the new sentinel to be discovered' });
         await t.cluster.stopSentinel(i);
         await t.cluster.resetSentinels();
       }
@@ -29,7 +29,7 @@ export const sentinels: readonly Scenario[] = [
     },
   },
   {
-    title: 'all sentinels are dead: traffic goes on, and a broken connection comes back',
+    title: 'with all sentinels down, traffic continues and a closed connection is reopened',
     run: async (t) => {
       const { client } = await t.start();
       const writer = t.write(client);
@@ -43,12 +43,12 @@ export const sentinels: readonly Scenario[] = [
       await master.command('CLIENT', 'KILL', 'TYPE', 'normal');
       const after = t.write(client, { prefix: 'after:' });
       await after.more(300);
-      assert.notEqual(await client.command('CLIENT', 'ID'), id, 'it is another connection');
-      t.assertLossless(await t.finish(after, master, 'after the connection was broken'));
+      assert.notEqual(await client.command('CLIENT', 'ID'), id, 'the client should have reconnected');
+      t.assertLossless(await t.finish(after, master, 'writes after the reconnect'));
     },
   },
   {
-    title: 'a sentinel that was away returns with old news: nobody is moved back',
+    title: 'a sentinel that restarts with a stale configuration does not move the client back',
     run: async (t) => {
       const { client, resolver } = await t.start();
       const writer = t.write(client);
@@ -66,7 +66,7 @@ export const sentinels: readonly Scenario[] = [
         resolver.topology.sentinels.some(
           (one) => one.host === host && one.port === port && one.state === 'connected',
         );
-      await until(isBack, { what: 'the returned sentinel to be connected' });
+      await until(isBack, { what: 'the restarted sentinel to be connected' });
       await writer.more(500);
       t.assertLossless(await t.finish(writer, master));
       assert.equal(switches, 0);
@@ -118,7 +118,7 @@ async function startCold(t: ScenarioRun, first: readonly Address[]): Promise<voi
   t.report({ firstCommandMs: Math.round(performance.now() - startedAt) });
 }
 
-/** Accepts connections and says nothing. */
+/** Starts a server that accepts connections and never replies. */
 async function startSilentServer(): Promise<{ address: Address; stop: () => Promise<void> }> {
   const server: Server = createServer((socket) => {
     socket.on('error', () => {}).unref();

@@ -2,13 +2,13 @@ import type { Address } from '../wire/address.ts';
 import type { ClusterOptions } from '../cluster/cluster-options.ts';
 import type { WriterStats } from '../writer.ts';
 
-/** The part of a test runner that is used. vitest and Jest have it. */
+/** The functions of a test runner that the suites use. Vitest and Jest have them. */
 export interface ConformanceRunner {
   describe(name: string, body: () => void): void;
   it(name: string, body: () => Promise<void>, timeoutMs: number): void;
 }
 
-/** The part of a resolver that is used. */
+/** The members of a resolver that the suite uses. */
 export interface ConformanceResolver {
   readonly topology: {
     readonly phase: string;
@@ -28,49 +28,49 @@ export interface ConformanceSentinelSet {
   close(): Promise<void>;
 }
 
-/** Options of a resolver. */
+/** The options that the suite passes to `createResolver()`. */
 export interface ConformanceResolverOptions<SentinelSet> {
   readonly name: string;
   readonly sentinels: readonly Address[] | SentinelSet;
 }
 
-/** The commands that every kind of client can send. A command that fails rejects. */
+/** A uniform wrapper around the client under test. A failed command rejects. */
 export interface ConformanceClient {
   command(...args: readonly string[]): Promise<unknown>;
-  /** Sends commands together. Rejects if one of them fails. */
+  /** Sends commands as a pipeline. Rejects if one of them fails. */
   pipeline(commands: readonly (readonly string[])[]): Promise<readonly unknown[]>;
   /** Sends commands as a transaction. */
   multi(commands: readonly (readonly string[])[]): Promise<readonly unknown[]>;
-  /** Resolves when the subscription is up. Left out by an adapter without Pub/Sub. */
+  /** Resolves once subscribed. Omit it if the adapter has no Pub/Sub. */
   readonly subscribe?: ((channel: string, onMessage: (message: string) => void) => Promise<void>) | undefined;
-  /** Left out by an adapter whose clients cannot be duplicated. */
+  /** Omit it if the client cannot be duplicated. */
   readonly duplicate?: (() => Promise<ConformanceClient>) | undefined;
-  /** Whether it has ended for good. */
+  /** Whether the client is closed and will not reconnect. */
   isEnded(): boolean;
-  /** Ends it as soon as the replies that it waits for have come. */
+  /** Closes the client after its pending replies have arrived. */
   close(): Promise<void>;
-  /** Ends it now. */
+  /** Closes the client immediately. */
   destroy(): void;
 }
 
-/** How the suite uses an adapter. It imports neither the adapter nor the resolver. */
+/** Connects the suite to an adapter. The suite itself imports neither the adapter nor the resolver. */
 export interface ConformanceHarness<
   Resolver extends ConformanceResolver = ConformanceResolver,
   SentinelSet extends ConformanceSentinelSet = ConformanceSentinelSet,
 > {
-  /** The client's name, for the title. */
+  /** The client's name, used in test titles. */
   readonly name: string;
   createResolver(options: ConformanceResolverOptions<SentinelSet>): Resolver;
   createSentinelSet(options: { readonly sentinels: readonly Address[] }): SentinelSet;
-  /** Makes a client without waiting for its connection. */
+  /** Creates a client without waiting for it to connect. */
   connect(resolver: Resolver, options: { readonly role: 'master' | 'replica' }): Promise<ConformanceClient>;
 }
 
-/** The rules of a client that no adapter can change, and the features that an adapter lacks. */
+/** The client library's fixed behaviour, and the features that the adapter lacks. */
 export interface ConformanceCapabilities {
-  /** What a client does with unanswered commands when the connection ends. Default: `resent`. */
+  /** What happens to in-flight commands when the connection closes. Default: `resent`. */
   readonly inFlight?: 'resent' | 'rejected' | undefined;
-  /** What a client does with a command that was refused with `READONLY`. Default: `resent`. */
+  /** What happens to a command that fails with `READONLY`. Default: `resent`. */
   readonly refused?: 'resent' | 'rejected' | undefined;
   /** Default: true. */
   readonly pubSub?: boolean | undefined;
@@ -82,32 +82,32 @@ export interface ConformanceCapabilities {
   readonly replicas?: boolean | undefined;
 }
 
-/** The figures of a scenario. No test depends on a duration. */
+/** The measurements of a scenario. They are informational: no test asserts a duration. */
 export interface ConformanceStats extends Partial<WriterStats> {
   readonly harness: string;
   readonly scenario: string;
-  /** From the first command to its answer, in milliseconds. */
+  /** From sending the first command to its reply, in milliseconds. */
   readonly firstCommandMs?: number;
   /** How long this process stood still, if writes were lost and the trial is repeated. */
   readonly stoodStillMs?: number;
-  /** From the new master's first `master` to its first acknowledgement, in milliseconds. */
+  /** From the promotion of the new master to the first acknowledged write, in milliseconds. */
   readonly resumedAfterMs?: number | undefined;
 }
 
 /** Options of {@link adapterConformance}. */
 export interface ConformanceOptions {
-  /** What every cluster is started with, such as `{ addressing: 'hosts' }`. */
+  /** Options for every cluster, such as `{ addressing: 'hosts' }`. */
   readonly cluster?: ClusterOptions | undefined;
   readonly capabilities?: ConformanceCapabilities | undefined;
   /**
-   * `brief`: only those that the client's own code decides most, by what it makes of commands and subscriptions that
-   * meet a failover. For another version of a client, once the adapter has passed them all.
+   * `brief`: only the scenarios that depend most on the client library. Use it for another version of a library whose
+   * adapter has passed the whole suite.
    *
-   * `client`: all but those in which the resolver alone decides. For a further client on the same resolver.
+   * `client`: all except those that test only the resolver. Use it for another adapter on the same resolver.
    *
    * Default: `all`.
    */
   readonly scenarios?: 'all' | 'client' | 'brief' | undefined;
-  /** Called with the figures of each scenario that has some. */
+  /** Called with the measurements of each scenario that has any. */
   readonly report?: ((stats: ConformanceStats) => void) | undefined;
 }

@@ -14,17 +14,16 @@ import type {
   DifferentialSide,
 } from './types.ts';
 
-/** One way to play a program: the pace decides which step the fault meets. */
+/** One run of a program. `pace` seeds the delays between steps, and so decides which step the fault hits. */
 export interface ProgramRun {
   readonly program: Program;
   readonly pace: number;
 }
 
-/** What came of a round of performances. */
 export interface BatchResult {
-  /** One entry for each performance. */
+  /** One entry per run. */
   readonly mismatches: readonly (Mismatch | undefined)[];
-  /** For how long this process stood still at most, from the beginning of the fault. */
+  /** The longest event-loop stall since the fault started, in milliseconds. */
   readonly stalledMs: number;
 }
 
@@ -34,15 +33,15 @@ interface Side {
   readonly context: SideContext;
 }
 
-/** Two deployments, of which one never fails, and the clients of both. */
+/** The two deployments of a differential test, and their clients. The reference deployment never fails. */
 export class Fixture implements AsyncDisposable {
-  /** How often each error came. */
+  /** The count of each accepted error. */
   readonly errors: Map<string, number> = new Map<string, number>();
   readonly #plain: Side;
   readonly #subject: Side;
   readonly #reference: RedisClient;
   #runCount = 0;
-  /** Repairs the deployment before the next round. The last round needs no repair. */
+  /** Repairs the deployment. Deferred until the next batch, because the last batch needs no repair. */
   #repairLast: (() => Promise<void>) | undefined;
 
   private constructor(plain: Side, subject: Side, reference: RedisClient) {
@@ -61,19 +60,19 @@ export class Fixture implements AsyncDisposable {
     return new Fixture(plain, subject, await (await single.master()).client());
   }
 
-  /** A client that shows the abilities of both sides. */
+  /** A client from which to detect the optional methods that both sides support. */
   get client(): DifferentialClient {
     return this.#plain.context.other;
   }
 
-  /** Plays all side by side. One fault meets all of them, each at its own step. */
+  /** Runs the programs concurrently through one fault, which hits each at a different step. */
   async runBatch(runs: readonly ProgramRun[], fault: DifferentialFault): Promise<BatchResult> {
     const { cluster } = this.#subject;
     await this.#repairLast?.();
     const old = await cluster.master();
     let monitor: StallMonitor | undefined;
     let injected: Promise<void> | undefined;
-    // The fault strikes when all programs have gone on: between two steps, or in the middle of one.
+    // The delay lets all programs resume, so that the fault can hit between two steps or within one.
     const barrier = new Barrier(() => {
       monitor = new StallMonitor();
       injected = sleep(100).then(() => injectFault(fault, cluster, old));
@@ -157,7 +156,7 @@ function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** The fault begins when everybody who is expected has arrived. */
+/** Starts the fault once every expected program has arrived. */
 class Barrier {
   isOpen = false;
   readonly #opened: Promise<void>;
@@ -174,7 +173,7 @@ class Barrier {
     });
   }
 
-  /** @returns the function to call on arrival, which resolves when the fault has begun */
+  /** Registers a program. It calls the returned function on arrival, which resolves when the fault has started. */
   expect(): () => Promise<void> {
     const arrive = (): Promise<void> => {
       if (this.#missing.delete(arrive) && this.#missing.size === 0) this.#start();

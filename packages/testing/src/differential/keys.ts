@@ -1,6 +1,6 @@
 import type { Args } from './types.ts';
 
-/** In words of steps, names of keys begin with `@`. Each program has keys of its own. */
+/** Replaces the `@` that marks a key in a step's arguments with the program's own key prefix. */
 export function withKeys(args: Args, prefix: string): Args {
   return args.map((arg) => (arg.startsWith('@') ? prefix + arg.slice(1) : arg));
 }

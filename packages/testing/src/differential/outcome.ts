@@ -1,15 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 
-/** What came of a command: an answer, or an error. */
+/** The result of a command: a reply or an error. */
 export type Outcome = { readonly reply: unknown } | { readonly error: string };
 
-/** The answer of a transaction that was not run because a watched key has changed. */
-export const watchAborted = 'refused: a watched key has changed';
+/** The outcome of a transaction that was aborted because a watched key changed. */
+export const watchAborted = 'aborted: a watched key changed';
 
-/** The result of comparing two outcomes. `doubt`: an honest error, which leaves open whether the command was run. */
-export type Comparison = 'same' | 'doubt' | 'wrong';
+/**
+ * The result of comparing two outcomes. `unknown`: the subject got an error, so the command may or may not have run.
+ */
+export type Comparison = 'same' | 'unknown' | 'wrong';
 
-/** Waits for an answer, and makes it comparable: clients give objects of their own, bytes and numbers of several kinds. */
+/** Awaits a reply and normalizes it, because clients use different types for bytes, numbers, maps and sets. */
 export async function outcomeOf(promise: Promise<unknown>): Promise<Outcome> {
   try {
     return { reply: normalize(await promise) };
@@ -18,11 +20,11 @@ export async function outcomeOf(promise: Promise<unknown>): Promise<Outcome> {
   }
 }
 
-/** @param mayAbort whether a transaction may be refused, since its client watches a key. */
+/** @param mayAbort Whether the client watches a key, so that its transaction may be aborted. */
 export function compare(plain: Outcome, subject: Outcome, mayAbort: boolean = false): Comparison {
   if ('error' in subject) {
     if ('error' in plain && plain.error === subject.error) return 'same';
-    return subject.error === watchAborted && !mayAbort ? 'wrong' : 'doubt';
+    return subject.error === watchAborted && !mayAbort ? 'wrong' : 'unknown';
   }
   if ('error' in plain) return 'wrong';
   return isDeepStrictEqual(plain.reply, subject.reply) ? 'same' : 'wrong';
@@ -35,7 +37,7 @@ function normalize(value: unknown): unknown {
   if (value instanceof Error) return { error: value.message };
   if (typeof value === 'bigint') return Number(value);
   if (value instanceof Uint8Array) return normalize(Buffer.from(value).toString());
-  if (typeof value === 'string') return value.replace(streamId, 'an id of the time');
+  if (typeof value === 'string') return value.replace(streamId, '<stream id>');
   if (Array.isArray(value)) return value.map(normalize);
   if (value instanceof Map) return [...value].map(([key, one]) => [normalize(key), normalize(one)]);
   if (value instanceof Set) return [...value].map(normalize);

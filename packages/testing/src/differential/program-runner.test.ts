@@ -32,7 +32,7 @@ async function side() {
   return { server, other, isReference: true, connect: () => ofAddress(master) };
 }
 
-/** Rejects `SET`, whether it was run or not, and gives `answer` for `INCR`. */
+/** Rejects `SET`, after running it if `isRun`, and returns `reply` for `INCR`. */
 function faulty(client: DifferentialClient, isRun: boolean, reply: number): DifferentialClient {
   return {
     ...client,
@@ -44,7 +44,7 @@ function faulty(client: DifferentialClient, isRun: boolean, reply: number): Diff
   };
 }
 
-test('an answer behind a command in doubt may differ only as that command explains', async () => {
+test('after a command with an unknown outcome, a reply may differ only as that command explains', async () => {
   const [plain, other] = await Promise.all([side(), side()]);
   const context = {
     ...{ plain, reference: plain.server, scheduler: new Scheduler(), mayLose: true },

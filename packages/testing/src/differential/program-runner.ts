@@ -8,35 +8,35 @@ import { findExplanation, type LatestExecution, type Execution, readState } from
 import { ProgramSession, retry, type SideContext } from './session.ts';
 import { kindOf, type Step } from './steps/index.ts';
 
-/** A wrong answer: another one than the plain client gets, or a state that no honest error explains. */
+/** A reply that differs from the plain client's, or stored data that no failed command explains. */
 export interface Mismatch {
-  /** The step. After the last one, what is stored is compared. */
+  /** The index of the step. An index past the last step means the final comparison of the stored data. */
   readonly at: number;
   readonly expected: unknown;
   readonly actual: unknown;
 }
 
-/** Both sides of a stage on which programs are played, and its fault. */
+/** What the programs of one batch share. */
 export interface RunContext {
   readonly plain: SideContext;
   readonly subject: SideContext;
   readonly scheduler: Scheduler;
-  /** Whether what the master acknowledged last may be lost. */
+  /** Whether the fault may lose the last acknowledged writes. */
   readonly mayLose: boolean;
   /** The server that never fails. */
   readonly reference: RedisClient;
-  /** Resolves when the fault has begun, which waits for all programs. */
+  /** Resolves when the fault starts, which is after all programs have called this. */
   fault(): Promise<void>;
-  /** The master. Once the fault has begun, this waits for the new master. */
+  /** A connection to the subject's master. Once the fault has started, this waits for the new master. */
   currentMaster(): Promise<RedisClient>;
-  /** Told of each error that is no wrong answer. */
+  /** Called for each error that is accepted as correct. */
   onError(message: string): void;
 }
 
-/** An answer that takes longer than this never comes. */
+/** A step that takes longer is treated as hung. */
 const stepTimeoutMs = 40_000;
 
-/** One program, side by side. */
+/** Runs one program on both sides in lockstep, and compares the replies. */
 export class ProgramRunner {
   readonly #program: Program;
   readonly #context: RunContext;
@@ -65,7 +65,7 @@ export class ProgramRunner {
         if (at === faultAt) await this.#waitForFault();
         const mismatch = await this.#compare(at, step, plain, subject).catch((error: unknown) => ({
           at,
-          expected: 'a client that goes on after an error',
+          expected: 'a client that keeps working after an error',
           actual: String(error),
         }));
         if (mismatch) return mismatch;
@@ -99,44 +99,48 @@ export class ProgramRunner {
     const comparisons = expected.map((one, i) =>
       compare(one, actual[i] ?? actual[0] ?? { reply: null }, mayAbort),
     );
-    const followsDoubt = (i: number): boolean => comparisons.slice(0, i).includes('doubt');
-    if (comparisons.some((comparison, i) => comparison === 'wrong' && !followsDoubt(i)))
+    const followsUnknown = (i: number): boolean => comparisons.slice(0, i).includes('unknown');
+    if (comparisons.some((comparison, i) => comparison === 'wrong' && !followsUnknown(i)))
       return { at, expected, actual };
     const latest = (units?.(step) ?? []).map((unit, i) => ({
-      ...{ db, unit, inDoubt: comparisons[i] === 'doubt' },
+      ...{ db, unit, isUnknown: comparisons[i] === 'unknown' },
       repliesMatch: comparisons[i] === 'wrong' ? () => repliesMatch(plain, unit, actual[i]) : undefined,
       isAborted: [expected[i], actual[i]].some((one) => isWatchAbort(one)),
     }));
     const runs = latest.filter(({ isAborted }) => !isAborted);
-    if (!comparisons.includes('doubt')) {
+    if (!comparisons.includes('unknown')) {
       this.#history.push(...runs);
       return undefined;
     }
-    // A client that leaves expects errors, so they are not counted.
+    // Closing a client with commands in flight causes errors by design, so do not count them.
     for (const one of step.kind === 'leave' ? [] : actual)
       if ('error' in one) this.#context.onError(one.error);
     return await this.#resolveUnknownOutcomes(at, runs, plain, subject);
   }
 
-  /** Gives the steady server the state of the tried one. Complains if the commands in doubt cannot explain that state. */
+  /**
+   * Brings the reference server to the subject's state. It is a mismatch if the failed commands cannot explain that
+   * state.
+   */
   async #resolveUnknownOutcomes(
     at: number,
     latest: readonly LatestExecution[],
     plain: ProgramSession,
     subject: ProgramSession,
   ): Promise<Mismatch | undefined> {
-    // After an error, a program begins its transaction anew. A client that has lost its connection may have lost its database.
+    // After an error, a program starts its transaction over. A client that reconnected may also be in the wrong
+    // database.
     this.#isUnwatched = true;
     for (const session of [plain, subject]) {
       await retry(() => session.client.command('UNWATCH'));
       await retry(() => session.select(session.db));
     }
-    // The commands of a client that has left may still be on their way, on its old connection.
+    // The commands of a destroyed client may still be in flight on its old connection.
     await this.#context.scheduler.pause(100);
     const state = await readState(await this.#context.currentMaster(), this.#prefix);
     const { reference, mayLose } = this.#context;
     const known = await findExplanation(reference, this.#prefix, this.#history, latest, state, mayLose);
-    if (!known) return { at, expected: 'each command run once or not at all', actual: state };
+    if (!known) return { at, expected: 'each command runs at most once', actual: state };
     this.#history.splice(0, Infinity, ...known);
     return undefined;
   }
@@ -149,7 +153,7 @@ export class ProgramRunner {
   }
 }
 
-/** In a step with several outcomes, each unit is one command. */
+/** In a step with several outcomes, each unit is a single command. */
 async function repliesMatch(
   plain: ProgramSession,
   [args = []]: Execution['unit'],
@@ -161,7 +165,7 @@ async function repliesMatch(
 async function withTimeout(outcomes: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<readonly Outcome[]>((resolve) => {
-    timer = setTimeout(resolve, stepTimeoutMs, [{ reply: 'none within 40 s' }]);
+    timer = setTimeout(resolve, stepTimeoutMs, [{ reply: 'no reply within 40 s' }]);
   });
   try {
     return await Promise.race([outcomes, timeout]);

@@ -8,7 +8,7 @@ const watched: Program = {
   faultAt: 2,
 };
 
-test('a seed stands for a program', () => {
+test('the same seed generates the same program', () => {
   expect(makeProgram(7, kinds)).toEqual(makeProgram(7, kinds));
   expect(makeProgram(7, kinds)).not.toEqual(makeProgram(8, kinds));
   const made = Array.from({ length: 300 }, (_, seed) =>
@@ -18,7 +18,7 @@ test('a seed stands for a program', () => {
   expect(makeProgram(7, ['watch']).steps.every(({ kind }) => kind === 'watch')).toBe(true);
 });
 
-test('smaller programs keep the place of the fault', () => {
+test('shrinking keeps the position of the fault', () => {
   expect(shrinkCandidates(watched)).toEqual([
     { steps: watched.steps.slice(1), faultAt: 1 },
     { steps: [watched.steps[0], watched.steps[2]], faultAt: 1 },
@@ -48,11 +48,11 @@ test('a key is watched until the next transaction', () => {
   expect(steps.map((_, at) => isWatching({ steps, faultAt: 0 }, at))).toEqual([false, true, true, false]);
 });
 
-test('a program reads like a test', () => {
+test('formats a program as test code', () => {
   expect(formatProgram(watched)).toEqual([
     `await client.command('WATCH', 'a');`,
     `await client.command('SET', 'a', '1');`,
-    '// here the fault begins',
+    '// the fault starts here',
     `await client.multi([['GET', 'a']]);`,
   ]);
 });

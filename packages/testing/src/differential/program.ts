@@ -1,20 +1,20 @@
 import { seededRandom } from '../random.ts';
 import { kindOf, generateStep, type Kind, type Step } from './steps/index.ts';
 
-/** The steps that are played on both sides. The fault begins before the step `faultAt`. */
+/** The steps that run on both sides. The fault starts before the step at index `faultAt`. */
 export interface Program {
   readonly steps: readonly Step[];
   readonly faultAt: number;
 }
 
-/** @param seed the same seed gives the same program, as long as it is made of the same kinds of steps */
+/** Generates a random program. The same arguments always give the same program. */
 export function makeProgram(seed: number, kinds: readonly Kind[]): Program {
   const random = seededRandom(seed);
   const steps = random.array(12, 28, () => generateStep(random, kinds));
   return { steps, faultAt: random.below(steps.length >> 1) };
 }
 
-/** Whether a transaction at this place may be refused because a key is watched. */
+/** Whether a key is watched at this step, so that a transaction may be aborted. */
 export function isWatching({ steps }: Program, at: number): boolean {
   const before = steps.slice(0, at).findLast(({ kind }) => endsWatch.has(kind) || kind === 'watch');
   return before?.kind === 'watch';
@@ -22,12 +22,12 @@ export function isWatching({ steps }: Program, at: number): boolean {
 
 const endsWatch: ReadonlySet<Kind> = new Set<Kind>(['multi', 'inline', 'duplicate', 'leave']);
 
-/** The program up to a step. Later steps have nothing to do with a wrong answer. */
+/** Truncates a program after a step, since later steps cannot have caused its wrong reply. */
 export function upTo({ steps, faultAt }: Program, at: number): Program {
   return { steps: steps.slice(0, at + 1), faultAt: Math.min(faultAt, at) };
 }
 
-/** Smaller versions of this program, the smallest first. */
+/** Smaller versions of a program, smallest first. */
 export function shrinkCandidates(program: Program): Program[] {
   const { steps } = program;
   const found: Program[] = [];
@@ -45,8 +45,8 @@ function without({ steps, faultAt }: Program, from: number, size: number): Progr
   return { steps: steps.toSpliced(from, size), faultAt: faultAt - before };
 }
 
-/** The program as the lines of a test. */
+/** Formats a program as lines of test code. */
 export function formatProgram({ steps, faultAt }: Program): string[] {
   const lines = steps.map((step) => `await ${kindOf(step).format(step)};`);
-  return lines.toSpliced(faultAt, 0, '// here the fault begins');
+  return lines.toSpliced(faultAt, 0, '// the fault starts here');
 }

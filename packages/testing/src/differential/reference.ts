@@ -4,22 +4,25 @@ import { withKeys } from './keys.ts';
 import type { Unit } from './steps/step.ts';
 import { sharedKeys } from './steps/random-command.ts';
 
-/** Units that were run in a database. */
+/** A unit that ran, and its database. */
 export interface Execution {
   readonly db: number;
   readonly unit: Unit;
 }
 
-/** A run of the step that got an error. */
+/** A unit of the step that got an error. */
 export interface LatestExecution extends Execution {
-  readonly inDoubt: boolean;
-  /** Set if the answer depends on a command in doubt. Runs the unit on the steady server, and says whether that answers the same. */
+  readonly isUnknown: boolean;
+  /**
+   * Set if the reply depends on a command with an unknown outcome. Runs the unit on the reference server and compares
+   * the reply.
+   */
   readonly repliesMatch?: (() => Promise<boolean>) | undefined;
 }
 
 const databases = [0, 1];
 
-/** Everything that the shared keys hold, in an order that does not depend on the server. Ids of streams are left out. */
+/** Reads all shared keys in a deterministic order, without stream IDs. */
 const readAll = `
 local all = {}
 for i, key in ipairs(KEYS) do
@@ -38,7 +41,7 @@ for i, key in ipairs(KEYS) do
 end
 return all`;
 
-/** What the shared keys of a program hold in each database. */
+/** Reads a program's shared keys in every database. */
 export async function readState(server: RedisClient, prefix: string): Promise<unknown> {
   const keys = sharedKeys.map((name) => prefix + name);
   return await Promise.all(
@@ -53,11 +56,11 @@ export async function readState(server: RedisClient, prefix: string): Promise<un
 const maxLost = 3;
 
 /**
- * After an honest error, nobody knows what was run. Each unit in doubt was run once or not at all: this looks for the choice that
- * explains `state` and the later answers, and leaves the steady server there.
+ * After an error, each failed unit ran either once or not at all. Searches for the combination that explains `state`
+ * and the later replies, and leaves the reference server in that state.
  *
- * @param mayLose whether the master has crashed
- * @returns what was run, or undefined where no choice explains it
+ * @param mayLose Whether the master crashed.
+ * @returns the units that ran, or `undefined` if no combination explains the state
  */
 export async function findExplanation(
   server: RedisClient,
@@ -69,7 +72,7 @@ export async function findExplanation(
 ): Promise<readonly Execution[] | undefined> {
   for (let lost = 0; lost <= (mayLose ? maxLost : 0); lost++) {
     const kept = history.slice(0, Math.max(0, history.length - lost));
-    const isOpen = (run: LatestExecution): boolean => run.inDoubt || (lost > 0 && !run.repliesMatch);
+    const isOpen = (run: LatestExecution): boolean => run.isUnknown || (lost > 0 && !run.repliesMatch);
     for (let choice = 0; choice < 2 ** latest.filter(isOpen).length; choice++) {
       let bit = 0;
       const chosen = latest.filter((run) => !isOpen(run) || (choice & (1 << bit++)) !== 0);

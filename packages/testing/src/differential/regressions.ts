@@ -1,6 +1,6 @@
 import type { Program } from './program.ts';
 
-/** Programs that once got a wrong answer, each cut down to the steps that cause it. All clients play them. */
+/** Programs that exposed a bug in the past, reduced to the steps that trigger it. Every client runs them. */
 export const regressions: Readonly<Record<string, Program>> = {
   'a watched key that has changed is not overwritten': {
     steps: [
@@ -10,7 +10,7 @@ export const regressions: Readonly<Record<string, Program>> = {
     ],
     faultAt: 2,
   },
-  'half of a transaction is never run': {
+  'a transaction never runs partially': {
     steps: [
       {
         kind: 'inline',
@@ -25,7 +25,7 @@ export const regressions: Readonly<Record<string, Program>> = {
     ],
     faultAt: 0,
   },
-  'a transaction that was given up is not run': {
+  'a discarded transaction does not run': {
     steps: [
       { kind: 'inline', end: 'RESET', commands: [['INCR', '@number']] },
       { kind: 'command', by: 'client', args: ['INCR', '@number'] },
@@ -33,11 +33,11 @@ export const regressions: Readonly<Record<string, Program>> = {
     ],
     faultAt: 2,
   },
-  'nothing is taken by a worker that has left': {
+  'a worker that has disconnected takes no item': {
     steps: [{ kind: 'workers', take: 'BLPOP', items: 1, oneLeaves: true }],
     faultAt: 0,
   },
-  'a scan leaves out nothing': {
+  'a scan misses no element': {
     steps: [
       { kind: 'scan', command: 'SSCAN', how: 'cursor', size: 600 },
       { kind: 'scan', command: 'SSCAN', how: 'iterator', size: 600 },

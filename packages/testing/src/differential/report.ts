@@ -1,7 +1,7 @@
 import type { DifferentialFailure, DifferentialResult } from './run.ts';
 import { formatProgram } from './program.ts';
 
-/** The verdict, with each wrong answer as a small test. */
+/** Formats a result as text, with each failing program as a short test. */
 export function formatReport({ programs, failures, errors }: DifferentialResult): string {
   const counted = [...errors].map(([message, times]) => `  ${times} × ${message}`);
   const summary = `${programs} programs, ${failures.length} with a wrong reply`;
@@ -15,13 +15,13 @@ export function formatReport({ programs, failures, errors }: DifferentialResult)
 function formatFailure({ name, program, mismatch, reproductions, stalledMs }: DifferentialFailure): string {
   const lines = formatProgram(program);
   const { at, expected, actual } = mismatch;
-  const what = at < program.steps.length ? 'the last answer' : 'what is stored in the end';
+  const what = at < program.steps.length ? 'the last reply' : 'the stored data at the end';
   return [
-    `${name}${reproductions === undefined ? '' : `, which failed again ${reproductions} of 60 times`}:`,
+    `${name}${reproductions === undefined ? '' : `, which also failed in ${reproductions} of 60 reruns`}:`,
     ...lines.map((line) => `  ${line}`),
     `  // ${what}: ${formatValue(expected)}`,
     `  // with the fault: ${formatValue(actual)}`,
-    `  // this process stood still for ${Math.round(stalledMs)} ms at most`,
+    `  // longest event-loop stall: ${Math.round(stalledMs)} ms`,
   ].join('\n');
 }
 

@@ -9,61 +9,54 @@ import type { DifferentialFault, DifferentialHarness } from './types.ts';
 /** Options of {@link runDifferential}. */
 export interface DifferentialOptions {
   readonly client: DifferentialHarness;
-  /** How many programs. Default: 60, which one failover meets. */
+  /** How many random programs to run. Default: 60. */
   readonly programs?: number | undefined;
-  /** How many programs meet one fault. More need fewer failovers, and keep the process busier. Default: 60. */
+  /** How many programs run at once, through the same fault. More need fewer failovers but more CPU. Default: 60. */
   readonly concurrency?: number | undefined;
-  /** The seed of the first program. Each further one has the next. Default: 1. */
+  /** The seed of the first program. The others use the following numbers. Default: 1. */
   readonly seed?: number | undefined;
   /** Default: `planned`. */
   readonly fault?: DifferentialFault | undefined;
-  /** Kinds of steps to leave out of programs. Default: none. */
+  /** Kinds of steps to exclude. Default: none. */
   readonly without?: readonly Kind[] | undefined;
-  /** How many of the programs with a wrong answer to cut down to a few lines. Each takes some ten failovers. Default: 1. */
+  /** How many of the failing programs to reduce to a few lines. Each takes about ten failovers. Default: 1. */
   readonly shrink?: number | undefined;
 }
 
-/** A program with a wrong answer. */
+/** A program that got a wrong reply. */
 export interface DifferentialFailure {
-  /** The seed of the program, or the fault that it once showed. */
+  /** The program's seed, or the title of a regression program. */
   readonly name: string;
   readonly program: Program;
   readonly mismatch: Mismatch;
   /**
-   * How often it failed again in 60 attempts. `undefined`: it was not tried again. If it failed again, it was cut
-   * down.
+   * How many of 60 reruns failed too, or `undefined` if it was not rerun. If any failed, `program` is the reduced one.
    */
   readonly reproductions: number | undefined;
-  /**
-   * How long this process stood still in the failover. A client that hears of the promotion 40 ms late may lose
-   * writes.
-   */
+  /** The longest event-loop stall during the failover, in milliseconds. */
   readonly stalledMs: number;
 }
 
-/** The findings of {@link runDifferential}. */
+/** The result of {@link runDifferential}. */
 export interface DifferentialResult {
   readonly programs: number;
   readonly failures: readonly DifferentialFailure[];
-  /** Honest errors, and how often each came. */
+  /** The errors that were accepted as correct, with the count of each. */
   readonly errors: ReadonlyMap<string, number>;
 }
 
-/** A program that is played once. */
 interface NamedRun extends ProgramRun {
   readonly name: string;
 }
 
-/** How many random programs meet one fault. */
 const programsPerFault = 60;
-/** How often a program that once got a wrong answer is played, each time at another pace. */
+/** Each run has a different pace, so that the fault hits a different step. */
 const runsPerRegression = 12;
-/** The same for a program that is cut down. */
 const runsPerCandidate = 12;
 
 /**
- * Plays random programs on a plain client with a server that never fails, and at the same time on your client, whose
- * deployment fails in the middle. The programs that once got a wrong answer are played with the first fault.
+ * Runs each random program twice at once: with the plain client on a server that never fails, and with your client on a
+ * deployment that fails midway. The regression programs run first.
  */
 export async function runDifferential(options: DifferentialOptions): Promise<DifferentialResult> {
   const {
@@ -75,7 +68,7 @@ export async function runDifferential(options: DifferentialOptions): Promise<Dif
     without = [],
   } = options;
   if (!Number.isInteger(concurrency) || concurrency < 1)
-    throw new RangeError(`\`atOnce\` has to be a whole number, 1 or more, and is ${concurrency}`);
+    throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}.`);
   await using fixture = await Fixture.open(client);
   const kinds = kindsFor(fixture.client, without);
   const runs = [...regressionRuns(kinds), ...randomRuns(kinds, seed, programs)];
@@ -124,7 +117,7 @@ async function runBatch(
   });
 }
 
-/** First it is played again as it is, to see how often it fails. */
+/** Reruns a failing program to see how often it fails, and shrinks it if the failure is reproducible. */
 async function minimize(
   fixture: Fixture,
   failure: DifferentialFailure,
@@ -136,15 +129,15 @@ async function minimize(
       Array.from({ length: times }, (_, pace) => ({ program, pace })),
     );
     const batch = await fixture.runBatch(all, fault);
-    const wrong = programs.map((_, i) =>
+    const mismatches = programs.map((_, i) =>
       batch.mismatches.slice(i * times, (i + 1) * times).filter((one) => one !== undefined),
     );
-    const [first] = wrong.flat();
+    const [first] = mismatches.flat();
     if (first) {
       mismatch = first;
       stalledMs = Math.min(stalledMs, batch.stalledMs);
     }
-    return wrong.map((one) => one.length);
+    return mismatches.map((one) => one.length);
   };
   const [reproductions = 0] = await countFailures([failure.program], programsPerFault);
   const fails = async (candidates: readonly Program[]): Promise<readonly boolean[]> =>

@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const maxPerIteration = 16;
 
 /**
- * Lets only a few programs go on in each turn of the event loop. Hundreds at once would make turns so long that no client could
- * hear of a promotion in time.
+ * Resumes only a few programs in each event-loop iteration. Hundreds at once would stall the event loop, and the test
+ * would measure that stall instead of the failover.
  */
 export class Scheduler {
   readonly #due: (() => void)[] = [];

@@ -1,21 +1,21 @@
 import { withKeys } from './keys.ts';
 import type { DifferentialClient, Args } from './types.ts';
 
-/** The parts that the programs of one side share. */
+/** What all programs on one side share. */
 export interface SideContext {
   connect(): Promise<DifferentialClient>;
-  /** A client that all programs use beside their own. */
+  /** A second client, shared by all programs. */
   readonly other: DifferentialClient;
-  /** Whether this is the side whose server never fails. */
+  /** Whether this is the side with the plain client and the server that never fails. */
   readonly isReference: boolean;
 }
 
-/** One side of a program: its client, and others that it needs for a while. */
+/** One side of a running program: its client, and any temporary extra clients. */
 export class ProgramSession {
   client: DifferentialClient;
   /** The database of `client`. */
   db: number = 0;
-  /** Lets some time pass between two commands. */
+  /** Waits a short random time between two commands. */
   readonly pause: () => Promise<void>;
   readonly #side: SideContext;
   readonly #prefix: string;
@@ -59,7 +59,7 @@ export class ProgramSession {
     return `${this.#prefix}${name}${this.#uniqueKeys++}`;
   }
 
-  /** One more client, in the same database. It is ended with the program. */
+  /** Connects another client to the same database. It is destroyed when the program ends. */
   async extraClient(): Promise<DifferentialClient> {
     const client = await this.#side.connect();
     this.#extraClients.add(client);
@@ -67,12 +67,11 @@ export class ProgramSession {
     return client;
   }
 
-  /** Ends a client of {@link extraClient} now. */
   destroyExtra(client: DifferentialClient): void {
     if (this.#extraClients.delete(client)) client.destroy();
   }
 
-  /** Goes on with another client, in the same database. */
+  /** Continues with another client, in the same database. */
   async replace(client: DifferentialClient): Promise<void> {
     this.client = client;
     if (this.db !== 0) await this.select(this.db);
@@ -89,7 +88,7 @@ export class ProgramSession {
   }
 }
 
-/** Repeats a call that fails, as a program would that has to go on. */
+/** Retries a failing call for about five seconds, as an application that must continue would. */
 export async function retry<T>(run: () => Promise<T>): Promise<T> {
   for (let triesLeft = 100; ; triesLeft--) {
     try {

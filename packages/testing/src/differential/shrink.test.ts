@@ -13,7 +13,7 @@ test.each([
   ['a b c d e f g h', 3, ['c', 'f'], 'c f'],
   ['a b c d e f g h', 3, ['h'], 'h'],
   ['a b c d e f g', 0, ['a', 'b', 'd', 'g'], 'a b d g'],
-])('of %s it keeps what the failure takes', async (args, faultAt, needed, expected) => {
+])('shrinks %s to the steps that cause the failure', async (args, faultAt, needed, expected) => {
   const batchSizes: number[] = [];
   const smallest = await shrink(program(args, faultAt), {
     fails: async (candidates) => {
@@ -27,7 +27,7 @@ test.each([
   expect(Math.max(...batchSizes)).toBeLessThanOrEqual(6);
 });
 
-test('it stops after the last round', async () => {
+test('stops after the last round', async () => {
   const whole = program('a b c d', 1);
   const fails = async (candidates: readonly Program[]): Promise<boolean[]> => candidates.map(() => false);
   expect(await shrink(whole, { fails, batchSize: 1, rounds: 2 })).toBe(whole);

@@ -3,13 +3,13 @@ import { shrinkCandidates, type Program } from './program.ts';
 export interface ShrinkOptions {
   /** Returns for each program whether it still fails. */
   readonly fails: (candidates: readonly Program[]) => Promise<readonly boolean[]>;
-  /** How many candidates to ask for at a time. */
+  /** How many candidates to pass to `fails` at a time. */
   readonly batchSize: number;
-  /** How often to ask at most. */
+  /** The maximum number of calls to `fails`. */
   readonly rounds: number;
 }
 
-/** Looks for the smallest program that still fails: it takes the first of the smaller ones that does, and begins again. */
+/** Searches for the smallest failing program: takes the first smaller candidate that still fails, and repeats. */
 export async function shrink(program: Program, options: ShrinkOptions): Promise<Program> {
   let smallest = program;
   let candidates = shrinkCandidates(smallest);

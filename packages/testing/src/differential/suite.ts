@@ -6,28 +6,29 @@ import type { DifferentialFault, DifferentialHarness } from './types.ts';
 
 /** Options of {@link differentialSuite}. */
 export interface DifferentialSuiteOptions extends Pick<DifferentialOptions, 'programs' | 'seed' | 'without'> {
-  /** Default: `planned` alone, which takes a few seconds. */
+  /** Each fault becomes one test. Default: only `planned`, which takes a few seconds. */
   readonly faults?: readonly DifferentialFault[] | undefined;
 }
 
 /** A client that hears of a promotion later than this may lose writes. */
 const stillMs = 40;
 
-/** Cutting down a program takes some failovers more. */
+/** Generous, because shrinking a failing program takes several more failovers. */
 const timeoutMs = 300_000;
 
 /**
- * Random programs, each played on a plain client with a server that never fails, and on yours with a deployment that fails in the
- * middle. Every answer has to be the same, or an honest error. A wrong one is reported with the few lines that it takes.
+ * Registers tests that run random programs with the plain client on a server that never fails, and with your client on
+ * a deployment that fails midway. Each reply must be the same, or an error. A wrong reply is reported with the few
+ * lines that reproduce it.
  *
  * @example
  * ```ts
  * import { describe, it } from 'vitest';
  *
- * adapterTwins({ describe, it }, {
+ * differentialSuite({ describe, it }, {
  *   name: 'my-client',
  *   plain: ({ master }) => ({ connect: async () => ofIoredis(new Redis(master)) }),
- *   tried: ({ name, sentinels }) => ({ connect: async () => ofIoredis(createMyClient({ name, sentinels })) }),
+ *   subject: ({ name, sentinels }) => ({ connect: async () => ofIoredis(createMyClient({ name, sentinels })) }),
  * });
  * ```
  */
@@ -37,22 +38,22 @@ export function differentialSuite(
   options: DifferentialSuiteOptions = {},
 ): void {
   const { faults = ['planned'], ...rest } = options;
-  runner.describe(`${client.name}: twins`, () => {
+  runner.describe(`${client.name}: differential tests`, () => {
     for (const fault of faults) {
       const run = async (): Promise<void> => judge(await runDifferential({ client, fault, ...rest }));
-      const excuses = (error: unknown): boolean => error instanceof WrongAnswers && error.isExcused;
+      const excuses = (error: unknown): boolean => error instanceof WrongReplies && error.isExcused;
       runner.it(titles[fault], () => retryOnStall(run, { shouldRetry: excuses }), timeoutMs);
     }
   });
 }
 
 const titles: Readonly<Record<DifferentialFault, string>> = {
-  planned: 'in a planned failover, programs get the answers of a server that never fails',
-  crash: 'in a crash, programs get the answers of a server that never fails, or an error',
-  hang: 'while the master hangs, programs get the answers of a server that never fails, or an error',
+  planned: 'in a planned failover, replies match those of a server that never fails',
+  crash: 'in a crash, replies match those of a server that never fails, or are errors',
+  hang: 'while the master hangs, replies match those of a server that never fails, or are errors',
 };
 
-class WrongAnswers extends Error {
+class WrongReplies extends Error {
   /** Whether this process stood still each time. */
   readonly isExcused: boolean;
 
@@ -63,5 +64,5 @@ class WrongAnswers extends Error {
 }
 
 function judge(result: DifferentialResult): void {
-  if (result.failures.length > 0) throw new WrongAnswers(result);
+  if (result.failures.length > 0) throw new WrongReplies(result);
 }

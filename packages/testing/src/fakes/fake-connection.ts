@@ -4,14 +4,14 @@ import { type FakeReply, encodeReply, encodePush, type Protocol } from './reply.
 import { reset } from '../wire/reset.ts';
 import { RespParser } from '../wire/resp.ts';
 
-/** Answers the commands of a connection to a fake server. */
+/** Handles the commands of a connection to a fake server. */
 export interface FakeConnectionOwner {
-  /** Returns the bytes of the answer. The next command of the connection waits for them. */
+  /** Returns the encoded reply. The connection's next command waits for it. */
   reply(connection: FakeConnection, args: readonly string[]): Promise<string>;
   onClose(connection: FakeConnection): void;
 }
 
-/** One client of a fake server. Its commands are answered in order, as a real server does. */
+/** One client connection of a fake server. Commands are handled in order, as on a real server. */
 export class FakeConnection {
   /** Counts from 1. */
   readonly id: number;
@@ -38,7 +38,7 @@ export class FakeConnection {
     });
   }
 
-  /** How many channels and patterns the client listens to. */
+  /** How many channels and patterns the client is subscribed to. */
   get subscriptions(): number {
     return this.channels.size + this.patterns.size;
   }
@@ -55,7 +55,7 @@ export class FakeConnection {
     if (bytes !== '' && !this.#socket.destroyed) this.#socket.write(bytes);
   }
 
-  /** Disconnects, without TLS by a reset. */
+  /** Closes the connection. Without TLS, it sends a TCP reset. */
   destroy(): void {
     if (this.#socket instanceof TLSSocket) this.#socket.destroy();
     else reset(this.#socket);

@@ -23,7 +23,7 @@ describe('FakeNode', () => {
     await expectNoLeaks(before);
   });
 
-  test('says its role', async () => {
+  test('reports its role in ROLE', async () => {
     expect(await client.command('ROLE')).toEqual(['slave', '10.0.0.1', 6379, 'connected', 0]);
     node.role = 'master';
     node.replicas = [{ host: '10.0.0.2', port: 6380 }];
@@ -31,7 +31,7 @@ describe('FakeNode', () => {
     expect(await client.command('ROLE')).toEqual(['master', 7, [['10.0.0.2', '6380', '7']]]);
   });
 
-  test('says it in INFO and HELLO as well', async () => {
+  test('reports its role in INFO and HELLO', async () => {
     node.link = 'connect';
     expect(await client.command('INFO', 'replication')).toMatch(
       /role:slave\r\nmaster_host:10.0.0.1[^]*link_status:down/,
@@ -41,7 +41,7 @@ describe('FakeNode', () => {
     expect(await client.command('INFO')).toMatch(/role:master\r\nconnected_slaves:0/);
   });
 
-  test('takes writes as a master only', async () => {
+  test('accepts writes only as a master', async () => {
     await expect(client.command('SET', 'key', 'value')).rejects.toThrow('READONLY');
     node.role = 'master';
     expect(await client.command('SET', 'key', 'value')).toBe('OK');
@@ -49,7 +49,7 @@ describe('FakeNode', () => {
     await expect(client.command('LPUSH', 'key', 'x')).rejects.toThrow("unknown command 'LPUSH'");
   });
 
-  test.each(['promote', 'demote'] as const)('disconnects its clients when it is told to %s', async (verb) => {
+  test.each(['promote', 'demote'] as const)('%s() disconnects its clients', async (verb) => {
     if (verb === 'promote') node.promote();
     else node.demote(master);
     await eventually(() => expect(client.open).toBe(false));

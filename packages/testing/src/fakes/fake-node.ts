@@ -15,8 +15,8 @@ export interface FakeNodeOptions extends FakeServerOptions {
 }
 
 /**
- * A Redis node that reports the role that the test wants. It holds no data, apart from answering `SET` (with
- * `READONLY` as a replica) and `GET`. Get one from {@link startFakeNode}.
+ * A fake Redis node whose role the test controls. Its only data commands are `GET` and `SET`, which fails with
+ * `READONLY` on a replica. Get one from {@link startFakeNode}.
  */
 export class FakeNode extends FakeServer {
   /** The role that it reports. */
@@ -31,7 +31,7 @@ export class FakeNode extends FakeServer {
   zone: string | undefined;
   /** The replicas of a master. */
   replicas: readonly Address[] = [];
-  /** The memory of `SET` and `GET`. */
+  /** The data of `SET` and `GET`. */
   readonly data: Map<string, string> = new Map();
 
   /** @internal Use {@link startFakeNode}. */
@@ -41,13 +41,13 @@ export class FakeNode extends FakeServer {
     this.master = options.master ?? { host: '127.0.0.1', port: 6379 };
   }
 
-  /** Becomes a master and disconnects everybody, as a node does that a sentinel promotes. */
+  /** Becomes a master and disconnects all clients, as in a promotion by Sentinel. */
   promote(): void {
     this.role = 'master';
     this.dropConnections();
   }
 
-  /** Becomes a replica and disconnects everybody, as a node does that a sentinel demotes. */
+  /** Becomes a replica and disconnects all clients, as in a demotion by Sentinel. */
   demote(master: Address): void {
     this.role = 'replica';
     this.master = master;

@@ -39,7 +39,7 @@ describe('FakeSentinel', () => {
     return one;
   }
 
-  test('answers for its master, as it is at the time', async () => {
+  test('reports its current master', async () => {
     const sentinel = await fake({ configEpoch: 4, replicas: [replica] });
     const connection = await client(sentinel);
     expect(await connection.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toEqual([
@@ -57,7 +57,7 @@ describe('FakeSentinel', () => {
     expect(sentinel.received.map(({ text }) => text)).toContain('SENTINEL MASTER mymaster');
   });
 
-  test('watches several masters', async () => {
+  test('monitors several masters', async () => {
     const sentinel = await fake({ name: 'one' });
     sentinel.monitor('two', { master: replica });
     const connection = await client(sentinel);
@@ -68,10 +68,10 @@ describe('FakeSentinel', () => {
     ]);
     sentinel.forget('two');
     expect(await connection.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'two')).toBeNull();
-    expect(() => sentinel.group('two')).toThrow('watches [one], not two');
+    expect(() => sentinel.group('two')).toThrow('monitors [one], not two');
   });
 
-  test('lists what it is told, and its quorum follows', async () => {
+  test('lists the configured replicas and sentinels, and checks the quorum against them', async () => {
     const others = [
       { host: '10.0.1.2', port: 26379 },
       { host: '10.0.1.3', port: 26379 },
@@ -87,7 +87,7 @@ describe('FakeSentinel', () => {
     );
   });
 
-  test('publishes to those who listen, in RESP2', async () => {
+  test('publishes to subscribers in RESP2', async () => {
     const sentinel = await fake();
     const messages: string[] = [];
     const listener = await client(sentinel, {
@@ -102,7 +102,7 @@ describe('FakeSentinel', () => {
     await expect(listener.command('SENTINEL', 'MASTERS')).rejects.toThrow("Can't execute 'sentinel|masters'");
   });
 
-  test('says of a replica what sentinels say', async () => {
+  test("publishes replica events in Sentinel's format", async () => {
     const sentinel = await fake();
     const messages: string[] = [];
     const listener = await client(sentinel, { onMessage: (_, payload) => messages.push(payload) });
@@ -113,7 +113,7 @@ describe('FakeSentinel', () => {
     );
   });
 
-  test('pushes and answers on one connection in RESP3', async () => {
+  test('sends pushes and replies on one connection in RESP3', async () => {
     const sentinel = await fake();
     const session = raw(
       sentinel,
@@ -148,7 +148,7 @@ describe('FakeSentinel', () => {
     session.close();
   });
 
-  test('an old one does not know HELLO', async () => {
+  test('rejects HELLO with `protocol: 2`', async () => {
     const sentinel = await fake({ protocol: 2 });
     const connection = await client(sentinel);
     await expect(connection.command('HELLO', '3')).rejects.toThrow(
@@ -156,7 +156,7 @@ describe('FakeSentinel', () => {
     );
   });
 
-  test('wants a password', async () => {
+  test('requires its password', async () => {
     const sentinel = await fake({ username: 'app', password: 'secret' });
     const connection = await client(sentinel);
     await expect(connection.command('PING')).rejects.toThrow('NOAUTH');
@@ -169,7 +169,7 @@ describe('FakeSentinel', () => {
     expect(await other.command('PING')).toBe('PONG');
   });
 
-  test('hangs at one command and what follows it, until it resumes', async () => {
+  test('hang() withholds the reply to a command and all later ones until resume()', async () => {
     const sentinel = await fake();
     const connection = await client(sentinel);
     sentinel.hang('sentinel master');
@@ -184,7 +184,7 @@ describe('FakeSentinel', () => {
     expect(settled).toEqual(['MASTER', 'PING']);
   });
 
-  test('answers with the bytes it is given, or late', async () => {
+  test('sends custom and delayed replies', async () => {
     const sentinel = await fake();
     const connection = await client(sentinel);
     sentinel.reply('sentinel', '-IDONTKNOW at all\r\n');
@@ -197,7 +197,7 @@ describe('FakeSentinel', () => {
     expect(await connection.command('PING')).toBe('PONG');
   });
 
-  test('drops, refuses and accepts', async () => {
+  test('drops, refuses and accepts connections', async () => {
     const sentinel = await fake();
     const connection = await client(sentinel);
     expect(sentinel.connections).toBe(1);
@@ -211,7 +211,7 @@ describe('FakeSentinel', () => {
     expect(sentinel.accepted).toBe(2);
   });
 
-  test('speaks TLS', async () => {
+  test('supports TLS', async () => {
     const tls = selfSignedCertificate();
     const sentinel = await fake({ tls });
     const connection = await client(sentinel, { ca: tls.ca });
@@ -224,7 +224,7 @@ describe('FakeSentinel', () => {
   });
 });
 
-// Older ones answer with other errors, and take no message with PING.
+// Older sentinels return different errors, and their PING accepts no argument.
 describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => {
   let cluster: Cluster;
   let fake: FakeSentinel;
@@ -270,7 +270,7 @@ describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => 
     ['UNSUBSCRIBE'],
     ['UNSUBSCRIBE'],
     ['PUNSUBSCRIBE', 'x'],
-    // Nothing real is published there.
+    // No real event matches this pattern.
     ['PSUBSCRIBE', 'x*'],
     ['PING'],
     ['PING', 'hey'],
@@ -278,15 +278,15 @@ describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => 
     ['PUNSUBSCRIBE', 'x*'],
   ];
 
-  test.each([2, 3])('say the same, byte by byte, in RESP%i', async (protocol) => {
+  test.each([2, 3])('send identical bytes in RESP%i', async (protocol) => {
     const [own] = cluster.sentinels;
     if (!own) throw new Error('no sentinel');
-    // Redis 7.2 and later refuse a wrong password in silence while an earlier answer is on its way.
+    // Redis 7.2 and later omit the WRONGPASS reply while an earlier reply is pending, so AUTH goes first.
     const commands = [['AUTH', 'a', 'b'], ['HELLO', String(protocol)], ...same, ['PING', 'the end']];
     const real = raw(own, ...commands);
     const faked = raw(fake, ...commands);
     await eventually(() => expect([real.text, faked.text]).toEqual([end, end]));
-    // Each server tells HELLO about itself.
+    // The HELLO reply describes the server, so it differs.
     const answers = ({ bytes }: RawSession): string => bytes.replace(/(?<=\r\n)[*%][^]*?(?=-NOPROTO)/, '');
     expect(answers(faked)).toBe(answers(real));
     real.close();
@@ -311,7 +311,7 @@ const end = '$7\r\nthe end\r\n';
 
 interface RawSession {
   readonly bytes: string;
-  /** The last of it. */
+  /** The last bytes received. */
   readonly text: string;
   readonly messages: readonly RespMessage[];
   close(): void;
@@ -339,7 +339,7 @@ function raw({ host, port }: Address, ...commands: readonly (readonly string[])[
   };
 }
 
-/** The replies with the values of each field left out, and lists in the order of their ports. */
+/** The replies with only their field names. */
 function shapes({ messages }: RawSession): unknown[] {
   return messages.slice(1).map(({ value }) => shape(value));
 }

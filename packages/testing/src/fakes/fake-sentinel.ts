@@ -5,7 +5,7 @@ import type { FakeConnection } from './fake-connection.ts';
 import { FakeServer, type FakeServerOptions } from './fake-server.ts';
 import { ReplyError } from '../wire/resp.ts';
 
-/** Fields of a row of `SENTINEL MASTER`, `REPLICAS` and `SENTINELS`. They override those that the fake makes up. */
+/** Fields in the replies to `SENTINEL MASTER`, `REPLICAS` and `SENTINELS`. They override the fake's defaults. */
 export type InstanceFields = Readonly<Record<string, string | number>>;
 
 /** A replica that a fake sentinel lists. */
@@ -16,13 +16,13 @@ export interface FakeReplica extends Address {
 
 /** Another sentinel that a fake sentinel lists. */
 export interface FakeOther extends Address {
-  /** Default: made from the address. */
+  /** Its run ID. Default: derived from the address. */
   readonly id?: string | undefined;
   /** Such as `{ flags: 'sentinel,s_down' }`. Default: a healthy sentinel. */
   readonly fields?: InstanceFields | undefined;
 }
 
-/** A master that a fake sentinel watches. All fields may be changed at any time. */
+/** A master that a fake sentinel monitors. The fields can be changed at any time. */
 export interface FakeGroup {
   readonly name: string;
   master: Address;
@@ -48,13 +48,13 @@ export interface FakeSentinelOptions extends FakeServerOptions {
   readonly others?: readonly FakeOther[] | undefined;
   /** Default: the majority of the `others` and itself. */
   readonly quorum?: number | undefined;
-  /** Its run id. Default: made from the address. */
+  /** Its run ID. Default: derived from the address. */
   readonly id?: string | undefined;
 }
 
 /**
- * A sentinel that gives the answers that the test wants, in the form of a real one (7.0), in RESP2 or RESP3. Get one
- * from {@link startFakeSentinel}.
+ * A fake sentinel whose state the test controls. Its replies match those of Redis 7.0, in RESP2 or RESP3. Get one from
+ * {@link startFakeSentinel}.
  */
 export class FakeSentinel extends FakeServer {
   readonly #groups = new Map<string, FakeGroup>();
@@ -100,7 +100,7 @@ export class FakeSentinel extends FakeServer {
     this.#first.replicas = replicas;
   }
 
-  /** The other sentinels that watch the (first) master. */
+  /** The other sentinels that monitor the (first) master. */
   get others(): readonly FakeOther[] {
     return this.#first.others;
   }
@@ -109,7 +109,7 @@ export class FakeSentinel extends FakeServer {
     this.#first.others = others;
   }
 
-  /** Watches one more master, or another one under the same name. */
+  /** Monitors an additional master, or replaces the one with the same name. */
   monitor(
     name: string,
     options: Omit<FakeSentinelOptions, keyof FakeServerOptions | 'name' | 'id'> = {},
@@ -128,11 +128,11 @@ export class FakeSentinel extends FakeServer {
     return group;
   }
 
-  /** A master as this sentinel knows it. */
+  /** The state of a monitored master. */
   group(name: string): FakeGroup {
     const group = this.#groups.get(name);
     if (!group)
-      throw new Error(`This fake sentinel watches [${[...this.#groups.keys()].join(', ')}], not ${name}.`);
+      throw new Error(`This fake sentinel monitors [${[...this.#groups.keys()].join(', ')}], not ${name}.`);
     return group;
   }
 
@@ -141,7 +141,7 @@ export class FakeSentinel extends FakeServer {
     this.#groups.delete(name);
   }
 
-  /** Sends a message to the subscribers of its channel. Returns their number. */
+  /** Publishes a message, and returns the number of connections that received it. */
   publish(channel: string, payload: string): number {
     return this.send((connection) => {
       const patterns = [...connection.patterns].filter((pattern) => matches(pattern, channel));
@@ -155,7 +155,7 @@ export class FakeSentinel extends FakeServer {
   }
 
   /**
-   * Ends a failover: another master, a higher config epoch, and `+switch-master`.
+   * Completes a failover: changes the master, increments the config epoch, and publishes `+switch-master`.
    *
    * @param to The new master.
    * @param name Default: the first one.
@@ -169,7 +169,7 @@ export class FakeSentinel extends FakeServer {
   }
 
   /**
-   * Publishes what a sentinel says of a replica: `+selected-slave`, `+failover-state-wait-promotion`, …
+   * Publishes a Sentinel event about a replica, such as `+selected-slave` or `+failover-state-wait-promotion`.
    *
    * @param name Default: the first one.
    */

@@ -15,21 +15,21 @@ export interface ReceivedCommand {
 
 /** Options of all fake servers. */
 export interface FakeServerOptions {
-  /** The address to listen at. Default: `127.0.0.1`. */
+  /** The address to listen on. Default: `127.0.0.1`. */
   readonly host?: string | undefined;
-  /** The port to listen at. Default: 0, which means any free one. */
+  /** The port to listen on. Default: 0, which picks a free one. */
   readonly port?: number | undefined;
-  /** The newest protocol: 2 refuses `HELLO`, as servers before 6.0 do. Default: 3. */
+  /** The highest RESP version. With 2, `HELLO` is an unknown command, as before Redis 6.0. Default: 3. */
   readonly protocol?: Protocol | undefined;
-  /** The password that clients must give, in `AUTH` or `HELLO`. Default: none. */
+  /** The password that clients must send in `AUTH` or `HELLO`. Default: none. */
   readonly password?: string | undefined;
   /** The user that has {@link password}. Default: `default`. */
   readonly username?: string | undefined;
-  /** Makes it speak TLS only, with this certificate in PEM. Default: no TLS. */
+  /** Accepts only TLS connections, with this certificate in PEM format. Default: no TLS. */
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
 }
 
-/** Bytes as they go on the wire, or a function that makes them. */
+/** A reply as raw RESP, or a function that returns one. */
 export type RawReply = string | ((args: readonly string[]) => string);
 
 interface Rule {
@@ -40,11 +40,10 @@ interface Rule {
 }
 
 /**
- * A server that speaks the protocol from a script, with the faults that a real one shows too rarely: the base of
- * `FakeSentinel` and `FakeNode`.
+ * A scripted RESP server that produces rare faults on demand. The base class of `FakeSentinel` and `FakeNode`.
  *
- * Where a method takes a command, it is the first word or the first two in any case (`ping`, `sentinel master`), or
- * `*` for all; the closest match counts.
+ * A `command` parameter is a command name, optionally with its subcommand (`ping`, `sentinel master`), or `*` for all
+ * commands. Case is ignored, and the most specific match wins.
  */
 export abstract class FakeServer implements AsyncDisposable {
   readonly #options: FakeServerOptions;
@@ -62,12 +61,12 @@ export abstract class FakeServer implements AsyncDisposable {
     this.#server = createServer((socket) => this.#accept(socket));
   }
 
-  /** The address to give to clients. */
+  /** The host that clients connect to. */
   get host(): string {
     return this.#host;
   }
 
-  /** The port to give to clients. */
+  /** The port that clients connect to. */
   get port(): number {
     return this.#port;
   }
@@ -82,18 +81,18 @@ export abstract class FakeServer implements AsyncDisposable {
     return this.#accepted;
   }
 
-  /** All commands, in the order of arrival; those that hang are among them. */
+  /** All received commands in order of arrival, including those that hang. */
   get received(): readonly ReceivedCommand[] {
     return this.#received;
   }
 
-  /** Stops answering a command, and all later ones on the same connection. {@link resume} answers them. */
+  /** Withholds the reply to a command, and to all later commands on that connection, until {@link resume}. */
   hang(command = '*'): void {
     const rule = this.#rule(command);
     rule.hanging ??= new Promise((resolve) => (rule.resume = resolve));
   }
 
-  /** Ends {@link hang}: for one command, or for all of them by default. */
+  /** Undoes {@link hang} for one command, or by default for all. */
   resume(command?: string): void {
     const rules = command === undefined ? [...this.#rules.values()] : [this.#rule(command)];
     for (const rule of rules) {
@@ -102,13 +101,13 @@ export abstract class FakeServer implements AsyncDisposable {
     }
   }
 
-  /** Answers a command late, by so many milliseconds; 0 ends it. */
+  /** Delays the replies to a command. Pass 0 to remove the delay. */
   delay(command: string, delayMs: number): void {
     this.#rule(command).delayMs = delayMs;
   }
 
   /**
-   * Answers a command with these bytes; undefined ends it.
+   * Overrides the reply to a command with raw RESP. Pass `undefined` to restore the normal reply.
    *
    * @example
    * ```ts
@@ -119,16 +118,16 @@ export abstract class FakeServer implements AsyncDisposable {
     this.#rule(command).raw = raw;
   }
 
-  /** Disconnects everybody, with a reset. */
+  /** Resets all client connections. */
   dropConnections(): void {
     for (const connection of this.#connections) connection.destroy();
   }
 
-  /** Refuses new connections. Resolves when it does. */
+  /** Stops listening, so that new connections are refused. Open ones stay open. */
   async refuse(): Promise<void> {
     if (!this.#server.listening) return;
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
-    // The server reports its end only when the last connection is gone. The port is free at once.
+    // The close callback waits for the last connection, but the port is released immediately.
     if (this.#connections.size === 0) await closed;
   }
 
@@ -144,7 +143,7 @@ export abstract class FakeServer implements AsyncDisposable {
     });
   }
 
-  /** Disconnects everybody and stops listening. */
+  /** Disconnects all clients and stops listening. */
   async close(): Promise<void> {
     this.resume();
     this.dropConnections();
@@ -166,13 +165,13 @@ export abstract class FakeServer implements AsyncDisposable {
     return this;
   }
 
-  /** Answers the commands that only this kind of server knows. */
+  /** Handles the commands that are specific to this kind of server. */
   protected abstract execute(args: readonly string[], connection: FakeConnection): FakeReply | undefined;
 
-  /** `sentinel`, `standalone`, … for `HELLO`. */
+  /** The fields of the `HELLO` reply that are specific to this kind of server. */
   protected abstract get hello(): Readonly<Record<string, string>>;
 
-  /** Sends each connection the bytes that `bytesFor` makes for it. Returns the number of connections. */
+  /** Writes the result of `bytesFor` to each connection, and returns how many connections received anything. */
   protected send(bytesFor: (connection: FakeConnection) => string): number {
     const written = [...this.#connections].map((connection) => {
       const bytes = bytesFor(connection);
@@ -208,7 +207,7 @@ export abstract class FakeServer implements AsyncDisposable {
     const command = (args[0] ?? '').toUpperCase();
     if (/^P?(UN)?SUBSCRIBE$/.test(command) && connection.authenticated)
       return subscribe(connection, command, args);
-    // HELLO is answered in the protocol that it asks for.
+    // Run the command first, because the reply to HELLO already uses the new protocol.
     const reply = this.#run(connection, command, args);
     return encodeReply(reply, connection.protocol);
   }

@@ -12,7 +12,7 @@ export class Status {
 /** The null that stands for a missing array in RESP2: `*-1`, and not `$-1`. */
 export const nullArray: unique symbol = Symbol('null array');
 
-/** The answer of a scripted server. Strings are bulk strings, and a map is a flat array in RESP2. */
+/** A reply of a fake server. Strings become bulk strings, and a map becomes a flat array in RESP2. */
 export type FakeReply =
   | string
   | number
@@ -23,10 +23,9 @@ export type FakeReply =
   | readonly FakeReply[]
   | ReadonlyMap<string, FakeReply>;
 
-/** The versions of the protocol. */
+/** The RESP version. */
 export type Protocol = 2 | 3;
 
-/** An answer as it goes on the wire. */
 export function encodeReply(reply: FakeReply, protocol: Protocol): string {
   if (typeof reply === 'string') return encodeBulk(reply);
   if (typeof reply === 'number') return `:${reply}\r\n`;
@@ -38,7 +37,7 @@ export function encodeReply(reply: FakeReply, protocol: Protocol): string {
   return `*${reply.length}\r\n${reply.map((item) => encodeReply(item, protocol)).join('')}`;
 }
 
-/** A message that answers no command: a push in RESP3, an array in RESP2. */
+/** Encodes an out-of-band message: a push in RESP3, an array in RESP2. */
 export function encodePush(items: readonly FakeReply[], protocol: Protocol): string {
   const array = encodeReply(items, protocol);
   return protocol === 3 ? `>${array.slice(1)}` : array;

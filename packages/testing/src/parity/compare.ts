@@ -4,16 +4,16 @@ import { Probe } from './probe.ts';
 import { scenarios } from './scenarios.ts';
 import type { RunResult, ParityHarness, OptionSet, ParityScenario } from './types.ts';
 
-/** The outcome of a set of options on both sides. */
+/** The results of one option set, for the plain client and for yours. */
 export interface ParityResult {
   readonly title: string;
   readonly plain: RunResult;
   readonly subject: RunResult;
-  /** In which respects your client is worse. Empty: equal or better, or different on purpose. */
+  /** The ways in which your client is worse. Empty if it is at least as good, or if the difference is declared. */
   readonly regressions: readonly string[];
 }
 
-/** Plays all sets of options in one situation, each on the plain client and on yours. */
+/** Runs one scenario with every option set, on both the plain client and yours. */
 export async function compareOptions<Options>(
   harness: ParityHarness<Options>,
   sets: readonly OptionSet<Options>[],
@@ -29,7 +29,7 @@ export async function compareOptions<Options>(
     subject: new Probe(harness.subject(deployment, set.options), `subject${i}:`),
   }));
   const probes = pairs.flatMap(({ plain, subject }) => [plain, subject]);
-  // One client starts at a time, since the work of the others would slow it down. A late start is not awaited.
+  // Start one client at a time, so that they do not slow each other down. In `late start`, `start()` is not awaited.
   for (const probe of probes) await (startsLate ? Promise.race([probe.start(), sleep(1)]) : probe.start());
   await sleep(500);
   for (const probe of probes) probe.markFault();

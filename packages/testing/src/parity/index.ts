@@ -15,8 +15,9 @@ export type {
 } from './types.ts';
 
 /**
- * Plays sets of options on the plain client and on yours, in each situation: a late start, a planned failover, a crash, a master that
- * hangs, and none at all. Each time both are closed in the end. Yours has to do as well as the plain one, or better.
+ * Registers tests that run each option set on the plain client and on yours, through a late start, a planned failover,
+ * a crash, a hung master and an outage without a master. Both clients are closed at the end. Yours must do at least as
+ * well as the plain one.
  */
 export function optionParitySuite<Options>(
   runner: ConformanceRunner,

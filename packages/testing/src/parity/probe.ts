@@ -2,7 +2,7 @@ import type { RedisClient } from '../wire/redis-client.ts';
 import type { RunResult, ParityClient } from './types.ts';
 
 const intervalMs = 50;
-/** An operation that takes longer counts as never ending. */
+/** An operation that takes longer is treated as hung. */
 const timeoutMs = 5000;
 
 interface Write {
@@ -12,7 +12,7 @@ interface Write {
   error?: string;
 }
 
-/** An application that starts a client, writes twenty times a second, and closes it. */
+/** A simulated application: it starts a client, writes 20 times a second, and closes the client. */
 export class Probe {
   readonly #client: ParityClient;
   readonly #prefix: string;
@@ -41,18 +41,18 @@ export class Probe {
     this.#timer = setInterval(() => void this.#write(), intervalMs);
   }
 
-  /** From now on, failures are due to the fault. */
+  /** Records the time of the fault. Later failures are attributed to it. */
   markFault(): void {
     this.#faultAt = performance.now();
   }
 
-  /** One more write shows whether the client works. */
+  /** Checks with one last write whether the client still works, then closes it. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     this.#endAt = performance.now();
     this.#works = await succeedsInTime(this.#client.set(`${this.#prefix}last`, '1'));
     const closingAt = performance.now();
-    // A client that had ended by itself reports that, and counts as closed.
+    // A client that has already closed itself rejects, which counts as closed.
     if (await succeedsInTime(this.#client.close().catch(() => {})))
       this.#closeMs = performance.now() - closingAt;
     this.#client.destroy();

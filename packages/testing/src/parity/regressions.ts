@@ -1,12 +1,12 @@
 import type { RunResult } from './types.ts';
 
-/** How much later your client may be, since a busy machine delays anything. */
+/** How much slower your client may be, to allow for a busy machine. */
 const toleranceMs = 4000;
 
-/** How many more writes may fail, since these may be under way when a server is lost. */
+/** How many more writes may fail or be lost, because they were in flight when a server failed. */
 const maxInFlight = 10;
 
-/** In which respects your client is worse than the plain one. Empty: equal or better. */
+/** Lists the ways in which your client is worse than the plain one. */
 export function findRegressions(plain: RunResult, subject: RunResult): string[] {
   const regressions: (string | false)[] = [
     plain.startMs !== undefined &&
@@ -16,7 +16,7 @@ export function findRegressions(plain: RunResult, subject: RunResult): string[] 
     plain.startError === undefined &&
       subject.startError !== undefined &&
       `does not start: ${subject.startError}`,
-    plain.works && !subject.works && `does not work in the end: ${subject.firstError ?? 'no error'}`,
+    plain.works && !subject.works && `does not recover: ${subject.firstError ?? 'no error'}`,
     subject.lost > plain.lost + maxInFlight && `loses ${subject.lost} writes, plain ${plain.lost}`,
     plain.works &&
       subject.failed > plain.failed * 1.5 + maxInFlight &&
@@ -41,5 +41,5 @@ function isLater(subject: number | undefined, plain: number): boolean {
 }
 
 function formatMs(duration: number | undefined): string {
-  return duration === undefined ? 'never' : `${Math.round(duration)} ms`;
+  return duration === undefined ? 'an unlimited time' : `${Math.round(duration)} ms`;
 }

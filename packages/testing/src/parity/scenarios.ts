@@ -4,20 +4,20 @@ import type { ParityScenario } from './types.ts';
 
 export interface ScenarioDefinition {
   readonly cluster: ClusterOptions;
-  /** The state of the deployment before the clients start. */
+  /** Prepares the deployment before the clients start. */
   readonly before?: (cluster: Cluster) => Promise<void>;
-  /** The fault, while the clients write or try to start. */
+  /** Injects the fault while the clients are writing or connecting. */
   readonly fault: (cluster: Cluster) => Promise<void>;
   /** How long the clients write after the fault. */
   readonly durationMs: number;
-  /** Whether the clients start only after the fault. */
+  /** Whether the clients can only connect once `fault` has run. */
   readonly startsLate?: true;
 }
 
 const defaultCluster: ClusterOptions = { replicas: 1, sentinels: 3 };
 
 export const scenarios: Readonly<Record<ParityScenario, ScenarioDefinition>> = {
-  // The whole deployment starts at once, the sentinels last.
+  // The application starts before the sentinels.
   'late start': {
     cluster: defaultCluster,
     before: async (cluster) => {
@@ -61,7 +61,7 @@ export const scenarios: Readonly<Record<ParityScenario, ScenarioDefinition>> = {
   'no master': {
     cluster: { replicas: 0, sentinels: 3 },
     fault: async (cluster) => cluster.kill(await cluster.master()),
-    // ioredis gives a command up after some ten seconds, and node-redis after sixteen.
+    // ioredis fails a command after about 10 s, and node-redis after 16 s.
     durationMs: 18_000,
   },
 };

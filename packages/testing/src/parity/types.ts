@@ -1,40 +1,41 @@
 import type { Address } from '../wire/address.ts';
 
-/** The part of a client that is used. */
+/** A uniform wrapper around the plain client or yours. */
 export interface ParityClient {
   /** Connects, and waits for the connection as an application does. */
   start(): Promise<unknown>;
   set(key: string, value: string): Promise<unknown>;
-  /** Ends it in the orderly way. */
+  /** Closes the client gracefully. */
   close(): Promise<unknown>;
-  /** Ends it now. */
+  /** Closes the client immediately. */
   destroy(): void;
 }
 
-/** Makes the plain client and yours, with the same options. */
+/** Creates the plain client and the client under test (`subject`) from the same options. */
 export interface ParityHarness<Options> {
   readonly name: string;
   plain(deployment: SentinelDeployment, options: Options): ParityClient;
   subject(deployment: SentinelDeployment, options: Options): ParityClient;
 }
 
+/** The master name and sentinels that both clients connect to. */
 export interface SentinelDeployment {
   readonly name: string;
   readonly sentinels: readonly Address[];
 }
 
-/** The situations that a deployment goes through while the clients write. */
+/** What happens to the deployment while the clients write. */
 export type ParityScenario = 'late start' | 'planned failover' | 'crash' | 'hang' | 'no master';
 
 /** A set of options that applications use. */
 export interface OptionSet<Options> {
   readonly title: string;
   readonly options: Options;
-  /** Where yours differs on purpose, and the reason. Such a difference is not judged. */
+  /** The scenarios in which your client differs on purpose, each with the reason. These are not compared. */
   readonly differs?: Readonly<Partial<Record<ParityScenario, string>>> | undefined;
 }
 
-/** The outcome of a client in a situation. Durations are in milliseconds; `undefined` means never. */
+/** How one client did in one scenario. Durations are in milliseconds; `undefined` means never. */
 export interface RunResult {
   /** The time until `start()` resolved or rejected, and its error. */
   readonly startMs: number | undefined;
@@ -48,8 +49,8 @@ export interface RunResult {
   readonly firstError: string | undefined;
   /** The longest time in which no write was acknowledged. */
   readonly gapMs: number;
-  /** Whether writes were acknowledged in the end. */
+  /** Whether a write succeeded at the end of the scenario. */
   readonly works: boolean;
-  /** How long it took to close it. */
+  /** How long `close()` took. */
   readonly closeMs: number | undefined;
 }

@@ -9,9 +9,9 @@ import { eventually } from '../eventually.ts';
 import { type Launched, Launcher } from './launcher.ts';
 import { expectNoLeaks, snapshotHandles } from '../leaks.ts';
 
-test('kills what it has started and removes the folder', async () => {
+test('kills its processes and removes the folder on close', async () => {
   const before = snapshotHandles();
-  // The shell is given names that it must not read for itself.
+  // The name contains characters that the shell must not interpret.
   const folder = mkdtempSync(join(tmpdir(), `launcher $HOME 'quoted' "twice" `));
   const launcher = new Launcher();
   launcher.removeOnExit(folder);
@@ -38,7 +38,7 @@ test('kills what it has started and removes the folder', async () => {
   await expectNoLeaks(before);
 });
 
-test('ends the servers of a program that is killed', async () => {
+test('kills the servers of a program that was killed', async () => {
   const module = new URL('../cluster/start-cluster.ts', import.meta.url);
   const program = `
     import { startCluster } from ${JSON.stringify(module.href)};
@@ -61,7 +61,7 @@ test('ends the servers of a program that is killed', async () => {
 function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
-    // Where nobody waits for orphans they remain in the table of processes.
+    // Without an init process that reaps them, orphans remain as zombies.
     return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
   } catch {
     return false;

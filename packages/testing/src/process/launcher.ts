@@ -1,9 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
-// The shell runs each line of its input. It prints the number of a process and its pid when the process has started, and
-// the number alone when it has ended. When the input ends, the shell kills what still runs and removes the folders. The
-// input ends when we close it, and when we die.
+// The shell evaluates each line of its stdin. It prints `number pid` when a process starts, and `number` when it exits.
+// When stdin closes, because we closed it or died, the shell kills the remaining processes and removes the folders.
 const script = `
 trap '' PIPE
 folders=
@@ -37,10 +36,10 @@ export interface Program {
   readonly logFile: string;
 }
 
-/** A process of a {@link Launcher}. */
+/** A process that a {@link Launcher} started. */
 export interface Launched {
   readonly pid: number;
-  /** Resolves when it has ended. */
+  /** Resolves when it has exited. */
   readonly ended: Promise<void>;
 }
 
@@ -50,9 +49,8 @@ interface Callbacks {
 }
 
 /**
- * Starts processes by way of a shell, for two reasons. This process stands still while the system copies it for a new one,
- * and a shell is copied in a fraction of the time. And the shell outlives this process: after a crash, `kill -9` or Ctrl-C
- * it kills what it has started, and removes the folders that it was told of.
+ * Starts processes through a helper shell, for two reasons. Forking Node.js blocks the event loop, while forking a
+ * shell is fast. And the shell outlives this process, so it can clean up after a crash, `kill -9` or Ctrl-C.
  */
 export class Launcher {
   readonly #shell: ChildProcess;
@@ -62,7 +60,7 @@ export class Launcher {
   #waiters = 0;
 
   constructor() {
-    // The shell is detached: a Ctrl-C in the terminal must not end it before it has cleaned up.
+    // Detached, so that Ctrl-C does not kill the shell before it has cleaned up.
     this.#shell = spawn('/bin/sh', ['-c', script], { stdio: ['pipe', 'pipe', 'ignore'], detached: true });
     this.#closed = new Promise((resolve) => {
       this.#shell.once('error', () => resolve());
@@ -76,7 +74,7 @@ export class Launcher {
     this.#keepAlive(false);
   }
 
-  /** Removes a folder when this process is dead. */
+  /** Removes a folder when this process exits or dies. */
   removeOnExit(folder: string): void {
     this.#send(`folders="$folders "${quote(quote(folder))}`);
   }
@@ -93,7 +91,7 @@ export class Launcher {
     return { pid: await this.waitFor(started), ended };
   }
 
-  /** Waits for an answer of the shell. Only such a wait keeps this process alive, and not the shell itself. */
+  /** Awaits a result from the shell. The shell keeps this process alive only during such a wait. */
   async waitFor<T>(promise: Promise<T>): Promise<T> {
     this.#keepAlive(++this.#waiters > 0);
     try {
@@ -103,7 +101,7 @@ export class Launcher {
     }
   }
 
-  /** Ends the shell, which kills and removes what is left. */
+  /** Closes the shell, which kills the remaining processes and removes the folders. */
   async close(): Promise<void> {
     this.#shell.stdin?.end();
     await this.waitFor(this.#closed);

@@ -12,7 +12,7 @@ function held(): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-test('a port is below what the system hands out, and free', async () => {
+test('a reserved port is free and below the ephemeral range', async () => {
   const reservations = new Reservations();
   const port = await reservations.port('127.0.0.1');
   expect(port).toBeGreaterThanOrEqual(20_000);
@@ -23,7 +23,7 @@ test('a port is below what the system hands out, and free', async () => {
   reservations.release();
 });
 
-test('nobody gets the same port until it is released', async () => {
+test('a port is reserved only once until it is released', async () => {
   const many = Array.from({ length: 20 }, () => new Reservations());
   const ports = await Promise.all(many.flatMap((one) => [one.port('127.0.0.1'), one.port('127.0.0.1')]));
   expect(new Set(ports).size).toBe(ports.length);
@@ -33,7 +33,7 @@ test('nobody gets the same port until it is released', async () => {
   expect(held().filter((name) => names.includes(name))).toEqual([]);
 });
 
-test('nobody gets the same network', () => {
+test('a loopback network is reserved only once', () => {
   const reservations = new Reservations();
   const networks = Array.from({ length: 20 }, () => reservations.network());
   expect(new Set(networks).size).toBe(20);
@@ -41,8 +41,8 @@ test('nobody gets the same network', () => {
   reservations.release();
 });
 
-test('what a dead process held is free again', async () => {
-  // Held by a process that cannot be there: pids end at 2^22.
+test('reclaims the reservations of a dead process', async () => {
+  // The reservation below names a process that cannot exist: pids end at 2^22.
   const reservations = new Reservations();
   const port = await reservations.port('127.0.0.1');
   reservations.release();
@@ -53,7 +53,7 @@ test('what a dead process held is free again', async () => {
   });
   const taken = new Reservations();
   const random = Math.random;
-  // The middle of what comes to this port, whichever way it is rounded.
+  // Makes the random choice pick this port, regardless of rounding.
   Math.random = () => (port - 20_000 + 0.5) / 12_000;
   try {
     expect(await taken.port('127.0.0.1')).toBe(port);

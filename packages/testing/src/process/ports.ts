@@ -3,22 +3,22 @@ import { createServer } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 
-// These ports lie below those that Linux (32768–60999) and macOS (49152–65535) hand out by themselves. The port of a
-// killed server must still be free when that server comes back.
+// Below the ephemeral port ranges of Linux (32768–60999) and macOS (49152–65535), so that the port of a killed server
+// is still free when it restarts.
 const firstPort = 20_000;
 const lastPort = 31_999;
 const tries = 200;
 
 /**
- * Ports and loopback addresses that no other cluster of this machine uses, in this process or another one, until they
- * are released. A reservation outlives the server that listens there: otherwise the port of a killed node could go to
- * a stranger, and the sentinels that still watch it would reconfigure the stranger.
+ * Reserves ports and loopback addresses across all processes of this machine. A reservation outlives its server:
+ * otherwise another cluster could take the port of a killed node, and the sentinels that still monitor that port would
+ * reconfigure the wrong server.
  */
 export class Reservations {
   readonly #folder: string = join(tmpdir(), `switchmaster-reserved-${userInfo().uid}`);
   readonly #reserved = new Set<string>();
 
-  /** Reserves a port on which nobody listens at any of `hosts`. */
+  /** Reserves a port that is free on all of `hosts`. */
   async port(...hosts: readonly string[]): Promise<number> {
     for (let i = 0; i < tries; i++) {
       const port = random(firstPort, lastPort);
@@ -31,7 +31,7 @@ export class Reservations {
     throw new Error(`No free port was found between ${firstPort} and ${lastPort} in ${tries} tries.`);
   }
 
-  /** Reserves 254 loopback addresses and returns their common beginning, such as `127.31.7.` */
+  /** Reserves 254 loopback addresses and returns their common prefix, such as `127.31.7.` */
   network(): string {
     for (let i = 0; i < tries; i++) {
       const name = `127.${random(1, 254)}.${random(0, 254)}.`;

@@ -8,7 +8,9 @@ export interface RedisProcessOptions extends Program {
   readonly title: string;
 }
 
-/** Whether a server is there: `frozen` is stopped by `SIGSTOP`, the kernel still accepts connections for it. */
+/**
+ * The state of a server process. A `frozen` one is stopped by `SIGSTOP`, but the kernel still accepts its connections.
+ */
 export type ProcessState = 'running' | 'frozen' | 'stopped';
 
 /** One server process. It can be killed, frozen, thawed and started again. */
@@ -31,13 +33,13 @@ export class RedisProcess {
     return this.#launched?.pid;
   }
 
-  /** Starts the process. The caller has to find out when it answers. */
+  /** Starts the process, without waiting for the server to respond. */
   async start(): Promise<void> {
     this.#starting ??= this.#start();
     await this.#starting;
   }
 
-  /** `SIGKILL`, which ends a frozen process as well. Resolves when it is gone. */
+  /** Sends `SIGKILL`, which also kills a frozen process. Resolves when it has exited. */
   async kill(): Promise<void> {
     await this.#starting?.catch(() => {});
     const launched = this.#launched;
@@ -46,7 +48,7 @@ export class RedisProcess {
     await launcher().waitFor(launched.ended);
   }
 
-  /** `SIGSTOP`. Resolves when the process stands still. */
+  /** Sends `SIGSTOP`. Resolves when the process has stopped. */
   async freeze(): Promise<void> {
     const { pid } = this;
     if (pid === undefined) throw new Error(`${this.#options.title} is not running, so it cannot be frozen.`);
@@ -62,7 +64,7 @@ export class RedisProcess {
     this.#state = 'running';
   }
 
-  /** The end of the server's log, for the message of an error. */
+  /** The last lines of the server's log, for error messages. */
   logTail(lines = 15): string {
     try {
       return readFileSync(this.#options.logFile, 'utf8').trimEnd().split('\n').slice(-lines).join('\n');
@@ -94,7 +96,7 @@ function signal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch (error) {
-    // The process has just ended, and the shell has not reported it yet.
+    // The process has just exited, and the shell has not reported it yet.
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
 }

@@ -33,7 +33,7 @@ describe('serverBinary', () => {
     expect(serverBinary({ PATH: folder })).toBe(path);
   });
 
-  test('obeys REDIS_SERVER', () => {
+  test('uses REDIS_SERVER', () => {
     executable('redis-server');
     const path = executable('my-own');
     expect(serverBinary({ PATH: folder, REDIS_SERVER: path })).toBe(path);
@@ -47,12 +47,12 @@ describe('serverBinary', () => {
     );
   });
 
-  test('passes by what cannot be executed', () => {
+  test('skips a file that is not executable', () => {
     writeFileSync(join(folder, 'redis-server'), '', { mode: 0o644 });
     expect(() => serverBinary({ PATH: folder })).toThrow('No redis-server or valkey-server was found');
   });
 
-  test('says how to get a server', () => {
+  test('explains how to install a server', () => {
     expect(() => serverBinary({ PATH: folder })).toThrow(
       /apt-get install redis-server[^]*brew install redis[^]*REDIS_SERVER/,
     );
@@ -64,7 +64,7 @@ describe('serverBinary', () => {
     ['Redis server v=10.0.0 sha=00000000:0', false],
     ['Valkey server v=8.0.1 sha=00000000:0', false],
     ['', false],
-  ])('knows its age by: %s', (version, expected) => {
+  ])('isBefore7() parses: %s', (version, expected) => {
     expect(isBefore7(executable('server', `#!/bin/sh\necho '${version}'\n`))).toBe(expected);
   });
 });

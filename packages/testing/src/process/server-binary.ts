@@ -15,9 +15,9 @@ Sentinels are the same executable in another mode: nothing else is needed.`;
  * Finds the server executable: the one that `REDIS_SERVER` names, else `redis-server` or `valkey-server` on `PATH`.
  * Nothing is ever installed or downloaded.
  *
- * @param env Where to look. Default: `process.env`.
+ * @param env The environment to search. Default: `process.env`.
  * @returns the path of the executable
- * @throws with advice on how to get a server when there is none
+ * @throws if there is none. The message explains how to install one.
  *
  * @example
  * ```ts
@@ -36,7 +36,7 @@ export function serverBinary(env: NodeJS.ProcessEnv = process.env): string {
   return found;
 }
 
-/** Whether a server is Redis before 7.0. Every Valkey is younger. */
+/** Whether a server is Redis before 7.0. Every Valkey is newer. */
 export function isBefore7(path: string): boolean {
   return /^Redis server v=[0-6]\./.test(spawnSync(path, ['--version'], { encoding: 'utf8' }).stdout ?? '');
 }

@@ -5,12 +5,12 @@ const blockFor = (ms: number): void => {
   for (const until = performance.now() + ms; performance.now() < until;);
 };
 
-// These trials fail on purpose, so they do not count among the repeated ones.
+// These tests fail on purpose, so keep them out of the retry report.
 afterEach(({ task }) => {
   Reflect.deleteProperty(task.meta, 'retryReasons');
 });
 
-/** A trial that fails a number of times, and stands still each time. */
+/** A test that stalls in every attempt, and fails the given number of times. */
 function flakyTest(failures: number): { run: () => Promise<number>; attempts: () => number } {
   let attempts = 0;
   const run = async (): Promise<number> => {
@@ -22,7 +22,7 @@ function flakyTest(failures: number): { run: () => Promise<number>; attempts: ()
   return { run, attempts: () => attempts };
 }
 
-test('a trial is played again where the process stood still, a few times', async () => {
+test('retries a test that failed after a stall, up to `tries` times', async () => {
   const retries: unknown[] = [];
   const onRetry = (error: unknown, stalledMs: number): void =>
     void retries.push([String(error), stalledMs >= 40]);
@@ -37,9 +37,9 @@ test('a trial is played again where the process stood still, a few times', async
 });
 
 test.each([
-  ['the process was awake', { stallMs: Infinity }],
-  ['standing still explains nothing', { shouldRetry: () => false }],
-])('where %s, a failure is one', async (_, options) => {
+  ['the event loop did not stall', { stallMs: Infinity }],
+  ['shouldRetry returns false', { shouldRetry: () => false }],
+])('does not retry if %s', async (_, options) => {
   const { run, attempts } = flakyTest(1);
   await expect(retryOnStall(run, options)).rejects.toThrow('failure 1');
   expect(attempts()).toBe(1);

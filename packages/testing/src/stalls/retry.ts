@@ -1,32 +1,33 @@
 import { channel } from 'node:diagnostics_channel';
 
-/** When {@link retryOnStall} plays a trial again. */
+/** Options of {@link retryOnStall}. */
 export interface RetryOnStallOptions {
-  /** For how long the process may stand still, in milliseconds. Default: 40. */
+  /** The shortest event-loop stall that justifies a retry, in milliseconds. Default: 40. */
   readonly stallMs?: number | undefined;
-  /** How often to play at most. Default: 3. */
+  /** The maximum number of attempts. Default: 3. */
   readonly tries?: number | undefined;
-  /** Whether a standstill may explain this failure. Default: all failures. */
+  /** Whether a stall could have caused this error. Default: true for every error. */
   readonly shouldRetry?: ((error: unknown) => boolean) | undefined;
-  /** Called before the trial is played again. */
+  /** Called before each retry, with the error and the longest stall in milliseconds. */
   readonly onRetry?: ((error: unknown, stalledMs: number) => void) | undefined;
 }
 
-/** The message of the channel `switchmaster:testing:repeat`, before a trial is played again. */
+/** The message published on the diagnostics channel `switchmaster:testing:repeat` before each retry. */
 export interface StallRetry {
   readonly error: unknown;
+  /** The longest stall during the failed attempt, in milliseconds. */
   readonly stalledMs: number;
 }
 
 const retries = channel('switchmaster:testing:repeat');
 
-/** Measures the longest standstill of this process. */
+/** Measures the longest event-loop stall of this process. */
 export class StallMonitor {
   #last = performance.now();
   #longestMs = 0;
   readonly #timer = setInterval(() => this.#sample(), 5).unref();
 
-  /** Ends the measurement. */
+  /** Stops measuring and returns the longest stall in milliseconds. */
   stop(): number {
     clearInterval(this.#timer);
     this.#sample();
@@ -41,16 +42,16 @@ export class StallMonitor {
 }
 
 /**
- * Plays a trial, and plays it again if it fails and this process stood still meanwhile. A replica is promoted some 60 ms
- * after it was chosen. A process that stands still for that long hears of it too late, so that its failure proves nothing.
- * The diagnostics channel `switchmaster:testing:repeat` gives a {@link StallRetry} for each trial that is played again.
+ * Runs a test, and retries it if it fails after the event loop stalled. Use it for assertions about timing, which a
+ * stall on a busy machine can break. Each retry publishes a {@link StallRetry} on the diagnostics channel
+ * `switchmaster:testing:repeat`.
  *
- * @throws what the last try has thrown
+ * @throws the error of the last attempt
  *
  * @example
  * ```ts
- * test('no write is lost', () =>
- *   whileAwake(async () => {
+ * test('writes resume within a second', () =>
+ *   retryOnStall(async () => {
  *     await using cluster = await startCluster();
  *     // …
  *   }));

@@ -1,10 +1,10 @@
-/** Where a server can be reached. */
+/** The network address of a server. */
 export interface Address {
   readonly host: string;
   readonly port: number;
 }
 
-/** `host:port`, the form in which addresses are compared and shown. */
+/** Formats an address as `host:port`, for comparisons and messages. */
 export function formatAddress({ host, port }: Address): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

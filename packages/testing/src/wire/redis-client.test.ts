@@ -18,28 +18,28 @@ describe('RedisClient', () => {
     await expectNoLeaks(before);
   });
 
-  test('answers in order', async () => {
+  test('resolves replies in order', async () => {
     using client = await connectRedis(server);
     const replies = ['a', 'b', 'c'].map((text) => client.command('PING', text));
     expect(await Promise.all(replies)).toEqual(['a', 'b', 'c']);
   });
 
-  test('rejects an error reply and goes on', async () => {
+  test('rejects on an error reply and stays connected', async () => {
     using client = await connectRedis(server);
     await expect(client.command('FLUSHALL')).rejects.toMatchObject({ name: 'ReplyError', code: 'ERR' });
     expect(await client.command('PING')).toBe('PONG');
   });
 
-  test('gives up an overdue reply, and the connection with it', async () => {
+  test('closes the connection when a command times out', async () => {
     server.hang('ping');
-    // A short deadline, for a reply that never comes.
+    // A short timeout, because the reply never arrives.
     using client = await connectRedis({ ...address(server), timeoutMs: 20 });
-    await expect(client.command('PING')).rejects.toThrow(/gave no reply to PING within 20 ms/);
+    await expect(client.command('PING')).rejects.toThrow(/did not reply to PING within 20 ms/);
     expect(client.open).toBe(false);
-    await expect(client.command('PING')).rejects.toThrow(/gave no reply/);
+    await expect(client.command('PING')).rejects.toThrow(/did not reply/);
   });
 
-  test('tells when the connection is gone', async () => {
+  test('rejects pending commands and calls onClose when the connection closes', async () => {
     let closed = 0;
     server.hang('ping');
     using client = await connectRedis({ ...address(server), onClose: () => (closed += 1) });

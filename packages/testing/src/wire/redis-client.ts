@@ -11,15 +11,15 @@ export interface RedisClientOptions {
   readonly username?: string | undefined;
   /** Default: none, and no `AUTH` is sent. */
   readonly password?: string | undefined;
-  /** PEM of the authority to trust. Default: none, and the connection is not encrypted. */
+  /** The CA certificate to trust, in PEM format. Setting it enables TLS. Default: no TLS. */
   readonly ca?: string | undefined;
-  /** PEM of the certificate for a server that asks for one. Default: none. */
+  /** The client certificate in PEM format. Default: none. */
   readonly cert?: string | undefined;
-  /** PEM of its key. */
+  /** The private key of `cert`, in PEM format. */
   readonly key?: string | undefined;
-  /** Accepts any certificate of the server. Default: `false`. */
+  /** Skips the verification of the server's certificate. Default: `false`. */
   readonly anyCertificate?: boolean | undefined;
-  /** Time for connecting and for each reply, in milliseconds; 0 means no limit. Default: 10000. */
+  /** The timeout for connecting and for each reply, in milliseconds. 0 disables it. Default: 10000. */
   readonly timeoutMs?: number | undefined;
   /** Called with each message of a subscription. */
   readonly onMessage?: ((channel: string, payload: string) => void) | undefined;
@@ -33,14 +33,14 @@ interface Pending {
   readonly timer: NodeJS.Timeout | undefined;
 }
 
-/** Longer than a standstill of a busy machine. */
+/** Long enough to outlast a stall on a busy machine. */
 const defaultTimeoutMs = 10_000;
 
 const messageKinds = new Set(['message', 'pmessage']);
 
 /**
- * The smallest useful client of a Redis node or a sentinel: one connection, RESP2, no reconnecting, no queue while
- * it connects. For what a test wants to know of a server; not for production.
+ * A minimal client for querying a node or a sentinel in tests: one connection, RESP2, no reconnects and no offline
+ * queue. Not for production.
  *
  * @example
  * ```ts
@@ -69,14 +69,14 @@ export class RedisClient implements Disposable {
     });
   }
 
-  /** False once the connection is gone. */
+  /** False once the connection is closed. */
   get open(): boolean {
     return this.#failure === undefined;
   }
 
   /**
-   * Sends one command. Rejects with a {@link ReplyError} for an error reply, and with another error when the
-   * connection breaks or the reply is overdue; the connection is closed then.
+   * Sends one command. Rejects with a {@link ReplyError} for an error reply. If the connection breaks or the command
+   * times out, it rejects with another error and the connection is closed.
    */
   command(...args: readonly (string | number)[]): Promise<Reply> {
     return new Promise((resolve, reject) => {
@@ -84,7 +84,7 @@ export class RedisClient implements Disposable {
       const { timeoutMs = defaultTimeoutMs } = this.#options;
       const onTimeout = (): void =>
         this.#fail(
-          new Error(`${formatAddress(this.#options)} gave no reply to ${args[0]} within ${timeoutMs} ms`),
+          new Error(`${formatAddress(this.#options)} did not reply to ${args[0]} within ${timeoutMs} ms`),
         );
       const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : undefined;
       this.#pending.push({ resolve, reject, timer });
@@ -92,7 +92,7 @@ export class RedisClient implements Disposable {
     });
   }
 
-  /** Closes the connection at once. */
+  /** Closes the connection immediately. */
   close(): void {
     this.#fail(new Error('The client was closed'));
   }
@@ -156,7 +156,7 @@ export async function connectRedis(options: RedisClientOptions): Promise<RedisCl
 
 function dial(options: RedisClientOptions): Promise<Socket> {
   const { host, port, ca, cert, key, anyCertificate = false, timeoutMs = defaultTimeoutMs } = options;
-  // The certificate is only checked against the authority, since all nodes have the same name and different ports.
+  // Verify only the CA and not the host name, because all servers of a cluster share one certificate.
   const socket = ca
     ? connectTls({
         ...{ host, port, ca, cert, key },
@@ -171,7 +171,7 @@ function dial(options: RedisClientOptions): Promise<Socket> {
       reject(error);
     };
     const onTimeout = (): void =>
-      fail(new Error(`${formatAddress(options)} did not accept within ${timeoutMs} ms`));
+      fail(new Error(`Connecting to ${formatAddress(options)} timed out after ${timeoutMs} ms`));
     const timer = timeoutMs > 0 ? setTimeout(onTimeout, timeoutMs) : undefined;
     socket.once('error', fail);
     socket.once(ca ? 'secureConnect' : 'connect', () => {

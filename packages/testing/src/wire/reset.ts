@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 
-/** Disconnects with a reset. */
+/** Closes a socket with a TCP reset. */
 export function reset(socket: Socket): void {
-  // The system refuses a reset while the end of the stream is being sent, and Node.js would lose the handle.
+  // A reset fails while the FIN is being sent, and Node.js would then leak the handle.
   if (socket.writableEnded && !socket.writableFinished) socket.destroy();
   else socket.resetAndDestroy();
 }

@@ -36,13 +36,13 @@ describe('RespParser', () => {
     expect(messages.map(({ value }) => value)).toEqual(['A', 1]);
   });
 
-  test('tells an error from a string', () => {
+  test('distinguishes an error from a string', () => {
     const [message] = new RespParser().push(Buffer.from('-READONLY You cannot\r\n'));
     expect(message?.value).toBeInstanceOf(ReplyError);
     expect(message?.value).toMatchObject({ code: 'READONLY', message: 'READONLY You cannot' });
   });
 
-  test('refuses what is not RESP', () => {
+  test('rejects input that is not RESP', () => {
     expect(() => new RespParser().push(Buffer.from('HTTP/1.1 200 OK\r\n'))).toThrow(
       'This is not RESP: "HTTP/1.1 200 OK"',
     );
@@ -53,7 +53,7 @@ test('a command is an array of bulk strings, counted in bytes', () => {
   expect(encodeCommand(['SET', 'ü', 1])).toBe('*3\r\n$3\r\nSET\r\n$2\r\nü\r\n$1\r\n1\r\n');
 });
 
-test('toList gives the items of an array and nothing of other replies', () => {
+test('toList() returns the items of an array, and an empty list for other replies', () => {
   expect(toList([1, 'a'])).toEqual([1, 'a']);
   expect(toList(null)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** An error reply. It is thrown by a command, and a plain value inside an array (the reply to `EXEC`). */
+/** An error reply. A command rejects with it; inside an array, such as the reply to `EXEC`, it is a plain value. */
 export class ReplyError extends Error {
   override readonly name = 'ReplyError';
 
@@ -23,7 +23,7 @@ export function toList(reply: Reply): readonly Reply[] {
   return isList(reply) ? reply : [];
 }
 
-/** A string or a number as text. Empty for other replies. */
+/** A string or number reply as a string. Empty for other replies. */
 export function toText(reply: Reply | undefined): string {
   return typeof reply === 'string' || typeof reply === 'number' ? String(reply) : '';
 }
@@ -32,7 +32,7 @@ function isList(reply: Reply): reply is readonly Reply[] {
   return Array.isArray(reply);
 }
 
-/** One whole message from the wire. A push (RESP3) answers no command. */
+/** One complete RESP message. A push (RESP3) is not the reply to a command. */
 export interface RespMessage {
   readonly push: boolean;
   readonly value: Reply;
@@ -41,10 +41,7 @@ export interface RespMessage {
 const CRLF = '\r\n';
 const incomplete: Error = new Error('The message is not complete yet');
 
-/**
- * Collects bytes and hands out whole messages. It serves both ends, since a request is an array of bulk strings.
- * Strings are read as UTF-8.
- */
+/** An incremental RESP parser for both replies and commands. Strings are decoded as UTF-8. */
 export class RespParser {
   #bytes: Buffer = Buffer.alloc(0);
   #at = 0;
@@ -128,13 +125,12 @@ export class RespParser {
   }
 }
 
-/** A command as it goes on the wire: an array of bulk strings. */
+/** Encodes a command as an array of bulk strings. */
 export function encodeCommand(args: readonly (string | number)[]): string {
   const parts = args.map((arg) => encodeBulk(String(arg)));
   return `*${args.length}${CRLF}${parts.join('')}`;
 }
 
-/** A bulk string as it goes on the wire. */
 export function encodeBulk(text: string): string {
   return `$${Buffer.byteLength(text)}${CRLF}${text}${CRLF}`;
 }

@@ -49,7 +49,7 @@ describe('TcpProxy', () => {
     await eventually(() => expect(proxy.connections).toBe(0));
   });
 
-  test('passes more than the buffers hold', async () => {
+  test('forwards more data than the socket buffers hold', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     const size = 8 * 1024 * 1024;
@@ -58,7 +58,7 @@ describe('TcpProxy', () => {
     expect(client.text.length).toBe(size);
   });
 
-  test('a black hole holds everything back until it passes again', async () => {
+  test('blackhole: buffers all data until the mode is pass again', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     client.socket.write('a');
@@ -68,7 +68,7 @@ describe('TcpProxy', () => {
     const late = await dial(proxy);
     late.socket.write('late');
     await eventually(() => expect(proxy.connections).toBe(2));
-    // What came through would be there: a byte that goes around another connection takes longer.
+    // After a round trip on another connection, any forwarded data would have arrived.
     await roundTrip(echo);
     await eventually(() => expect(peers.size).toBe(1));
     expect([client.text, late.text]).toEqual(['a', '']);
@@ -78,7 +78,7 @@ describe('TcpProxy', () => {
     late.socket.destroy();
   });
 
-  test('nobody hears of a disconnect across a black hole', async () => {
+  test('blackhole: hides a disconnect from the other end', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     client.socket.write('a');
@@ -91,7 +91,7 @@ describe('TcpProxy', () => {
     await client.closed;
   });
 
-  test('leaves those who are connected on a dead line, and serves new ones', async () => {
+  test('blackholeExisting() drops the data of open connections and serves new ones', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     client.socket.write('a');
@@ -107,7 +107,7 @@ describe('TcpProxy', () => {
     await eventually(() => expect(proxy.connections).toBe(0));
   });
 
-  test('refuses, and resets what is open', async () => {
+  test('refuse: resets open connections and refuses new ones', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     client.socket.write('a');
@@ -122,12 +122,12 @@ describe('TcpProxy', () => {
     again.socket.destroy();
   });
 
-  test('begins in the mode it is given', async () => {
+  test('starts in the configured mode', async () => {
     const proxy = await start({ mode: 'refuse' });
     await expect(dial(proxy)).rejects.toThrow('ECONNREFUSED');
   });
 
-  test('cuts once', async () => {
+  test('cut() resets open connections and accepts new ones', async () => {
     const proxy = await start();
     const client = await dial(proxy);
     await eventually(() => expect(proxy.connections).toBe(1));
@@ -139,14 +139,14 @@ describe('TcpProxy', () => {
     expect(next.text).toBe('still there');
   });
 
-  test('is closed to the client when the server refuses', async () => {
+  test("closes the client's connection when the server refuses", async () => {
     const proxy = await start({ to: { host: '127.0.0.1', port: 1 } });
     const client = await dial(proxy);
     await client.closed;
     expect(proxy.connections).toBe(0);
   });
 
-  test('leads new connections elsewhere', async () => {
+  test('forwards new connections to a changed target', async () => {
     const proxy = await start({ to: { host: '127.0.0.1', port: 1 } });
     proxy.to = { host: '127.0.0.1', port: (echo.address() as AddressInfo).port };
     const client = await dial(proxy);
@@ -155,7 +155,7 @@ describe('TcpProxy', () => {
     expect(client.text).toBe('here');
   });
 
-  test('drips', async () => {
+  test('throttles data into small chunks', async () => {
     const proxy = await start({ throttle: { bytes: 1, everyMs: 1 } });
     const client = await dial(proxy);
     const chunks: number[] = [];

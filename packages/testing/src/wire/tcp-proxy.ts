@@ -6,17 +6,17 @@ import { reset } from './reset.ts';
  * What a proxy does with a connection.
  *
  * - `pass`: bytes go through.
- * - `blackhole`: connections stay open and no byte passes, as in a network partition. New ones are accepted and get
- *   no answer. When the mode is `pass` again, what was held back is delivered and everything goes on.
+ * - `blackhole`: connections stay open but no data passes, as in a network partition. New ones are accepted and get no
+ * reply. Switching back to `pass` delivers the buffered data.
  * - `refuse`: connections are reset and new ones are refused.
  */
 export type ProxyMode = 'pass' | 'blackhole' | 'refuse';
 
-/** Delivers bytes in drips. */
+/** Limits a proxy's bandwidth. */
 export interface Throttle {
-  /** How many bytes pass at once, in each direction of each connection. */
+  /** The size of a chunk, per connection and direction. */
   readonly bytes: number;
-  /** The pause between two drips, in milliseconds. Default: 10. */
+  /** The delay between chunks, in milliseconds. Default: 10. */
   readonly everyMs?: number | undefined;
 }
 
@@ -24,11 +24,11 @@ export interface Throttle {
 export interface TcpProxyOptions {
   /** The server behind the proxy. */
   readonly to: Address;
-  /** The address to listen at. Default: `127.0.0.1`. */
+  /** The address to listen on. Default: `127.0.0.1`. */
   readonly host?: string | undefined;
-  /** The port to listen at. Default: 0, which means any free one. */
+  /** The port to listen on. Default: 0, which picks a free one. */
   readonly port?: number | undefined;
-  /** The mode at the start. Default: `pass`. */
+  /** The initial mode. Default: `pass`. */
   readonly mode?: ProxyMode | undefined;
   /** Default: 0. See {@link TcpProxy.delayMs}. */
   readonly delayMs?: number | undefined;
@@ -37,23 +37,23 @@ export interface TcpProxyOptions {
 }
 
 /**
- * A TCP proxy with faults. Get one from {@link startProxy}.
+ * A TCP proxy that injects network faults. Get one from {@link startProxy}.
  *
  * @example
  * ```ts
  * await using proxy = await startProxy({ to: { host: '127.0.0.1', port: 6379 } });
  * const client = new Redis(proxy.port, proxy.host);
- * await proxy.setMode('blackhole'); // the client hears nothing more
- * await proxy.setMode('pass'); // it gets what was held back
- * proxy.cut(); // it is disconnected once
+ * await proxy.setMode('blackhole'); // no more data reaches the client
+ * await proxy.setMode('pass'); // the buffered data is delivered
+ * proxy.cut(); // the connection is reset
  * ```
  */
 export class TcpProxy implements AsyncDisposable {
-  /** The server behind the proxy. It may be changed; open connections stay where they are. */
+  /** The server behind the proxy. Changing it affects only new connections. */
   to: Address;
-  /** How late bytes arrive, in milliseconds, in each direction. It applies to bytes read from now on. */
+  /** The added latency in each direction, in milliseconds. A change applies to data read afterwards. */
   delayMs: number;
-  /** Delivers bytes in drips, or not if it is undefined. */
+  /** The bandwidth limit, if any. */
   throttle: Throttle | undefined;
 
   readonly #connections = new Set<ProxiedConnection>();
@@ -72,17 +72,17 @@ export class TcpProxy implements AsyncDisposable {
     this.#server = createServer({ allowHalfOpen: true, noDelay: true }, (socket) => this.#accept(socket));
   }
 
-  /** The address to give to clients. */
+  /** The host that clients connect to. */
   get host(): string {
     return this.#listening.host;
   }
 
-  /** The port to give to clients. */
+  /** The port that clients connect to. */
   get port(): number {
     return this.#listening.port;
   }
 
-  /** What is done with connections; change it with {@link setMode}. */
+  /** The current mode. Change it with {@link setMode}. */
   get mode(): ProxyMode {
     return this.#mode;
   }
@@ -92,7 +92,7 @@ export class TcpProxy implements AsyncDisposable {
     return this.#connections.size;
   }
 
-  /** Listens at an address. {@link startProxy} does it. */
+  /** Starts listening. {@link startProxy} calls this. */
   async listen(address: Address): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#server.once('error', reject);
@@ -106,22 +106,22 @@ export class TcpProxy implements AsyncDisposable {
       this.#listening = { host: address.host, port: bound.port };
   }
 
-  /** Changes what is done with connections, those that are open and new ones. */
+  /** Changes the mode, for both open and new connections. */
   async setMode(mode: ProxyMode): Promise<void> {
     this.#mode = mode;
     await this.refresh();
   }
 
-  /** Disconnects everybody once, with a reset. New connections are welcome. */
+  /** Resets all open connections. New ones are still accepted. */
   cut(): void {
     for (const connection of this.#connections) connection.destroy();
   }
 
   /**
-   * Silences open connections, as a firewall does that forgets them. A connection stays open and passes no bytes until
-   * one end gives up. New connections are not affected.
+   * Silently drops all data on the open connections, like a firewall that has lost their state. They stay open until
+   * one end closes them. New connections are not affected.
    *
-   * @param which By the address that a connection comes from. Default: all.
+   * @param which Selects connections by their source address. Default: all.
    */
   blackholeExisting(which: (source: string) => boolean = () => true): void {
     for (const connection of this.#connections) if (which(connection.source)) connection.blackholeExisting();
@@ -144,7 +144,7 @@ export class TcpProxy implements AsyncDisposable {
     return this.#mode === 'pass' ? (this.#modeOf?.(source) ?? 'pass') : this.#mode;
   }
 
-  /** Disconnects everybody and stops listening. */
+  /** Disconnects all clients and stops listening. */
   async close(): Promise<void> {
     this.cut();
     await this.#stopListening();
@@ -182,7 +182,7 @@ export async function startProxy(options: TcpProxyOptions): Promise<TcpProxy> {
   return proxy;
 }
 
-/** One accepted connection and the one that it leads to, which is made when the first byte may pass. */
+/** An accepted connection and its upstream connection, which is opened as soon as data may pass. */
 class ProxiedConnection {
   readonly source: string;
   readonly #client: Socket;
@@ -242,24 +242,24 @@ class ProxiedConnection {
   }
 
   #watch(socket: Socket): void {
-    // In a partition the other end does not learn that a connection broke. It learns of it after the heal.
+    // During a partition, the other end learns of a broken connection only after the partition heals.
     const broken = (): void => {
       this.#broken = true;
       if (this.#passing || this.#blackholed) this.destroy();
     };
     socket.on('error', broken);
     socket.on('close', () => {
-      // This socket has ended both ways, but its last bytes may not have reached the other one yet.
+      // This socket closed cleanly, but its last bytes may still be queued for the other one.
       if (!socket.readableEnded || !socket.writableFinished) broken();
       else if (this.#pipes.every((pipe) => pipe.done)) this.destroy();
     });
   }
 }
 
-/** How many chunks of at most 64 KiB may wait for their time before no more are read. */
+/** Reading pauses when this many chunks (of up to 64 KiB) are queued. */
 const maxQueue = 64;
 
-/** One direction of a link. */
+/** One direction of a proxied connection. */
 class Pipe {
   readonly #from: Socket;
   readonly #to: Socket;
@@ -339,7 +339,7 @@ class Pipe {
     }, Math.ceil(waitMs));
   }
 
-  /** Stops reading where bytes cannot be passed on, so that the kernel's buffers fill up as on a real network. */
+  /** Stops reading while data cannot be forwarded, so that the kernel's buffers fill up as on a real network. */
   #applyBackpressure(): void {
     const hasCapacity = this.#queue.length < maxQueue && !this.#to.writableNeedDrain;
     if (this.#open && hasCapacity) this.#from.resume();

@@ -7,7 +7,7 @@ interface Chain {
   exec(): Promise<Replies>;
 }
 
-/** The methods of ioredis 5 and 6 and of iovalkey that the twins call. */
+/** The methods of ioredis 5 and 6 and of iovalkey that the differential tests call. */
 export interface IoredisLike {
   call(name: string, ...args: string[]): Promise<unknown>;
   pipeline(): unknown;
@@ -22,8 +22,8 @@ export interface IoredisLike {
 }
 
 /**
- * A client of ioredis or iovalkey, for the twins. Resolves when it is ready: a plain ioredis 5 that is given a transaction before that
- * puts its own INFO into it.
+ * Wraps an ioredis or iovalkey client for the differential tests. Resolves when the client is ready, because plain
+ * ioredis 5 would otherwise send its ready check (`INFO`) inside the first transaction.
  */
 export async function ofIoredis(redis: IoredisLike): Promise<DifferentialClient> {
   redis.on('error', () => {});

@@ -7,7 +7,7 @@ interface Chain {
   execAsPipeline(): Promise<readonly unknown[]>;
 }
 
-/** The parts of node-redis 5 and 6 that the twins use. */
+/** The members of node-redis 5 and 6 that the differential tests use. */
 export interface NodeRedisLike {
   readonly isOpen: boolean;
   connect(): Promise<unknown>;
@@ -23,7 +23,7 @@ export interface NodeRedisLike {
   destroy(): void;
 }
 
-/** Connects a client of `createClient()` of node-redis, for the twins. */
+/** Connects a node-redis client from `createClient()`, and wraps it for the differential tests. */
 export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialClient> {
   client.on('error', () => {});
   await client.connect();
@@ -71,13 +71,13 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialCl
     duplicate: () => ofNodeRedis(client.duplicate() as NodeRedisLike),
     close: async () => void (await client.close()),
     destroy: () => {
-      // In version 5 it throws if there is nothing to end.
+      // Version 5 throws if the client is already closed.
       if (client.isOpen) client.destroy();
     },
   };
 }
 
-/** The elements of all pages. Those of hashes and sorted sets have a name and a value. */
+/** Flattens the pages of a scan. For hashes and sorted sets, yields only the field or member name. */
 async function* elements(pages: AsyncIterable<unknown[]> | Iterable<unknown[]>): AsyncIterable<unknown> {
   for await (const page of pages) {
     for (const one of page) {

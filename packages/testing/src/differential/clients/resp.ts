@@ -3,8 +3,8 @@ import { connectRedis, type RedisClient } from '../../wire/redis-client.ts';
 import type { DifferentialClient, Args } from '../types.ts';
 
 /**
- * The plainest client there is: one connection, and no command is ever sent again. When its connection is gone, it connects anew to
- * the same database. All that it is given before that fails: a program has to know that its `WATCH` is gone as well.
+ * A minimal client for testing proxies: one connection, and no resending. After a disconnect it reconnects to the same
+ * database. Commands fail until then, so that the program knows that its `WATCH` was lost too.
  */
 export async function ofAddress(address: Address): Promise<DifferentialClient> {
   const connectOptions = { host: address.host, port: address.port, timeoutMs: 35_000 };

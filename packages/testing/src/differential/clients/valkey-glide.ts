@@ -10,7 +10,7 @@ interface Script {
 
 type Page = readonly [cursor: unknown, elements: readonly unknown[]];
 
-/** What is used of a client of Valkey GLIDE. */
+/** The methods of a Valkey GLIDE client that the tests call. */
 export interface GlideLike {
   customCommand(args: string[]): Promise<unknown>;
   exec(batch: never, raiseOnError: boolean): Promise<unknown>;
@@ -24,13 +24,13 @@ export interface GlideLike {
   close(): void;
 }
 
-/** What is used of the library. */
+/** The exports of `@valkey/valkey-glide` that the tests use. */
 export interface GlideLibrary {
   readonly Batch: new (isAtomic: boolean) => Batch;
   readonly Script: new (code: string) => Script;
 }
 
-/** A client of Valkey GLIDE, for the twins and the conformance suite. */
+/** Wraps a Valkey GLIDE client for the differential tests and the conformance suite. */
 export function ofGlide(client: GlideLike, library: GlideLibrary): DifferentialClient {
   const pending = new Set<Promise<unknown>>();
   const track = <T>(reply: Promise<T>): Promise<T> => {
@@ -62,10 +62,10 @@ export function ofGlide(client: GlideLike, library: GlideLibrary): DifferentialC
       const read = async (): Promise<void> => {
         for (;;) onMessage(String((await client.getPubSubMessage()).message));
       };
-      // It ends with the client.
+      // The loop rejects when the client closes.
       read().catch(() => {});
     },
-    // GLIDE rejects what has no answer yet.
+    // GLIDE's `close()` rejects the commands in flight, so wait for them first.
     close: async () => {
       await Promise.allSettled(pending);
       client.close();
@@ -74,7 +74,7 @@ export function ofGlide(client: GlideLike, library: GlideLibrary): DifferentialC
   };
 }
 
-/** GLIDE has no iterators: its users go from page to page. */
+/** GLIDE has no scan iterators, so follow the cursor by hand. */
 async function* scan(
   client: GlideLike,
   command: ScanCommand,

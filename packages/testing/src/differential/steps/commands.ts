@@ -10,7 +10,7 @@ export interface Command {
   readonly args: Args;
 }
 
-/** A single command, of the program's client or of another one. */
+/** A single command, sent by the program's client or by the shared second client. */
 export const command: StepKind<Command> = {
   generate: (random) => ({
     kind: 'command',
@@ -28,7 +28,7 @@ export interface Concurrent {
   readonly commands: readonly Args[];
 }
 
-/** Commands that are given without waiting for each other. */
+/** Commands that are sent without waiting for each other's replies. */
 export const together: StepKind<Concurrent> = {
   generate: (random) => ({
     kind: 'together',
@@ -50,5 +50,5 @@ export const together: StepKind<Concurrent> = {
     );
   },
   units: ({ commands }) => commands.map((args) => [args]),
-  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands })),
 };

@@ -8,10 +8,12 @@ export interface ConcurrentIncr {
   readonly each: number;
 }
 
-/** Several clients count on one counter. No number is given twice, and it ends at what was acknowledged. */
+/**
+ * Several clients increment one counter. No value is returned duplicates, and the total matches the acknowledged increments.
+ */
 export const crowd: StepKind<ConcurrentIncr> = {
   generate: (random) => ({ kind: 'crowd', clients: 2 + random.below(3), each: 3 + random.below(8) }),
-  format: ({ clients, each }) => `crowd({ clients: ${clients}, each: ${each} }, 'INCR', 'counter')`,
+  format: ({ clients, each }) => `concurrently({ clients: ${clients}, each: ${each} }, 'INCR', 'counter')`,
   run: async (step, session) => [await outcomeOf(count(step, session))],
   shrink: (step) => [
     ...(step.clients > 1 ? [{ ...step, clients: step.clients - 1 }] : []),
@@ -34,12 +36,12 @@ async function count({ clients, each }: ConcurrentIncr, session: ProgramSession)
     }
   };
   await Promise.all(all.map(add));
-  const twice = numbers.length - new Set(numbers).size;
+  const duplicates = numbers.length - new Set(numbers).size;
   const end = Number(await session.client.command('GET', key));
   const [acknowledged, total] = [numbers.length, clients * each];
   for (const guest of all.slice(1)) session.destroyExtra(guest);
-  const isValid = twice === 0 && end >= acknowledged && end <= acknowledged + errors;
-  // The program's own client is in the crowd, and may have lost its `WATCH` or its database.
-  if (isValid && errors > 0) throw new Error('some of the crowd got an error');
-  return { twice, end: isValid ? 'as it should be' : `${end}, not ${acknowledged} of ${total}` };
+  const isValid = duplicates === 0 && end >= acknowledged && end <= acknowledged + errors;
+  // The program's own client took part, and may have lost its `WATCH` or its database.
+  if (isValid && errors > 0) throw new Error('some increments failed');
+  return { duplicates, end: isValid ? 'correct' : `${end}, not ${acknowledged} of ${total}` };
 }

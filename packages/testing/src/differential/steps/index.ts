@@ -44,7 +44,7 @@ const stepKinds: { readonly [K in Kind]: StepKind<Extract<Step, { kind: K }>> } 
   leave,
 };
 
-/** How often a kind of step is taken, as a share of all. */
+/** The relative frequency of each kind of step. */
 const weights: Readonly<Record<Kind, number>> = {
   command: 24,
   together: 12,
@@ -67,7 +67,7 @@ export function kindOf(step: Step): StepKind<Step> {
   return stepKinds[step.kind] as unknown as StepKind<Step>;
 }
 
-/** The kinds of steps that a client has the abilities for. */
+/** The kinds of steps that a client supports. */
 export function kindsFor(client: DifferentialClient, without: readonly Kind[]): readonly Kind[] {
   return kinds.filter((kind) => {
     const { needs } = stepKinds[kind];

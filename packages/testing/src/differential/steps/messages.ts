@@ -8,7 +8,7 @@ export interface Messages {
   readonly count: number;
 }
 
-/** A subscriber. Messages may be missed in a failover. None comes twice or out of order, and later ones come. */
+/** Pub/Sub. A failover may drop messages, but none arrives twice or out of order, and delivery resumes. */
 export const messages: StepKind<Messages> = {
   needs: 'subscribe',
   generate: (random) => ({ kind: 'messages', count: 1 + random.below(8) }),
@@ -45,6 +45,6 @@ async function listen({ count }: Messages, session: ProgramSession): Promise<unk
   session.destroyExtra(subscriber);
   const isInOrder = received.every((number, i) => i === 0 || number > (received[i - 1] ?? 0));
   // The program's own client got the error, and may have lost its `WATCH` or its database.
-  if (isInOrder && stillReceives && failed > 0) throw new Error('some messages could not be sent');
+  if (isInOrder && stillReceives && failed > 0) throw new Error('some messages could not be published');
   return { isInOrder, goesOn: stillReceives };
 }

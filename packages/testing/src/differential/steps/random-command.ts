@@ -3,10 +3,10 @@ import type { Args } from '../types.ts';
 
 const addTwo = "return redis.call('INCRBY', KEYS[1], 2)";
 
-/** The keys that steps share, one for each type of value, so that no command meets another type. */
+/** The keys that steps share. Each holds one data type, which avoids `WRONGTYPE` errors. */
 export const sharedKeys: readonly string[] = 'a b number text list second set hash ranks stream'.split(' ');
 
-/** Commands whose answers depend only on the earlier ones. */
+/** Only deterministic commands: each reply depends only on the earlier commands. */
 const generators: readonly [(random: Random) => Args, ...((random: Random) => Args)[]] = [
   ({ pick: of, below }) => ['SET', of(['@a', '@b']), String(below(9))],
   ({ pick: of }) => ['GET', of(['@a', '@b', '@number', '@text'])],

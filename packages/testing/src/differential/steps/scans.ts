@@ -12,7 +12,7 @@ export interface Scan {
 
 const pageSize = 40;
 
-/** How members are added to a collection. `SCAN` finds keys. */
+/** The commands that fill a collection for each kind of scan. For `SCAN`, the members are keys. */
 const fill: Readonly<Record<ScanCommand, (key: string, members: Args) => readonly Args[]>> = {
   SCAN: (key, members) => [['MSET', ...members.flatMap((member) => [`${key}:${member}`, '1'])]],
   SSCAN: (key, members) => [['SADD', key, ...members]],
@@ -20,7 +20,7 @@ const fill: Readonly<Record<ScanCommand, (key: string, members: Args) => readonl
   ZSCAN: (key, members) => [['ZADD', key, ...members.flatMap((member) => ['1', member])]],
 };
 
-/** Reads a collection that nobody changes, page by page. All members have to be found; some may be found twice. */
+/** Scans a collection that does not change. Every member must be found, and duplicates are allowed. */
 export const scan: StepKind<Scan> = {
   generate: (random) => ({
     kind: 'scan',
@@ -61,7 +61,7 @@ async function* byCursor(command: ScanCommand, key: string, session: ProgramSess
       unknown,
       unknown[],
     ];
-    // The values of a hash and the ranks of a sorted set do not matter: no member has such a name.
+    // Hash values and scores are harmless here, because no member has such a name.
     yield* page.flat();
     cursor = String(next);
     await session.pause();

@@ -14,7 +14,7 @@ return redis.call('INCR', KEYS[2])`;
 
 const keys = ['@list', '@number'];
 
-/** A script that is called by its hash. A new master may not know it. */
+/** A script that is called by its SHA1, which a new master may not have cached. */
 export const script: StepKind<Script> = {
   generate: (random) => ({
     kind: 'script',

@@ -20,7 +20,7 @@ export interface Duplicate {
   readonly kind: 'duplicate';
 }
 
-/** The program goes on with a duplicate of its client. */
+/** The program continues with a duplicate of its client. */
 export const duplicate: StepKind<Duplicate> = {
   needs: 'duplicate',
   generate: () => ({ kind: 'duplicate' }),
@@ -39,14 +39,14 @@ export interface Leave {
   readonly commands: readonly Args[];
 }
 
-/** Ends the client while commands are under way, and goes on with a new one. */
+/** Closes the client with commands in flight, and continues with a new one. */
 export const leave: StepKind<Leave> = {
   generate: (random) => ({
     kind: 'leave',
     how: random.pick(['close', 'destroy']),
     commands: random.array(1, 4, () => randomCommand(random)),
   }),
-  format: ({ how, commands }) => `leave(${formatCommands(commands)}, client.${how}())`,
+  format: ({ how, commands }) => `closeDuring(${formatCommands(commands)}, client.${how}())`,
   run: async ({ how, commands }, session) => {
     const { client } = session;
     const outcomes = commands.map((args) => outcomeOf(client.command(...session.withKeys(args))));
@@ -57,5 +57,5 @@ export const leave: StepKind<Leave> = {
     return settled;
   },
   units: ({ commands }) => commands.map((args) => [args]),
-  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands })),
 };

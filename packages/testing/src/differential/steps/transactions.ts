@@ -9,7 +9,7 @@ export interface Watch {
   readonly key: string;
 }
 
-/** From here on, a transaction of the client fails if somebody changes the key. */
+/** After this step, the client's next transaction is aborted if the key changes. */
 export const watch: StepKind<Watch> = {
   generate: (random) => ({ kind: 'watch', key: random.pick(['@a', '@b']) }),
   format: ({ key }) => `client.command(${formatArgs(['WATCH', key])})`,
@@ -30,7 +30,7 @@ export const multi: StepKind<Multi> = {
     nullAsAbort(await outcomeOf(session.client.multi(commands.map((args) => session.withKeys(args))))),
   ],
   units: ({ commands }) => [commands],
-  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands })),
 };
 
 export interface Inline {
@@ -39,7 +39,7 @@ export interface Inline {
   readonly commands: readonly Args[];
 }
 
-/** A transaction whose commands are sent one by one, so that a fault may come in the middle. */
+/** A transaction that is sent one command at a time, so that the fault can interrupt it. */
 export const inline: StepKind<Inline> = {
   needs: 'inline',
   generate: (random) => ({
@@ -58,7 +58,7 @@ export const inline: StepKind<Inline> = {
     return [outcome];
   },
   units: ({ end, commands }) => (end === 'EXEC' ? [commands] : []),
-  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands: commands })),
+  shrink: (step) => withoutOne(step.commands).map((commands) => ({ ...step, commands })),
 };
 
 function nullAsAbort(outcome: Outcome): Outcome {

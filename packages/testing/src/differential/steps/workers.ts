@@ -8,11 +8,11 @@ export interface Workers {
   readonly kind: 'workers';
   readonly take: 'BLPOP' | 'BLMOVE' | 'BZPOPMIN' | 'XREADGROUP';
   readonly items: number;
-  /** One more worker waits for an item, and leaves before there is any. */
+  /** An additional worker blocks on the queue, and disconnects before the first item is pushed. */
   readonly oneLeaves: boolean;
 }
 
-/** How a kind of queue is made, filled and emptied. `taken` finds the item in the answer, if there is one. */
+/** The commands that create, fill and read one kind of queue. */
 interface Queue {
   readonly before?: (key: string) => readonly string[];
   readonly push: (key: string, item: string) => readonly string[];
@@ -33,10 +33,10 @@ const queues: Readonly<Record<Workers['take'], Queue>> = {
   },
 };
 
-/** When hundreds of programs connect again after a crash, a worker may wait many seconds for its turn. */
+/** Generous, because hundreds of programs reconnect at once after a crash. */
 const timeoutMs = 30_000;
 
-/** Two workers wait for items. Each item is taken once, and never by a worker that has left. */
+/** Two workers block on a queue. Each item is taken exactly once, and never by a worker that has disconnected. */
 export const workers: StepKind<Workers> = {
   generate: (random) => ({
     kind: 'workers',
@@ -69,7 +69,7 @@ async function work({ take, items, oneLeaves }: Workers, session: ProgramSession
       await session.pause();
     }
     const taken = (): string[] => consumers.flatMap((consumer) => consumer.items);
-    // An answer that was lost with its connection may have been an item.
+    // A reply that was lost with its connection may have carried an item.
     const lost = (): string[] => pushed.filter((item) => !taken().includes(item));
     const errorCount = (): number => consumers.reduce((sum, consumer) => sum + consumer.errors, 0);
     const done = (): boolean => lost().length <= errorCount();
@@ -77,14 +77,14 @@ async function work({ take, items, oneLeaves }: Workers, session: ProgramSession
     const twice = taken().filter((item, i, all) => all.indexOf(item) < i);
     const isValid = done() && twice.length === 0;
     // The program's own client got the error, and may have lost its `WATCH` or its database.
-    if (isValid && pushed.length < items) throw new Error('some items could not be given');
+    if (isValid && pushed.length < items) throw new Error('some items could not be pushed');
     return { lost: done() ? [] : lost(), twice };
   } finally {
     for (const consumer of consumers) consumer.stop(session);
   }
 }
 
-/** The worker was killed. Its request for an item is void. */
+/** Simulates a worker that is killed while it blocks. Its command must not take an item later. */
 async function blockAndDisconnect(client: DifferentialClient, args: readonly string[]): Promise<void> {
   client.command(...args).catch(() => {});
   await new Promise((resolve) => setTimeout(resolve, 30));
