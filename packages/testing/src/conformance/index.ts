@@ -1,5 +1,6 @@
 import { closing } from './closing.ts';
 import { crashes } from './crash.ts';
+import { rotations } from './credentials.ts';
 import { demotions } from './demotion.ts';
 import { features } from './features.ts';
 import { leaders } from './leader.ts';
@@ -24,6 +25,8 @@ export type {
   ConformanceResolverOptions,
   ConformanceRunner,
   ConformanceSentinelSet,
+  ConnectWithCredentials,
+  RotatingClient,
 } from './types.ts';
 export type * from '../compat/conformance.ts';
 
@@ -66,7 +69,10 @@ export function adapterConformance<
   harness: ConformanceHarness<Resolver, SentinelSet>,
   options: ConformanceOptions = {},
 ): void {
-  for (const [group, scenarios] of Object.entries(groups)) {
+  const credentials = Object.entries(harness.rotations ?? {}).flatMap(([method, connect]) =>
+    rotations(method, connect),
+  );
+  for (const [group, scenarios] of Object.entries({ ...groups, credentials })) {
     if (options.scenarios === 'client' && resolverOnly.has(group)) continue;
     const supported = scenarios.filter(
       ({ needs, brief }) =>

@@ -53,6 +53,18 @@ export interface ConformanceClient {
   destroy(): void;
 }
 
+/** A client whose password can be changed while it runs. */
+export interface RotatingClient extends ConformanceClient {
+  /** Switches to a new password. The servers accept both passwords until this has resolved. */
+  setPassword(password: string): Promise<void> | void;
+}
+
+/** Creates a client that has its own resolver. Pass the credentials only to the client, as an application would. */
+export type ConnectWithCredentials = (
+  deployment: { readonly name: string; readonly sentinels: readonly Address[] },
+  credentials: { readonly username: string; readonly password: string },
+) => Promise<RotatingClient>;
+
 /** Connects the suite to an adapter. The suite itself imports neither the adapter nor the resolver. */
 export interface ConformanceHarness<
   Resolver extends ConformanceResolver = ConformanceResolver,
@@ -64,6 +76,11 @@ export interface ConformanceHarness<
   createSentinelSet(options: { readonly sentinels: readonly Address[] }): SentinelSet;
   /** Creates a client without waiting for it to connect. */
   connect(resolver: Resolver, options: { readonly role: 'master' | 'replica' }): Promise<ConformanceClient>;
+  /**
+   * The library's methods of changing the password of a running client, each under a name for the test titles. Each is
+   * tested before, during and after a failover. Default: none.
+   */
+  readonly rotations?: Readonly<Record<string, ConnectWithCredentials>> | undefined;
 }
 
 /** The client library's fixed behaviour, and the features that the adapter lacks. */
