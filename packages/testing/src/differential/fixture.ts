@@ -51,9 +51,11 @@ export class Fixture implements AsyncDisposable {
   }
 
   static async open(harness: DifferentialHarness): Promise<Fixture> {
+    // These options need a replica while the old master is unavailable.
+    const needsReplica = harness.options?.some((name) => name === 'durable' || name === 'readReplicas');
     const [single, cluster] = await Promise.all([
       startCluster({ replicas: 0, sentinels: 1 }),
-      startCluster({ replicas: 1, sentinels: 3, failoverTimeoutMs: 3000 }),
+      startCluster({ replicas: needsReplica ? 2 : 1, sentinels: 3, failoverTimeoutMs: 3000 }),
     ]);
     const plain = await openSide(single, (deployment) => harness.plain(deployment), true);
     const subject = await openSide(cluster, (deployment) => harness.subject(deployment), false);
@@ -142,7 +144,7 @@ async function openSide(
 ): Promise<Side> {
   const { host, port } = await cluster.master();
   const clients = await make({ name: cluster.name, sentinels: cluster.sentinels, master: { host, port } });
-  const context = { connect: () => clients.connect(), other: await clients.connect(), isReference };
+  const context = { connect: clients.connect.bind(clients), other: await clients.connect({}), isReference };
   return { cluster, clients, context };
 }
 

@@ -1,3 +1,4 @@
+export type { ClientOptionName, ClientOptions } from './client-options.ts';
 export { ofIoredis, type IoredisLike } from './clients/ioredis.ts';
 export { ofNodeRedis, type NodeRedisLike } from './clients/node-redis.ts';
 export { ofGlide, type GlideLibrary, type GlideLike } from './clients/valkey-glide.ts';

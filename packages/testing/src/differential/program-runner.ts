@@ -40,6 +40,8 @@ const stepTimeoutMs = 40_000;
 export class ProgramRunner {
   readonly #program: Program;
   readonly #context: RunContext;
+  readonly #name: string;
+  /** The prefix of the program's keys on the servers. */
   readonly #prefix: string;
   readonly #pace: Random;
   readonly #history: Execution[] = [];
@@ -48,17 +50,18 @@ export class ProgramRunner {
   constructor(program: Program, context: RunContext, name: string, pace: number) {
     this.#program = program;
     this.#context = context;
-    this.#prefix = `${name}:`;
+    this.#name = name;
+    this.#prefix = `${program.options?.keyPrefix ?? ''}${name}:`;
     this.#pace = seededRandom(pace);
   }
 
   async run(): Promise<Mismatch | undefined> {
-    const { steps, faultAt } = this.#program;
+    const { steps, faultAt, options = {} } = this.#program;
     const pause = (): Promise<void> => this.#context.scheduler.pause(this.#pace.below(12));
     await this.#context.scheduler.pause(0);
     const [plain, subject] = await Promise.all([
-      ProgramSession.start(this.#context.plain, this.#prefix, pause),
-      ProgramSession.start(this.#context.subject, this.#prefix, pause),
+      ProgramSession.start(this.#context.plain, `${this.#name}:`, options, pause),
+      ProgramSession.start(this.#context.subject, `${this.#name}:`, options, pause),
     ]);
     try {
       for (const [at, step] of steps.entries()) {
@@ -79,6 +82,9 @@ export class ProgramRunner {
   }
 
   async #waitForFault(): Promise<void> {
+    // A client reads from the master for a while after each write. Let that time pass.
+    const { readReplicas } = this.#program.options ?? {};
+    if (readReplicas) await this.#context.scheduler.pause(readReplicas.afterWriteMs);
     await this.#context.fault();
     await this.#context.scheduler.pause(this.#pace.below(400));
   }

@@ -18,6 +18,26 @@ test('the same seed generates the same program', () => {
   expect(makeProgram(7, ['watch']).steps.every(({ kind }) => kind === 'watch')).toBe(true);
 });
 
+test('programs draw every declared option, and no other', () => {
+  const names = ['durable', 'readReplicas', 'database', 'protocol', 'keyPrefix'] as const;
+  const programs = Array.from({ length: 100 }, (_, seed) => makeProgram(seed, kinds, names));
+  expect(new Set(programs.flatMap(({ options = {} }) => Object.keys(options)))).toEqual(new Set(names));
+  expect(new Set(programs.map(({ options }) => options?.protocol))).toEqual(new Set([undefined, 2, 3]));
+  const replicaSteps = programs.flatMap(({ options, steps }) => (options?.readReplicas ? steps : []));
+  expect(
+    replicaSteps.filter((step) => step.kind === 'duplicate' || ('by' in step && step.by === 'other')),
+  ).toEqual([]);
+});
+
+test('shrinking and formatting include the options', () => {
+  const program: Program = { steps: [set('1')], faultAt: 0, options: { database: 1, repeat: true } };
+  expect(shrinkCandidates(program).map(({ options }) => options)).toEqual([
+    { repeat: true },
+    { database: 1 },
+  ]);
+  expect(formatProgram(upTo(program, 0))[0]).toBe('// options: {"database":1,"repeat":true}');
+});
+
 test('shrinking keeps the position of the fault', () => {
   expect(shrinkCandidates(watched)).toEqual([
     { steps: watched.steps.slice(1), faultAt: 1 },

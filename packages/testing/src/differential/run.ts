@@ -1,3 +1,4 @@
+import type { ClientOptionName } from './client-options.ts';
 import { regressions } from './regressions.ts';
 import type { Mismatch } from './program-runner.ts';
 import { makeProgram, upTo, type Program } from './program.ts';
@@ -71,7 +72,9 @@ export async function runDifferential(options: DifferentialOptions): Promise<Dif
     throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}.`);
   await using fixture = await Fixture.open(client);
   const kinds = kindsFor(fixture.client, without);
-  const runs = [...regressionRuns(kinds), ...randomRuns(kinds, seed, programs)];
+  // After a crash, `repeat` may run a command twice by design, which no reference can predict.
+  const optionNames = (client.options ?? []).filter((name) => name !== 'repeat' || fault !== 'crash');
+  const runs = [...regressionRuns(kinds), ...randomRuns(kinds, optionNames, seed, programs)];
   const failures: DifferentialFailure[] = [];
   for (let rest = runs; rest.length > 0; rest = rest.slice(concurrency)) {
     failures.push(...(await runBatch(fixture, rest.slice(0, concurrency), fault)));
@@ -91,9 +94,18 @@ function regressionRuns(kinds: readonly Kind[]): NamedRun[] {
   );
 }
 
-function randomRuns(kinds: readonly Kind[], first: number, count: number): NamedRun[] {
+function randomRuns(
+  kinds: readonly Kind[],
+  optionNames: readonly ClientOptionName[],
+  first: number,
+  count: number,
+): NamedRun[] {
   const seeds = Array.from({ length: count }, (_, i) => first + i);
-  return seeds.map((seed) => ({ name: `seed ${seed}`, program: makeProgram(seed, kinds), pace: seed }));
+  return seeds.map((seed) => ({
+    name: `seed ${seed}`,
+    program: makeProgram(seed, kinds, optionNames),
+    pace: seed,
+  }));
 }
 
 async function runBatch(

@@ -1,9 +1,10 @@
+import { type ClientOptions, plainOptions } from './client-options.ts';
 import { withKeys } from './keys.ts';
 import type { DifferentialClient, Args } from './types.ts';
 
 /** What all programs on one side share. */
 export interface SideContext {
-  connect(): Promise<DifferentialClient>;
+  connect(options: ClientOptions): Promise<DifferentialClient>;
   /** A second client, shared by all programs. */
   readonly other: DifferentialClient;
   /** Whether this is the side with the plain client and the server that never fails. */
@@ -14,28 +15,38 @@ export interface SideContext {
 export class ProgramSession {
   client: DifferentialClient;
   /** The database of `client`. */
-  db: number = 0;
+  db: number;
   /** Waits a short random time between two commands. */
   readonly pause: () => Promise<void>;
   readonly #side: SideContext;
   readonly #prefix: string;
+  readonly #options: ClientOptions;
   readonly #extraClients = new Set<DifferentialClient>();
   #uniqueKeys = 0;
 
   private constructor(
     side: SideContext,
     prefix: string,
+    options: ClientOptions,
     pause: () => Promise<void>,
     client: DifferentialClient,
   ) {
     this.#side = side;
     this.#prefix = prefix;
+    this.#options = options;
+    this.db = options.database ?? 0;
     this.pause = pause;
     this.client = client;
   }
 
-  static async start(side: SideContext, prefix: string, pause: () => Promise<void>): Promise<ProgramSession> {
-    return new ProgramSession(side, prefix, pause, await side.connect());
+  static async start(
+    side: SideContext,
+    prefix: string,
+    programOptions: ClientOptions,
+    pause: () => Promise<void>,
+  ): Promise<ProgramSession> {
+    const options = side.isReference ? plainOptions(programOptions) : programOptions;
+    return new ProgramSession(side, prefix, options, pause, await side.connect(options));
   }
 
   get other(): DifferentialClient {
@@ -47,11 +58,13 @@ export class ProgramSession {
   }
 
   connect(): Promise<DifferentialClient> {
-    return this.#side.connect();
+    return this.#side.connect(this.#options);
   }
 
-  withKeys(args: Args): Args {
-    return withKeys(args, this.#prefix);
+  /** Resolves the keys in `args`. The shared client has no `keyPrefix`, so it needs the full key names. */
+  withKeys(args: Args, by: 'client' | 'other' = 'client'): Args {
+    const keyPrefix = by === 'other' ? (this.#options.keyPrefix ?? '') : '';
+    return withKeys(args, keyPrefix + this.#prefix);
   }
 
   /** A key that no other step uses. */
@@ -61,9 +74,9 @@ export class ProgramSession {
 
   /** Connects another client to the same database. It is destroyed when the program ends. */
   async extraClient(): Promise<DifferentialClient> {
-    const client = await this.#side.connect();
+    const client = await this.connect();
     this.#extraClients.add(client);
-    if (this.db !== 0) await client.command('SELECT', String(this.db));
+    if (this.#hasChangedDb) await client.command('SELECT', String(this.db));
     return client;
   }
 
@@ -74,7 +87,7 @@ export class ProgramSession {
   /** Continues with another client, in the same database. */
   async replace(client: DifferentialClient): Promise<void> {
     this.client = client;
-    if (this.db !== 0) await this.select(this.db);
+    if (this.#hasChangedDb) await this.select(this.db);
   }
 
   async select(db: number): Promise<void> {
@@ -85,6 +98,10 @@ export class ProgramSession {
   end(): void {
     for (const extraClient of this.#extraClients) this.destroyExtra(extraClient);
     this.client.destroy();
+  }
+
+  get #hasChangedDb(): boolean {
+    return this.db !== (this.#options.database ?? 0);
   }
 }
 

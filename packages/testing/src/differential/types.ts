@@ -1,4 +1,5 @@
 import type { Address } from '../wire/address.ts';
+import type { ClientOptionName, ClientOptions } from './client-options.ts';
 
 /** A command and its arguments. */
 export type Args = readonly string[];
@@ -44,7 +45,8 @@ export interface DifferentialDeployment {
 
 /** Creates the clients of one side. */
 export interface DifferentialSide {
-  connect(): Promise<DifferentialClient>;
+  /** Connects a client. `options` has only names that the harness declares. */
+  connect(options: ClientOptions): Promise<DifferentialClient>;
   /** Closes what the clients share, such as a proxy. */
   close?(): Promise<void>;
 }
@@ -52,6 +54,8 @@ export interface DifferentialSide {
 /** Creates the clients of both sides: the plain library, and the client under test. */
 export interface DifferentialHarness {
   readonly name: string;
+  /** The options that `connect()` can apply. Each random program draws some of them. Default: none. */
+  readonly options?: readonly ClientOptionName[] | undefined;
   /** The plain client, for a single server that never fails. */
   plain(deployment: DifferentialDeployment): DifferentialSide | Promise<DifferentialSide>;
   /** The client under test, for a Sentinel deployment that fails. */

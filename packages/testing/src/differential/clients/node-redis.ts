@@ -10,6 +10,7 @@ interface Chain {
 /** The members of node-redis 5 and 6 that the differential tests use. */
 export interface NodeRedisLike {
   readonly isOpen: boolean;
+  readonly options?: object | undefined;
   connect(): Promise<unknown>;
   sendCommand(commandArgs: string[]): Promise<unknown>;
   watch(key: string): Promise<unknown>;
@@ -27,9 +28,16 @@ export interface NodeRedisLike {
 export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialClient> {
   client.on('error', () => {});
   await client.connect();
+  // node-redis applies `keyPrefix` only in the methods of commands, not in `sendCommand()` and `addCommand()`.
+  const hasKeyPrefix = Boolean(Reflect.get(client.options ?? {}, 'keyPrefix'));
+  const send = (args: Args): Promise<unknown> =>
+    hasKeyPrefix ? (callMethod(client, args) as Promise<unknown>) : client.sendCommand([...args]);
   const chain = (commands: readonly Args[]): Chain => {
     const multi = client.multi() as Chain;
-    for (const commandArgs of commands) multi.addCommand([...commandArgs]);
+    for (const args of commands) {
+      if (hasKeyPrefix) callMethod(multi, args);
+      else multi.addCommand([...args]);
+    }
     return multi;
   };
   // node-redis tracks `WATCH` and `SELECT` only if their methods are called.
@@ -38,7 +46,7 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialCl
     if (name === 'WATCH') return await client.watch(first);
     if (name === 'UNWATCH') return await client.unwatch();
     if (name === 'SELECT') return await client.select(Number(first));
-    return await client.sendCommand([name ?? '', ...args]);
+    return await send([name ?? '', ...args]);
   };
   return {
     command: (...commandArgs) => command(commandArgs),
@@ -61,10 +69,10 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialCl
     script: async (lua, keys, args) => {
       const rest = [String(keys.length), ...keys, ...args];
       try {
-        return await client.sendCommand(['EVALSHA', createHash('sha1').update(lua).digest('hex'), ...rest]);
+        return await send(['EVALSHA', createHash('sha1').update(lua).digest('hex'), ...rest]);
       } catch (error) {
         if (!(error as Error).message.startsWith('NOSCRIPT')) throw error;
-        return await client.sendCommand(['EVAL', lua, ...rest]);
+        return await send(['EVAL', lua, ...rest]);
       }
     },
     subscribe: async (channel, onMessage) => void (await client.subscribe(channel, onMessage)),
@@ -75,6 +83,19 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialCl
       if (client.isOpen) client.destroy();
     },
   };
+}
+
+/** Calls the method of a command. Only these three of the generated commands take other than positional arguments. */
+function callMethod(target: object, [name = '', ...args]: Args): unknown {
+  const call = (...values: readonly unknown[]): unknown =>
+    Reflect.apply(Reflect.get(target, name) as () => unknown, target, values);
+  if (name === 'EVAL' || name === 'EVALSHA') {
+    const [script, keyCount, ...rest] = args;
+    return call(script, { keys: rest.slice(0, Number(keyCount)), arguments: rest.slice(Number(keyCount)) });
+  }
+  if (name !== 'XADD') return call(...args);
+  const [key, strategy, threshold, id, field = '', value] = args;
+  return call(key, id, { [field]: value }, { TRIM: { strategy, threshold: Number(threshold) } });
 }
 
 /** Flattens the pages of a scan. For hashes and sorted sets, yields only the field or member name. */

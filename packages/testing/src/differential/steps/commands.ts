@@ -18,7 +18,7 @@ export const command: StepKind<Command> = {
     args: randomCommand(random),
   }),
   format: ({ by, args }) => `${by}.command(${formatArgs(args)})`,
-  run: async ({ by, args }, session) => [await outcomeOf(session[by].command(...session.withKeys(args)))],
+  run: async ({ by, args }, session) => [await outcomeOf(session[by].command(...session.withKeys(args, by)))],
   units: ({ args }) => [[args]],
 };
 

@@ -24,10 +24,9 @@ export const script: StepKind<Script> = {
   format: ({ by, value }) => `${by}.script(rpushAndIncr, ['list', 'number'], ['${value}'])`,
   run: async ({ by, value }, session) => {
     const client = session[by];
-    const evalArgs = ['EVAL', lua, '2', ...session.withKeys(keys), value];
-    return [
-      await outcomeOf(client.script?.(lua, session.withKeys(keys), [value]) ?? client.command(...evalArgs)),
-    ];
+    const resolved = session.withKeys(keys, by);
+    const evalArgs = ['EVAL', lua, '2', ...resolved, value];
+    return [await outcomeOf(client.script?.(lua, resolved, [value]) ?? client.command(...evalArgs))];
   },
   units: ({ value }) => [[['EVAL', lua, '2', ...keys, value]]],
 };
