@@ -15,3 +15,14 @@ export {
 export * as parseSetting from './options/settings.ts';
 /** Option validators. Their error messages never contain a password. */
 export * as validate from './validate.ts';
+export {
+  compareReplicas,
+  parseMasterView,
+  parseReplicaView,
+  replicaExclusion,
+  selectReplica,
+  type ReplicaExclusion,
+  type ReplicaRank,
+  type SentinelMasterView,
+  type SentinelReplicaView,
+} from './replica-selection.ts';

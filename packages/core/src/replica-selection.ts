@@ -7,7 +7,10 @@
 /** A master, as one sentinel sees it. */
 export interface SentinelMasterView {
   readonly downAfterMs: number;
-  /** Time since the sentinel marked the master as down (`+sdown`), or `undefined` if it has not. */
+  /**
+   * Time since the sentinel marked the master as down (`+sdown`), or `undefined` if it has not. Valkey 9 resets it to 0
+   * on `SENTINEL FAILOVER`, so pass 0 to predict a forced failover.
+   */
   readonly downMs: number | undefined;
 }
 

@@ -1,3 +1,4 @@
+import { supportsCoordinatedFailover as isValkey9 } from '@switchmaster/test-support/server-version';
 import { type Cluster, eventually, type FakeNode, startCluster, startFakeNode } from '@switchmaster/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
@@ -54,8 +55,8 @@ async function setUp(name: string, seed: number): Promise<void> {
   const isMasterDown = pick(true, false);
   const replicas: { node: FakeNode; fault: string }[] = [];
   for (let i = pick(1, 2, 3, 4); i > 0; i--) {
-    // 31 s is within the limit only if the time since +sdown counts.
-    const linkDownSeconds = pick(isMasterDown ? 3 : undefined, -1, 20, 31, 200);
+    // 31 s is within the limit only if the time since +sdown counts. Valkey 9 resets that time at SENTINEL FAILOVER.
+    const linkDownSeconds = pick(isMasterDown ? 3 : undefined, -1, 20, isValkey9 ? 25 : 31, 200);
     const node = await startNode([
       `run_id:${pick('1', '9', 'a', 'f')}${String(i).repeat(39)}`,
       'role:slave',
