@@ -15,7 +15,7 @@ export function describeAuthCode(code: string): string {
 /** Explains the code of a refusal in a message of core. */
 export function explainAuthCode(message: string): string {
   return message.replace(
-    /refused us with (\w+)/,
-    (_, code: string) => `refused us: ${describeAuthCode(code)}`,
+    /(?<=rejected the connection: )(WRONGPASS|NOAUTH|DENIED|ERR)(?=\.)/,
+    (_, code: string) => describeAuthCode(code),
   );
 }

@@ -209,10 +209,10 @@ async function noMasterError(
     return new SwitchmasterError('PROTOCOL_ERROR', message);
   }
   if (rejection) {
-    const hint = 'check `sentinel.username` and `sentinel.password`';
+    const hint = 'Check `sentinel.username` and `sentinel.password`.';
     return new SwitchmasterError(
       'AUTH_REFUSED',
-      `the sentinels refused us with ${rejection.reply.code}: ${hint}`,
+      `the sentinels rejected the connection: ${rejection.reply.code}. ${hint}`,
     );
   }
   const rows = await reached.connection?.request('SENTINEL', 'MASTERS').catch(() => null);

@@ -105,7 +105,7 @@ describe('exit codes', () => {
       /sentinel 127\.0\.0\.1:1 cannot be reached/,
     ],
     ['none knows the name', [], /monitors a master named 'other'/],
-    ['none lets us in', [], /refused us|NOAUTH|let us not in/],
+    ['none lets us in', [], /rejected the connection|NOAUTH/],
   ])('3 when %s', async (what, argv, message) => {
     const given =
       argv.length > 0
@@ -125,7 +125,7 @@ describe('an error', () => {
       'a password that is missing',
       ['-s', '$SENTINEL', '-n', 'mymaster'],
       'AUTH_REFUSED',
-      /check --sentinel-username and --sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD$/,
+      /Check --sentinel-username and --sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD\.$/,
     ],
     [
       "a node's port in place of a sentinel's",

@@ -6,12 +6,27 @@ import * as timers from 'node:timers';
  * stay real, as its servers do. In a simulated browser (jsdom) the global timers have no `unref()`.
  */
 const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate } = timers;
+// oxlint-disable-next-line typescript/unbound-method -- Only inspected: fake timers have the property `clock`.
+const realNextTick = 'clock' in process.nextTick ? undefined : process.nextTick.bind(process);
 const { timeOrigin } = performance;
 const sinceOrigin = performance.now.bind(performance);
 
 /** Now, in milliseconds since the epoch, with fractions; it never goes back. */
 export function now(): number {
   return timeOrigin + sinceOrigin();
+}
+
+/** Like `queueMicrotask()`, which Jest's fake timers replace. */
+export function microtask(run: () => void): void {
+  void Promise.resolve().then(run);
+}
+
+/**
+ * Like `process.nextTick()`, which Jest's fake timers replace. If it was already fake when this module was loaded, a
+ * microtask is used instead.
+ */
+export function nextTick(run: () => void): void {
+  (realNextTick ?? microtask)(run);
 }
 
 /** A timer that does not keep the process alive; returns its undo. */

@@ -26,7 +26,7 @@ describe('SwitchmasterError', () => {
 
   it('keeps its brand out of sight', () => {
     const error = new SwitchmasterError('CLOSED', 'closed');
-    expect(Object.keys(error).sort()).toEqual(['code', 'name']);
+    expect(Object.keys(error).sort()).toEqual(['code', 'name', 'permanent']);
     expect(inspect(error)).not.toContain('switchmaster.error');
   });
 });
@@ -76,4 +76,18 @@ describe('asSwitchmasterError', () => {
       cause,
     });
   });
+});
+
+it.each([
+  ['INVALID_OPTION', true],
+  ['NAME_UNKNOWN', true],
+  ['AUTH_REFUSED', true],
+  ['PROTOCOL_ERROR', true],
+  ['SENTINELS_UNREACHABLE', false],
+  ['MASTER_UNREACHABLE', false],
+  ['ROLE_MISMATCH', false],
+  ['TIMED_OUT', false],
+  ['CLOSED', false],
+] as const)('%s has permanent: %s', (code, permanent) => {
+  expect(new SwitchmasterError(code, 'failed').permanent).toBe(permanent);
 });

@@ -1,20 +1,20 @@
 import { errorBrand, hasBrand } from './cross-copy.ts';
 
 /**
- * Why something could not be done, for programs to test. Codes are compared, never classes, since two
- * copies of a package may be loaded in one process.
+ * The kind of a {@link SwitchmasterError}. Compare codes instead of using `instanceof`, because a process may load two
+ * copies of this package.
  *
- * - `INVALID_OPTION`: an option is missing, unknown or out of range; thrown at once.
- * - `SENTINELS_UNREACHABLE`: no sentinel could be reached, or none answered.
- * - `NAME_UNKNOWN`: sentinels answer, and none of them monitors a master of that name.
- * - `MASTER_UNREACHABLE`: the sentinels name a master and it cannot be reached.
- * - `ROLE_MISMATCH`: the node was reached and its `ROLE` is not the one asked for.
- * - `AUTH_REFUSED`: a sentinel or node refused the credentials, or they may not run what is needed.
- * - `PROTOCOL_ERROR`: the peer speaks no Redis protocol or no TLS, or its certificate is not accepted.
- * - `TIMED_OUT`: the deadline passed before anything more precise was known.
- * - `IN_DOUBT`: a write was run, and it was not confirmed that it outlives the master (`durable` of the adapters).
- * - `SCAN_INTERRUPTED`: the pages of a `SCAN` went to ever changing servers, so it could not come to its end.
- * - `CLOSED`: the resolver, sentinel set or factory was closed.
+ * - `INVALID_OPTION`: an option is missing, unknown or out of range, or a function passed as an option failed.
+ * - `SENTINELS_UNREACHABLE`: no sentinel could be reached, or none replied.
+ * - `NAME_UNKNOWN`: no reachable sentinel monitors a master with that name.
+ * - `MASTER_UNREACHABLE`: the master's address is known, but the master cannot be reached.
+ * - `ROLE_MISMATCH`: the node replied to `ROLE` with a different role than the requested one.
+ * - `AUTH_REFUSED`: a sentinel or node rejected the credentials, or the user lacks a required ACL permission.
+ * - `PROTOCOL_ERROR`: the server does not speak RESP or TLS, or its certificate was rejected.
+ * - `TIMED_OUT`: a timeout expired before a more specific cause was known.
+ * - `IN_DOUBT`: with the option `durable`, the master ran a write but too few replicas acknowledged it.
+ * - `SCAN_INTERRUPTED`: a `SCAN` was restarted too often because its server kept changing.
+ * - `CLOSED`: the resolver, sentinel set or client factory is closed.
  */
 export type SwitchmasterErrorCode =
   | 'INVALID_OPTION'
@@ -29,29 +29,47 @@ export type SwitchmasterErrorCode =
   | 'SCAN_INTERRUPTED'
   | 'CLOSED';
 
+const permanentCodes: ReadonlySet<SwitchmasterErrorCode> = new Set([
+  'INVALID_OPTION',
+  'NAME_UNKNOWN',
+  'AUTH_REFUSED',
+  'PROTOCOL_ERROR',
+]);
+
 /**
- * The one error that switchmaster throws and emits. `code` says what went wrong, and `cause` is the error behind it.
- * The message names the server, the request and the cure, and never holds credentials.
+ * The error that switchmaster throws and emits. `code` identifies the problem, and `cause` is the underlying error, if
+ * any. The message never contains credentials.
+ *
  * @example
  * try {
  *   await resolver.master({ signal: AbortSignal.timeout(1000) });
  * } catch (error) {
- *   if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') process.exit(2);
+ *   if (isSwitchmasterError(error) && error.permanent) process.exit(2);
  *   throw error;
  * }
  */
 export class SwitchmasterError extends Error {
   override readonly name: string = 'SwitchmasterError';
   readonly code: SwitchmasterErrorCode;
+  /**
+   * Whether the options or the servers' configuration must change for a retry to succeed. True for `INVALID_OPTION`,
+   * `NAME_UNKNOWN`, `AUTH_REFUSED` and `PROTOCOL_ERROR`, except when a credentials provider threw or timed out.
+   */
+  readonly permanent: boolean;
 
-  constructor(code: SwitchmasterErrorCode, message: string, options?: { cause?: unknown }) {
+  constructor(
+    code: SwitchmasterErrorCode,
+    message: string,
+    options?: { cause?: unknown; permanent?: boolean },
+  ) {
     super(message, options);
     this.code = code;
+    this.permanent = options?.permanent ?? permanentCodes.has(code);
     Object.defineProperty(this, errorBrand, { value: true });
   }
 }
 
-/** Whether `value` is a {@link SwitchmasterError}, also one made by another copy of this package. */
+/** Whether `value` is a {@link SwitchmasterError}, including one from another copy of this package. */
 export function isSwitchmasterError(value: unknown): value is SwitchmasterError {
   return hasBrand(value, errorBrand);
 }
@@ -63,9 +81,11 @@ export function asSwitchmasterError(error: unknown, code: SwitchmasterErrorCode)
 }
 
 /**
- * The same error for users who gave our options by the names of another library, which are in `words`.
+ * Replaces switchmaster's option names in an error message with those that the user wrote. Other errors are returned
+ * unchanged.
+ *
  * @example
- * reworded(error, { mapAddress: 'natMap' });
+ * renameOptionsInError(error, { mapAddress: 'natMap' });
  */
 export function renameOptionsInError(error: Error, optionNames: Readonly<Record<string, string>>): Error {
   if (!isSwitchmasterError(error)) return error;
@@ -73,13 +93,22 @@ export function renameOptionsInError(error: Error, optionNames: Readonly<Record<
     Object.hasOwn(optionNames, option) ? `${optionNames[option]}` : option,
   );
   if (message === error.message) return error;
-  return new SwitchmasterError(error.code, message, error.cause === undefined ? {} : { cause: error.cause });
+  const { code, cause, permanent } = error;
+  return new SwitchmasterError(code, message, { permanent, ...(cause !== undefined && { cause }) });
 }
 
-/** Errors that stay until somebody changes the options. */
+/** Capitalizes a leading `sentinel` or `node`, and adds a final period. Host names and option names keep their case. */
+export function toSentence(text: string): string {
+  const capitalized = text.replace(
+    /^(?:sentinel|node) /,
+    (word) => word.charAt(0).toUpperCase() + word.slice(1),
+  );
+  return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`;
+}
+
 const permanentErrors = new WeakSet<Error>();
 
-/** Marks an error that stays until somebody changes the options: waiting is pointless. */
+/** Marks an error that shows that the options point to the wrong kind of server. Waiting calls fail at once. */
 export function markPermanent(error: SwitchmasterError): SwitchmasterError {
   permanentErrors.add(error);
   return error;
@@ -89,10 +118,9 @@ export function isPermanent(error: Error | undefined): boolean {
   return error !== undefined && permanentErrors.has(error);
 }
 
-/** Errors of servers that are there and give no answer yet. */
 const transientErrors = new WeakSet<Error>();
 
-/** Marks the error of a server that may answer soon, because it is silent or loads its data. */
+/** Marks the error of a server that may reply soon, because it is only slow or is loading its dataset. */
 export function markTransient(error: SwitchmasterError): SwitchmasterError {
   transientErrors.add(error);
   return error;

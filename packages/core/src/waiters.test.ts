@@ -120,7 +120,7 @@ describe('a signal that fires', () => {
     ['while waiting', () => {}, (controller: AbortController, reason: Error) => controller.abort(reason)],
   ])('%s: a timeout is explained, another reason is given back', async (_, before, meanwhile) => {
     for (const [reason, expected] of [
-      [timeout(), { code: 'MASTER_UNREACHABLE', message: "r1:6379 is away (the caller's deadline passed)" }],
+      [timeout(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away. The call timed out.' }],
       [new GiveUpError(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away' }],
       [changedMind, changedMind],
     ] as const) {

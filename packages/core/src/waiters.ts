@@ -1,6 +1,6 @@
-import { keepProcessAlive } from './clock.ts';
-import { SwitchmasterError } from './errors.ts';
 import { setMaxListeners } from 'node:events';
+import { keepProcessAlive } from './clock.ts';
+import { SwitchmasterError, toSentence } from './errors.ts';
 
 interface Waiter {
   check(this: void): void;
@@ -75,8 +75,11 @@ function abortError(signal: AbortSignal | undefined, diagnose: () => Switchmaste
   // Compared by name, since another copy of this package may have made it.
   if (reason?.name === 'PointlessError') return diagnose();
   if (reason?.name !== 'TimeoutError') return reason as Error;
-  const { code, message } = diagnose();
-  return new SwitchmasterError(code, `${message} (the caller's deadline passed)`, { cause: reason });
+  const { code, message, permanent } = diagnose();
+  return new SwitchmasterError(code, `${toSentence(message)} The call timed out.`, {
+    cause: reason,
+    permanent,
+  });
 }
 
 /** A signal that fires when either does, until it is unlinked. */

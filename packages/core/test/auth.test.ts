@@ -67,34 +67,42 @@ describe('ACL users', () => {
     [
       'no password for sentinels',
       { sentinel: {} },
-      /^sentinel \S+ refused us with NOAUTH: check `sentinel.username` and `sentinel.password`/,
+      /^Sentinel \S+ rejected the connection: NOAUTH. Check `sentinel.username` and `sentinel.password`/,
     ],
     [
       'a wrong one',
       { sentinel: { ...sentinel, ...wrong } },
-      /^sentinel \S+ refused us with WRONGPASS: check `sentinel/,
+      /^Sentinel \S+ rejected the connection: WRONGPASS. Check `sentinel/,
     ],
     [
       'a wrong user',
       { sentinel: { ...sentinel, username: 'nobody' } },
-      /^sentinel \S+ refused us with WRONGPASS: /,
+      /^Sentinel \S+ rejected the connection: WRONGPASS\. /,
     ],
     [
       'a password without its user',
       { sentinel: { password: sentinel.password } },
-      /^sentinel \S+ refused us with WRONGPASS: /,
+      /^Sentinel \S+ rejected the connection: WRONGPASS\. /,
     ],
     [
       'no password for nodes',
       { node: {} },
-      /^node \S+ refused us with NOAUTH: check `node.username` and `node.password`/,
+      /^Node \S+ rejected the connection: NOAUTH. Check `node.username` and `node.password`/,
     ],
-    ['a wrong one', { node: { ...node, ...wrong } }, /^node \S+ refused us with WRONGPASS: check `node/],
-    ['a wrong user', { node: { ...node, username: 'nobody' } }, /^node \S+ refused us with WRONGPASS: /],
+    [
+      'a wrong one',
+      { node: { ...node, ...wrong } },
+      /^Node \S+ rejected the connection: WRONGPASS. Check `node/,
+    ],
+    [
+      'a wrong user',
+      { node: { ...node, username: 'nobody' } },
+      /^Node \S+ rejected the connection: WRONGPASS\. /,
+    ],
     [
       'a password without its user',
       { node: { password: node.password } },
-      /^node \S+ refused us with WRONGPASS: /,
+      /^Node \S+ rejected the connection: WRONGPASS\. /,
     ],
   ])('%s is told at once', async (_, credentials, message) => {
     await using resolver = fastResolver({ ...options(), ...credentials });
@@ -153,7 +161,9 @@ describe('passwords of the default user', () => {
       });
       await expect(resolver.master(within(20_000))).rejects.toMatchObject({
         code: 'AUTH_REFUSED',
-        message: expect.stringMatching(new RegExp(`^${kind} \\S+ refused us with WRONGPASS`)) as string,
+        message: expect.stringMatching(
+          new RegExp(`^${kind === 'node' ? 'Node' : 'Sentinel'} \\S+ rejected the connection: WRONGPASS`),
+        ) as string,
       });
     }
   });
@@ -173,9 +183,7 @@ describe('passwords that nobody asks for yet', () => {
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     }
     expect(warn.mock.calls.map(([message]) => message)).toEqual([
-      expect.stringMatching(
-        /^node \S+ asks for no password: the one that was given for it is not used until it does$/,
-      ),
+      expect.stringMatching(/^Node \S+ does not require a password, so the configured one is not used\.$/),
     ]);
     warn.mockRestore();
   });
@@ -241,7 +249,7 @@ describe('sentinels that know no HELLO', () => {
     await using resolver = fastResolver({ sentinels: [fake], sentinel: credentials });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
       code: 'AUTH_REFUSED',
-      message: `sentinel ${formatAddress(fake)} refused us with ${code}: check \`sentinel.username\` and \`sentinel.password\``,
+      message: `Sentinel ${formatAddress(fake)} rejected the connection: ${code}. Check \`sentinel.username\` and \`sentinel.password\`.`,
     });
   });
 });
@@ -258,7 +266,7 @@ it.each([
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'SENTINELS_UNREACHABLE',
-        message: expect.stringContaining(`let us not in: ${said} (the caller's`) as string,
+        message: expect.stringContaining(`rejected the connection: ${said}. The call timed out.`) as string,
       }),
     );
   },

@@ -24,7 +24,7 @@ assertNoLeaks();
 const closed = {
   name: 'SwitchmasterError',
   code: 'CLOSED',
-  message: "the resolver of 'mymaster' was closed",
+  message: "The resolver for 'mymaster' is closed.",
 };
 
 /** How to bring a resolver into a state in which `master()` waits. */

@@ -121,7 +121,7 @@ describe('credentials that change, on real servers', () => {
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
       code: 'AUTH_REFUSED',
       message: expect.stringMatching(
-        /^sentinel \S+ refused us with WRONGPASS: check what `sentinel.credentials\(\)` gives$/,
+        /^Sentinel \S+ rejected the connection: WRONGPASS. Check the credentials that `sentinel.credentials\(\)` returns\.$/,
       ) as string,
     });
     vault.current = onSentinels.current;
@@ -200,12 +200,16 @@ describe('a provider', () => {
     ['rejects', () => Promise.reject(new Error('the vault is away')), 'threw: the vault is away'],
     // oxlint-disable-next-line typescript/prefer-promise-reject-errors
     ['rejects with no error', () => Promise.reject('a text'), 'threw: a string'],
-    ['hangs', () => new Promise(() => {}), 'gave none within 100 ms'],
-    ['gives nothing', () => undefined, 'gave undefined; expected { username, password }'],
-    ['gives a text', () => 'right', 'gave a string; expected { username, password }'],
-    ['gives no password', () => ({ username: 'app' }), 'gave undefined as `password`; expected a string'],
-    ['gives a password in bytes', () => ({ password: Buffer.from('right') }), 'gave an object as `password`'],
-    ['gives an odd user', () => ({ username: 5, password: 'right' }), 'gave a number as `username`'],
+    ['hangs', () => new Promise(() => {}), 'did not return within 100 ms'],
+    ['gives nothing', () => undefined, 'returned undefined; expected { username, password }'],
+    ['gives a text', () => 'right', 'returned a string; expected { username, password }'],
+    ['gives no password', () => ({ username: 'app' }), 'returned undefined as `password`; expected a string'],
+    [
+      'gives a password in bytes',
+      () => ({ password: Buffer.from('right') }),
+      'returned an object as `password`',
+    ],
+    ['gives an odd user', () => ({ username: 5, password: 'right' }), 'returned a number as `username`'],
   ];
 
   describe.each(['sentinel', 'node'] as const)('of a %s', (kind) => {
@@ -287,10 +291,14 @@ describe('a provider', () => {
   });
 
   it('takes the place of the credentials in a URL', async () => {
-    await using fakes = await startFakes({ sentinel: credentials, sentinels: 1 });
+    await using fakes = await startFakes({
+      sentinel: credentials,
+      node: { username: 'app', password: 'for-nodes' },
+      sentinels: 1,
+    });
     const { host, port } = at(fakes.addresses, 0);
     await using resolver = fastResolver({
-      sentinels: `redis+sentinel://app:wrong@${host}:${port}/mymaster`,
+      sentinels: `redis+sentinel://app:for-nodes@${host}:${port}/mymaster`,
       sentinel: { credentials: () => credentials },
     });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));

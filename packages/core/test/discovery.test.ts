@@ -177,7 +177,7 @@ describe('where there is no master to give, master() says why', () => {
     const { host, port } = await deadAddress();
     expect(await refusal([{ host, port }], /ECONNREFUSED/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
-      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${port}): sentinel ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port} (the caller's deadline passed)`,
+      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${port}): sentinel ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. The call timed out.`,
       early: false,
     });
   });
@@ -185,9 +185,9 @@ describe('where there is no master to give, master() says why', () => {
   it('at the deadline: everybody hangs', async () => {
     await using fake = await startFakeSentinel({ host: loopback });
     fake.hang();
-    expect(await refusal([fake], /did not answer HELLO/)).toEqual({
+    expect(await refusal([fake], /did not reply to HELLO/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
-      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${fake.port}): sentinel ${loopback}:${fake.port} did not answer HELLO within 500 ms (the caller's deadline passed)`,
+      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${fake.port}): Sentinel ${loopback}:${fake.port} did not reply to HELLO within 500 ms. The call timed out.`,
       early: false,
     });
   });
@@ -218,11 +218,9 @@ describe('where there is no master to give, master() says why', () => {
 
   it('at the deadline: what is there speaks no Redis', async () => {
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    expect(await refusal([web], /does not speak/)).toMatchObject({
+    expect(await refusal([web], /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
-      message: expect.stringContaining(
-        `sentinel ${loopback}:${web.port} does not speak the Redis protocol: `,
-      ) as string,
+      message: expect.stringContaining(`Sentinel ${loopback}:${web.port} sent invalid RESP: `) as string,
     });
   });
 
@@ -232,7 +230,7 @@ describe('where there is no master to give, master() says why', () => {
     const { port } = fakes.master;
     expect(await refusal(fakes.addresses, /ECONNREFUSED/)).toEqual({
       code: 'MASTER_UNREACHABLE',
-      message: `${loopback}:${port}, which the sentinels name as the master 'mymaster', gives no answer: node ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}; if it is reached under another address from here (containers, NAT), say so with \`mapAddress\` (the caller's deadline passed)`,
+      message: `${loopback}:${port}, which the sentinels name as the master 'mymaster', gives no answer: node ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}; if it is reached under another address from here (containers, NAT), say so with \`mapAddress\`. The call timed out.`,
       early: false,
     });
   });
@@ -242,7 +240,7 @@ describe('where there is no master to give, master() says why', () => {
     fakes.master.role = 'replica';
     expect(await refusal(fakes.addresses, /says that it is a replica/)).toEqual({
       code: 'ROLE_MISMATCH',
-      message: `${loopback}:${fakes.master.port}, which the sentinels name as the master 'mymaster', says that it is a replica (the caller's deadline passed)`,
+      message: `${loopback}:${fakes.master.port}, which the sentinels name as the master 'mymaster', says that it is a replica. The call timed out.`,
       early: false,
     });
   });
@@ -253,7 +251,7 @@ describe('where there is no master to give, master() says why', () => {
     for (const fake of fakes.sentinels) fake.master = addressOnly(other);
     expect(await refusal([one], /is a sentinel, not/)).toEqual({
       code: 'ROLE_MISMATCH',
-      message: `node ${loopback}:${other.port} is a sentinel, not a Redis node (the caller's deadline passed)`,
+      message: `Node ${loopback}:${other.port} is a sentinel, not a Redis node. The call timed out.`,
       early: false,
     });
   });
@@ -262,11 +260,9 @@ describe('where there is no master to give, master() says why', () => {
     await using fakes = await startFakes();
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     for (const fake of fakes.sentinels) fake.master = addressOnly(web);
-    expect(await refusal(fakes.addresses, /does not speak/)).toMatchObject({
+    expect(await refusal(fakes.addresses, /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
-      message: expect.stringContaining(
-        `node ${loopback}:${web.port} does not speak the Redis protocol: `,
-      ) as string,
+      message: expect.stringContaining(`Node ${loopback}:${web.port} sent invalid RESP: `) as string,
     });
   });
 

@@ -312,7 +312,7 @@ describe('the master is watched', () => {
     await eventually(() => expect(resolver.topology.verified).toBe(false));
     expect(events.error.at(-1)).toMatchObject({
       code: 'MASTER_UNREACHABLE',
-      message: expect.stringContaining('did not answer ROLE within 500 ms') as string,
+      message: expect.stringContaining('did not reply to ROLE within 500 ms') as string,
     });
     await expect(resolver.master(within(50))).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
     master.resume();

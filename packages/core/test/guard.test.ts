@@ -141,6 +141,6 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
       ...timeouts,
     });
     const { events } = new Recorder(resolver);
-    await eventually(() => expect(events.error[0]?.message).toContain('it needs `+sentinel|failover`'));
+    await eventually(() => expect(events.error[0]?.message).toContain('Grant `+sentinel|failover`'));
   });
 });

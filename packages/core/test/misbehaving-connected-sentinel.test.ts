@@ -73,19 +73,19 @@ describe('a sentinel that is connected and', () => {
           bad.publish('+sdown', `master m${count} 10.0.0.1 6379`);
       },
       'PROTOCOL_ERROR',
-      'more than 5000 pushes came within a second',
+      'more than 5000 push messages arrived within a second',
     ],
     [
       'answers more than it was asked',
       (bad) => bad.reply('ping', '+PONG\r\n+PONG\r\n'),
       'PROTOCOL_ERROR',
-      'a reply came that nobody asked for',
+      'a reply arrived with no command pending',
     ],
     [
       'begins an answer and never ends it',
       (bad) => bad.reply('sentinel replicas', '*3\r\n$100000\r\nna'),
       'TIMED_OUT',
-      'did not answer SENTINEL GET-MASTER-ADDR-BY-NAME, SENTINEL MASTER, SENTINEL REPLICAS, SENTINEL SENTINELS, INFO within',
+      'did not reply to SENTINEL GET-MASTER-ADDR-BY-NAME, SENTINEL MASTER, SENTINEL REPLICAS, SENTINEL SENTINELS, INFO within',
     ],
     [
       'names a million replicas',
@@ -121,7 +121,7 @@ describe('a sentinel that is connected and', () => {
         expect(events.error).toMatchObject([
           { name: 'SwitchmasterError', code, message: expect.stringContaining(says) as string },
         ]);
-        expect(events.error[0]?.message).toMatch(new RegExp(`^sentinel ${formatAddress(bad)} `));
+        expect(events.error[0]?.message).toMatch(new RegExp(`^sentinel ${formatAddress(bad)} `, 'i'));
         expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual([
           'lost',
           'connected',

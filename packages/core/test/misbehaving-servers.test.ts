@@ -39,8 +39,8 @@ interface Hostile {
 
 /** The count includes the bytes in the buffers of the kernel. */
 const little = 8 * 1024 * 1024;
-const deadline = /did not answer HELLO within 500 ms/;
-const noRedis = (why: string): RegExp => new RegExp(`does not speak the Redis protocol: .*${why}`);
+const deadline = /did not reply to HELLO within 500 ms/;
+const noRedis = (why: string): RegExp => new RegExp(`sent invalid RESP: .*${why}`);
 
 const peers: readonly Hostile[] = [
   { does: 'says nothing', serve: () => {}, code: 'TIMED_OUT', says: deadline },
@@ -48,7 +48,7 @@ const peers: readonly Hostile[] = [
     does: 'closes at once',
     serve: (socket) => socket.end(),
     code: 'SENTINELS_UNREACHABLE',
-    says: /was lost: the peer closed the connection \(if it expects TLS, set `sentinel.tls`\)/,
+    says: /disconnected: the server closed the connection\. If it expects TLS, set `sentinel.tls`/,
   },
   {
     does: 'resets the connection',
@@ -129,7 +129,7 @@ const peers: readonly Hostile[] = [
     does: 'answers what nobody asked',
     serve: (socket) => void socket.write('+OK\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a reply came that nobody asked for'),
+    says: noRedis('a reply arrived with no command pending'),
   },
   {
     does: 'pushes what nobody subscribed to, without end',
@@ -190,8 +190,13 @@ describe('a sentinel that', () => {
       '-ERR boom\r\n',
       /gave no usable answer about `mymaster`: ERR boom/,
     ],
-    ['answers with an error to HELLO', 'hello', '-BUSY try later\r\n', /let us not in: BUSY try later/],
-    ['answers with an error to SUBSCRIBE', 'subscribe', '-BUSY no\r\n', /let us not in: BUSY no/],
+    [
+      'answers with an error to HELLO',
+      'hello',
+      '-BUSY try later\r\n',
+      /rejected the connection: BUSY try later/,
+    ],
+    ['answers with an error to SUBSCRIBE', 'subscribe', '-BUSY no\r\n', /rejected the connection: BUSY no/],
   ];
   it.each(table)('%s to a question (%s) is not believed', async (_, command, reply, says) => {
     await using fakes = await startFakes();
@@ -300,7 +305,7 @@ describe('a node that', () => {
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'MASTER_UNREACHABLE',
-        message: expect.stringMatching(/did not answer .* within 500 ms/) as string,
+        message: expect.stringMatching(/did not reply to .* within 500 ms/) as string,
       }),
     );
     fakes.announce(fakes.replica);

@@ -85,9 +85,12 @@ describe('the documented users with the least rights', () => {
 
   /** The error of a user without this rule. It names the rule, if the server says that a right is missing. */
   const complaint = (kind: 'sentinel' | 'node', rule: string): RegExp => {
-    if (!rule.startsWith('+')) return new RegExp(`^${kind} \\S+ refused us with WRONGPASS: check `);
+    if (!rule.startsWith('+'))
+      return new RegExp(
+        `^${kind === 'node' ? 'Node' : 'Sentinel'} \\S+ rejected the connection: WRONGPASS. Check `,
+      );
     return new RegExp(
-      `^${kind} \\S+ refused us with NOPERM: the user of \`${kind}.username\` may not .*; it needs .*\`${rule.replace(/[+|]/g, '\\$&')}\``,
+      `^${kind === 'node' ? 'Node' : 'Sentinel'} \\S+ denied .*: NOPERM\\. Grant \`${rule.replace(/[+|]/g, '\\$&')}\``,
     );
   };
 
@@ -125,7 +128,7 @@ describe('the documented users with the least rights', () => {
       const [told] = events.restricted;
       expect(told).toMatchObject({ name: 'mymaster', server: kind });
       expect(told?.right?.split(' ')).toContain(rule);
-      expect(told?.message).toContain(`the user of \`${kind}.username\` needs \`${told?.right}\``);
+      expect(told?.message).toContain(`Grant \`${told?.right}\` to the ACL user.`);
       expect(events.error).toEqual([]);
     } finally {
       await setUser(kind, 'reset', ...rules);

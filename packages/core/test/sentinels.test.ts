@@ -422,7 +422,7 @@ describe('a sentinel that is lost', () => {
       address: addressOnly(hung),
       error: {
         code: 'TIMED_OUT',
-        message: `sentinel ${loopback}:${hung.port} did not answer PING within 500 ms`,
+        message: `Sentinel ${loopback}:${hung.port} did not reply to PING within 500 ms.`,
       },
     });
     hung.resume();

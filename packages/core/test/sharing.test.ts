@@ -194,7 +194,7 @@ describe('resolvers that were given addresses', () => {
     await eventually(() => expect(fakes.sentinels.map(({ connections }) => connections)).toEqual([0, 0, 0]));
   });
 
-  it('share them where each has a check of certificates of its own, and applies it to its own sockets', async () => {
+  it('do not share them if their checkServerIdentity closures have only the source code in common', async () => {
     const tls = selfSignedCertificate();
     await using fakes = await startFakes({ sentinel: { tls }, node: { tls } });
     const checking = (isPinned: boolean): ResolverOptions => {
@@ -205,14 +205,10 @@ describe('resolvers that were given addresses', () => {
     await using trusting = createResolver(checking(true));
     await trusting.master(within(20_000));
     await using doubting = createResolver(checking(false));
-    await doubting.master(within(20_000));
-    expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]);
+    await eventually(() => expect(doubting.diagnose()?.message).toContain('not pinned'));
+    expect(doubting.topology.master).toBeUndefined();
     const socket = await trusting.connect(within(20_000));
     socket.on('error', () => {}).destroy();
-    await expect(doubting.connect({ ...within(20_000), attempt: {} })).rejects.toMatchObject({
-      code: 'PROTOCOL_ERROR',
-      message: expect.stringContaining('not pinned') as string,
-    });
   });
 
   it('have others after that', async () => {

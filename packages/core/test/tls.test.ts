@@ -79,13 +79,13 @@ describe('TLS everywhere', () => {
       'plain text to sentinels',
       { sentinel: { password: 'sentinel-secret' } },
       'SENTINELS_UNREACHABLE',
-      '(if it expects TLS, set `sentinel.tls`)',
+      'If it expects TLS, set `sentinel.tls`',
     ],
     [
       'plain text to nodes',
       { node: { password: 'node-secret' } },
       'MASTER_UNREACHABLE',
-      '(if it expects TLS, set `node.tls`)',
+      'If it expects TLS, set `node.tls`',
     ],
     [
       'an authority that is not theirs',

@@ -73,7 +73,9 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, cli
       const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
         (await master.command('MGET', ...keys)) as (string | null)[];
       expect(await writer.check(read)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
-      expect(redis.errors.map(({ message }) => message).join()).not.toMatch(/WRONGPASS|NOAUTH|refused us/);
+      expect(redis.errors.map(({ message }) => message).join()).not.toMatch(
+        /WRONGPASS|NOAUTH|rejected the connection/,
+      );
       expect(await redis.call('ACL', 'WHOAMI')).toBe('app');
     }));
 });

@@ -16,7 +16,7 @@ const patient = { connectTimeout: 600_000 };
 describe.each(libraries)('%s: connect() that nobody listens to', (_, library) => {
   const reasons: [reason: string, name: string, nodePassword: string | undefined, message: RegExp][] = [
     ['the name is wrong', 'other', undefined, /^no master named 'other'/],
-    ['the password is refused', 'mymaster', 'wrong', /^node \S+ refused us with WRONGPASS/],
+    ['the password is refused', 'mymaster', 'wrong', /^Node \S+ rejected the connection: WRONGPASS/],
   ];
 
   test.each(reasons)('rejects with the cause: %s', async (__, name, password, message) => {

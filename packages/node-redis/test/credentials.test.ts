@@ -76,7 +76,9 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
       const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
         (await master.command('MGET', ...keys)) as (string | null)[];
       expect(await writer.check(read)).toMatchObject({ lost: 0, failed, hung: 0 });
-      expect(errors.map(({ message }) => message).join()).not.toMatch(/WRONGPASS|NOAUTH|refused us/);
+      expect(errors.map(({ message }) => message).join()).not.toMatch(
+        /WRONGPASS|NOAUTH|rejected the connection/,
+      );
       expect(await client.sendCommand(['ACL', 'WHOAMI'])).toBe('app');
       client.destroy();
     }));

@@ -6,7 +6,7 @@ import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
 export function toConnectionFailure(error: unknown): ConnectionFailure {
   const message = error instanceof Error ? error.message : String(error);
   // The finding names the server and the cure itself.
-  const short = message.replace(/^.* refused us with (\w+): check .*$/s, (_, code: string) =>
+  const short = message.replace(/^.* rejected the connection: (\w+)\. Check .*$/s, (_, code: string) =>
     describeAuthCode(code),
   );
   return { reason: classify(error, message), message: short };

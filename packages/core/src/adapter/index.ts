@@ -1,10 +1,22 @@
 // `@switchmaster/core/adapter`: building blocks for authors of client adapters.
 
 export { renameOptionsInError } from '../errors.ts';
-export { parseDurable, parseReadReplicas, parseRole, type Durability } from '../options/client.ts';
+export {
+  parseDurable,
+  parseReadReplicas,
+  parseRole,
+  withClientDefaults,
+  type Durability,
+} from '../options/client.ts';
 export { registerDeferredWriter, type DeferredWriter } from '../resolver/event-loop-lag.ts';
+export {
+  clientCredentials,
+  providerCredentials,
+  type ClientCredentialsInput,
+  type CredentialOptionNames,
+} from '../wire/client-credentials.ts';
 export { DirectWriter } from '../wire/direct-writer.ts';
-export { pushChunk } from '../wire/read-buffer.ts';
+export { pushChunk } from '../wire/push-chunk.ts';
 export { MessageCounter } from '../wire/resp/message-counter.ts';
 export { isBlockingCommand, isRead, isWrite, withRemainingTimeout } from './commands.ts';
 export { DurableWrites, type DurableClient, type WaitBatch } from './durable-writes.ts';

@@ -1,4 +1,5 @@
 import { after } from '../clock.ts';
+import { withClientDefaults } from '../options/client.ts';
 import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
 import type { Deployment } from '../options/types.ts';
 import { isResolver, resolverFromParsed, type Resolver } from '../resolver/resolver.ts';
@@ -10,7 +11,7 @@ export interface LeaseOptions {
    * clients that release it before they connect again. Default 0.
    */
   readonly graceMs?: number | undefined;
-  /** The client's own credentials and TLS options. The resolver uses them where the deployment has no option `node`. */
+  /** The client's own credentials and TLS options. They fill the gaps in the deployment's option `node`. */
   readonly node?: ServerOptions | undefined;
 }
 
@@ -39,7 +40,7 @@ export class ResolverLease {
   /** @throws SwitchmasterError `INVALID_OPTION`, at once. */
   constructor(source: Resolver | Deployment, { graceMs = 0, node }: LeaseOptions = {}) {
     if (isResolver(source)) this.#resolver = source;
-    else this.#options = parseResolverOptions(withNode(source, node));
+    else this.#options = parseResolverOptions(withClientDefaults(source, node));
     const { name, database } = this.#options ?? (source as Resolver);
     this.name = name;
     this.database = database;
@@ -84,10 +85,4 @@ export class ResolverLease {
     if (this.#graceMs === 0) close();
     else this.#cancelClose = after(this.#graceMs, close);
   }
-}
-
-function withNode(deployment: Deployment, node: ServerOptions | undefined): Deployment {
-  if (typeof deployment === 'string') return { url: deployment, node };
-  // `createResolver()` refuses a value that is no object.
-  return (deployment as Deployment | null) && node && !deployment.node ? { ...deployment, node } : deployment;
 }

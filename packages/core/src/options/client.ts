@@ -2,6 +2,8 @@ import { SwitchmasterError } from '../errors.ts';
 import { count, duration, invalid, kindOf, knownKeys, oneOf } from '../validate.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
+import { credentialOrigins, type ServerOptions } from './server.ts';
+import type { Deployment } from './types.ts';
 
 /**
  * Which kind of node a client wants, the master by default.
@@ -58,4 +60,30 @@ export function parseReadReplicas(reads: ReadReplicasOptions | true, role: Conne
 function assertMasterRole(role: ConnectRole, option: string): void {
   const message = `\`${option}\` is for the master: leave it out beside \`role\``;
   if (role === 'replica') throw new SwitchmasterError('INVALID_OPTION', message);
+}
+
+/**
+ * Fills the option `node` of a deployment with a client's own connection options. Credentials, `tls` and `lookup`
+ * that the deployment already has take precedence.
+ *
+ * @example
+ * createResolver(withClientDefaults(deployment, { credentials: clientCredentials(() => client.options) }));
+ */
+export function withClientDefaults(deployment: Deployment, client: ServerOptions | undefined): Deployment {
+  if (typeof deployment === 'string') return { url: deployment, node: client };
+  // Invalid values are passed through for `createResolver()` to report.
+  if (!client || !isObject(deployment) || (deployment.node !== undefined && !isObject(deployment.node)))
+    return deployment;
+  const { node = {} } = deployment;
+  const hasOwnCredentials = Boolean(node.username || node.password || node.credentials);
+  const { username, password, credentials } = hasOwnCredentials ? node : client;
+  const transport = { tls: node.tls ?? client.tls, lookup: node.lookup ?? client.lookup };
+  const merged = { ...node, username, password, credentials, ...transport };
+  const origin = credentialOrigins.get(node);
+  if (origin) credentialOrigins.set(merged, origin);
+  return { ...deployment, node: merged };
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null;
 }

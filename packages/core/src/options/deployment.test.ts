@@ -265,7 +265,10 @@ describe('every bad option is refused in one sentence', () => {
   const msExpected = 'expected a duration in milliseconds greater than 0';
 
   it.each<[object, string]>([
-    [{ name: undefined }, `${nameExpected}, got ${unset}`],
+    [
+      { name: undefined },
+      `${nameExpected}, got ${unset}. With optionsFromEnv(), set REDIS_SENTINEL_MASTER_NAME`,
+    ],
     [{ name: '' }, `${nameExpected}, got ''`],
     [{ name: 'my master' }, `${nameExpected}, got 'my master'`],
     [{ name: 5 }, `${nameExpected}, got 5`],
@@ -334,7 +337,7 @@ describe('every bad option is refused in one sentence', () => {
     ],
     [
       { node: { credentials: { password: 'secret' } } },
-      '`node.credentials`: expected a function that gives { username, password }, got an object',
+      '`node.credentials`: expected a function that returns { username, password }, got an object',
     ],
     [
       { sentinel: { credentials: () => ({ password: 'secret' }), password: 'secret' } },

@@ -155,11 +155,16 @@ function parseName(options: AnyOptions, { kind, addresses: [first], url }: Locat
     throw invalid(
       'name',
       "the master's name in the sentinels' configuration, such as 'mymaster'",
-      value === undefined ? missing(options, 'name') : show(value),
+      value === undefined ? missingName(options) : show(value),
     );
   }
   if (nameInUrl !== undefined && value !== nameInUrl) {
     throw invalid('name', `the same as in the URL in \`sentinels\`, ${show(nameInUrl)}`, show(value));
   }
   return value;
+}
+
+function missingName(options: AnyOptions): string {
+  const got = missing(options, 'name');
+  return got === unset ? `${got}. With optionsFromEnv(), set REDIS_SENTINEL_MASTER_NAME` : got;
 }

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { type EnvironmentKey, optionsFromEnv, envVarNamesFor } from './environment.ts';
@@ -145,9 +146,28 @@ describe('optionsFromEnv()', () => {
     expect(options.mapAddress?.({ host: '10.0.0.1', port: 6379 })).toEqual({ host: 'localhost', port: 7001 });
   });
 
+  it('accepts the numbers and booleans of a validated configuration', () => {
+    const env = { REDIS_HOST: 'r1', REDIS_PORT: 7000, REDIS_DB: 1, REDIS_PASSWORD: 1234, REDIS_TLS: false };
+    expect(parseResolverOptions(optionsFromEnv({ ...env, REDIS_USERNAME: null }))).toMatchObject({
+      database: 1,
+      node: { credentials: { password: '1234' }, tls: undefined },
+      source: { addresses: [{ host: 'r1', port: 7000 }] },
+    });
+  });
+
+  const notPem = fileURLToPath(import.meta.url);
+  it.each([
+    [{ REDIS_SENTINELS: 's1' }, 'set REDIS_SENTINEL_MASTER_NAME'],
+    [{ REDIS_SENTINELS: 's1', REDIS_MASTER_NAME: 'my master' }, '`REDIS_MASTER_NAME`: expected'],
+    [{ REDIS_HOST: 'r1', REDIS_PASSWORD: {} as string }, '`REDIS_PASSWORD`: expected a string, a number'],
+    [{ REDIS_HOST: 'r1', SWITCHMASTER_NODE_KEY: notPem }, '`SWITCHMASTER_NODE_KEY`: expected'],
+  ])('names the variable in the error for %o', (env, message) => {
+    expect(() => parseResolverOptions(optionsFromEnv(env))).toThrow(message);
+  });
+
   it('says what is missing', () => {
     expect(() => optionsFromEnv({ REDIS_PASSWORD: 'secret' })).toThrow(
-      'the environment names no sentinels: set REDIS_SENTINELS',
+      'No Redis address was found in the environment. Set REDIS_SENTINELS',
     );
   });
 

@@ -1,13 +1,14 @@
 import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
-import { SwitchmasterError } from '../errors.ts';
-import { invalid, show } from '../validate.ts';
+import { renameOptionsInError, SwitchmasterError } from '../errors.ts';
+import { invalid, kindOf, show } from '../validate.ts';
 import { parseAddressString, parseLocation, type Location } from './addresses.ts';
 import type { ResolverOptions } from './types.ts';
-import type { ServerOptions } from './server.ts';
+import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
 import { isUrl, splitAddresses } from './url.ts';
 
-type Environment = Readonly<Record<string, string | undefined>>;
+/** Numbers and booleans are accepted because validated configuration, such as Nest's `ConfigService`, has them. */
+type Environment = Readonly<Record<string, string | number | boolean | null | undefined>>;
 
 export type ServerEnvironment = setting.ServerSettings;
 
@@ -76,7 +77,7 @@ export function envVarNamesFor(key: EnvironmentKey): readonly string[] {
 export function settingsFromEnv(env: Environment = process.env): DeploymentEnvironment {
   return {
     ...omitUndefined({
-      name: read(env, 'name', trim),
+      name: read(env, 'name', toName),
       ...locationInEnv(env),
       database: read(env, 'database', toDatabase),
       mapAddress: read(env, 'mapAddress', setting.mappings),
@@ -100,28 +101,35 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
 export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
   const { name, url, sentinels = url, database, mapAddress, timeoutMs, ...servers } = settingsFromEnv(env);
   if (sentinels === undefined) {
-    const hint = 'set REDIS_SENTINELS to their addresses, such as s1:26379,s2:26379, or REDIS_URL';
-    throw new SwitchmasterError('INVALID_OPTION', `the environment names no sentinels: ${hint}`);
+    const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
+    throw new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}`);
   }
   const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
   const location = parseLocation(sentinels, variable ?? 'REDIS_HOST', 'sentinel');
   return {
     sentinels: database === undefined ? sentinels : withDatabase(sentinels, location, database),
     name: location.url?.name ?? name,
-    sentinel: serverOptions(servers.sentinel, 'sentinel'),
-    node: serverOptions(servers.node, 'node'),
+    sentinel: serverOptions(env, servers.sentinel, 'sentinel'),
+    node: serverOptions(env, servers.node, 'node'),
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
   };
 }
 
+function valueOf(env: Environment, name: string): string {
+  const value = env[name] ?? '';
+  if (['string', 'number', 'boolean'].includes(typeof value)) return String(value);
+  throw invalid(name, 'a string, a number or a boolean', kindOf(value));
+}
+
 function variableIn(env: Environment, key: EnvironmentKey): string | undefined {
-  return envVarNamesFor(key).find((name) => env[name]?.trim());
+  return envVarNamesFor(key).find((name) => valueOf(env, name).trim());
 }
 
 /** A URL of sentinels goes before the URL of a plain node. */
 function urlVariableIn(env: Environment): string | undefined {
-  const hasSentinels = (name: string): boolean => /^\s*(redis|valkey)s?[+-]sentinel:/i.test(env[name] ?? '');
+  const hasSentinels = (name: string): boolean =>
+    /^\s*(redis|valkey)s?[+-]sentinel:/i.test(valueOf(env, name));
   return envVarNamesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
 }
 
@@ -131,7 +139,7 @@ function read<T>(
   parse: (text: string, name: string) => T,
 ): T | undefined {
   const name = variableIn(env, key);
-  return name === undefined ? undefined : parse(env[name] ?? '', name);
+  return name === undefined ? undefined : parse(valueOf(env, name), name);
 }
 
 /** Sentinels go before a URL, and a URL before a host. */
@@ -144,7 +152,7 @@ function locationInEnv(env: Environment): Pick<DeploymentEnvironment, 'url' | 's
   });
   if (sentinels !== undefined) return { sentinels };
   const urlVariable = urlVariableIn(env);
-  if (urlVariable !== undefined) return { url: trim(env[urlVariable] ?? '') };
+  if (urlVariable !== undefined) return { url: trim(valueOf(env, urlVariable)) };
   const host = read(env, 'host', (text, name) =>
     parseAddressString(trim(text), name, read(env, 'port', toPort) ?? defaultPorts.node),
   );
@@ -167,16 +175,32 @@ function withDatabase(text: string, { addresses, url }: Location, database: numb
   return `${login}${target}${target.includes('?') ? '&' : '?'}db=${database}${fragment}`;
 }
 
-function serverOptions(server: ServerEnvironment, kind: ServerKind): ServerOptions | undefined {
-  const nameOf = (key: keyof ServerEnvironment): string => envVarNamesFor(`${kind}.${key}`)[0] ?? key;
+function serverOptions(
+  env: Environment,
+  server: ServerEnvironment,
+  kind: ServerKind,
+): ServerOptions | undefined {
+  const nameOf = (key: keyof ServerEnvironment): string =>
+    variableIn(env, `${kind}.${key}`) ?? envVarNamesFor(`${kind}.${key}`).at(-1) ?? key;
   const { username, passwordFile } = server;
   const password = passwordFile
     ? firstLine(setting.file(passwordFile, nameOf('passwordFile')))
     : server.password;
   const tls = setting.tls(server, nameOf);
-  // A user without a password is left out: the password's variable was probably emptied.
+  const tlsFiles = (['ca', 'cert', 'key'] as const).filter((key) => server[key]).map(nameOf);
+  try {
+    if (tls) parseServerOptions(kind, undefined, { tls });
+  } catch (error) {
+    throw renameOptionsInError(error as Error, { [`${kind}.tls`]: tlsFiles.join('`, `') });
+  }
+  // A username without a password is ignored: the password variable was probably set to an empty string.
   if (password === undefined) return tls ? { tls } : undefined;
-  return { username, password, ...(tls && { tls }) };
+  const options = { username, password, ...(tls && { tls }) };
+  credentialOrigins.set(
+    options,
+    `${nameOf('username')} and ${nameOf(passwordFile ? 'passwordFile' : 'password')}`,
+  );
+  return options;
 }
 
 function omitUndefined<T extends object>(values: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
@@ -195,6 +219,11 @@ function toPort(text: string, name: string): number {
   const port = Number(/^\w+:\/\/.*:(\d+)$/.exec(trim(text))?.[1] ?? text);
   if (isPort(port)) return port;
   throw invalid(name, 'a port from 1 to 65535', show(text));
+}
+
+function toName(text: string, name: string): string {
+  if (/^\S+$/.test(trim(text))) return trim(text);
+  throw invalid(name, "a master name without whitespace, such as 'mymaster'", show(text));
 }
 
 function toDatabase(text: string, name: string): number {

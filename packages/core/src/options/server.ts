@@ -2,15 +2,17 @@ import type { LookupFunction } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
 import type { ServerKind } from '../address.ts';
 import { invalid, kindOf, knownKeys } from '../validate.ts';
+import { boundCredentials } from '../wire/client-credentials.ts';
 import {
   DynamicCredentials,
-  normalizeCredentials,
   isEmpty,
+  normalizeCredentials,
   type CredentialsProvider,
   type CredentialsSource,
   type StaticCredentials,
 } from '../wire/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
+import { parseProviderResult, ProviderCredentials } from '../wire/provider-credentials.ts';
 import type { DeploymentUrl } from './url.ts';
 
 /** How to connect to sentinels, or to nodes. */
@@ -34,9 +36,12 @@ export interface ServerOptions {
 }
 
 /** For a client that dials nodes by itself: the credentials that are valid now, and the options of TLS. */
-export interface NodeConnectionOptions extends StaticCredentials {
+export interface NodeConnectionOptions extends Omit<StaticCredentials, 'origin'> {
   readonly tls?: ConnectionOptions | undefined;
 }
+
+/** For options from `optionsFromEnv()`: the variables that hold the credentials, for error messages. */
+export const credentialOrigins: WeakMap<object, string> = new WeakMap();
 
 export const serverOptionNames: readonly string[] = ['username', 'password', 'credentials', 'tls', 'lookup'];
 
@@ -54,7 +59,9 @@ export function parseServerOptions(
   const { tls, lookup } = server as ServerOptions;
   if (lookup !== undefined && typeof lookup !== 'function')
     throw invalid(`${option}.lookup`, 'a function, as of net.connect()', kindOf(lookup));
-  const own = parseCredentials(server, option);
+  const parsed = parseCredentials(server, option, url);
+  const origin = credentialOrigins.get(server);
+  const own = origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
   return {
     credentials: url && isEmpty(own) && !isEmpty(url.credentials) ? url.credentials : own,
     tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
@@ -66,6 +73,7 @@ export function parseServerOptions(
 function parseCredentials(
   { username, password, credentials }: ServerOptions,
   option: ServerKind,
+  url: DeploymentUrl | undefined,
 ): CredentialsSource {
   for (const [key, value] of Object.entries({ username, password })) {
     if (value !== undefined && typeof value !== 'string') {
@@ -75,15 +83,23 @@ function parseCredentials(
     if (value !== undefined && credentials !== undefined)
       throw invalid(`${option}.${key}`, `nothing beside \`${option}.credentials\``, kindOf(value));
   }
-  if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`);
+  if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`, url);
   if (!username || password !== undefined) return normalizeCredentials({ username, password });
   throw invalid(`${option}.password`, `a string, as \`${option}.username\` is given`, kindOf(password));
 }
 
-function parseProvider(credentials: unknown, option: string): DynamicCredentials {
-  if (typeof credentials === 'function')
-    return new DynamicCredentials(credentials as CredentialsProvider, option);
-  throw invalid(option, 'a function that gives { username, password }', kindOf(credentials));
+function parseProvider(
+  provider: unknown,
+  option: string,
+  url: DeploymentUrl | undefined,
+): DynamicCredentials {
+  if (typeof provider !== 'function')
+    throw invalid(option, 'a function that returns { username, password }', kindOf(provider));
+  const call = (): unknown => (provider as CredentialsProvider)();
+  return (
+    boundCredentials(provider, url?.credentials) ??
+    new ProviderCredentials({ option, identity: provider, call, parse: parseProviderResult })
+  );
 }
 
 /** Reads certificates and keys once, so that a wrong one is refused now and not at each connection. */

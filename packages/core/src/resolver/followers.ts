@@ -1,3 +1,4 @@
+import { microtask } from '../clock.ts';
 import type { Follower, FollowerCall, HeldCommands } from '../topology/follower.ts';
 
 interface Member {
@@ -20,7 +21,7 @@ export class Followers {
     // A wrapper, so that a follower may follow twice and undo each time by itself.
     const member: Member = { follower };
     let active = true;
-    queueMicrotask(() => {
+    microtask(() => {
       if (!active || this.#cleared) return;
       this.#followers.add(member);
       if (this.#held) this.#call(member, this.#held);

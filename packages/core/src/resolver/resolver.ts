@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
-import { createCloseController, Waiters } from '../waiters.ts';
+import { createCloseController, linkSignals, Waiters } from '../waiters.ts';
 import { nodeOptionsBrand, hasBrand, resolverBrand } from '../cross-copy.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
@@ -14,7 +14,8 @@ import type { TopologySnapshot } from '../topology/snapshot.ts';
 import { connect } from '../nodes/connect.ts';
 import { ClientSockets } from '../nodes/client-sockets.ts';
 import type { DialContext } from '../nodes/dial-context.ts';
-import { currentCredentials } from '../wire/connection.ts';
+import { currentCredentials } from '../wire/credentials.ts';
+import { ProviderCredentials } from '../wire/provider-credentials.ts';
 import { parseReplicaSelector, parseRole } from '../options/client.ts';
 import type { Deployment, ResolverOptions } from '../options/types.ts';
 import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
@@ -22,8 +23,10 @@ import type { NodeConnectionOptions } from '../options/server.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
 import { acquireSource, type TopologySource, type SharedSource } from './topology-source.ts';
 import type { ConnectOptions, MasterOptions, Resolver } from './types.ts';
+import { joinPool } from './credentials-pool.ts';
 import { Followers } from './followers.ts';
 import { MasterMonitor } from './master-monitor.ts';
+import { identityKey, monitorKey } from './sharing-key.ts';
 
 export type { ConnectOptions, MasterOptions, Resolver };
 
@@ -77,11 +80,15 @@ class MasterResolver implements Resolver {
     this.database = options.database;
     this.prefer = options.prefer;
     this.#options = options;
+    const key = monitorKey(options);
     this.#shared = isSentinelSet(options.source) ? undefined : acquireSource(options.source);
     const topologySource = this.#shared?.source ?? (options.source as unknown as TopologySource);
     this.#followers = new Followers((error) => this.#fail(error));
-    this.#monitor = MasterMonitor.of(topologySource, options);
+    topologySource.assertOpen();
+    const pool = joinPool(identityKey(topologySource) + key, options.node);
+    this.#monitor = MasterMonitor.of(topologySource, { ...options, node: pool.server });
     this.#cleanups = [
+      pool.leave,
       this.#monitor.join({
         notifyFollowers: (call) => this.#notifyFollowers(call),
         prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
@@ -112,6 +119,11 @@ class MasterResolver implements Resolver {
     );
   }
 
+  diagnose(): SwitchmasterError | undefined {
+    const { master } = this.topology;
+    return master && !this.#isClosed && this.#monitor.isWritable(master) ? undefined : this.#diagnose();
+  }
+
   replicas(): readonly Replica[] {
     return this.topology.replicas.filter((replica) => replica.healthy);
   }
@@ -127,15 +139,21 @@ class MasterResolver implements Resolver {
     attempt,
     waitForName = false,
   }: ConnectOptions = {}): Promise<Socket> {
-    const wanted = { role: parseRole(role), prefer: parseReplicaSelector(prefer) ?? this.prefer, attempt };
+    const request = { role: parseRole(role), prefer: parseReplicaSelector(prefer) ?? this.prefer, attempt };
     if (waitForName) await this.master({ signal, waitForName });
-    return connect(this.#dialContext(), wanted, signal);
+    const { credentials } = this.#options.node;
+    if (attempt && credentials instanceof ProviderCredentials) await this.#prefetch(credentials, signal);
+    return connect(this.#dialContext(), request, signal);
   }
 
   async [nodeOptionsBrand](): Promise<NodeConnectionOptions> {
     const { node, credentialsTimeoutMs } = this.#options;
-    const source = { credentials: node.credentials, credentialsTimeoutMs };
-    return { ...(await currentCredentials(source, this.#closing.signal)), tls: node.tls };
+    const credentials = await currentCredentials(
+      node.credentials,
+      credentialsTimeoutMs,
+      this.#closing.signal,
+    );
+    return { ...credentials, tls: node.tls };
   }
 
   follow(follower: Follower): () => void {
@@ -199,6 +217,19 @@ class MasterResolver implements Resolver {
     };
   }
 
+  /** A client's connect timeout does not include the time that its credentials provider takes. */
+  async #prefetch(credentials: ProviderCredentials, callerSignal: AbortSignal | undefined): Promise<void> {
+    const { signal, unlink } = linkSignals(callerSignal, this.#closing.signal);
+    try {
+      await credentials.prefetch(this.#options.credentialsTimeoutMs, signal);
+    } catch (error) {
+      // After an abort, `connect()` throws the right error.
+      if (!signal.aborted) throw error;
+    } finally {
+      unlink();
+    }
+  }
+
   #writableMaster(waitForName = false): NodeAddress | undefined {
     if (this.#isClosed) throw this.#closedError();
     try {
@@ -224,7 +255,7 @@ class MasterResolver implements Resolver {
   }
 
   #closedError(): SwitchmasterError {
-    return new SwitchmasterError('CLOSED', `the resolver of '${this.name}' was closed`);
+    return new SwitchmasterError('CLOSED', `The resolver for '${this.name}' is closed.`);
   }
 
   #notifyFollowers(call: FollowerCall): void {

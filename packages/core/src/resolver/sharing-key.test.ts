@@ -35,6 +35,12 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   [false, 'a provider for a password', { node: { password: 'now' } }, { node: { credentials: given } }],
   [true, 'the same lookup', { node: { lookup } }, { node: { lookup } }],
   [false, 'no lookup', { node: { lookup } }, { node: {} }],
+  [
+    true,
+    'the same checkServerIdentity function',
+    { node: { tls: { checkServerIdentity: check } } },
+    { node: { tls: { checkServerIdentity: check } } },
+  ],
   [true, 'TLS', { node: { tls: true } }, { node: { tls: {} } }],
   [false, 'TLS and none', { node: { tls: true } }, { node: {} }],
   [
@@ -59,8 +65,8 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
     { node: { tls: { session: Buffer.from('another') } } },
   ],
   [
-    true,
-    'the same check, written for each client',
+    false,
+    'closures with the same source code, which may pin different certificates',
     { node: { tls: { checkServerIdentity: () => undefined } } },
     { node: { tls: { checkServerIdentity: () => undefined } } },
   ],

@@ -1,58 +1,57 @@
 import { isUint8Array } from 'node:util/types';
 import { addressKey } from '../address.ts';
+import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { ParsedSetOptions } from '../sentinels/types.ts';
+import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
 import { DynamicCredentials } from '../wire/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
-import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
-import type { ParsedResolverOptions } from '../options/deployment.ts';
+import { Identity } from '../wire/provider-credentials.ts';
+
+// These keys contain credentials. Never print them.
 
 /**
- * Resolvers of one sentinel set with the same key can share a watch. `prefer` and the database do not count, since each
- * resolver dials for its own clients.
+ * Resolvers with the same topology source and the same key share a `MasterMonitor`. `prefer` and `database` are left
+ * out because they only affect the sockets that each resolver opens for its own clients.
  */
 export function monitorKey(options: ParsedResolverOptions): string {
-  const { source: _authority, database: _database, prefer: _prefer, node, ...others } = options;
+  const { source: _source, database: _database, prefer: _prefer, node, ...others } = options;
   return serialize([others, serverKey(node)]);
 }
 
-/** Sets with the same key would talk to the same servers in the same way. */
+/** Resolvers with the same key connect to the same servers in the same way, so they share a topology source. */
 export function sourceKey({ server, ...options }: ParsedSetOptions | ParsedNodeSetOptions): string {
   return serialize([{ ...options, addresses: options.addresses.map(addressKey) }, serverKey(server)]);
 }
 
-function serverKey({ credentials, tls, lookup }: ParsedServerOptions): string {
-  const whose =
+function serverKey({ credentials, tls, lookup }: ParsedServerOptions): unknown {
+  const credentialsKey =
     credentials instanceof DynamicCredentials
-      ? credentials.provider
+      ? credentials.sharingKey()
       : [credentials.username, credentials.password];
-  return serialize([whose, lookup, tls && serialize(tls, wording)]);
+  return [credentialsKey, lookup, tls];
 }
 
 /**
- * A text for a value: by content for data, by identity for functions and instances of classes. It has secrets in it.
+ * Serializes plain data by content, and functions and class instances by identity. Two closures with the same source
+ * code, such as `checkServerIdentity` callbacks that pin different certificates, are different.
  */
-function serialize(value: unknown, ofFunction: (value: object) => string = identity): string {
-  if (typeof value === 'function') return ofFunction(value);
+function serialize(value: unknown): string {
+  if (typeof value === 'function') return identityKey(value);
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object' || value === null) return String(value);
+  if (value instanceof Identity) return identityKey(value.of);
   if (isUint8Array(value)) return `bytes ${Buffer.from(value).toString('base64')}`;
-  if (Array.isArray(value)) return `[${value.map((one) => serialize(one, ofFunction)).join()}]`;
-  if (Object.getPrototypeOf(value) !== Object.prototype) return identity(value);
+  if (Array.isArray(value)) return `[${value.map(serialize).join()}]`;
+  if (Object.getPrototypeOf(value) !== Object.prototype) return identityKey(value);
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${entries.map(([key, one]) => `${JSON.stringify(key)}:${serialize(one, ofFunction)}`).join()}}`;
+  return `{${entries.map(([key, entry]) => `${JSON.stringify(key)}:${serialize(entry)}`).join()}}`;
 }
 
 const ids = new WeakMap<object, number>();
-let last = 0;
+let lastId = 0;
 
-function identity(value: object): string {
-  const number = ids.get(value) ?? ++last;
-  ids.set(value, number);
-  return `#${number}`;
-}
-
-/** Programs write `checkServerIdentity` anew for each client, so functions of TLS options are the same if their texts are. */
-function wording(value: object): string {
-  const text = Function.prototype.toString.call(value);
-  return text.includes('[native code]') ? identity(value) : `function ${JSON.stringify(text)}`;
+export function identityKey(value: object): string {
+  const id = ids.get(value) ?? ++lastId;
+  ids.set(value, id);
+  return `#${id}`;
 }

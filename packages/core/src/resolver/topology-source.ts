@@ -4,6 +4,7 @@ import type { ParsedSetOptions, SentinelSet } from '../sentinels/types.ts';
 import { SentinelLinks } from '../sentinels/sentinel-set.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { NodeSet, type ParsedNodeSetOptions } from '../standalone/node-set.ts';
+import { joinPool } from './credentials-pool.ts';
 import { sourceKey } from './sharing-key.ts';
 
 /**
@@ -54,12 +55,18 @@ function createSource(options: ParsedSetOptions | ParsedNodeSetOptions): Topolog
 /** One connection per sentinel and process: resolvers that were given the same addresses and settings share them. */
 export function acquireSource(options: ParsedSetOptions | ParsedNodeSetOptions): SharedSource {
   const key = sourceKey(options);
-  const shared: SourceEntry = sharedSources.get(key) ?? { key, source: createSource(options), users: 0 };
+  const { server, leave } = joinPool(key, options.server);
+  const shared: SourceEntry = sharedSources.get(key) ?? {
+    key,
+    source: createSource({ ...options, server }),
+    users: 0,
+  };
   sharedSources.set(key, shared);
   shared.users += 1;
   return {
     source: shared.source,
     release: async () => {
+      leave();
       shared.users -= 1;
       if (shared.users > 0) return;
       sharedSources.delete(shared.key);

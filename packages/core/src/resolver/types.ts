@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
+import type { SwitchmasterError } from '../errors.ts';
 import type { ResolverEvents } from '../topology/events.ts';
 import type { Follower } from '../topology/follower.ts';
 import type { Replica } from '../topology/sentinel-messages.ts';
@@ -52,6 +53,14 @@ export interface Resolver extends AsyncDisposable {
    * const { host, port } = await resolver.master({ signal: AbortSignal.timeout(2000) });
    */
   master(options?: MasterOptions): Promise<NodeAddress>;
+  /**
+   * Returns the reason why there is no usable master right now, without waiting. Returns `undefined` if there is one.
+   *
+   * @example
+   * const problem = resolver.diagnose();
+   * if (problem) console.warn(problem.code, problem.message);
+   */
+  diagnose(): SwitchmasterError | undefined;
   /** The healthy replicas: they are up, and linked to the master if there is one. */
   replicas(): readonly Replica[];
   /** The address to dial for an announced one, by the option `mapAddress`. */

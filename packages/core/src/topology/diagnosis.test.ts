@@ -61,7 +61,10 @@ function topology({ sentinels, role, master, heldFor }: Known): Topology {
 
 const unreachable = (message: string): SwitchmasterError =>
   new SwitchmasterError('SENTINELS_UNREACHABLE', message);
-const authRefused = new SwitchmasterError('AUTH_REFUSED', 'sentinel s2:26379 refused us with WRONGPASS');
+const authRefused = new SwitchmasterError(
+  'AUTH_REFUSED',
+  'Sentinel s2:26379 rejected the connection: WRONGPASS',
+);
 const noRedis = new SwitchmasterError('PROTOCOL_ERROR', 'sentinel s2:26379 does not speak TLS');
 const named = "r1:6379, which the sentinels name as the master 'mymaster'";
 

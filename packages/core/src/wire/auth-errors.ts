@@ -1,25 +1,28 @@
-import { SwitchmasterError } from '../errors.ts';
-import type { Query, Restriction } from './permissions.ts';
-import { DynamicCredentials } from './credentials.ts';
-import { commandName, isAuthError, authErrorCodes, type Command } from './command.ts';
+import { SwitchmasterError, toSentence } from '../errors.ts';
+import { originOf, urlOrigin } from './client-credentials.ts';
+import { authErrorCodes, commandName, isAuthError, type Command } from './command.ts';
 import { describeEndpoint, type Endpoint } from './dial.ts';
+import type { Query, Restriction } from './permissions.ts';
 import { ReplyError } from './resp/reply.ts';
 
 export { isAuthError as isRefusal, type Command } from './command.ts';
 
 const warnedKinds = new Set<Endpoint['kind']>();
 
-/** Reports a refusal once for all sentinels, and once for all nodes. */
+/** Warns once per process for sentinels, and once for nodes. */
 export function warnPasswordUnused(endpoint: Endpoint): void {
-  const { kind } = endpoint;
-  if (warnedKinds.has(kind)) return;
-  warnedKinds.add(kind);
-  const message = `${describeEndpoint(endpoint)} asks for no password: the one that was given for it is not used until it does`;
-  process.emitWarning(message, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_PASSWORD_UNASKED' });
+  if (warnedKinds.has(endpoint.kind)) return;
+  warnedKinds.add(endpoint.kind);
+  const message = `${describeEndpoint(endpoint)} does not require a password, so the configured one is not used`;
+  process.emitWarning(toSentence(message), {
+    type: 'SwitchmasterWarning',
+    code: 'SWITCHMASTER_PASSWORD_UNASKED',
+  });
 }
 
 /**
- * The error for an error reply to `AUTH` or `HELLO`. It may be temporary, such as `-ERR max number of clients reached`.
+ * The error for an error reply during connection setup. Unless it is about credentials or permissions, it is
+ * transient, like `ERR max number of clients reached`. `serverText` is the reply with secrets removed.
  */
 export function handshakeError(
   endpoint: Endpoint,
@@ -27,71 +30,64 @@ export function handshakeError(
   command: Command,
   serverText: string,
 ): SwitchmasterError {
-  const refusal: unknown = reply;
-  if (isAuthError(refusal)) return authError(endpoint, refusal, command, serverText);
+  const error: unknown = reply;
+  if (isAuthError(error)) return authError(endpoint, error, command, serverText);
   const code = endpoint.kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-  return new SwitchmasterError(code, `${describeEndpoint(endpoint)} let us not in: ${serverText}`);
+  const message = `${describeEndpoint(endpoint)} rejected the connection: ${serverText}`;
+  return new SwitchmasterError(code, toSentence(message));
 }
 
-/** The error for refused credentials. Its cause is the server's reply (`said`), which has no secret. */
+/** The `AUTH_REFUSED` error for wrong credentials or a missing ACL permission. */
 export function authError(
   endpoint: Endpoint,
   reply: ReplyError,
   command: Command,
   serverText?: string,
 ): SwitchmasterError {
-  const hint =
+  const problem =
     reply.code === 'NOPERM'
-      ? permissionHint(endpoint, reply, command)
-      : credentialsHint(endpoint) + portHint(endpoint);
-  const code = authErrorCodes.has(reply.code) ? reply.code : 'ERR';
-  const message = `${describeEndpoint(endpoint)} refused us with ${code}: ${hint}`;
+      ? `denied ${commandName(command)}: NOPERM. ${grantHint(aclRuleFor(command, reply))}`
+      : `rejected the connection: ${authErrorCodes.has(reply.code) ? reply.code : 'ERR'}. ${credentialsHint(endpoint)}`;
+  const options = serverText ? { cause: new ReplyError(serverText) } : undefined;
   return new SwitchmasterError(
     'AUTH_REFUSED',
-    message,
-    serverText ? { cause: new ReplyError(serverText) } : undefined,
+    toSentence(`${describeEndpoint(endpoint)} ${problem}`),
+    options,
   );
 }
 
-function credentialsHint({ kind, credentials }: Endpoint): string {
-  if (credentials instanceof DynamicCredentials) return `check what \`${kind}.credentials()\` gives`;
-  if (credentials.isShared && kind === 'node') return 'check the username and password in the URL';
-  return `check \`${kind}.username\` and \`${kind}.password\``;
-}
-
-/** The server may be a Redis node: one that asks for a password does not say that it is no sentinel. */
-function portHint({ kind, address: { port } }: Endpoint): string {
-  return kind === 'sentinel' && port === 6379
-    ? ', or the port: 6379 is that of Redis nodes, and 26379 that of sentinels'
-    : '';
-}
-
-function permissionHint(endpoint: Endpoint, reply: ReplyError, command: Command): string {
-  const user = userOf(endpoint);
-  const rules = aclRuleFor(command, reply).replaceAll(' ', '` and `');
-  if (isAboutChannels(reply)) return `${user} may not read the channels of events; it needs \`${rules}\``;
-  return `${user} may not run ${commandName(command)}; it needs \`${rules}\``;
-}
-
-function userOf({ kind, credentials }: Endpoint): string {
-  return `the user of \`${kind}.${credentials instanceof DynamicCredentials ? 'credentials' : 'username'}\``;
-}
-
-function isAboutChannels({ message }: ReplyError): boolean {
-  return /channel/i.test(message);
-}
-
-/** The rule of an ACL that allows a command. */
-function aclRuleFor(command: Command, reply: ReplyError): string {
-  return isAboutChannels(reply) ? '&+* &-*' : `+${commandName(command).toLowerCase().replace(' ', '|')}`;
-}
-
-/** The message about a question that a server does not answer. */
+/** Describes a query whose commands the server all denies or does not support. */
 export function restriction(endpoint: Endpoint, query: Query, reply: ReplyError): Restriction {
-  const [best] = query.variants;
-  const command = commandName(best);
-  const right = reply.code === 'NOPERM' ? aclRuleFor(best, reply) : undefined;
-  const hint = right ? `; ${userOf(endpoint)} needs \`${right}\`` : '';
-  const message = `${describeEndpoint(endpoint)} does not answer ${command}: ${query.degradation}${hint}`;
-  return { server: endpoint.kind, command, right, message };
+  const [preferred] = query.variants;
+  const command = commandName(preferred);
+  const right = reply.code === 'NOPERM' ? aclRuleFor(preferred, reply) : undefined;
+  const problem = toSentence(
+    `${describeEndpoint(endpoint)} ${right ? 'denied' : 'does not support'} ${command}: ${query.degradation}`,
+  );
+  return {
+    server: endpoint.kind,
+    command,
+    right,
+    message: right ? `${problem} ${grantHint(right)}` : problem,
+  };
+}
+
+function credentialsHint({ kind, credentials, address }: Endpoint): string {
+  const origin = originOf(credentials);
+  const ownOptions = `\`${kind}.username\` and \`${kind}.password\``;
+  // A sentinel that rejects the URL's credentials needs its own.
+  const hint = `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}`;
+  // Before authentication, a Redis node cannot be told apart from a sentinel.
+  return kind === 'sentinel' && address.port === 6379
+    ? `${hint}, and the port: sentinels usually listen on 26379, Redis nodes on 6379.`
+    : `${hint}.`;
+}
+
+function grantHint(rule: string): string {
+  return `Grant \`${rule}\` to the ACL user.`;
+}
+
+function aclRuleFor(command: Command, reply: ReplyError): string {
+  const isChannelDenied = /channel/i.test(reply.message);
+  return isChannelDenied ? '&+* &-*' : `+${commandName(command).toLowerCase().replace(' ', '|')}`;
 }

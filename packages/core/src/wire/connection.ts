@@ -1,9 +1,9 @@
 import type { Socket } from 'node:net';
 import { TLSSocket, type PeerCertificate } from 'node:tls';
 import { deadline, now } from '../clock.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../errors.ts';
 import type { Query, Restriction } from './permissions.ts';
-import { DynamicCredentials, type StaticCredentials } from './credentials.ts';
+import { currentCredentials, DynamicCredentials, type StaticCredentials } from './credentials.ts';
 import { dial, describeEndpoint, describeTlsError, type Endpoint } from './dial.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
@@ -47,7 +47,7 @@ export class Connection {
    * any time.
    */
   static async open(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
-    const credentials = await currentCredentials(endpoint, signal);
+    const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
     return new Connection(endpoint, credentials, await dial(endpoint, signal), signal);
   }
 
@@ -148,7 +148,11 @@ export class Connection {
 
   /** The error for a command that the peer refused. */
   rejectionError(reply: ReplyError, command: Command): SwitchmasterError {
-    return handshakeError(this.#endpoint, reply, command, this.redact(reply));
+    const error = handshakeError(this.#endpoint, reply, command, this.redact(reply));
+    const { credentials } = this.#endpoint;
+    if (error.code === 'AUTH_REFUSED' && credentials instanceof DynamicCredentials)
+      credentials.onRejected(this.#credentials);
+    return error;
   }
 
   /** The message about a question that the peer does not answer. */
@@ -173,17 +177,15 @@ export class Connection {
     this.#signal.removeEventListener('abort', this.#onAbort);
     socket.off('data', this.#onData).off('close', this.#onSocketClose).off('error', this.#onSocketError);
     socket.ref();
-    this.#closedBy = new SwitchmasterError(
+    this.#closedBy = this.#error(
       'CLOSED',
-      `${describeEndpoint(this.#endpoint)}: the socket was handed over`,
+      'is no longer available on this connection: the socket was detached',
     );
     return socket;
   }
 
   destroy(error?: Error): void {
-    this.#finish(
-      error ?? new SwitchmasterError('CLOSED', `${describeEndpoint(this.#endpoint)}: connection closed`),
-    );
+    this.#finish(error ?? this.#error('CLOSED', 'is no longer connected: the connection was closed locally'));
     this.#socket.destroy();
   }
 
@@ -192,9 +194,8 @@ export class Connection {
     return new Promise((resolve, reject) => {
       const { commandTimeoutMs } = this.#endpoint;
       const cancelDeadline = deadline(commandTimeoutMs, () => {
-        const what = [...new Set(commands.map(commandName))].join(', ');
-        const message = `${describeEndpoint(this.#endpoint)} did not answer ${what} within ${commandTimeoutMs} ms`;
-        this.destroy(new SwitchmasterError('TIMED_OUT', message));
+        const names = [...new Set(commands.map(commandName))].join(', ');
+        this.destroy(this.#error('TIMED_OUT', `did not reply to ${names} within ${commandTimeoutMs} ms`));
       });
       this.#pending.push({ expected, endsOnError, replies: [], cancelDeadline, resolve, reject });
       this.#socket.write(encodePipeline(commands));
@@ -208,9 +209,9 @@ export class Connection {
       this.#decoder.write(chunk);
     } catch (cause) {
       const { message } = cause as Error;
-      const why = redactDecoderError(message, this.#credentials);
-      const text = `${describeEndpoint(this.#endpoint)} does not speak the Redis protocol: ${why}`;
-      this.destroy(new SwitchmasterError('PROTOCOL_ERROR', text, why === message ? { cause } : undefined));
+      const redacted = redactDecoderError(message, this.#credentials);
+      const options = redacted === message ? { cause } : undefined;
+      this.destroy(this.#error('PROTOCOL_ERROR', `sent invalid RESP: ${redacted}`, options));
     }
   };
 
@@ -218,32 +219,31 @@ export class Connection {
   readonly #onSocketError = (cause: Error): void =>
     this.#finish(this.#connectionLostError(cause.message, cause));
   readonly #onSocketClose = (): void =>
-    this.#finish(this.#connectionLostError('the peer closed the connection'));
+    this.#finish(this.#connectionLostError('the server closed the connection'));
 
-  #connectionLostError(why: string, cause?: Error): SwitchmasterError {
+  #connectionLostError(reason: string, cause?: Error): SwitchmasterError {
     const { kind, tls } = this.#endpoint;
     const tlsProblem = cause && describeTlsError(kind, cause);
-    if (tlsProblem)
-      return new SwitchmasterError('PROTOCOL_ERROR', `${describeEndpoint(this.#endpoint)} ${tlsProblem}`, {
-        cause,
-      });
-    const hint = !this.#hasReceivedData && !tls ? ` (if it expects TLS, set \`${kind}.tls\`)` : '';
+    if (tlsProblem) return this.#error('PROTOCOL_ERROR', tlsProblem, { cause });
+    const hint = !this.#hasReceivedData && !tls ? `. If it expects TLS, set \`${kind}.tls\`` : '';
     const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-    return new SwitchmasterError(code, `${describeEndpoint(this.#endpoint)} was lost: ${why}${hint}`, {
-      cause,
-    });
+    return this.#error(code, `disconnected: ${reason}${hint}`, { cause });
+  }
+
+  #error(code: SwitchmasterErrorCode, problem: string, options?: { cause: unknown }): SwitchmasterError {
+    return new SwitchmasterError(code, toSentence(`${describeEndpoint(this.#endpoint)} ${problem}`), options);
   }
 
   #handlePush(push: Push): void {
     if (!this.#pushes.take(now()))
-      throw new Error(`more than ${maxPushesPerSecond} pushes came within a second`);
+      throw new Error(`more than ${maxPushesPerSecond} push messages arrived within a second`);
     this.#onPush?.(push);
   }
 
   #handleReply(reply: Reply): void {
     if (this.#onPush && isMessage(reply)) return this.#handlePush({ kind: reply[0], items: reply.slice(1) });
     const first = this.#pending[0];
-    if (first === undefined) throw new Error('a reply came that nobody asked for');
+    if (first === undefined) throw new Error('a reply arrived with no command pending');
     first.replies.push(reply);
     const ended = first.endsOnError && reply instanceof ReplyError;
     if (first.replies.length < first.expected && !ended) return;
@@ -267,14 +267,4 @@ export class Connection {
 /** With RESP2, messages and confirmations come as replies. */
 function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]] {
   return Array.isArray(reply) && (reply[0] === 'message' || reply[0] === 'subscribe');
-}
-
-/** The credentials for a connection that is made now. */
-export async function currentCredentials(
-  { credentials, credentialsTimeoutMs }: Pick<Endpoint, 'credentials' | 'credentialsTimeoutMs'>,
-  signal: AbortSignal,
-): Promise<StaticCredentials> {
-  return credentials instanceof DynamicCredentials
-    ? await credentials.get(credentialsTimeoutMs, signal)
-    : credentials;
 }

@@ -5,7 +5,6 @@ import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError } from '../errors.ts';
 import { CommandFallbacks } from './permissions.ts';
 import type { CredentialsSource } from './credentials.ts';
-import { pushChunk, readBuffer, copyChunk } from './read-buffer.ts';
 
 /** How to get in at the sentinels, or at the nodes. */
 export interface ParsedServerOptions {
@@ -99,12 +98,8 @@ function ignore(): void {}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress): Socket {
   const { address, tls, lookup } = endpoint;
-  const onread = { buffer: readBuffer, callback: (length: number) => pushChunk(socket, copyChunk(length)) };
-  const target = { host, port, onread, ...(lookup && { lookup: safeLookup(lookup) }) };
-  const socket: Socket = tls
-    ? connectTls({ ...target, ...serverName(host, address.host), ...tls })
-    : connectTcp(target);
-  return socket;
+  const target = { host, port, ...(lookup && { lookup: safeLookup(lookup) }) };
+  return tls ? connectTls({ ...target, ...serverName(host, address.host), ...tls }) : connectTcp(target);
 }
 
 /** If `lookup` throws, `connect()` throws, and no listener hears of it. So its error goes to the callback. */

@@ -26,7 +26,7 @@ describe('what the decoder said', () => {
     ],
     ['no RESP type starts like this: "hunter2-secret\\r"...', 'no RESP type starts like this'],
     ['no RESP type starts like this: "xxxxxxxxxxxxhunt"...', 'no RESP type starts like this'],
-    ['a reply came that nobody asked for', 'a reply came that nobody asked for'],
+    ['a reply arrived with no command pending', 'a reply arrived with no command pending'],
   ])('%s is told as %s', (text, told) => expect(redactDecoderError(text, credentials)).toBe(told));
 
   it('is told as it is where a password is short and does not come', () => {

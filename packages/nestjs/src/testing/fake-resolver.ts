@@ -147,6 +147,13 @@ export class FakeResolver implements Resolver {
     this.#change(topology);
   }
 
+  diagnose(): SwitchmasterError | undefined {
+    if (this.#isClosed) return this.#closedError();
+    const { master, verified, phase } = this.#topology;
+    if (master && verified && phase !== 'holding') return undefined;
+    return new SwitchmasterError('TIMED_OUT', `The master '${this.name}' is not available.`);
+  }
+
   async master({ signal }: MasterOptions = {}): Promise<NodeAddress> {
     for (;;) {
       if (this.#isClosed) throw this.#closedError();
@@ -266,7 +273,7 @@ export class FakeResolver implements Resolver {
   }
 
   #closedError(): SwitchmasterError {
-    return new SwitchmasterError('CLOSED', `the resolver of '${this.name}' was closed`);
+    return new SwitchmasterError('CLOSED', `The resolver for '${this.name}' is closed.`);
   }
 }
 

@@ -3,19 +3,21 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { pushChunk, readBuffer, copyChunk } from './read-buffer.ts';
+import { pushChunk } from './push-chunk.ts';
 
-/** A pair of connected sockets, of which the near one reads as ours do. */
-async function connectPair(): Promise<{ near: Socket; far: Socket }> {
+/** A socket, and a stream that receives its bytes through `pushChunk()`. */
+async function connectPair(): Promise<{ near: Readable; far: Socket }> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
   const accepted = once(server, 'connection');
-  const onread = { buffer: readBuffer, callback: (length: number) => pushChunk(near, copyChunk(length)) };
-  const near: Socket = connect({ host: '127.0.0.1', port, onread });
+  const socket = connect({ host: '127.0.0.1', port });
+  const near = new Readable({ read: () => void socket.resume() });
+  socket.on('data', (chunk: Buffer) => pushChunk(near, chunk) || socket.pause());
+  socket.on('end', () => near.push(null));
   const [far] = (await accepted) as [Socket];
   server.close();
-  onTestFinished(() => void [near, far].map((socket) => socket.destroy()));
+  onTestFinished(() => void [socket, far].map((end) => end.destroy()));
   return { near, far };
 }
 
