@@ -9,53 +9,53 @@ import type {
   Totals,
 } from '../src/page/messages.ts';
 import { expect, test } from 'vitest';
-import { advance, begin, latestFailover, limits } from '../client/model.ts';
-import { type Mark, placeLabels } from '../client/label-places.ts';
+import { applyMessage, createModel, latestFailover, limits } from '../client/model.ts';
+import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { holds, throughput, within } from '../client/plot-data.ts';
-import { inWords } from '../client/verdict.ts';
+import { describeVerdict } from '../client/verdict.ts';
 
 const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
 const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unverified: 0, longestGapMs: 0 };
 
-test('a fault is judged once the cluster has settled and all until then was looked up', () => {
-  let model = begin(snapshot());
+test('the verdict is final once the cluster has settled and all earlier writes are verified', () => {
+  let model = createModel(snapshot());
   expect(model.verdict.state).toBe('idle');
-  model = advance(model, report('begun'));
-  model = advance(model, { type: 'topology', topology: topology(b, false) });
-  model = advance(model, report('done'));
-  model = advance(model, samples(1, { acknowledged: 90, unverified: 60 }));
+  model = applyMessage(model, report('begun'));
+  model = applyMessage(model, { type: 'topology', topology: topology(b, false) });
+  model = applyMessage(model, report('done'));
+  model = applyMessage(model, samples(1, { acknowledged: 90, unverified: 60 }));
   expect(model.verdict.state).toBe('failing-over');
-  model = advance(model, { type: 'topology', topology: topology(b, true) });
+  model = applyMessage(model, { type: 'topology', topology: topology(b, true) });
   expect(model.verdict.state).toBe('checking');
-  model = advance(model, samples(2, { acknowledged: 120, unverified: 31 }));
+  model = applyMessage(model, samples(2, { acknowledged: 120, unverified: 31 }));
   expect(model.verdict.state).toBe('checking');
-  model = advance(model, samples(3, { acknowledged: 130, unverified: 40, lost: 1 }));
+  model = applyMessage(model, samples(3, { acknowledged: 130, unverified: 40, lost: 1 }));
   expect(model.verdict.state).toBe('final');
-  expect(inWords(model.verdict)).toMatchObject({
+  expect(describeVerdict(model.verdict)).toMatchObject({
     tone: 'bad',
     headline: 'Planned failover: 1 write lost, the master is :2',
   });
 });
 
-test('a verdict is not passed while the lanes are on the node that was broken', () => {
-  const begun = advance(begin(snapshot()), report('begun'));
-  expect(advance(begun, report('done')).verdict.state).toBe('failing-over');
+test('there is no verdict while the lanes are still on the failed node', () => {
+  const begun = applyMessage(createModel(snapshot()), report('begun'));
+  expect(applyMessage(begun, report('done')).verdict.state).toBe('failing-over');
 });
 
-test('as soon as the clients have moved, the page says so', () => {
-  let model = advance(begin(snapshot()), report('begun', 100));
-  expect(inWords(model.verdict).headline).toBe('Planned failover: under way');
-  model = advance(model, phase('elected', 130));
-  model = advance(model, phase('moved', 310));
-  expect(inWords(model.verdict).headline).toBe('Clients have moved after 0.2 s; checking every write');
+test('reports the move as soon as it happens', () => {
+  let model = applyMessage(createModel(snapshot()), report('begun', 100));
+  expect(describeVerdict(model.verdict).headline).toBe('Planned failover: in progress');
+  model = applyMessage(model, phase('elected', 130));
+  model = applyMessage(model, phase('moved', 310));
+  expect(describeVerdict(model.verdict).headline).toBe('Clients moved after 0.2 s. Verifying writes…');
 });
 
 test('a fault does not show the phases of the failover before it', () => {
-  const before = advance(begin(snapshot()), phase('moved', 10));
+  const before = applyMessage(createModel(snapshot()), phase('moved', 10));
   expect(latestFailover(before)).toHaveLength(1);
-  const begun = advance(before, { ...report('begun', 100), fault: 'stop-sentinel', targets: ['s3'] });
+  const begun = applyMessage(before, { ...report('begun', 100), fault: 'stop-sentinel', targets: ['s3'] });
   expect(latestFailover(begun)).toEqual([]);
-  expect(inWords(begun.verdict).headline).toBe('Clients write on; checking every write');
+  expect(describeVerdict(begun.verdict).headline).toBe('Clients keep writing. Verifying writes…');
 });
 
 test.each([
@@ -67,26 +67,26 @@ test.each([
   expect(placeLabels(marks, 100)).toEqual(sides);
 });
 
-test('what was refused is told with its reason', () => {
-  const begun = advance(begin(snapshot()), report('begun'));
-  const { verdict } = advance(begun, { ...report('failed'), reason: 'No replica is fit.' });
-  expect(inWords(verdict)).toMatchObject({ tone: 'bad', details: ['No replica is fit.'] });
+test('a refused fault is shown with its reason', () => {
+  const begun = applyMessage(createModel(snapshot()), report('begun'));
+  const { verdict } = applyMessage(begun, { ...report('failed'), reason: 'No replica is in sync.' });
+  expect(describeVerdict(verdict)).toMatchObject({ tone: 'bad', details: ['No replica is in sync.'] });
 });
 
-test('a fault is under way from begun to its end', () => {
-  const begun = advance(begin(snapshot()), report('begun'));
+test('a fault counts as running from begun to done', () => {
+  const begun = applyMessage(createModel(snapshot()), report('begun'));
   expect(begun.running.map(({ fault }) => fault)).toEqual(['failover']);
-  expect(advance(begun, report('done')).running).toEqual([]);
+  expect(applyMessage(begun, report('done')).running).toEqual([]);
 });
 
-test('however long it runs, it keeps the latest and no more', () => {
-  let model = begin(snapshot());
-  for (let at = 1; at <= limits.samples + 5; at += 1) model = advance(model, samples(at, {}));
+test('keeps only the most recent samples', () => {
+  let model = createModel(snapshot());
+  for (let at = 1; at <= limits.samples + 5; at += 1) model = applyMessage(model, samples(at, {}));
   expect(model.samples).toHaveLength(limits.samples);
   expect(model.samples.at(-1)?.at).toBe(limits.samples + 5);
 });
 
-test('throughput is by the second, and a lane that was off has none', () => {
+test('throughput is per second, and null for a disabled lane', () => {
   const seen = [samples(250, { acknowledged: 0 }, 25), samples(500, {}, 50)];
   expect(throughput(seen, 'ioredis')).toEqual([
     [250, 500],
@@ -100,7 +100,7 @@ test('throughput is by the second, and a lane that was off has none', () => {
   ]);
 });
 
-test('one sample from before the span leads its line in', () => {
+test('includes one sample from before the time range', () => {
   const seen = [1, 2, 3, 4].map((at) => samples(at, {}));
   expect(within(seen, { from: 3, to: 4 }).map(({ at }) => at)).toEqual([2, 3, 4]);
   expect(within(seen, { from: 9, to: 10 })).toEqual([]);
@@ -110,7 +110,7 @@ test.each([
   { end: 'moved' as const, to: 20 },
   { end: 'released' as const, to: 20 },
   { end: 'demoted' as const, to: 99 },
-])('traffic is held until it is moved or released, not until $end alone', ({ end, to }) => {
+])('a hold ends at moved or released only: $end', ({ end, to }) => {
   expect(holds([phase('hold', 10), phase(end, 20)], { from: 0, to: 99 })).toEqual([{ from: 10, to }]);
 });
 

@@ -2,10 +2,18 @@ import { until, retryOnStall } from '@switchmaster/testing';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startExample, type Example, type ExampleOptions } from '../src/example.ts';
-import { Board } from './board.ts';
-import { barriers, launch, overhang, picture, unreachedButtons, visit, type Visit } from './visit.ts';
+import { Dashboard } from './dashboard.ts';
+import {
+  accessibilityViolations,
+  launch,
+  horizontalOverflow,
+  screenshot,
+  unreachedButtons,
+  openPage,
+  type PageSession,
+} from './helpers.ts';
 
-const options: ExampleOptions = { host: '127.0.0.1', port: 0, replicas: 2, rate: 100, contrasts: true };
+const options: ExampleOptions = { host: '127.0.0.1', port: 0, replicas: 2, rate: 100, baselines: true };
 const desktop = { viewport: { width: 1440, height: 1120 }, reducedMotion: 'reduce' } as const;
 const phone = {
   viewport: { width: 360, height: 1500 },
@@ -13,18 +21,18 @@ const phone = {
   hasTouch: true,
   isMobile: true,
 };
-/** What every lane of ours shows. */
-const nothing = new Set(['0']);
+/** The expected values of a column across all switchmaster lanes. */
+const allZero = new Set(['0']);
 
 let example: Example;
 let browser: Browser;
-let seen: Visit;
-let board: Board;
+let session: PageSession;
+let dashboard: Dashboard;
 
 beforeAll(async () => {
   [example, browser] = await Promise.all([startExample(options), launch()]);
-  seen = await visit(browser, example.url, { ...desktop, colorScheme: 'light' });
-  board = new Board(seen.page);
+  session = await openPage(browser, example.url, { ...desktop, colorScheme: 'light' });
+  dashboard = new Dashboard(session.page);
 });
 
 afterAll(async () => {
@@ -32,21 +40,21 @@ afterAll(async () => {
   await example[Symbol.asyncDispose]();
 });
 
-test('a planned failover moves the master in the picture, and no lane of ours loses or fails a write', () =>
+test('a planned failover moves the master in the diagram, and no switchmaster lane loses or fails a write', () =>
   retryOnStall(async () => {
-    await board.mended();
-    const old = await board.master();
-    await board.press('failover');
-    await board.masterAfter(old);
-    await seen.page.locator('[data-phase=announced].seen').waitFor();
-    await picture(seen.page, 'during');
-    await board.verdict();
-    await board.node(old, '[data-role=replica]');
-    expect(new Set(await board.ours('lost'))).toEqual(nothing);
-    expect(new Set(await board.ours('failed'))).toEqual(nothing);
-    expect(new Set(await board.ours('hung'))).toEqual(nothing);
-    expect(await board.verdict()).toContain('no write lost');
-    await picture(seen.page, 'light');
+    await dashboard.waitForReplicas();
+    const old = await dashboard.master();
+    await dashboard.press('failover');
+    await dashboard.masterAfter(old);
+    await session.page.locator('[data-phase=announced].seen').waitFor();
+    await screenshot(session.page, 'during');
+    await dashboard.verdict();
+    await dashboard.node(old, '[data-role=replica]');
+    expect(new Set(await dashboard.ours('lost'))).toEqual(allZero);
+    expect(new Set(await dashboard.ours('failed'))).toEqual(allZero);
+    expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
+    expect(await dashboard.verdict()).toContain('no write lost');
+    await screenshot(session.page, 'light');
   }));
 
 test.each([
@@ -54,47 +62,47 @@ test.each([
   { fault: 'freeze', state: 'frozen', repair: 'thaw' },
   { fault: 'isolate', state: 'isolated', repair: 'heal' },
 ])(
-  '$fault shows the master as $state, our lanes go on at another one, and $repair mends it',
+  '$fault shows the master as $state, the lanes continue on a new one, and $repair restores it',
   async ({ fault, state, repair }) => {
-    const old = await board.master();
-    await board.press(fault);
-    await board.node(old, `[data-state=${state}]`);
-    await board.masterAfter(old);
-    await board.verdict();
-    expect(new Set(await board.ours('hung'))).toEqual(nothing);
-    if (fault === 'kill') await pictureInTheDark();
-    await board.press(repair);
-    await board.mended();
+    const old = await dashboard.master();
+    await dashboard.press(fault);
+    await dashboard.node(old, `[data-state=${state}]`);
+    await dashboard.masterAfter(old);
+    await dashboard.verdict();
+    expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
+    if (fault === 'kill') await darkScreenshot();
+    await dashboard.press(repair);
+    await dashboard.waitForReplicas();
   },
 );
 
-test('a stopped sentinel is shown, and starts again', async () => {
-  const { page } = seen;
-  await board.press('stop-sentinel');
+test('a stopped sentinel is shown and can be restarted', async () => {
+  const { page } = session;
+  await dashboard.press('stop-sentinel');
   const dead = page.locator('[data-sentinel][data-state=dead]');
   await dead.waitFor();
-  await board.press('start-sentinel');
+  await dashboard.press('start-sentinel');
   await dead.waitFor({ state: 'detached' });
   await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
   expect(await page.locator('[data-link].lost').count()).toBe(0);
 });
 
-test('a grey button gives its reason for as long as the reason holds', async () => {
-  const { page } = seen;
+test('a disabled button shows its reason for as long as the reason applies', async () => {
+  const { page } = session;
   const note = page.locator('.note:has(+ .buttons)');
   await page.locator('[data-fault=start-sentinel][aria-disabled=true]').dispatchEvent('click');
   const reason = await note.innerText();
-  // A press would clear the note. The request is refused while the last repair is under way.
+  // Use the API, because a click would clear the note. It is refused until the last repair has finished.
   const stop = new URL('/api/faults/stop-sentinel', example.url).href;
   await until(async () => (await page.request.post(stop)).ok(), { intervalMs: 100 });
-  await note.filter({ hasText: 'A grey button' }).waitFor();
+  await note.filter({ hasText: 'Click a disabled button' }).waitFor();
   expect(await note.innerText()).not.toBe(reason);
-  await board.press('start-sentinel');
+  await dashboard.press('start-sentinel');
   await page.locator('[data-link].connected').nth(2).waitFor({ state: 'attached' });
 });
 
-test('a lane is switched off and on', async () => {
-  const { page } = seen;
+test('a lane can be disabled and enabled', async () => {
+  const { page } = session;
   const toggle = page.locator('[data-lane=ioredis-sentinel] [role=switch]');
   const plot = page.locator('[data-plot=ioredis-sentinel]');
   await toggle.click();
@@ -105,47 +113,50 @@ test('a lane is switched off and on', async () => {
   expect(await toggle.isChecked()).toBe(true);
 });
 
-test('the log stands still while it is paused, and has what was missed afterwards', async () => {
-  const { page } = seen;
+test('the log does not change while paused, and catches up when resumed', async () => {
+  const { page } = session;
   const latest = page.locator('#log li').first();
   const pause = page.locator('#pause');
   await pause.click();
   const before = await latest.innerText();
-  await board.press('stop-sentinel');
+  await dashboard.press('stop-sentinel');
   await pause.filter({ hasText: 'new' }).waitFor();
   expect(await latest.innerText()).toBe(before);
   await pause.click();
   await latest.filter({ hasNotText: before }).waitFor();
-  await board.press('start-sentinel');
+  await dashboard.press('start-sentinel');
 });
 
-test.each(['light', 'dark'] as const)('nobody is kept out in the %s', async (colorScheme) => {
-  await seen.page.emulateMedia({ colorScheme });
-  expect(await barriers(seen.page)).toEqual([]);
-});
+test.each(['light', 'dark'] as const)(
+  'has no serious accessibility violations in the %s theme',
+  async (colorScheme) => {
+    await session.page.emulateMedia({ colorScheme });
+    expect(await accessibilityViolations(session.page)).toEqual([]);
+  },
+);
 
 test('Tab reaches every button', async () => {
-  expect(await unreachedButtons(seen.page)).toEqual([]);
+  expect(await unreachedButtons(session.page)).toEqual([]);
 });
 
 test('on a phone nothing is wider than the screen', async () => {
-  const { page, complaints } = await visit(browser, example.url, { ...phone, colorScheme: 'light' });
-  expect(await overhang(page)).toBe(0);
-  expect(await barriers(page)).toEqual([]);
-  await picture(page, 'phone');
-  expect(complaints).toEqual([]);
+  const { page, errors } = await openPage(browser, example.url, { ...phone, colorScheme: 'light' });
+  expect(await horizontalOverflow(page)).toBe(0);
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await screenshot(page, 'phone');
+  expect(errors).toEqual([]);
   await page.close();
 });
 
-test('the browser has nothing to complain of', () => {
-  expect(seen.complaints).toEqual([]);
+test('the browser reports no errors', () => {
+  expect(session.errors).toEqual([]);
 });
 
-test('a lost connection is told, and comes back by itself', async () => {
-  const { page } = seen;
+test('shows a lost connection and reconnects automatically', async () => {
+  const { page } = session;
   const port = Number(new URL(example.url).port);
   await example[Symbol.asyncDispose]();
-  await page.getByText('What you see is old').waitFor();
+  await page.getByText('The data below is out of date').waitFor();
   await page.locator('html.stale').waitFor();
   expect(await page.locator('[data-fault][aria-disabled=false]').count()).toBe(0);
 
@@ -156,8 +167,8 @@ test('a lost connection is told, and comes back by itself', async () => {
   await page.locator('[data-fault=kill][aria-disabled=false]').waitFor();
 });
 
-async function pictureInTheDark(): Promise<void> {
-  await seen.page.emulateMedia({ colorScheme: 'dark' });
-  await picture(seen.page, 'dark');
-  await seen.page.emulateMedia({ colorScheme: 'light' });
+async function darkScreenshot(): Promise<void> {
+  await session.page.emulateMedia({ colorScheme: 'dark' });
+  await screenshot(session.page, 'dark');
+  await session.page.emulateMedia({ colorScheme: 'light' });
 }

@@ -10,7 +10,7 @@ const config: ViteUserConfig = defineConfig({
     name: 'browser',
     include: ['*.test.{ts,js}'],
     testTimeout: 240_000,
-    // Nest, six servers and a browser take their time to start on a busy machine.
+    // Starting Nest, six servers and a browser is slow on a busy machine.
     hookTimeout: 180_000,
     // Sentinel demotes an old master ten seconds after a failover.
     retry: process.env['CI'] ? 1 : 0,

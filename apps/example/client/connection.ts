@@ -1,29 +1,40 @@
 import type { PageMessage } from '../src/page/messages.ts';
+import { byId, setText } from './dom.ts';
 
-// The application sends samples four times a second, so after three seconds of silence it is gone.
-const silenceMs = 3000;
-const pauseMs = 500;
+// The application sends four samples per second, so three seconds without one means that it is down.
+const idleTimeoutMs = 3000;
+const reconnectDelayMs = 500;
 
 interface Listener {
   onMessage(message: PageMessage): void;
-  /** The connection was closed, refused or silent. */
+  /** The connection was closed, was refused, or timed out. */
   onLoss(): void;
 }
 
-/** Follows the application's events, and reconnects by itself. */
+/** Subscribes to the application's events and reconnects automatically. */
 export function connect(url: string, listener: Listener): void {
   const source = new EventSource(url);
-  const lose = () => {
+  const reconnect = () => {
     source.close();
     clearTimeout(timer);
-    setTimeout(() => connect(url, listener), pauseMs);
+    setTimeout(() => connect(url, listener), reconnectDelayMs);
     listener.onLoss();
   };
-  let timer = setTimeout(lose, silenceMs);
-  source.addEventListener('error', lose);
+  let timer = setTimeout(reconnect, idleTimeoutMs);
+  source.addEventListener('error', reconnect);
   source.addEventListener('message', ({ data }) => {
     clearTimeout(timer);
-    timer = setTimeout(lose, silenceMs);
+    timer = setTimeout(reconnect, idleTimeoutMs);
     listener.onMessage(JSON.parse(String(data)) as PageMessage);
   });
+}
+
+/** Shows the connection status, and grays out the page while the connection is lost. */
+export function showConnection(state: 'connecting' | 'live' | 'lost'): void {
+  const isLost = state === 'lost';
+  document.documentElement.classList.toggle('stale', isLost);
+  const indicator = byId('connection');
+  indicator.dataset['state'] = state;
+  setText(indicator, isLost ? 'not connected' : state);
+  byId('banner').hidden = !isLost;
 }

@@ -2,7 +2,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
 
-/** An HTML element. An attribute that is `undefined` or `false` is left out. */
+/** Creates an HTML element. Attributes that are `undefined` or `false` are omitted. */
 export function html<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: Attributes = {},
@@ -11,7 +11,7 @@ export function html<Tag extends keyof HTMLElementTagNameMap>(
   return fill(document.createElement(tag), attributes, children);
 }
 
-/** An element of a drawing. */
+/** Creates an SVG element. */
 export function svg<Tag extends keyof SVGElementTagNameMap>(
   tag: Tag,
   attributes: Attributes = {},
@@ -20,14 +20,14 @@ export function svg<Tag extends keyof SVGElementTagNameMap>(
   return fill(document.createElementNS(SVG, tag), attributes, children);
 }
 
-/** An element of `index.html`. */
+/** Finds an element of `index.html`, or throws. */
 export function byId(id: string): HTMLElement {
   const element = document.getElementById(id);
   if (!element) throw new Error(`index.html has no element #${id}`);
   return element;
 }
 
-/** Sets a text. The document changes only if the text differs. */
+/** Sets an element's text, without touching the DOM if it is unchanged. */
 export function setText(element: Element, text: string) {
   if (element.textContent !== text) element.textContent = text;
 }

@@ -1,61 +1,65 @@
-import type { FaultName, FaultOffer } from '../src/page/messages.ts';
+import type { FaultName, FaultInfo } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
-import { inflict } from './api.ts';
+import { injectFault } from './api.ts';
 import { html, setText } from './dom.ts';
 
-const hint = 'A grey button says here why it cannot be pressed now.';
+const hint = 'Click a disabled button to see why it is unavailable.';
 
-/** A button for each fault and each repair. A grey one can be reached and pressed, and gives its reason. */
+/** One button per fault and repair. A disabled button stays focusable, and shows its reason when clicked. */
 export function faultsView(host: HTMLElement): { render(model: Model, connected: boolean): void } {
   const note = html('p', { class: 'note', role: 'status' }, hint);
   const buttons: Map<FaultName, HTMLButtonElement> = new Map();
   const obstacles: Map<FaultName, string | undefined> = new Map();
-  /** The grey button whose reason the note shows. */
+  /** The disabled button whose reason is currently shown. */
   let explained: FaultName | undefined;
 
-  const say = (text: string) => {
+  const showNote = (text: string) => {
     setText(note, text);
     note.scrollIntoView({ block: 'nearest' });
   };
 
-  const press = async ({ name, title }: FaultOffer) => {
+  const press = async ({ name, title }: FaultInfo) => {
     const obstacle = obstacles.get(name);
     explained = obstacle === undefined ? undefined : name;
-    if (obstacle !== undefined) return say(obstacle);
+    if (obstacle !== undefined) return showNote(obstacle);
     setText(note, hint);
     try {
-      await inflict(name);
+      await injectFault(name);
     } catch (error) {
-      say(`${title}: ${error instanceof Error ? error.message : String(error)}`);
+      showNote(`${title}: ${error instanceof Error ? error.message : String(error)}`);
     }
   };
 
-  const build = (offers: readonly FaultOffer[]) => {
-    for (const offer of offers) {
+  const build = (faults: readonly FaultInfo[]) => {
+    for (const fault of faults) {
       const button = html(
         'button',
-        { type: 'button', title: offer.description, 'data-fault': offer.name },
-        offer.title,
+        { type: 'button', title: fault.description, 'data-fault': fault.name },
+        fault.title,
       );
-      button.addEventListener('click', () => void press(offer));
-      buttons.set(offer.name, button);
+      button.addEventListener('click', () => void press(fault));
+      buttons.set(fault.name, button);
     }
     const members = (repair: boolean) =>
-      offers.filter((offer) => offer.repair === repair).flatMap(({ name }) => buttons.get(name) ?? []);
-    host.replaceChildren(note, group('Break', 'break', members(false)), group('Mend', 'mend', members(true)));
+      faults.filter((fault) => fault.repair === repair).flatMap(({ name }) => buttons.get(name) ?? []);
+    host.replaceChildren(
+      note,
+      group('Faults', 'fault', members(false)),
+      group('Repairs', 'repair', members(true)),
+    );
   };
 
   return {
     render({ faults, topology, running }, connected) {
       if (buttons.size === 0) build(faults);
-      // The application breaks and mends one thing at a time.
-      const underWay = faults.find(({ name }) => running.some(({ fault }) => fault === name));
+      // The application runs one fault or repair at a time.
+      const inProgress = faults.find(({ name }) => running.some(({ fault }) => fault === name));
       for (const [name, button] of buttons) {
-        const now = underWay ? `'${underWay.title}' is under way.` : topology.obstacles[name];
-        const obstacle = connected ? now : 'The application is not connected.';
+        const reason = inProgress ? `'${inProgress.title}' is in progress.` : topology.obstacles[name];
+        const obstacle = connected ? reason : 'Not connected to the application.';
         obstacles.set(name, obstacle);
         button.setAttribute('aria-disabled', String(obstacle !== undefined));
-        button.setAttribute('aria-busy', String(underWay?.name === name));
+        button.setAttribute('aria-busy', String(inProgress?.name === name));
       }
       if (explained === undefined) return;
       const reason = obstacles.get(explained);
@@ -65,6 +69,6 @@ export function faultsView(host: HTMLElement): { render(model: Model, connected:
   };
 }
 
-function group(label: string, kind: 'break' | 'mend', buttons: readonly HTMLButtonElement[]) {
+function group(label: string, kind: 'fault' | 'repair', buttons: readonly HTMLButtonElement[]) {
   return html('div', { class: `buttons ${kind}`, role: 'group', 'aria-label': label }, ...buttons);
 }

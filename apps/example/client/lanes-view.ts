@@ -2,26 +2,56 @@ import type { LaneName, LaneState, Totals } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { setLane } from './api.ts';
 import { type Attributes, html, setText } from './dom.ts';
-import { count, duration } from './format.ts';
+import { formatCount, formatDuration } from './format.ts';
 
 export type Period = 'sinceFault' | 'totals';
 
-/** The numbers of a row. */
+/** The numeric columns. */
 const columns: readonly {
   key: keyof Totals;
   heading: string;
   format(totals: Totals): string;
   bad(totals: Totals): boolean;
 }[] = [
-  { key: 'acknowledged', heading: 'Acknowledged', format: (t) => count(t.acknowledged), bad: () => false },
-  { key: 'unverified', heading: 'To look up', format: (t) => count(t.unverified), bad: () => false },
-  { key: 'lost', heading: 'Lost', format: (t) => count(t.lost), bad: (t) => t.lost > 0 },
-  { key: 'failed', heading: 'Failed', format: (t) => count(t.failed), bad: (t) => t.failed > 0 },
-  { key: 'hung', heading: 'Hung', format: (t) => count(t.hung), bad: (t) => t.hung > 0 },
-  { key: 'longestGapMs', heading: 'Longest gap', format: (t) => duration(t.longestGapMs), bad: () => false },
+  {
+    key: 'acknowledged',
+    heading: 'Acknowledged',
+    format: (totals) => formatCount(totals.acknowledged),
+    bad: () => false,
+  },
+  {
+    key: 'unverified',
+    heading: 'Unverified',
+    format: (totals) => formatCount(totals.unverified),
+    bad: () => false,
+  },
+  {
+    key: 'lost',
+    heading: 'Lost',
+    format: (totals) => formatCount(totals.lost),
+    bad: (totals) => totals.lost > 0,
+  },
+  {
+    key: 'failed',
+    heading: 'Failed',
+    format: (totals) => formatCount(totals.failed),
+    bad: (totals) => totals.failed > 0,
+  },
+  {
+    key: 'hung',
+    heading: 'Hung',
+    format: (totals) => formatCount(totals.hung),
+    bad: (totals) => totals.hung > 0,
+  },
+  {
+    key: 'longestGapMs',
+    heading: 'Longest gap',
+    format: (totals) => formatDuration(totals.longestGapMs),
+    bad: () => false,
+  },
 ];
 
-/** The figures of each lane, ours and the contrasts apart, with a switch and a rate for each. */
+/** The table of lanes, with an on/off switch, a rate input and the counts for each. */
 export function lanesView(host: HTMLElement): {
   render(model: Model, connected: boolean): void;
   count(period: Period): void;
@@ -31,7 +61,7 @@ export function lanesView(host: HTMLElement): {
   let period: Period = 'sinceFault';
   let shown: readonly LaneState[] = [];
 
-  const ask = async (lane: LaneName, change: Parameters<typeof setLane>[1]) => {
+  const request = async (lane: LaneName, change: Parameters<typeof setLane>[1]) => {
     setText(note, '');
     try {
       await setLane(lane, change);
@@ -45,7 +75,7 @@ export function lanesView(host: HTMLElement): {
     for (const lane of lanes)
       rows.set(
         lane.name,
-        laneRow(lane, (change) => void ask(lane.name, change)),
+        laneRow(lane, (change) => void request(lane.name, change)),
       );
     host.replaceChildren(table(lanes, rows), note);
   };
@@ -87,28 +117,28 @@ function table(lanes: readonly LaneState[], rows: ReadonlyMap<LaneName, ReturnTy
     { role: 'table', 'aria-labelledby': 'lanes-title' },
     html('thead', { role: 'rowgroup' }, row({}, ...head.map(columnHeader))),
     group('With switchmaster', true),
-    group('For contrast: the clients’ own Sentinel support', false),
+    group('Baseline: built-in Sentinel support', false),
   );
 }
 
 function laneRow(
   { name, title, description }: LaneState,
-  ask: (change: { enabled?: boolean; ratePerSecond?: number }) => void,
+  request: (change: { enabled?: boolean; ratePerSecond?: number }) => void,
 ) {
   const toggle = html('input', { type: 'checkbox', role: 'switch' });
   const rate = rateInput(title);
-  toggle.addEventListener('change', () => ask({ enabled: toggle.checked }));
+  toggle.addEventListener('change', () => request({ enabled: toggle.checked }));
   rate.addEventListener('change', () => {
-    if (rate.reportValidity()) ask({ ratePerSecond: rate.valueAsNumber });
+    if (rate.reportValidity()) request({ ratePerSecond: rate.valueAsNumber });
   });
 
-  const words = html(
+  const text = html(
     'span',
-    { class: 'lane-words' },
+    { class: 'lane-label' },
     html('strong', {}, title),
     html('small', {}, description),
   );
-  const label = html('label', { style: `--lane: var(--lane-${name})` }, toggle, words);
+  const label = html('label', { style: `--lane: var(--lane-${name})` }, toggle, text);
   const cells = columns.map(({ key, heading }) => cell({ 'data-label': heading, 'data-key': key }, ''));
   const element = row(
     { 'data-lane': name },
@@ -122,7 +152,7 @@ function laneRow(
     update({ enabled, ratePerSecond }: LaneState, totals: Totals) {
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
-      // The field does not change while the reader types in it.
+      // Do not overwrite the field while the user is typing.
       if (document.activeElement !== rate) rate.value = String(ratePerSecond);
       columns.forEach((column, i) => {
         const box = cells[i];
@@ -141,11 +171,11 @@ function laneRow(
 function rateInput(lane: string) {
   const limits = { min: 1, max: 1000, step: 1, required: true };
   const rate = html('input', { type: 'number', ...limits, inputmode: 'numeric' });
-  rate.setAttribute('aria-label', `Operations each second of ${lane}`);
+  rate.setAttribute('aria-label', `Operations per second for ${lane}`);
   return rate;
 }
 
-/** On a phone, rows are drawn as blocks. Without their roles, a screen reader would not find them. */
+/** Explicit roles, because rows are `display: block` on phones and would lose their table semantics. */
 function row(attributes: Attributes, ...cells: Node[]): HTMLTableRowElement {
   return html('tr', { role: 'row', ...attributes }, ...cells);
 }

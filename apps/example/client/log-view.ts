@@ -1,9 +1,9 @@
 import type { FaultReport, SentinelEventMessage, Topology } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { html, setText } from './dom.ts';
-import { clock, short } from './format.ts';
+import { formatTime, shortAddress } from './format.ts';
 
-/** The events of the sentinels and the pressed buttons, the latest first. A paused log only counts new events. */
+/** The log of sentinel events and faults, newest first. While paused, it only counts new entries. */
 export function logView(host: HTMLElement, pause: HTMLElement): { render(model: Model): void } {
   const list = html('ol');
   host.append(list);
@@ -26,7 +26,7 @@ export function logView(host: HTMLElement, pause: HTMLElement): { render(model: 
   const label = () => {
     const known = new Set(drawn);
     const waiting = paused ? (latest?.log.filter((entry) => !known.has(entry)).length ?? 0) : 0;
-    setText(pause, paused ? `Go on${waiting > 0 ? ` (${waiting} new)` : ''}` : 'Pause');
+    setText(pause, paused ? `Resume${waiting > 0 ? ` (${waiting} new)` : ''}` : 'Pause');
   };
 
   pause.addEventListener('click', () => {
@@ -51,21 +51,21 @@ function line(
   { sentinels }: Topology,
   faults: Model['faults'],
 ): HTMLLIElement {
-  const time = html('time', { datetime: new Date(entry.at).toISOString() }, clock(entry.at));
+  const time = html('time', { datetime: new Date(entry.at).toISOString() }, formatTime(entry.at));
   if (entry.type === 'fault') {
     const title = faults.find(({ name }) => name === entry.fault)?.title ?? entry.fault;
-    const what = [entry.targets.map(short).join(' '), entry.state, entry.reason ?? '']
+    const text = [entry.targets.map(shortAddress).join(' '), entry.state, entry.reason ?? '']
       .filter(Boolean)
       .join(' ');
-    return html('li', { class: 'pressed' }, time, html('b', {}, title), ' ', what);
+    return html('li', { class: 'pressed' }, time, html('b', {}, title), ' ', text);
   }
   const number = sentinels.findIndex(({ address }) => address === entry.sentinel) + 1;
-  const who = html('span', { title: entry.sentinel }, `S${number}`);
-  return html('li', {}, time, who, html('code', {}, entry.channel), ' ', brief(entry.message));
+  const source = html('span', { title: entry.sentinel }, `S${number}`);
+  return html('li', {}, time, source, html('code', {}, entry.channel), ' ', abbreviate(entry.message));
 }
 
-/** Leaves the local host out of a message, and shortens run ids. */
-function brief(message: string): string {
+/** Removes `127.0.0.1` from a message and abbreviates run IDs. */
+function abbreviate(message: string): string {
   return message
     .replaceAll(/\b([0-9a-f]{8})[0-9a-f]{32}\b/g, '$1…')
     .replaceAll(/127\.0\.0\.1 (?=\d+\b)/g, ':')

@@ -1,16 +1,15 @@
-import { connect } from './connection.ts';
-import { showConnection } from './connection-view.ts';
+import { connect, showConnection } from './connection.ts';
 import { byId } from './dom.ts';
 import { faultsView } from './faults-view.ts';
 import { lanesView, type Period } from './lanes-view.ts';
 import { logView } from './log-view.ts';
-import { advance, begin, type Model } from './model.ts';
+import { applyMessage, createModel, type Model } from './model.ts';
 import { plotsView } from './plots-view.ts';
-import { segments } from './segments.ts';
+import { segmentedControl } from './segmented-control.ts';
 import { topologyView } from './topology-view.ts';
 import { verdictView } from './verdict-view.ts';
 
-// message → model → views. Only the model keeps what the application has sent.
+// Data flows from messages to the model to the views. Only the model stores what the application has sent.
 
 const topology = topologyView(byId('topology'));
 const faults = faultsView(byId('buttons'));
@@ -34,7 +33,7 @@ function render() {
   lanes.render(model, isLive);
 }
 
-// The page is drawn at most once a frame, and not at all while it is hidden.
+// Render at most once per frame, and not at all while the tab is hidden.
 function renderSoon() {
   frame ||= requestAnimationFrame(render);
 }
@@ -44,7 +43,7 @@ const themes = [
   { value: 'light', label: 'Light' },
   { value: 'dark', label: 'Dark' },
 ];
-segments(byId('theme'), themes, 'system', (theme) => {
+segmentedControl(byId('theme'), themes, 'system', (theme) => {
   document.documentElement.dataset['theme'] = theme;
   plots.recolor();
 });
@@ -54,15 +53,15 @@ const spans = [
   { value: '60', label: '1 min' },
   { value: '300', label: '5 min' },
 ];
-segments(byId('span'), spans, '30', (seconds) => {
+segmentedControl(byId('span'), spans, '30', (seconds) => {
   plots.show(Number(seconds) * 1000);
 });
 
 const periods: readonly { value: Period; label: string }[] = [
-  { value: 'sinceFault', label: 'Latest fault' },
-  { value: 'totals', label: 'Start' },
+  { value: 'sinceFault', label: 'Since last fault' },
+  { value: 'totals', label: 'Total' },
 ];
-segments(byId('since'), periods, 'sinceFault', (period) => {
+segmentedControl(byId('since'), periods, 'sinceFault', (period) => {
   lanes.count(period);
 });
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => plots.recolor());
@@ -72,8 +71,8 @@ connect('/api/events', {
   onMessage(message) {
     if (!isLive) showConnection('live');
     isLive = true;
-    if (message.type === 'snapshot') model = begin(message);
-    else if (model) model = advance(model, message);
+    if (message.type === 'snapshot') model = createModel(message);
+    else if (model) model = applyMessage(model, message);
     renderSoon();
   },
   onLoss() {

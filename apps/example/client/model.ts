@@ -1,5 +1,5 @@
 import type {
-  FaultOffer,
+  FaultInfo,
   FaultReport,
   LaneState,
   PageMessage,
@@ -9,14 +9,14 @@ import type {
   Snapshot,
   Topology,
 } from '../src/page/messages.ts';
-import { judge, nothingBroken, type Verdict } from './verdict.ts';
+import { updateVerdict, initialVerdict, type Verdict } from './verdict.ts';
 
-/** The state of the page: a value that is replaced and never changed. Its lists are bounded. */
+/** The immutable state of the page. All its lists are bounded. */
 export interface Model {
   /** The time of the last message, by the application's clock. */
   readonly at: number;
   readonly lanes: readonly LaneState[];
-  readonly faults: readonly FaultOffer[];
+  readonly faults: readonly FaultInfo[];
   readonly topology: Topology;
   readonly samples: readonly SamplesMessage[];
   readonly phases: readonly PhaseMessage[];
@@ -26,10 +26,10 @@ export interface Model {
   readonly verdict: Verdict;
 }
 
-/** The lengths of the lists. The samples are those of five minutes. */
+/** Maximum list lengths. 1,200 samples cover five minutes. */
 export const limits = { samples: 1200, phases: 100, log: 400 };
 
-export function begin({
+export function createModel({
   at,
   lanes,
   faults,
@@ -47,38 +47,41 @@ export function begin({
     samples: samples.slice(-limits.samples),
     phases: phases.slice(-limits.phases),
     log: [...sentinelEvents, ...faultReports].sort((a, b) => a.at - b.at).slice(-limits.log),
-    running: faultReports.reduce(track, [] as readonly FaultReport[]),
+    running: faultReports.reduce(updateRunning, [] as readonly FaultReport[]),
   };
   return faultReports.reduce(
-    (so, report) => judged(so, report),
-    judged({ ...model, verdict: nothingBroken }),
+    (current, report) => withVerdict(current, report),
+    withVerdict({ ...model, verdict: initialVerdict }),
   );
 }
 
-/** The state of the page after a message. */
-export function advance(model: Model, message: Exclude<PageMessage, Snapshot>): Model {
+/** Returns the state after applying a message. */
+export function applyMessage(model: Model, message: Exclude<PageMessage, Snapshot>): Model {
   switch (message.type) {
     case 'samples': {
       const { at } = message;
       const lanes = model.lanes.map((lane) => {
-        const sample = message.lanes.find((each) => each.lane === lane.name);
+        const sample = message.lanes.find((candidate) => candidate.lane === lane.name);
         return sample ? { ...lane, totals: sample.totals, sinceFault: sample.sinceFault } : lane;
       });
-      return judged({ ...model, at, lanes, samples: keep(model.samples, message, limits.samples) });
+      return withVerdict({ ...model, at, lanes, samples: append(model.samples, message, limits.samples) });
     }
     case 'topology':
-      return judged({ ...model, at: message.topology.at, topology: message.topology });
+      return withVerdict({ ...model, at: message.topology.at, topology: message.topology });
     case 'lane': {
       const lanes = model.lanes.map((lane) => (lane.name === message.lane.name ? message.lane : lane));
       return { ...model, at: message.at, lanes };
     }
     case 'phase':
-      return judged({ ...model, at: message.at, phases: keep(model.phases, message, limits.phases) });
+      return withVerdict({ ...model, at: message.at, phases: append(model.phases, message, limits.phases) });
     case 'sentinel-event':
-      return { ...model, at: message.at, log: keep(model.log, message, limits.log) };
+      return { ...model, at: message.at, log: append(model.log, message, limits.log) };
     case 'fault': {
-      const log = keep(model.log, message, limits.log);
-      return judged({ ...model, at: message.at, log, running: track(model.running, message) }, message);
+      const log = append(model.log, message, limits.log);
+      return withVerdict(
+        { ...model, at: message.at, log, running: updateRunning(model.running, message) },
+        message,
+      );
     }
   }
 }
@@ -91,16 +94,16 @@ export function latestFailover({ phases, verdict }: Model): readonly PhaseMessag
   return seen.filter(({ failover }) => failover === latest?.failover);
 }
 
-function judged(model: Model, report?: FaultReport): Model {
-  const verdict = judge(model.verdict, model, report);
+function withVerdict(model: Model, report?: FaultReport): Model {
+  const verdict = updateVerdict(model.verdict, model, report);
   return verdict === model.verdict ? model : { ...model, verdict };
 }
 
-function track(running: readonly FaultReport[], report: FaultReport): readonly FaultReport[] {
+function updateRunning(running: readonly FaultReport[], report: FaultReport): readonly FaultReport[] {
   const others = running.filter(({ id }) => id !== report.id);
   return report.state === 'begun' ? [...others, report] : others;
 }
 
-function keep<T>(list: readonly T[], item: T, limit: number): readonly T[] {
+function append<T>(list: readonly T[], item: T, limit: number): readonly T[] {
   return [...list.slice(1 - limit), item];
 }

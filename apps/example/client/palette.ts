@@ -1,18 +1,18 @@
-/** Canvases cannot read the style sheet, so this looks up the present colours. */
+/** Theme colors for canvases, which cannot use CSS custom properties. */
 export type Palette = { muted: string; grid: string; held: string; danger: string };
 
-const known: Map<string, string> = new Map();
+const cache: Map<string, string> = new Map();
 
-/** The value of a custom property, such as `--muted`, as a colour for a canvas. */
+/** Resolves a CSS custom property such as `--muted` to a color. */
 export function colorOf(element: Element, property: string): string {
-  const found = known.get(property);
+  const found = cache.get(property);
   if (found !== undefined) return found;
   const probe = document.createElement('span');
   probe.style.color = `var(${property})`;
   element.append(probe);
   const { color } = getComputedStyle(probe);
   probe.remove();
-  known.set(property, color);
+  cache.set(property, color);
   return color;
 }
 
@@ -29,7 +29,7 @@ export function fontOf(element: Element, ratio: number): string {
   return `${11 * ratio}px ${getComputedStyle(element).fontFamily}`;
 }
 
-/** Forgets the colours, because they change with the theme. */
-export function forgetColors() {
-  known.clear();
+/** Clears the cache after a theme change. */
+export function clearColorCache() {
+  cache.clear();
 }

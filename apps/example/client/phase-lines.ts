@@ -1,12 +1,10 @@
 import type Plot from 'uplot';
 import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { fontOf, paletteOf } from './palette.ts';
-import { placeLabels } from './label-places.ts';
+import { placeLabels } from './label-layout.ts';
 import { holds, type Span } from './plot-data.ts';
 
-/**
- * The phases of a failover lie close together. Each has a row of its own, so that its labels never cover each other.
- */
+/** Phases follow each other closely, so each has its own label row. */
 const rows: Record<Phase, number> = {
   down: 0,
   elected: 1,
@@ -21,7 +19,7 @@ const rowHeight = 14;
 
 export const labelsHeight = 7 * rowHeight + 4;
 
-/** Marks the phases of failovers as vertical lines, and the time in which traffic was held as a band. */
+/** A uPlot plugin that draws failover phases as vertical lines, and holds as shaded bands. */
 export function phaseLines(
   current: () => { phases: readonly PhaseMessage[]; span: Span },
   { labels }: { labels: boolean },
@@ -86,13 +84,13 @@ function drawLabelled(plot: Plot, phases: readonly PhaseMessage[]) {
     if (!side) continue;
     const left = side === 'right' ? x + gap : x - width;
     const top = bbox.top + topOf(row);
-    // The lines of other phases end behind the label.
+    // Erase the lines of other phases behind the label.
     ctx.clearRect(left, top, width - gap, rowHeight * devicePixelRatio);
     ctx.fillText(phases[i]?.phase ?? '', left, top);
   }
 }
 
-/** From `top`, which counts from the upper edge of the plot, to its lower edge. */
+/** Draws from `top` pixels below the plot's upper edge down to its lower edge. */
 function drawLine({ ctx, bbox, root }: Plot, x: number, top: number) {
   ctx.fillStyle = paletteOf(root).muted;
   ctx.fillRect(x, bbox.top + top, Math.max(1, Math.round(devicePixelRatio)), bbox.height - top);

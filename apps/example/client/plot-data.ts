@@ -1,15 +1,17 @@
 import type { LaneName, LaneSample, PhaseMessage, SamplesMessage } from '../src/page/messages.ts';
 
-/** A stretch of time, in milliseconds since 1970. */
+/** A time range in Unix milliseconds. */
 export type Span = { from: number; to: number };
 
 export function within(samples: readonly SamplesMessage[], { from }: Span): readonly SamplesMessage[] {
   const first = samples.findIndex(({ at }) => at >= from);
-  // One more sample on the left, so that the line comes in from outside.
+  // Include one earlier sample, so that the line starts at the left edge.
   return first === -1 ? [] : samples.slice(Math.max(0, first - 1));
 }
 
-/** A lane's acknowledged and failed operations, each second. `null`: the lane was off, or no operation failed. */
+/**
+ * Timestamps, acknowledged per second, and failed per second. `null` if the lane was off or nothing failed.
+ */
 export function throughput(
   samples: readonly SamplesMessage[],
   lane: LaneName,
@@ -37,7 +39,7 @@ export function latencies(
   ];
 }
 
-/** The stretches in which traffic was held. */
+/** The time ranges in which commands were held. */
 export function holds(phases: readonly PhaseMessage[], { to }: Span): Span[] {
   return phases
     .filter(({ phase }) => phase === 'hold')

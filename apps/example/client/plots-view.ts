@@ -1,42 +1,36 @@
-import type { LaneState, PhaseMessage, SamplesMessage } from '../src/page/messages.ts';
+import type { LaneState } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { html } from './dom.ts';
-import { latencyPlot, phasePlot, throughputPlot } from './plots.ts';
-import { forgetColors } from './palette.ts';
-import { type Span, within } from './plot-data.ts';
+import { latencyPlot, phasePlot, type Plot, type PlotData, throughputPlot } from './plots.ts';
+import { clearColorCache } from './palette.ts';
+import { within } from './plot-data.ts';
 
-/** The data of all plots. */
-export type Scene = { span: Span; samples: readonly SamplesMessage[]; phases: readonly PhaseMessage[] };
-
-/** One plot, which fills the width of its host. */
-export type Plot = { draw(): void; resize(width: number): void; destroy(): void };
-
-/** The lanes' throughput, one below the other, and the latency of all of them, on one time axis. */
+/** One throughput plot per lane and a combined latency plot, on a shared time axis. */
 export function plotsView(host: HTMLElement): {
   render(model: Model): void;
   show(spanMs: number): void;
   recolor(): void;
 } {
-  let scene: Scene = { span: { from: 0, to: 0 }, samples: [], phases: [] };
+  let data: PlotData = { span: { from: 0, to: 0 }, samples: [], phases: [] };
   let shown: Model | undefined;
   let plots: Plot[] = [];
-  let laid = '';
+  let layoutKey = '';
   let spanMs = 0;
   let width = 0;
 
   const layOut = (lanes: readonly LaneState[]) => {
-    const wanted = lanes.map(({ name, ratePerSecond }) => `${name} ${ratePerSecond}`).join();
-    if (wanted === laid || width === 0) return;
-    laid = wanted;
+    const key = lanes.map(({ name, ratePerSecond }) => `${name} ${ratePerSecond}`).join();
+    if (key === layoutKey || width === 0) return;
+    layoutKey = key;
     for (const plot of plots) plot.destroy();
-    plots = plotsOf(lanes, host, width, () => scene);
+    plots = plotsOf(lanes, host, width, () => data);
   };
 
   const draw = () => {
     if (!shown) return;
     const to = shown.samples.at(-1)?.at ?? shown.at;
     const span = { from: to - spanMs, to };
-    scene = { span, samples: within(shown.samples, span), phases: shown.phases };
+    data = { span, samples: within(shown.samples, span), phases: shown.phases };
     layOut(shown.lanes.filter(({ enabled }) => enabled));
     for (const plot of plots) plot.draw();
   };
@@ -57,7 +51,7 @@ export function plotsView(host: HTMLElement): {
       draw();
     },
     recolor() {
-      forgetColors();
+      clearColorCache();
       draw();
     },
   };
@@ -67,16 +61,16 @@ function plotsOf(
   lanes: readonly LaneState[],
   host: HTMLElement,
   width: number,
-  current: () => Scene,
+  getData: () => PlotData,
 ): Plot[] {
   return [
-    phasePlot(place(host), width, current),
-    ...lanes.map((lane) => throughputPlot(place(host, lane), width, lane, current)),
-    latencyPlot(place(host), width, lanes, current),
+    phasePlot(addContainer(host), width, getData),
+    ...lanes.map((lane) => throughputPlot(addContainer(host, lane), width, lane, getData)),
+    latencyPlot(addContainer(host), width, lanes, getData),
   ];
 }
 
-function place(host: HTMLElement, lane?: LaneState): HTMLElement {
+function addContainer(host: HTMLElement, lane?: LaneState): HTMLElement {
   const element = html('div', { class: lane ? 'plot strip' : 'plot', 'data-plot': lane?.name });
   host.append(element);
   return element;

@@ -1,30 +1,35 @@
-import type { LaneName, LaneState } from '../src/page/messages.ts';
-import type { Plot, Scene } from './plots-view.ts';
+import type { LaneName, LaneState, PhaseMessage, SamplesMessage } from '../src/page/messages.ts';
 import uPlot from 'uplot';
 import { html, setText } from './dom.ts';
-import { count, duration } from './format.ts';
+import { formatCount, formatDuration } from './format.ts';
 import { colorOf, fontOf } from './palette.ts';
 import { labelsHeight, phaseLines } from './phase-lines.ts';
-import { latencies, throughput } from './plot-data.ts';
+import { latencies, type Span, throughput } from './plot-data.ts';
 
-export type Current = () => Scene;
+/** The input of all plots. */
+export type PlotData = { span: Span; samples: readonly SamplesMessage[]; phases: readonly PhaseMessage[] };
+
+/** One plot, which fills the width of its container. */
+export type Plot = { draw(): void; resize(width: number): void; destroy(): void };
+
+type GetData = () => PlotData;
 
 const gutter = 50;
 const stripHeight = 46;
 const latencyHeight = 170;
 const sync = { key: 'time', scales: ['x', null] as [string, null] };
 
-/** Dashes set the contrasts apart from our lanes, besides the colour. */
+/** Baselines are dashed, so that they can be told apart without color. */
 const dashes: Partial<Record<LaneName, number[]>> = {
   'ioredis-sentinel': [6, 3],
   'node-redis-sentinel': [2, 3],
 };
 
 /** The names of a failover's phases, above all other plots. */
-export function phasePlot(host: HTMLElement, width: number, current: Current): Plot {
-  const options = frame(width, labelsHeight, current, { labels: true });
+export function phasePlot(host: HTMLElement, width: number, getData: GetData): Plot {
+  const options = baseOptions(width, labelsHeight, getData, { labels: true });
   const plot = new uPlot({ ...options, series: [{}], axes: [{ show: false }] }, [[]], host);
-  return handle(host, plot, labelsHeight, () => [current().samples.map(({ at }) => at)]);
+  return wrap(host, plot, labelsHeight, () => [getData().samples.map(({ at }) => at)]);
 }
 
 /** A lane's acknowledged and failed operations. */
@@ -32,7 +37,7 @@ export function throughputPlot(
   host: HTMLElement,
   width: number,
   { name, title, ratePerSecond }: LaneState,
-  current: Current,
+  getData: GetData,
 ): Plot {
   const color = () => colorOf(host, `--lane-${name}`);
   const fill = () => colorOf(host, `--fill-${name}`);
@@ -42,54 +47,54 @@ export function throughputPlot(
   const value = html('span', { class: 'value' });
   host.append(html('p', { class: 'legend', style: `--lane: var(--lane-${name})` }, title, ' ', value));
   // Shows the value at the cursor, or the latest one.
-  const read = ({ cursor, data: [times, acknowledged, failed] }: uPlot) => {
+  const showValue = ({ cursor, data: [times, acknowledged, failed] }: uPlot) => {
     const at = cursor.idx ?? times.length - 1;
     const rate = acknowledged?.[at];
-    const more = failed?.[at] ? `, ${count(failed[at])} failed` : '';
-    setText(value, typeof rate !== 'number' ? '' : `${count(rate)}/s${more}`);
+    const failedText = failed?.[at] ? `, ${formatCount(failed[at])} failed` : '';
+    setText(value, typeof rate !== 'number' ? '' : `${formatCount(rate)}/s${failedText}`);
   };
 
-  const options = frame(width, stripHeight, current, { labels: false });
+  const options = baseOptions(width, stripHeight, getData, { labels: false });
   const plot = new uPlot(
     {
       ...options,
-      // Held operations all end at once. Their peak is cut off, since all other values would look small beside it.
+      // Held operations complete in one burst. Clip that peak, or it would flatten the rest of the plot.
       scales: { ...options.scales, y: { range: [0, ratePerSecond * 1.8] } },
-      axes: [{ show: false }, valueAxis(host, () => [ratePerSecond], count)],
+      axes: [{ show: false }, valueAxis(host, () => [ratePerSecond], formatCount)],
       series: [
         {},
         { stroke: color, fill, width: 1.5, points: { show: false }, ...dashOf(name), ...paths },
         { stroke: danger, fill: danger, width: 1.5, points: { show: false }, ...paths },
       ],
-      hooks: { setCursor: [read], setData: [read] },
+      hooks: { setCursor: [showValue], setData: [showValue] },
     },
     [[], [], []],
     host,
   );
-  return handle(host, plot, stripHeight, () => throughput(current().samples, name));
+  return wrap(host, plot, stripHeight, () => throughput(getData().samples, name));
 }
 
-/** The latency of all lanes, from a tenth of a millisecond to ten seconds. */
+/** The p99 latency of all lanes, from 0.1 ms to 10 s. */
 export function latencyPlot(
   host: HTMLElement,
   width: number,
   lanes: readonly LaneState[],
-  current: Current,
+  getData: GetData,
 ): Plot {
-  host.append(html('p', { class: 'legend' }, 'latency, 99th percentile'));
-  const options = frame(width, latencyHeight, current, { labels: false });
+  host.append(html('p', { class: 'legend' }, 'p99 latency'));
+  const options = baseOptions(width, latencyHeight, getData, { labels: false });
   const plot = new uPlot(
     {
       ...options,
-      // Logarithmic. uPlot has the name in its declarations only.
+      // `distr: 3` is a logarithmic scale. uPlot's enum for it exists only in its type declarations.
       // oxlint-disable-next-line typescript/no-unsafe-enum-assignment
       scales: { ...options.scales, y: { distr: 3, range: [0.1, 10_000] } },
       axes: [
-        timeAxis(host, current),
+        timeAxis(host, getData),
         valueAxis(
           host,
           () => [0.1, 1, 10, 100, 1000, 10_000],
-          (ms) => (ms < 1 ? `${ms} ms` : brief(ms)),
+          (ms) => (ms < 1 ? `${ms} ms` : formatTick(ms)),
         ),
       ],
       series: [
@@ -104,13 +109,13 @@ export function latencyPlot(
     host,
   );
   const names = lanes.map(({ name }) => name);
-  return handle(host, plot, latencyHeight, () => latencies(current().samples, names));
+  return wrap(host, plot, latencyHeight, () => latencies(getData().samples, names));
 }
 
-function frame(
+function baseOptions(
   width: number,
   height: number,
-  current: Current,
+  getData: GetData,
   lines: { labels: boolean },
 ): Omit<uPlot.Options, 'series'> {
   return {
@@ -124,16 +129,16 @@ function frame(
       x: {
         time: false,
         range: () => {
-          const { from, to } = current().span;
+          const { from, to } = getData().span;
           return [from, to];
         },
       },
     },
-    plugins: [phaseLines(current, lines)],
+    plugins: [phaseLines(getData, lines)],
   };
 }
 
-function handle(host: HTMLElement, plot: uPlot, height: number, data: () => uPlot.AlignedData): Plot {
+function wrap(host: HTMLElement, plot: uPlot, height: number, data: () => uPlot.AlignedData): Plot {
   plot.root.setAttribute('aria-hidden', 'true');
   return {
     draw: () => plot.setData(data()),
@@ -156,18 +161,18 @@ function valueAxis(host: HTMLElement, splits: () => number[], format: (value: nu
   };
 }
 
-/** Seconds before the latest sample. The axis stands still, and the lines move. */
-function timeAxis(host: HTMLElement, current: Current): uPlot.Axis {
+/** Seconds before the latest sample. The axis is fixed and the data scrolls. */
+function timeAxis(host: HTMLElement, getData: GetData): uPlot.Axis {
   const steps = 6;
   return {
     size: 28,
     splits: () => {
-      const { from, to } = current().span;
+      const { from, to } = getData().span;
       return Array.from({ length: steps + 1 }, (_, i) => from + ((to - from) * i) / steps);
     },
     values: (_, values) => {
-      const { to } = current().span;
-      return values.map((at, i) => (i === steps ? 'now' : `−${count((to - at) / 1000)} s`));
+      const { to } = getData().span;
+      return values.map((at, i) => (i === steps ? 'now' : `−${formatCount((to - at) / 1000)} s`));
     },
     ...strokes(host),
     font: fontOf(host, 1),
@@ -187,6 +192,6 @@ function dashOf(lane: LaneName): { dash?: number[] } {
   return dash ? { dash } : {};
 }
 
-function brief(ms: number): string {
-  return ms < 1000 ? duration(ms) : `${ms / 1000} s`;
+function formatTick(ms: number): string {
+  return ms < 1000 ? formatDuration(ms) : `${ms / 1000} s`;
 }

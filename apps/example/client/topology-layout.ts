@@ -17,11 +17,11 @@ const heights = { sentinel: 58, application: 52, node: 76 };
 const archHeight = 52;
 const edge = 8;
 const gap = 12;
-const widest = 148;
+const maxBoxWidth = 148;
 
 /**
- * The places of all servers, in CSS pixels: sentinels above the application, nodes below it. Servers keep their
- * places in a failover, so that one sees the master change.
+ * Positions in CSS pixels: sentinels above the application, nodes below it. Servers keep their position in a
+ * failover, which makes the change of master easy to see.
  */
 export function layOut(width: number, sentinels: number, nodes: number): Layout {
   return {
@@ -42,7 +42,7 @@ export function bottom({ y, height }: Box): number {
 
 function spread(width: number, boxes: number, y: number, height: number): readonly Box[] {
   const slot = (width - 2 * edge) / boxes;
-  const boxWidth = Math.min(slot - gap, widest);
+  const boxWidth = Math.min(slot - gap, maxBoxWidth);
   return Array.from({ length: boxes }, (_, i) => {
     return { x: edge + slot * i + (slot - boxWidth) / 2, y, width: boxWidth, height };
   });

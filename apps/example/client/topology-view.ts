@@ -1,16 +1,16 @@
 import type { LaneState, NodeView, SentinelView, Topology } from '../src/page/messages.ts';
 import type { Model } from './model.ts';
 import { html, setText, svg } from './dom.ts';
-import { short } from './format.ts';
+import { shortAddress } from './format.ts';
 import { bottom, type Box, type Layout, layOut, middle } from './topology-layout.ts';
-import { describe, phaseWords, roleWords, trouble } from './topology-words.ts';
+import { describeTopology, phaseLabel, roleLabel, failureOf } from './topology-labels.ts';
 import { badge, nodeShape } from './topology-shapes.ts';
 
-/** The topology as a picture, drawn anew at each change. */
+/** The topology diagram, redrawn on every change. */
 export function topologyView(host: HTMLElement): { render(model: Model): void } {
-  const picture = svg('svg', { role: 'img', 'aria-labelledby': 'topology-words' });
-  const words = html('p', { id: 'topology-words', class: 'unseen' });
-  host.append(picture, words);
+  const diagram = svg('svg', { role: 'img', 'aria-labelledby': 'topology-description' });
+  const description = html('p', { id: 'topology-description', class: 'visually-hidden' });
+  host.append(diagram, description);
 
   let shown: Model | undefined;
   let width = 0;
@@ -19,10 +19,10 @@ export function topologyView(host: HTMLElement): { render(model: Model): void } 
     if (!shown || width === 0) return;
     const { topology, lanes } = shown;
     const layout = layOut(width, topology.sentinels.length, topology.nodes.length);
-    picture.setAttribute('viewBox', `0 0 ${width} ${layout.height}`);
-    picture.setAttribute('height', String(layout.height));
-    picture.replaceChildren(...paint(topology, lanes, layout));
-    setText(words, describe(topology));
+    diagram.setAttribute('viewBox', `0 0 ${width} ${layout.height}`);
+    diagram.setAttribute('height', String(layout.height));
+    diagram.replaceChildren(...paint(topology, lanes, layout));
+    setText(description, describeTopology(topology));
   };
 
   new ResizeObserver(([entry]) => {
@@ -68,7 +68,9 @@ function sentinelLink(
   return svg('g', { class: `link ${link}`, 'data-link': address }, line, ...mark);
 }
 
-/** One line for each of our lanes, down to its node. During a hold, it ends half way. */
+/**
+ * One line per switchmaster lane, from the application to the master. During a hold, the lines stop halfway.
+ */
 function traffic(
   { address }: NodeView,
   box: Box | undefined,
@@ -92,10 +94,10 @@ function traffic(
       style: `stroke: var(--lane-${name})`,
     });
   });
-  const reach = 9 * ours.length;
+  const halfWidth = 9 * ours.length;
   const gate = svg('line', {
-    x1: middle(box) - reach,
-    x2: middle(box) + reach,
+    x1: middle(box) - halfWidth,
+    x2: middle(box) + halfWidth,
     y1: end,
     y2: end,
     class: 'gate',
@@ -127,15 +129,15 @@ function replication(
 function sentinelBox(sentinel: SentinelView, index: number, box: Box | undefined): SVGElement | undefined {
   if (!box) return undefined;
   const { address, master, configEpoch, state } = sentinel;
-  const wrong = trouble(sentinel);
+  const failure = failureOf(sentinel);
   const epoch = box.width < 120 ? `(${configEpoch ?? 0})` : `epoch ${configEpoch ?? 0}`;
-  const says = master ? `${short(master)} ${epoch}` : 'has not said';
+  const reported = master ? `${shortAddress(master)} ${epoch}` : 'no reply yet';
   return svg(
     'g',
-    { class: `member sentinel ${wrong ?? ''}`, 'data-sentinel': address, 'data-state': state },
-    ...nodeShape({ ...box, radius: box.height / 2 }, wrong),
-    svg('text', { x: middle(box), y: box.y + 24, class: 'name' }, `S${index + 1} ${short(address)}`),
-    svg('text', { x: middle(box), y: box.y + 43, class: 'small' }, wrong ?? says),
+    { class: `member sentinel ${failure ?? ''}`, 'data-sentinel': address, 'data-state': state },
+    ...nodeShape({ ...box, radius: box.height / 2 }, failure),
+    svg('text', { x: middle(box), y: box.y + 24, class: 'name' }, `S${index + 1} ${shortAddress(address)}`),
+    svg('text', { x: middle(box), y: box.y + 43, class: 'small' }, failure ?? reported),
   );
 }
 
@@ -147,7 +149,7 @@ function applicationBox(topology: Topology, box: Box): SVGElement {
     { class: `application ${topology.phase}`, 'data-phase': topology.phase },
     svg('rect', { x, y, width, height, rx: 8 }),
     svg('text', { x: x + 14, y: y + 22, class: 'name start' }, 'this application'),
-    svg('text', { x: x + 14, y: y + 40, class: 'small start' }, phaseWords(topology)),
+    svg('text', { x: x + 14, y: y + 40, class: 'small start' }, phaseLabel(topology)),
     svg('text', { x: x + width - 14, y: y + 22, class: 'small end' }, topology.name),
     svg('text', { x: x + width - 14, y: y + 40, class: 'small end' }, epoch),
   );
@@ -155,20 +157,20 @@ function applicationBox(topology: Topology, box: Box): SVGElement {
 
 function nodeBox(node: NodeView, topology: Topology, box: Box | undefined): SVGElement | undefined {
   if (!box) return undefined;
-  const role = roleWords(node, topology);
-  const wrong = trouble(node);
-  const lines = [...(node.role === null && wrong ? [] : [role]), ...(wrong ? [wrong] : [])];
+  const role = roleLabel(node, topology);
+  const failure = failureOf(node);
+  const lines = [...(node.role === null && failure ? [] : [role]), ...(failure ? [failure] : [])];
   const top = box.y + (lines.length > 1 ? 23 : 33);
   return svg(
     'g',
     {
-      class: `member node ${role.replaceAll(' ', '-')} ${wrong ?? ''}`,
+      class: `member node ${role.replaceAll(' ', '-')} ${failure ?? ''}`,
       'data-node': node.address,
       'data-role': role,
-      'data-state': wrong ?? 'running',
+      'data-state': failure ?? 'running',
     },
-    ...nodeShape({ ...box, radius: 8 }, wrong),
-    svg('text', { x: middle(box), y: top, class: 'name' }, short(node.address)),
+    ...nodeShape({ ...box, radius: 8 }, failure),
+    svg('text', { x: middle(box), y: top, class: 'name' }, shortAddress(node.address)),
     ...lines.map((line, i) => {
       return svg('text', { x: middle(box), y: top + 20 + i * 17, class: 'small' }, line);
     }),

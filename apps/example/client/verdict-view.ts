@@ -1,19 +1,19 @@
 import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { html } from './dom.ts';
-import { duration, short } from './format.ts';
+import { formatDuration, shortAddress } from './format.ts';
 import { latestFailover, type Model } from './model.ts';
-import { inWords } from './verdict.ts';
+import { describeVerdict } from './verdict.ts';
 
 const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved', 'announced', 'demoted'];
 
-/** The outcome of the latest fault, in words, and the phases of its failover, in milliseconds after the fault. */
+/** Shows the result of the last fault, and the time of each failover phase after that fault. */
 export function verdictView(host: HTMLElement, steps: HTMLElement): { render(model: Model): void } {
   let shown: Model | undefined;
 
   return {
     render(model) {
       if (shown?.verdict !== model.verdict) {
-        const { tone, headline, details } = inWords(model.verdict);
+        const { tone, headline, details } = describeVerdict(model.verdict);
         host.dataset['state'] = model.verdict.state;
         host.dataset['tone'] = tone;
         host.replaceChildren(
@@ -35,17 +35,17 @@ export function verdictView(host: HTMLElement, steps: HTMLElement): { render(mod
 
 function step(phase: Phase, phases: readonly PhaseMessage[], since: number): HTMLLIElement {
   const seen = phases.find((each) => each.phase === phase);
-  const calledOff = phase === 'moved' ? phases.find((each) => each.phase === 'released') : undefined;
-  const shown = seen ?? calledOff;
+  const released = phase === 'moved' ? phases.find((each) => each.phase === 'released') : undefined;
+  const shown = seen ?? released;
   const when = shown ? offset(shown.at - since) : '';
   return html(
     'li',
-    { class: shown ? 'seen' : undefined, 'data-phase': phase, title: shown && short(shown.node) },
+    { class: shown ? 'seen' : undefined, 'data-phase': phase, title: shown && shortAddress(shown.node) },
     html('span', {}, shown?.phase ?? phase),
     html('b', {}, when),
   );
 }
 
 function offset(ms: number): string {
-  return ms < 0.5 ? '0 ms' : `+${duration(ms)}`;
+  return ms < 0.5 ? '0 ms' : `+${formatDuration(ms)}`;
 }

@@ -1,15 +1,21 @@
-import type { FaultReport, LaneName, LaneState, Topology } from '../src/page/messages.ts';
-import { count, duration, plural, seconds, short } from './format.ts';
-import type { Model } from './model.ts';
+import type {
+  FaultInfo,
+  FaultReport,
+  LaneName,
+  LaneState,
+  PhaseMessage,
+  Topology,
+} from '../src/page/messages.ts';
+import { formatCount, formatDuration, plural, formatSeconds, shortAddress } from './format.ts';
 
 /**
- * What became of the latest fault.
+ * The result of the last fault.
  *
- * - `idle`: nothing was broken yet.
- * - `failing-over`: the fault has begun, and the cluster has not settled. The clients may have moved already.
- * - `checking`: the cluster has settled, and the acknowledged writes are being looked up.
- * - `final`: every write was looked up, so the losses are known.
- * - `refused`: the fault was not possible.
+ * - `idle`: no fault has been injected yet.
+ * - `failing-over`: the cluster has not settled yet. The clients may already have moved.
+ * - `checking`: the cluster has settled, and the acknowledged writes are being verified.
+ * - `final`: all writes are verified, so the losses are known.
+ * - `refused`: the fault could not be injected.
  */
 export type Verdict =
   | { state: 'idle' }
@@ -22,43 +28,48 @@ export interface Fault {
   readonly report: FaultReport;
   readonly begunAt: number;
   readonly title: string;
-  /** Whether the fault ends with another master. */
+  /** Whether the fault leads to a failover. */
   readonly moves: boolean;
-  /** How long after the fault the clients were told to move. */
+  /** Time from the fault until the resolver moved the clients. */
   readonly movedMs?: number;
-  /** Whether a repair has ended since, which may leave the master where it was. */
+  /** Whether the fault was repaired early, in which case there may be no failover. */
   readonly repaired: boolean;
 }
 
-type Evidence = Pick<Model, 'lanes' | 'faults' | 'topology' | 'phases'>;
+interface VerdictInput {
+  readonly lanes: readonly LaneState[];
+  readonly faults: readonly FaultInfo[];
+  readonly topology: Topology;
+  readonly phases: readonly PhaseMessage[];
+}
 
-export const nothingBroken: Verdict = { state: 'idle' };
+export const initialVerdict: Verdict = { state: 'idle' };
 
-export function judge(verdict: Verdict, evidence: Evidence, report?: FaultReport): Verdict {
-  const next = noteMove(report ? heed(verdict, evidence, report) : verdict, evidence);
-  if (next.state === 'failing-over' && isOver(next.fault, evidence.topology)) {
+export function updateVerdict(verdict: Verdict, input: VerdictInput, report?: FaultReport): Verdict {
+  const next = recordMove(report ? applyReport(verdict, input, report) : verdict, input);
+  if (next.state === 'failing-over' && isOver(next.fault, input.topology)) {
     const until = new Map(
-      watched(evidence.lanes).map(({ name, sinceFault }) => [name, sinceFault.acknowledged]),
+      enabledLanes(input.lanes).map(({ name, sinceFault }) => [name, sinceFault.acknowledged]),
     );
-    return { state: 'checking', fault: next.fault, to: evidence.topology.master, until };
+    return { state: 'checking', fault: next.fault, to: input.topology.master, until };
   }
-  if (next.state === 'checking' && isChecked(next.until, evidence.lanes)) {
-    return { state: 'final', fault: next.fault, to: next.to, lanes: watched(evidence.lanes) };
+  if (next.state === 'checking' && isVerified(next.until, input.lanes)) {
+    return { state: 'final', fault: next.fault, to: next.to, lanes: enabledLanes(input.lanes) };
   }
   return next;
 }
 
-function heed(verdict: Verdict, { faults, topology }: Evidence, report: FaultReport): Verdict {
-  const offer = faults.find(({ name }) => name === report.fault);
-  if (!offer) return verdict;
-  if (offer.repair) {
+function applyReport(verdict: Verdict, { faults, topology }: VerdictInput, report: FaultReport): Verdict {
+  const info = faults.find(({ name }) => name === report.fault);
+  if (!info) return verdict;
+  if (info.repair) {
     if (verdict.state !== 'failing-over' || report.state !== 'done') return verdict;
     return { ...verdict, fault: { ...verdict.fault, repaired: true } };
   }
   if (report.state === 'begun') {
     const moves =
       report.fault === 'failover' || (topology.master !== null && report.targets.includes(topology.master));
-    const fault = { report, begunAt: report.at, title: offer.title, moves, repaired: false };
+    const fault = { report, begunAt: report.at, title: info.title, moves, repaired: false };
     return { state: 'failing-over', fault };
   }
   if (verdict.state === 'idle' || verdict.fault.report.id !== report.id) return verdict;
@@ -68,7 +79,7 @@ function heed(verdict: Verdict, { faults, topology }: Evidence, report: FaultRep
     : { ...verdict, fault };
 }
 
-function noteMove(verdict: Verdict, { phases }: Evidence): Verdict {
+function recordMove(verdict: Verdict, { phases }: VerdictInput): Verdict {
   if (verdict.state !== 'failing-over' || verdict.fault.movedMs !== undefined) return verdict;
   const { fault } = verdict;
   const moved = phases.find(({ phase, at }) => phase === 'moved' && at >= fault.begunAt);
@@ -81,75 +92,78 @@ function isOver({ report, moves, repaired }: Fault, { master, settled }: Topolog
 }
 
 /**
- * Whether every write was looked up that had been acknowledged when the cluster settled. The oldest are looked up
- * first.
+ * Whether all writes acknowledged before the cluster settled are verified. Verification goes oldest first.
  */
-function isChecked(until: ReadonlyMap<LaneName, number>, lanes: readonly LaneState[]): boolean {
-  return watched(lanes).every(({ name, sinceFault }) => {
+function isVerified(until: ReadonlyMap<LaneName, number>, lanes: readonly LaneState[]): boolean {
+  return enabledLanes(lanes).every(({ name, sinceFault }) => {
     return sinceFault.acknowledged - sinceFault.unverified >= (until.get(name) ?? 0);
   });
 }
 
-function watched(lanes: readonly LaneState[]): readonly LaneState[] {
+function enabledLanes(lanes: readonly LaneState[]): readonly LaneState[] {
   return lanes.filter(({ enabled }) => enabled);
 }
 
-/** A verdict in words. They change only with the verdict, so that a screen reader can read them aloud. */
-export interface Words {
+/** The text of a verdict. It changes only when the verdict does, so that screen readers can announce it. */
+export interface VerdictText {
   readonly tone: 'calm' | 'busy' | 'good' | 'bad';
   readonly headline: string;
   readonly details: readonly string[];
 }
 
-export function inWords(verdict: Verdict): Words {
+export function describeVerdict(verdict: Verdict): VerdictText {
   switch (verdict.state) {
     case 'idle':
       return {
         tone: 'calm',
-        headline: 'All is well. Break something.',
-        details: ['Every acknowledged write is looked up on the master afterwards.'],
+        headline: 'The cluster is healthy. Choose a fault to inject.',
+        details: ['Afterwards, every acknowledged write is verified on the master.'],
       };
     case 'failing-over':
     case 'checking':
-      return earlyWords(verdict.fault);
+      return pendingText(verdict.fault);
     case 'refused':
       return { tone: 'bad', headline: `${verdict.fault.title}: not possible`, details: [verdict.reason] };
     case 'final':
-      return finalWords(verdict);
+      return finalText(verdict);
   }
 }
 
-/** The verdict before the numbers are known. The numbers need a settled cluster, which takes ten seconds and more. */
-function earlyWords({ title, moves, movedMs }: Fault): Words {
-  const details = [`${title}: the numbers follow when every node replicates the master.`];
-  if (!moves) return { tone: 'busy', headline: 'Clients write on; checking every write', details };
+/** The text while there are no results yet. They need a settled cluster, which takes ten seconds or more. */
+function pendingText({ title, moves, movedMs }: Fault): VerdictText {
+  const details = [`${title}: results follow once all nodes replicate from the master.`];
+  if (!moves) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
   if (movedMs === undefined) {
-    return { tone: 'busy', headline: `${title}: under way`, details: ['Clients wait for the next master.'] };
+    return {
+      tone: 'busy',
+      headline: `${title}: in progress`,
+      details: ['Clients are waiting for the new master.'],
+    };
   }
   return {
     tone: 'busy',
-    headline: `Clients have moved after ${seconds(movedMs)}; checking every write`,
+    headline: `Clients moved after ${formatSeconds(movedMs)}. Verifying writes…`,
     details,
   };
 }
 
-function finalWords({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): Words {
+function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
   const ours = lanes.filter((lane) => lane.ours);
   const lost = sum(ours, 'lost');
   const gap = Math.max(0, ...ours.map(({ sinceFault }) => sinceFault.longestGapMs));
-  const where = fault.moves && to ? `, the master is ${short(to)}` : '';
+  const where = fault.moves && to ? `, the master is ${shortAddress(to)}` : '';
   return {
     tone: lost + sum(ours, 'hung') === 0 ? 'good' : 'bad',
     headline: `${fault.title}: ${lost === 0 ? 'no write lost' : `${plural(lost, 'write')} lost`}${where}`,
     details: [
-      `With switchmaster: ${count(lost)} lost, ${count(sum(ours, 'failed'))} failed, longest gap ${duration(gap)}.`,
+      `With switchmaster: ${formatCount(lost)} lost, ${formatCount(sum(ours, 'failed'))} failed, longest gap ${formatDuration(gap)}.`,
       ...lanes.filter((lane) => !lane.ours).map(contrastWords),
     ],
   };
 }
 
 function contrastWords({ title, sinceFault: { lost, failed, longestGapMs } }: LaneState): string {
-  return `${title}: ${count(lost)} lost, ${count(failed)} failed, longest gap ${duration(longestGapMs)}.`;
+  return `${title}: ${formatCount(lost)} lost, ${formatCount(failed)} failed, longest gap ${formatDuration(longestGapMs)}.`;
 }
 
 function sum(lanes: readonly LaneState[], what: 'lost' | 'failed' | 'hung'): number {

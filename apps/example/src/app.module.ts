@@ -2,14 +2,14 @@ import { type DynamicModule, Module } from '@nestjs/common';
 import type { Cluster } from '@switchmaster/testing';
 import { SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
-import { FailoverWatch } from './cluster/failover-watch.ts';
-import { FaultDesk } from './cluster/fault-desk.ts';
-import { TestBed } from './cluster/test-bed.ts';
-import { TopologyWatch } from './cluster/topology-watch.ts';
+import { FailoverMonitor } from './cluster/failover-monitor.ts';
+import { FaultService } from './cluster/fault-service.ts';
+import { TestCluster } from './cluster/test-cluster.ts';
+import { TopologyMonitor } from './cluster/topology-monitor.ts';
 import { HealthModule } from './health/health.module.ts';
 import { QuotesModule } from './lanes/cache-manager.ts';
 import { NestLane } from './lanes/nestjs.ts';
-import { Load } from './load/load.ts';
+import { LoadGenerator } from './load/load-generator.ts';
 import { Verifier } from './load/verifier.ts';
 import { MetricsModule } from './metrics/metrics.module.ts';
 import { EventStream } from './page/event-stream.ts';
@@ -33,13 +33,13 @@ export class AppModule {
       ],
       controllers: [PageController],
       providers: [
-        { provide: TestBed, useValue: new TestBed(cluster) },
+        { provide: TestCluster, useValue: new TestCluster(cluster) },
         NestLane,
-        Load,
+        LoadGenerator,
         Verifier,
-        TopologyWatch,
-        FailoverWatch,
-        FaultDesk,
+        TopologyMonitor,
+        FailoverMonitor,
+        FaultService,
         PageEvents,
         EventStream,
         Snapshots,

@@ -9,19 +9,18 @@ import type { Request, Response } from 'express';
 import type { NestExpressApplication } from '@nestjs/platform-express';
 import { type Cluster, startCluster } from '@switchmaster/testing';
 import { AppModule } from './app.module.ts';
-import { Load } from './load/load.ts';
+import { LoadGenerator } from './load/load-generator.ts';
 
 export interface ExampleOptions {
   readonly host: string;
-  /** 0 takes a free port. */
+  /** 0 picks a free port. */
   readonly port: number;
-  /** The number of replicas at the start. */
   readonly replicas: number;
-  /** Operations of each lane per second. */
+  /** Operations per second in each lane. */
   readonly rate: number;
-  /** Whether the clients' own Sentinel support also writes from the start. */
-  readonly contrasts: boolean;
-  /** After this silence, a server counts as dead. Default: that of `startCluster()`. */
+  /** Whether to start the baseline lanes, which use the libraries' built-in Sentinel support. */
+  readonly baselines: boolean;
+  /** The sentinels' `down-after-milliseconds`. Default: that of `startCluster()`. */
   readonly downAfterMs?: number;
 }
 
@@ -31,7 +30,7 @@ export interface Example extends AsyncDisposable {
   readonly cluster: Cluster;
 }
 
-/** Sentinels wait twice this time before they elect again. It is short, so that faults can be repeated. */
+/** Sentinels wait twice this long between failovers. It is short so that faults can be repeated quickly. */
 const failoverTimeoutMs = 3000;
 
 const clientMain = fileURLToPath(new URL('../client/main.ts', import.meta.url));
@@ -57,7 +56,7 @@ export async function startExample(options: ExampleOptions): Promise<Example> {
     app = await createApp(cluster);
     await app.listen(options.port, options.host);
     const url = await app.getUrl();
-    await app.get(Load).start({ url, contrasts: options.contrasts, ratePerSecond: options.rate });
+    await app.get(LoadGenerator).start({ url, baselines: options.baselines, ratePerSecond: options.rate });
     return { url, app, cluster, [Symbol.asyncDispose]: stop };
   } catch (error) {
     await stop();
@@ -67,7 +66,7 @@ export async function startExample(options: ExampleOptions): Promise<Example> {
 
 async function createApp(cluster: Cluster): Promise<NestExpressApplication> {
   const app = await NestFactory.create<NestExpressApplication>(AppModule.on(cluster), {
-    // The page shows what happens.
+    // The page shows the failovers, so keep the terminal quiet.
     logger: new ConsoleLogger({ logLevels: ['fatal'] }),
     forceCloseConnections: true,
     abortOnError: false,
@@ -79,7 +78,7 @@ async function createApp(cluster: Cluster): Promise<NestExpressApplication> {
   return app;
 }
 
-/** The page's program and its libraries, as one file for the browser. */
+/** Bundles the page's script and its dependencies for the browser. */
 async function bundle(): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [clientMain],

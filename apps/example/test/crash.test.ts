@@ -1,8 +1,16 @@
 import { eventually, until } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { goOn, lookedUp, ours, press, ratePerSecond, run, type Running } from './running.ts';
+import {
+  waitForProgress,
+  waitForVerification,
+  switchmasterLanes,
+  injectFault,
+  ratePerSecond,
+  runExampleApp,
+  type RunningExample,
+} from './helpers.ts';
 
-// Enough replicas to lose one master after the other in a single cluster.
+// Enough replicas to lose several masters in a row in one cluster.
 const replicas = 4;
 const faults = [
   { fault: 'kill', state: { state: 'dead', role: null } },
@@ -12,28 +20,28 @@ const faults = [
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
-let running: Running;
+let running: RunningExample;
 let epochBefore: number;
 
 beforeAll(async () => {
-  // On a busy machine a server may be silent for more than a second.
-  running = await run({ replicas, downAfterMs: 2000 });
+  // On a busy machine, a healthy server can take more than a second to reply.
+  running = await runExampleApp({ replicas, downAfterMs: 2000 });
   epochBefore = (await running.page.state()).topology.configEpoch;
 });
 
 afterAll(() => running[Symbol.asyncDispose]());
 
-test.each(faults)('$fault: our lanes go on at another master', async ({ fault, state }) => {
+test.each(faults)('$fault: the switchmaster lanes continue on a new master', async ({ fault, state }) => {
   const { page } = running;
   await until(() => page.topology?.settled, { timeoutMs: 30_000 });
   const { topology: before } = await page.state();
-  await press(page, fault);
-  await goOn(page);
+  await injectFault(page, fault);
+  await waitForProgress(page);
   const { topology } = await page.state();
   expect(topology.master).not.toBe(before.master);
   expect(topology.nodes.find(({ address }) => address === before.master)).toMatchObject(state);
-  const lanes = await ours(page);
-  // These reject sent and unanswered commands, and a hung master has answered none.
+  const lanes = await switchmasterLanes(page);
+  // These clients reject in-flight commands, and a frozen master leaves all commands in flight.
   const mayFail: ReadonlySet<string> = new Set(['node-redis', 'valkey-glide']);
   expect(lanes.filter(({ name, sinceFault }) => !mayFail.has(name) && sinceFault.failed > 0)).toEqual([]);
   for (const { sinceFault } of lanes) {
@@ -41,14 +49,14 @@ test.each(faults)('$fault: our lanes go on at another master', async ({ fault, s
   }
 });
 
-test('with a sentinel stopped they go on, and with everything mended nothing hangs and little has been lost', async () => {
+test('the lanes continue without one sentinel; after all repairs nothing hangs and losses are small', async () => {
   const { page } = running;
-  await press(page, 'stop-sentinel');
-  await goOn(page);
-  for (const repair of ['start-sentinel', 'heal', 'thaw', 'restart']) await press(page, repair);
+  await injectFault(page, 'stop-sentinel');
+  await waitForProgress(page);
+  for (const repair of ['start-sentinel', 'heal', 'thaw', 'restart']) await injectFault(page, repair);
   await running.example.cluster.settled();
-  await goOn(page);
-  await lookedUp(page);
+  await waitForProgress(page);
+  await waitForVerification(page);
 
   const { topology } = await eventually(async () => {
     const state = await page.state();
@@ -56,12 +64,11 @@ test('with a sentinel stopped they go on, and with everything mended nothing han
     expect(state.topology.nodes.filter(({ role }) => role === 'replica')).toHaveLength(replicas);
     return state;
   });
-  const lanes = await ours(page);
+  const lanes = await switchmasterLanes(page);
   expect(lanes.filter(({ totals }) => totals.hung > 0)).toEqual([]);
   expect(lanes.find(({ name }) => name === 'cache-manager')?.totals.lost).toBe(0);
-  // On a busy machine, sentinels sometimes elect twice. A master that was promoted for a moment takes its writes with
-  // it.
+  // On a busy machine the sentinels sometimes fail over twice, and the writes to the interim master are lost.
   if (topology.configEpoch > epochBefore + faults.length) return;
-  // The writes that a killed master had acknowledged and no replica had, those of a second at most.
+  // At most one second of unreplicated writes may be lost.
   expect(lanes.filter(({ totals }) => totals.lost > ratePerSecond)).toEqual([]);
 });

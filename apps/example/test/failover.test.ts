@@ -1,53 +1,61 @@
 import { eventually, until, retryOnStall } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { LaneState, Snapshot } from '../src/page/messages.ts';
-import { goOn, lookedUp, ourLanes, ours, press, run, type Running } from './running.ts';
+import {
+  waitForProgress,
+  waitForVerification,
+  switchmasterLaneNames,
+  switchmasterLanes,
+  injectFault,
+  runExampleApp,
+  type RunningExample,
+} from './helpers.ts';
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
-let running: Running;
+let running: RunningExample;
 
 beforeAll(async () => {
-  // A slow server must not be replaced.
-  running = await run({ replicas: 2, downAfterMs: 30_000 });
+  // A long down-after, so that a slow master is not failed over.
+  running = await runExampleApp({ replicas: 2, downAfterMs: 30_000 });
 });
 
 afterAll(() => running[Symbol.asyncDispose]());
 
-/** This process stood still, and heard of the promotion too late. */
-class TooLate extends Error {}
+/** An event-loop stall made this process notice the promotion too late. */
+class StallError extends Error {}
 
-/** Throws if the failover did not go as planned, or if it cost a lane of ours an operation. */
-function checkInTime(phases: readonly string[], lanes: readonly LaneState[]): void {
+/** Throws if the phases were out of order, or if a switchmaster lane had a lost, failed or hung operation. */
+function assertLossless(phases: readonly string[], lanes: readonly LaneState[]): void {
   const order = phases.slice(0, 5).join(', ');
-  if (order !== 'elected, hold, promoted, moved, announced') throw new TooLate(`the phases were ${order}`);
+  if (order !== 'elected, hold, promoted, moved, announced') throw new StallError(`the phases were ${order}`);
   for (const { name, sinceFault } of lanes) {
     const { lost, failed, hung } = sinceFault;
-    if (lost + failed + hung > 0) throw new TooLate(`${name}: ${JSON.stringify({ lost, failed, hung })}`);
+    if (lost + failed + hung > 0) throw new StallError(`${name}: ${JSON.stringify({ lost, failed, hung })}`);
   }
 }
 
-/** A server that is slow to answer makes the cluster look unsettled for a moment. */
+/** Retries, because a slow reply briefly makes the cluster look unsettled. */
 async function whenSettled(): Promise<Snapshot> {
-  const look = async (): Promise<Snapshot> => {
+  const check = async (): Promise<Snapshot> => {
     const state = await running.page.state();
     expect(state.topology).toMatchObject({ phase: 'following', candidate: null, settled: true });
     expect(state.topology.sentinels.map(({ link }) => link)).toEqual(['connected', 'connected', 'connected']);
     return state;
   };
-  return await eventually(look, { timeoutMs: 60_000, intervalMs: 100 });
+  return await eventually(check, { timeoutMs: 60_000, intervalMs: 100 });
 }
 
-test('the page begins with a snapshot: our lanes write, the contrasts do not', async () => {
+test('the initial snapshot shows the switchmaster lanes running and the baselines disabled', async () => {
   const { page } = running;
-  await goOn(page);
+  await waitForProgress(page);
   const { lanes, topology, faults } = await whenSettled();
-  expect(lanes.filter(({ enabled }) => enabled).map(({ name }) => name)).toEqual(ourLanes);
+  expect(lanes.filter(({ enabled }) => enabled).map(({ name }) => name)).toEqual(switchmasterLaneNames);
   expect(topology.nodes.map(({ role }) => role)).toEqual(['master', 'replica', 'replica']);
   expect(faults.filter(({ repair }) => !repair).map(({ name }) => name)).toContain('failover');
 });
 
-test('a planned failover costs our lanes nothing, and the contrast loses what our lanes keep', () =>
+test('a planned failover loses no write in the switchmaster lanes, but some in the baseline', () =>
   retryOnStall(
     async () => {
       const { page } = running;
@@ -60,25 +68,25 @@ test('a planned failover costs our lanes nothing, and the contrast loses what ou
       await running.example.cluster.settled();
       const { topology: before } = await page.state();
 
-      await press(page, 'failover');
-      await goOn(page);
+      await injectFault(page, 'failover');
+      await waitForProgress(page);
       await running.example.cluster.settled();
-      await lookedUp(page);
+      await waitForVerification(page);
 
       const { topology, phases } = await whenSettled();
       expect(topology.master).not.toBe(before.master);
       expect(topology.configEpoch).toBeGreaterThan(before.configEpoch);
       const number = phases.findLast(({ phase }) => phase === 'moved')?.failover;
       const seen = phases.filter(({ failover }) => failover === number).map(({ phase }) => phase);
-      checkInTime(seen, await ours(page));
+      assertLossless(seen, await switchmasterLanes(page));
       const { lanes } = await page.state();
-      const contrast = lanes.find(({ name }) => name === 'ioredis-sentinel');
-      expect(contrast?.sinceFault.lost).toBeGreaterThan(0);
+      const baseline = lanes.find(({ name }) => name === 'ioredis-sentinel');
+      expect(baseline?.sinceFault.lost).toBeGreaterThan(0);
     },
-    { shouldRetry: (error) => error instanceof TooLate },
+    { shouldRetry: (error) => error instanceof StallError },
   ));
 
-test('a lane is switched off and on, and has the rate that it is given', async () => {
+test('a lane can be disabled, enabled and given a new rate', async () => {
   const { page } = running;
   const off = await page.post('/api/lanes/nestjs', { enabled: false });
   expect(off).toMatchObject({ status: 200, body: { name: 'nestjs', enabled: false } });
@@ -86,26 +94,26 @@ test('a lane is switched off and on, and has the rate that it is given', async (
   const on = async (): Promise<unknown> =>
     await page.post('/api/lanes/nestjs', { enabled: true, ratePerSecond: 50 });
   expect(await on()).toMatchObject({ status: 200, body: { enabled: true, ratePerSecond: 50 } });
-  await goOn(page);
+  await waitForProgress(page);
   expect(page.totals.get('nestjs')?.acknowledged).toBeGreaterThan(acknowledged);
 });
 
-test('the writes that were looked up are deleted, so that memory stays level', async () => {
+test('verified writes are deleted, so that memory use stays constant', async () => {
   const { page, example } = running;
   const count = async (): Promise<number> => {
     const { lanes } = await page.state();
     return lanes.reduce((sum, { totals }) => sum + totals.acknowledged, 0);
   };
   await until(async () => (await count()) > 1000);
-  await lookedUp(page);
+  await waitForVerification(page);
   const master = await example.cluster.master();
   const keys = Number(await master.command('DBSIZE'));
   const acknowledged = await count();
-  // The keys of the quotes, and writes after the look-up.
+  // What remains are the cached quotes and the writes made since the last verification.
   expect(keys).toBeLessThan(acknowledged / 2);
 });
 
-test('whoever reads the events begins with a snapshot, also when he comes back', async () => {
+test('every event stream starts with a snapshot, also after a reconnect', async () => {
   const { url } = running.page;
   const first = async (headers: Record<string, string>): Promise<string> => {
     const abort = new AbortController();
@@ -127,13 +135,13 @@ test.each([
   ['/', /^text\/html/, 'src='],
   ['/page.js', /javascript/, 'uPlot'],
   ['/vendor/uplot/uPlot.min.css', /^text\/css/, '.uplot'],
-])('%s is served, for the page', async (path, type, part) => {
+])('serves %s', async (path, type, part) => {
   const response = await fetch(running.page.url + path);
   expect(response.headers.get('content-type')).toMatch(type);
   expect(await response.text()).toContain(part);
 });
 
-test('/health says that Redis is up', async () => {
+test('/health reports Redis as up', async () => {
   await eventually(
     async () => {
       const response = await fetch(`${running.page.url}/health`);
@@ -147,7 +155,7 @@ test('/health says that Redis is up', async () => {
   );
 });
 
-test('/metrics has the numbers of the resolver, the cache and the lanes for Prometheus', async () => {
+test('/metrics exposes the resolver, the cache and the lanes', async () => {
   const response = await fetch(`${running.page.url}/metrics`);
   expect(response.headers.get('content-type')).toBe('text/plain; version=0.0.4; charset=utf-8');
   const lines = [
@@ -165,7 +173,7 @@ test('/metrics has the numbers of the resolver, the cache and the lanes for Prom
     /^example_operation_seconds_count\{lane="cache-manager"\} [1-9]/m,
     /^process_resident_memory_bytes [1-9]/m,
   ];
-  // On a busy machine a sentinel may be out of sight for a moment, or the breaker open.
+  // On a busy machine a sentinel may be briefly unreachable, or the circuit breaker open.
   await eventually(
     async () => {
       const text = await (await fetch(`${running.page.url}/metrics`)).text();
@@ -176,35 +184,35 @@ test('/metrics has the numbers of the resolver, the cache and the lanes for Prom
 });
 
 test.each([
-  { path: '/api/faults/fire', status: 404, says: "There is no fault 'fire'; there are failover, kill" },
-  { path: '/api/lanes/memcached', status: 404, says: "There is no lane 'memcached'; there are ioredis" },
-  { path: '/api/faults/thaw', status: 409, says: 'Nothing is frozen.' },
+  { path: '/api/faults/fire', status: 404, message: "Unknown fault 'fire'. Expected one of failover, kill" },
+  { path: '/api/lanes/memcached', status: 404, message: "Unknown lane 'memcached'. Expected one of ioredis" },
+  { path: '/api/faults/thaw', status: 409, message: 'Nothing is frozen.' },
   {
     path: '/api/lanes/ioredis',
     body: { ratePerSecond: 5000 },
     status: 400,
-    says: 'from 1 to 1000; it is 5000',
+    message: 'from 1 to 1000, got 5000',
   },
-])('POST $path with $body is answered with $status', async ({ path, body, status, says }) => {
+])('POST $path with $body returns $status', async ({ path, body, status, message }) => {
   expect(await running.page.post(path, body)).toEqual({
     status,
-    body: expect.objectContaining({ message: expect.stringContaining(says) as string }) as object,
+    body: expect.objectContaining({ message: expect.stringContaining(message) as string }) as object,
   });
 });
 
-test('of two faults at a time the second is refused', async () => {
+test('a fault is refused while another is in progress', async () => {
   const { page, example } = running;
-  // The sentinels may still be busy with the failover before.
+  // The previous failover may not have finished yet.
   await example.cluster.settled();
   const failover = page.post('/api/faults/failover');
-  const isUnderWay = async (): Promise<boolean> => {
+  const isInProgress = async (): Promise<boolean> => {
     const { faultReports } = await page.state();
     return faultReports.at(-1)?.fault === 'failover' && faultReports.at(-1)?.state === 'begun';
   };
-  await until(isUnderWay, { intervalMs: 1 });
+  await until(isInProgress, { intervalMs: 1 });
   expect(await page.post('/api/faults/stop-sentinel')).toMatchObject({
     status: 409,
-    body: { message: expect.stringContaining('is under way: wait until it has happened') as string },
+    body: { message: expect.stringContaining('is still in progress') as string },
   });
   expect(await failover).toMatchObject({ status: 200, body: { state: 'done' } });
   const { faultReports } = await page.state();

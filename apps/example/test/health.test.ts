@@ -1,16 +1,16 @@
 import { eventually } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { run, type Running } from './running.ts';
+import { runExampleApp, type RunningExample } from './helpers.ts';
 
-let running: Running;
+let running: RunningExample;
 
 beforeAll(async () => {
-  running = await run({ replicas: 0 });
+  running = await runExampleApp({ replicas: 0 });
 });
 
 afterAll(() => running[Symbol.asyncDispose]());
 
-/** The status for a load balancer, and the reason for people. */
+/** The HTTP status and the statuses in the body. */
 async function health(): Promise<{ readonly code: number; readonly status: string; readonly redis: string }> {
   const response = await fetch(`${running.example.url}/health`);
   const { status, details } = (await response.json()) as {
@@ -20,18 +20,18 @@ async function health(): Promise<{ readonly code: number; readonly status: strin
   return { code: response.status, status, redis: details.redis.status };
 }
 
-const well = { code: 200, status: 'ok', redis: 'up' };
-const ill = { code: 503, status: 'error', redis: 'down' };
+const healthy = { code: 200, status: 'ok', redis: 'up' };
+const unhealthy = { code: 503, status: 'error', redis: 'down' };
 
 test.each(['kill', 'freeze'] as const)(
-  '/health says 503 after a %s that leaves no master, and 200 when it is back',
+  '/health returns 503 after a %s that leaves no master, and 200 once it is back',
   async (fault) => {
     const { cluster } = running.example;
     const master = await cluster.master();
-    await eventually(async () => expect(await health()).toEqual(well));
+    await eventually(async () => expect(await health()).toEqual(healthy));
     await cluster[fault](master);
-    await eventually(async () => expect(await health()).toEqual(ill));
+    await eventually(async () => expect(await health()).toEqual(unhealthy));
     await (fault === 'kill' ? cluster.restart(master) : cluster.thaw(master));
-    await eventually(async () => expect(await health()).toEqual(well), { timeoutMs: 40_000 });
+    await eventually(async () => expect(await health()).toEqual(healthy), { timeoutMs: 40_000 });
   },
 );

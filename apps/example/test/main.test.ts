@@ -3,7 +3,7 @@ import { type ProcessInfo, Program, stillRunning } from '@switchmaster/test-supp
 import { eventually, until } from '@switchmaster/testing';
 import { expect, test } from 'vitest';
 
-/** The program loads Nest and starts servers, which takes its time on a busy machine. */
+/** Loading Nest and starting the servers is slow on a busy machine. */
 const startTimeoutMs = 100_000;
 
 const main = await bundleProgram('apps/example/src/main.ts');
@@ -11,7 +11,7 @@ const run = (...args: readonly string[]): Program => new Program(main, args);
 
 const serversOf = (program: Program): readonly ProcessInfo[] => program.descendants(/^\S*(redis|valkey)/);
 
-test('says what is wrong with an option, and exits with 2', async () => {
+test('reports an invalid option and exits with 2', async () => {
   const program = run('--port', 'http');
   expect(await program.end()).toBe(2);
   expect(program.stdout).toBe('');
@@ -19,18 +19,18 @@ test('says what is wrong with an option, and exits with 2', async () => {
 });
 
 test(
-  'serves one URL, says when its port is taken, and leaves nothing behind after Ctrl-C',
+  'prints its URL, reports a port that is in use, and leaves no process behind after Ctrl-C',
   { timeout: 3 * startTimeoutMs },
   async () => {
-    // On a busy machine, writers at the usual rate leave no time to answer.
+    // A low rate, so that the application stays responsive on a busy machine.
     const program = run('--json', '--port', '0', '--rate', '1', '--no-contrasts');
     const line = await program.whileRunning(
       until(() => /^.*\n/.exec(program.stdout)?.[0], { timeoutMs: startTimeoutMs }),
     );
     const { url } = JSON.parse(line) as { url: string };
     expect(url).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/);
-    const patience = { timeoutMs: startTimeoutMs, intervalMs: 100 };
-    await eventually(async () => expect((await fetch(`${url}/health`)).status).toBe(200), patience);
+    const waitOptions = { timeoutMs: startTimeoutMs, intervalMs: 100 };
+    await eventually(async () => expect((await fetch(`${url}/health`)).status).toBe(200), waitOptions);
 
     const second = run('--port', new URL(url).port);
     expect(await second.end()).toBe(1);

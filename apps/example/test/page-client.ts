@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LaneName, PageMessage, Snapshot, Topology, Totals } from '../src/page/messages.ts';
 
-/** An answer, be it a success or an error. */
-export interface Answer {
+/** An HTTP response, successful or not. */
+export interface ApiResponse {
   readonly status: number;
   readonly body: unknown;
 }
 
 const timeoutMs = 90_000;
 
-/** Works as the page without a browser: reads the events, and presses buttons. */
+/** Does what the page does, without a browser: reads the event stream and posts requests. */
 export class PageClient implements AsyncDisposable {
   readonly url: string;
   readonly totals: Map<LaneName, Totals> = new Map();
@@ -27,17 +27,17 @@ export class PageClient implements AsyncDisposable {
     return this.#topology;
   }
 
-  /** Whether it was closed. Then no event comes any more, and every request rejects. */
+  /** Once closed, no more events arrive and every request rejects. */
   get closed(): boolean {
     return this.#abort.signal.aborted;
   }
 
-  /** How many snapshots have come: one for each connection. */
+  /** The number of snapshots received, which is one per connection. */
   get snapshots(): number {
     return this.#snapshots;
   }
 
-  async post(path: string, body: object = {}): Promise<Answer> {
+  async post(path: string, body: object = {}): Promise<ApiResponse> {
     const response = await fetch(this.url + path, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -47,7 +47,7 @@ export class PageClient implements AsyncDisposable {
     return { status: response.status, body: await response.json() };
   }
 
-  /** The present state. The events are a little later. */
+  /** The current state. The event stream lags slightly behind it. */
   async state(): Promise<Snapshot> {
     const response = await fetch(`${this.url}/api/state`, { signal: this.#abort.signal });
     return (await response.json()) as Snapshot;
@@ -66,12 +66,12 @@ export class PageClient implements AsyncDisposable {
   async #read(): Promise<void> {
     const { signal } = this.#abort;
     while (!signal.aborted) {
-      await this.#follow(signal).catch(() => {});
+      await this.#readEvents(signal).catch(() => {});
       await sleep(500, undefined, { signal }).catch(() => {});
     }
   }
 
-  async #follow(signal: AbortSignal): Promise<void> {
+  async #readEvents(signal: AbortSignal): Promise<void> {
     const response = await fetch(`${this.url}/api/events`, { signal });
     if (!response.body) return;
     let text = '';
@@ -80,12 +80,12 @@ export class PageClient implements AsyncDisposable {
       text = events.pop() ?? '';
       for (const event of events) {
         const data = event.split('\n').find((line) => line.startsWith('data: '));
-        if (data !== undefined) this.#take(JSON.parse(data.slice('data: '.length)) as PageMessage);
+        if (data !== undefined) this.#onMessage(JSON.parse(data.slice('data: '.length)) as PageMessage);
       }
     }
   }
 
-  #take(message: PageMessage): void {
+  #onMessage(message: PageMessage): void {
     if (message.type === 'snapshot') {
       this.#snapshots += 1;
       this.#topology = message.topology;

@@ -7,15 +7,15 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 
 const examples = parseExamples(await readFile(new URL('../../../README.md', import.meta.url), 'utf8'));
 
-// Here, since this application has every package, and its compiler options are those of a Nest application.
-describe('the examples of the README of the repository run', () => {
+// This test lives here because the example depends on every package and has Nest's compiler options.
+describe('the examples in the root README', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ replicas: 1, sentinels: 1 });
   });
   afterAll(() => cluster.stop());
 
-  test('there are some', () => expect(examples).toHaveLength(1));
+  test('has one example', () => expect(examples).toHaveLength(1));
 
   test.each(examples)('$code', async (example) => {
     const { output } = await runExample(example, {

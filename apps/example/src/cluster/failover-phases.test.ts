@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import type { Phase } from '../page/messages.ts';
-import { addSighting, type Failover, noFailover } from './failover-phases.ts';
+import { addObservation, type Failover, noFailover } from './failover-phases.ts';
 
-type Sight = readonly [Phase, string];
+type Step = readonly [Phase, string];
 
-/** The phases that the page gets from a history, as `<failover> <phase> <node>`. */
-function told(history: readonly Sight[]): string[] {
+/** The messages published for a sequence of observations, as `<failover> <phase> <node>`. */
+function published(history: readonly Step[]): string[] {
   let failover: Failover = noFailover;
   return history.flatMap(([phase, node], at) => {
-    const [next, message] = addSighting(failover, { at, phase, node });
+    const [next, message] = addObservation(failover, { at, phase, node });
     failover = next;
     return message ? [`${message.failover} ${message.phase} ${message.node}`] : [];
   });
 }
 
-const planned: readonly Sight[] = [
+const planned: readonly Step[] = [
   ['elected', 'b'],
   ['hold', 'b'],
   ['promoted', 'b'],
@@ -22,19 +22,19 @@ const planned: readonly Sight[] = [
   ['announced', 'b'],
 ];
 
-test.each<{ what: string; history: readonly Sight[]; expected: readonly string[] }>([
+test.each<{ title: string; history: readonly Step[]; expected: readonly string[] }>([
   {
-    what: 'a planned failover has its phases in order, the demotion last',
+    title: 'a planned failover has its phases in order, the demotion last',
     history: [...planned, ['demoted', 'a']],
     expected: ['1 elected b', '1 hold b', '1 promoted b', '1 moved b', '1 announced b', '1 demoted a'],
   },
   {
-    what: 'what every sentinel says counts once',
+    title: 'a phase reported by several sentinels counts once',
     history: [['down', 'a'], ['down', 'a'], ...planned, ['announced', 'b'], ['announced', 'b']],
     expected: ['1 down a', '1 elected b', '1 hold b', '1 promoted b', '1 moved b', '1 announced b'],
   },
   {
-    what: 'the next failover begins a number of its own, though the old master was not demoted yet',
+    title: 'the next failover gets a new number, even before the old master is demoted',
     history: [...planned, ['down', 'b'], ['demoted', 'a'], ['elected', 'c']],
     expected: [
       '1 elected b',
@@ -47,17 +47,17 @@ test.each<{ what: string; history: readonly Sight[]; expected: readonly string[]
     ],
   },
   {
-    what: 'a sentinel that is behind announces nothing in the next failover',
+    title: 'a late +switch-master is not attributed to the next failover',
     history: [...planned, ['elected', 'c'], ['announced', 'b'], ['moved', 'c'], ['announced', 'c']],
-    expected: [...told(planned), '2 elected c', '2 moved c', '2 announced c'],
+    expected: [...published(planned), '2 elected c', '2 moved c', '2 announced c'],
   },
   {
-    what: 'nor when the new master is missed before anybody was elected',
+    title: 'a late +switch-master is ignored after the new master is marked as down',
     history: [...planned, ['down', 'b'], ['announced', 'b']],
-    expected: [...told(planned), '2 down b'],
+    expected: [...published(planned), '2 down b'],
   },
   {
-    what: 'a failover that was called off is over',
+    title: 'a hold that is released ends the failover',
     history: [
       ['elected', 'b'],
       ['hold', 'b'],
@@ -67,7 +67,7 @@ test.each<{ what: string; history: readonly Sight[]; expected: readonly string[]
     expected: ['1 elected b', '1 hold b', '1 released a', '2 elected b'],
   },
   {
-    what: 'another candidate is another attempt',
+    title: 'a different candidate starts a new failover',
     history: [
       ['down', 'a'],
       ['elected', 'b'],
@@ -77,7 +77,7 @@ test.each<{ what: string; history: readonly Sight[]; expected: readonly string[]
     expected: ['1 down a', '1 elected b', '2 elected c', '2 moved c'],
   },
   {
-    what: 'a move that nobody told of before has a number, too',
+    title: 'a move without earlier phases is a failover of its own',
     history: [
       ['moved', 'b'],
       ['moved', 'c'],
@@ -85,7 +85,7 @@ test.each<{ what: string; history: readonly Sight[]; expected: readonly string[]
     expected: ['1 moved b', '2 moved c'],
   },
   {
-    what: 'a release without a hold is none of a failover',
+    title: 'a release without a hold is ignored',
     history: [
       ['released', 'a'],
       ['down', 'a'],
@@ -93,6 +93,6 @@ test.each<{ what: string; history: readonly Sight[]; expected: readonly string[]
     ],
     expected: ['1 down a'],
   },
-])('$what', ({ history, expected }) => {
-  expect(told(history)).toEqual(expected);
+])('$title', ({ history, expected }) => {
+  expect(published(history)).toEqual(expected);
 });

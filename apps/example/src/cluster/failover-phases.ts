@@ -1,7 +1,7 @@
 import type { Phase, PhaseMessage } from '../page/messages.ts';
 
-/** An observation of a failover. */
-export interface Sighting {
+/** A report that a failover has reached a phase. */
+export interface Observation {
   readonly at: number;
   readonly phase: Phase;
   /** As in {@link PhaseMessage}. */
@@ -19,30 +19,36 @@ export const noFailover: Failover = { number: 0, seen: {} };
 const firstPhases: ReadonlySet<Phase> = new Set(['down', 'elected', 'hold']);
 
 /**
- * Adds an observation to its failover, which may be a new one. Each phase counts once, although every sentinel
- * reports it.
+ * Assigns an observation to the current failover or starts a new one. Returns a message only the first time
+ * that a phase is observed, because every sentinel reports it.
  */
-export function addSighting(failover: Failover, sighting: Sighting): [Failover, PhaseMessage | undefined] {
-  const { at, phase, node } = sighting;
-  const { number, seen } = beginsAnother(failover, sighting)
+export function addObservation(
+  failover: Failover,
+  observation: Observation,
+): [Failover, PhaseMessage | undefined] {
+  const { at, phase, node } = observation;
+  const { number, seen } = startsNewFailover(failover, observation)
     ? { number: failover.number + 1, seen: {} }
     : failover;
-  if (number === 0 || phase in seen || !fits(seen, sighting)) return [failover, undefined];
+  if (number === 0 || phase in seen || !belongsToFailover(seen, observation)) return [failover, undefined];
   return [
     { number, seen: { ...seen, [phase]: node } },
     { type: 'phase', at, failover: number, phase, node },
   ];
 }
 
-function beginsAnother({ number, seen }: Failover, { phase, node }: Sighting): boolean {
+function startsNewFailover({ number, seen }: Failover, { phase, node }: Observation): boolean {
   if (!firstPhases.has(phase)) return phase === 'moved' && (number === 0 || 'moved' in seen);
   if (number === 0 || 'moved' in seen || 'released' in seen) return true;
   // Another replica was elected after the first attempt failed.
   return phase === 'elected' && 'elected' in seen && seen.elected !== node;
 }
 
-/** A sentinel that lags announces a failover that is over. And traffic can only be released if it was held. */
-function fits(seen: Failover['seen'], { phase, node }: Sighting): boolean {
+/**
+ * Rejects observations that do not belong to this failover, such as a late `+switch-master` of the previous
+ * one.
+ */
+function belongsToFailover(seen: Failover['seen'], { phase, node }: Observation): boolean {
   if (phase === 'announced') return node === (seen.moved ?? seen.elected);
   if (phase === 'released') return 'hold' in seen && !('moved' in seen);
   return phase !== 'demoted' || 'moved' in seen;

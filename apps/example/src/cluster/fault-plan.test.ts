@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { FaultName, NodeView, SentinelView, Topology } from '../page/messages.ts';
-import { planOf } from './fault-plan.ts';
+import { planFault } from './fault-plan.ts';
 
 const replica: NodeView = {
   address: '',
@@ -10,7 +10,7 @@ const replica: NodeView = {
   replicates: 'a',
   linkUp: true,
 };
-const watching: SentinelView = {
+const sentinel: SentinelView = {
   address: '',
   state: 'running',
   isolated: false,
@@ -19,10 +19,10 @@ const watching: SentinelView = {
   configEpoch: 0,
 };
 
-type Difference = Partial<Pick<NodeView, 'state' | 'isolated' | 'role' | 'replicates' | 'linkUp'>>;
+type Override = Partial<Pick<NodeView, 'state' | 'isolated' | 'role' | 'replicates' | 'linkUp'>>;
 
 /** Nodes a (the master), b and c, and sentinels s, t and u, with the given differences. */
-function topology(but: Readonly<Record<string, Difference>> = {}): Topology {
+function topology(overrides: Readonly<Record<string, Override>> = {}): Topology {
   return {
     at: 0,
     name: 'mymaster',
@@ -37,56 +37,60 @@ function topology(but: Readonly<Record<string, Difference>> = {}): Topology {
       ...replica,
       address,
       role: address === 'a' ? 'master' : 'replica',
-      ...but[address],
+      ...overrides[address],
     })),
     sentinels: ['s', 't', 'u'].map((address) => {
-      const { state = 'running', isolated = false } = but[address] ?? {};
-      return { ...watching, address, state, isolated };
+      const { state = 'running', isolated = false } = overrides[address] ?? {};
+      return { ...sentinel, address, state, isolated };
     }),
   };
 }
 
 const dead = { state: 'dead', role: null } as const;
 
-describe('what is possible has its targets', () => {
-  test.each<{ fault: FaultName; but?: Record<string, Difference>; targets: string[] }>([
+describe('a possible fault lists its targets', () => {
+  test.each<{ fault: FaultName; overrides?: Record<string, Override>; targets: string[] }>([
     { fault: 'failover', targets: ['a'] },
     { fault: 'kill', targets: ['a'] },
-    { fault: 'freeze', but: { b: dead }, targets: ['a'] },
+    { fault: 'freeze', overrides: { b: dead }, targets: ['a'] },
     { fault: 'stop-sentinel', targets: ['u'] },
-    { fault: 'stop-sentinel', but: { u: dead }, targets: ['t'] },
-    { fault: 'thaw', but: { b: { state: 'frozen' } }, targets: ['b'] },
-    { fault: 'restart', but: { b: dead, c: dead }, targets: ['b', 'c'] },
-    { fault: 'restart', but: { a: dead, b: dead }, targets: ['b'] },
-    { fault: 'heal', but: { b: { isolated: true }, s: { isolated: true } }, targets: ['b', 's'] },
-    { fault: 'start-sentinel', but: { s: dead, u: dead }, targets: ['s', 'u'] },
-  ])('$fault with $but', ({ fault, but, targets }) => {
-    expect(planOf(fault, topology(but))).toEqual({ targets });
+    { fault: 'stop-sentinel', overrides: { u: dead }, targets: ['t'] },
+    { fault: 'thaw', overrides: { b: { state: 'frozen' } }, targets: ['b'] },
+    { fault: 'restart', overrides: { b: dead, c: dead }, targets: ['b', 'c'] },
+    { fault: 'restart', overrides: { a: dead, b: dead }, targets: ['b'] },
+    { fault: 'heal', overrides: { b: { isolated: true }, s: { isolated: true } }, targets: ['b', 's'] },
+    { fault: 'start-sentinel', overrides: { s: dead, u: dead }, targets: ['s', 'u'] },
+  ])('$fault with $overrides', ({ fault, overrides, targets }) => {
+    expect(planFault(fault, topology(overrides))).toEqual({ targets });
   });
 });
 
-describe('what is not possible is refused in one sentence', () => {
-  test.each<{ fault: FaultName; but?: Record<string, Difference>; says: string }>([
-    { fault: 'kill', but: { a: dead }, says: 'a does not run' },
-    { fault: 'kill', but: { a: { isolated: true } }, says: 'a does not run, or is cut off' },
-    { fault: 'kill', but: { b: dead, c: { state: 'frozen' } }, says: 'No replica is in step' },
-    { fault: 'kill', but: { b: { role: 'master' }, c: dead }, says: 'No replica is in step' },
-    { fault: 'freeze', but: { t: dead, u: dead }, says: 'No majority of the sentinels' },
+describe('an impossible fault is refused with a one-sentence reason', () => {
+  test.each<{ fault: FaultName; overrides?: Record<string, Override>; reason: string }>([
+    { fault: 'kill', overrides: { a: dead }, reason: 'a is down' },
+    { fault: 'kill', overrides: { a: { isolated: true } }, reason: 'a is down or isolated' },
+    { fault: 'kill', overrides: { b: dead, c: { state: 'frozen' } }, reason: 'No replica is in sync' },
+    { fault: 'kill', overrides: { b: { role: 'master' }, c: dead }, reason: 'No replica is in sync' },
+    { fault: 'freeze', overrides: { t: dead, u: dead }, reason: 'needs a majority of the sentinels' },
     {
       fault: 'kill',
-      but: { b: { replicates: 'c' }, c: { linkUp: false } },
-      says: 'No replica is in step',
+      overrides: { b: { replicates: 'c' }, c: { linkUp: false } },
+      reason: 'No replica is in sync',
     },
-    { fault: 'failover', but: { b: dead, c: dead }, says: 'No replica is in step' },
-    { fault: 'stop-sentinel', but: { t: dead, u: dead }, says: 'It is the last sentinel' },
-    { fault: 'thaw', says: 'Nothing is frozen' },
-    { fault: 'restart', says: 'No node was killed' },
-    { fault: 'restart', but: { a: dead }, says: 'a is still the master' },
-    { fault: 'heal', says: 'Nothing is isolated' },
-    { fault: 'start-sentinel', says: 'No sentinel was stopped' },
-  ])('$fault with $but', ({ fault, but, says }) => {
-    const plan = planOf(fault, topology(but));
+    { fault: 'failover', overrides: { b: dead, c: dead }, reason: 'No replica is in sync' },
+    {
+      fault: 'stop-sentinel',
+      overrides: { t: dead, u: dead },
+      reason: 'The last sentinel cannot be stopped',
+    },
+    { fault: 'thaw', reason: 'Nothing is frozen' },
+    { fault: 'restart', reason: 'No node was killed' },
+    { fault: 'restart', overrides: { a: dead }, reason: 'a is still the master' },
+    { fault: 'heal', reason: 'Nothing is isolated' },
+    { fault: 'start-sentinel', reason: 'No sentinel was stopped' },
+  ])('$fault with $overrides', ({ fault, overrides, reason }) => {
+    const plan = planFault(fault, topology(overrides));
     expect(plan).toEqual({ obstacle: expect.stringMatching(/^[^.]*\.$/) as string });
-    expect(plan).toHaveProperty('obstacle', expect.stringContaining(says));
+    expect(plan).toHaveProperty('obstacle', expect.stringContaining(reason));
   });
 });

@@ -2,15 +2,15 @@ import type { FaultName, NodeView, SentinelView, Topology } from '../page/messag
 
 type Server = NodeView | SentinelView;
 
-/** The servers that a fault is for, or why it is not possible now. */
+/** The servers that a fault would affect, or why it is not possible right now. */
 export type Plan =
   | { readonly targets: readonly string[]; readonly obstacle?: never }
   | { readonly obstacle: string };
 
 /** The part of the topology that a plan needs. */
-type Known = Pick<Topology, 'master' | 'nodes' | 'sentinels'>;
+type ClusterState = Pick<Topology, 'master' | 'nodes' | 'sentinels'>;
 
-export function planOf(fault: FaultName, topology: Known): Plan {
+export function planFault(fault: FaultName, topology: ClusterState): Plan {
   const { master, nodes, sentinels } = topology;
   switch (fault) {
     case 'failover':
@@ -19,52 +19,53 @@ export function planOf(fault: FaultName, topology: Known): Plan {
     case 'isolate':
       return whyNotReplaceable(topology, fault) ?? { targets: [master ?? ''] };
     case 'stop-sentinel': {
-      const well = sentinels.filter(isWell);
-      const last = 'It is the last sentinel: without any, nobody could say who the master is.';
-      return well.length > 1 ? all(well.slice(-1), '') : { obstacle: last };
+      const healthy = sentinels.filter(isHealthy);
+      const lastSentinel = 'The last sentinel cannot be stopped, because clients need it to find the master.';
+      return healthy.length > 1 ? targetsOr(healthy.slice(-1), '') : { obstacle: lastSentinel };
     }
     case 'thaw':
-      return all(nodes.filter(is('frozen')), 'Nothing is frozen.');
+      return targetsOr(nodes.filter(hasState('frozen')), 'Nothing is frozen.');
     case 'restart': {
-      const replaced = nodes.filter(is('dead')).filter(({ address }) => address !== master);
-      const waits = nodes.some((node) => node.address === master && node.state === 'dead');
-      const early = `${master} is still the master and would come back empty: wait until another one is promoted.`;
-      return all(replaced, waits ? early : 'No node was killed.');
+      const replaced = nodes.filter(hasState('dead')).filter(({ address }) => address !== master);
+      const isMasterDead = nodes.some((node) => node.address === master && node.state === 'dead');
+      const tooEarly = `${master} is still the master and would restart empty, so wait until a replica is promoted.`;
+      return targetsOr(replaced, isMasterDead ? tooEarly : 'No node was killed.');
     }
     case 'heal':
-      return all(
+      return targetsOr(
         [...nodes, ...sentinels].filter(({ isolated }) => isolated),
         'Nothing is isolated.',
       );
     case 'start-sentinel':
-      return all(sentinels.filter(is('dead')), 'No sentinel was stopped.');
+      return targetsOr(sentinels.filter(hasState('dead')), 'No sentinel was stopped.');
   }
 }
 
-/** A fault may take the master away only if the sentinels can replace it. */
-function whyNotReplaceable({ master, nodes, sentinels }: Known, fault: FaultName): Plan | undefined {
+/** The master may only be taken down if the sentinels can replace it. */
+function whyNotReplaceable({ master, nodes, sentinels }: ClusterState, fault: FaultName): Plan | undefined {
   const node = nodes.find(({ address }) => address === master);
-  if (!node) return { obstacle: 'There is no master now.' };
-  if (!isWell(node)) return { obstacle: `${master} does not run, or is cut off.` };
-  if (fault !== 'failover' && sentinels.filter(isWell).length <= sentinels.length / 2)
+  if (!node) return { obstacle: 'There is currently no master.' };
+  if (!isHealthy(node)) return { obstacle: `${master} is down or isolated.` };
+  if (fault !== 'failover' && sentinels.filter(isHealthy).length <= sentinels.length / 2)
     return {
-      obstacle: 'No majority of the sentinels runs that could elect another master: start them first.',
+      obstacle: 'A failover needs a majority of the sentinels, so start the stopped ones first.',
     };
-  const inStep = nodes.some(
-    (one) => isWell(one) && one.role === 'replica' && one.replicates === master && one.linkUp,
+  const hasSyncedReplica = nodes.some(
+    (replica) =>
+      isHealthy(replica) && replica.role === 'replica' && replica.replicates === master && replica.linkUp,
   );
-  if (inStep) return undefined;
-  return { obstacle: 'No replica is in step that could be promoted: wait a moment, or mend the others.' };
+  if (hasSyncedReplica) return undefined;
+  return { obstacle: 'No replica is in sync, so wait a moment or repair the other nodes.' };
 }
 
-function all(servers: readonly Server[], otherwise: string): Plan {
-  return servers.length > 0 ? { targets: servers.map(({ address }) => address) } : { obstacle: otherwise };
+function targetsOr(servers: readonly Server[], obstacle: string): Plan {
+  return servers.length > 0 ? { targets: servers.map(({ address }) => address) } : { obstacle };
 }
 
-function isWell({ state, isolated }: Server): boolean {
+function isHealthy({ state, isolated }: Server): boolean {
   return state === 'running' && !isolated;
 }
 
-function is(wanted: Server['state']): (server: Server) => boolean {
-  return ({ state }) => state === wanted;
+function hasState(expected: Server['state']): (server: Server) => boolean {
+  return ({ state }) => state === expected;
 }

@@ -1,38 +1,38 @@
 import type { SentinelEventMessage } from '../page/messages.ts';
-import type { Sighting } from './failover-phases.ts';
+import type { Observation } from './failover-phases.ts';
 
-/**
- * The phase that a sentinel's event shows, if it is about the present master. Other sentinels report failovers that
- * are over.
- */
-export function sightingIn(event: SentinelEventMessage, master: string | null): Sighting | undefined {
+/** Maps a sentinel event to a failover phase. Events about a former master are ignored. */
+export function parseObservation(
+  event: SentinelEventMessage,
+  master: string | null,
+): Observation | undefined {
   const { at, channel, message } = event;
-  const words = message.split(' ');
+  const fields = message.split(' ');
   switch (channel) {
     case '+sdown':
     case '+odown':
       // master <name> <host> <port> …
-      return words[0] === 'master' ? about(at, 'down', words[2], words[3], master) : undefined;
+      return fields[0] === 'master' ? ifCurrentMaster(at, 'down', fields[2], fields[3], master) : undefined;
     case '+selected-slave':
       // slave <address> <host> <port> @ <name> <master's host> <master's port>
-      return `${words[6]}:${words[7]}` === master
-        ? { at, phase: 'elected', node: `${words[2]}:${words[3]}` }
+      return `${fields[6]}:${fields[7]}` === master
+        ? { at, phase: 'elected', node: `${fields[2]}:${fields[3]}` }
         : undefined;
     case '+switch-master':
       // <name> <old host> <old port> <new host> <new port>
-      return { at, phase: 'announced', node: `${words[3]}:${words[4]}` };
+      return { at, phase: 'announced', node: `${fields[3]}:${fields[4]}` };
     default:
       return undefined;
   }
 }
 
-function about(
+function ifCurrentMaster(
   at: number,
   phase: 'down',
   host: string | undefined,
   port: string | undefined,
   master: string | null,
-): Sighting | undefined {
+): Observation | undefined {
   const node = `${host}:${port}`;
   return node === master ? { at, phase, node } : undefined;
 }

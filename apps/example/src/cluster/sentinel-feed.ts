@@ -4,17 +4,17 @@ import type { SentinelEventMessage } from '../page/messages.ts';
 
 const retryMs = 250;
 
-/** Reports every event of a sentinel, past any partition. */
+/** Subscribes to all events of one sentinel, bypassing any simulated partition. */
 export class SentinelFeed {
   readonly #sentinel: ClusterSentinel;
-  readonly #tell: (event: SentinelEventMessage) => void;
+  readonly #onEvent: (event: SentinelEventMessage) => void;
   readonly #abort = new AbortController();
   readonly #ended: Promise<void>;
   #client: RedisClient | undefined;
 
-  constructor(sentinel: ClusterSentinel, tell: (event: SentinelEventMessage) => void) {
+  constructor(sentinel: ClusterSentinel, onEvent: (event: SentinelEventMessage) => void) {
     this.#sentinel = sentinel;
-    this.#tell = tell;
+    this.#onEvent = onEvent;
     this.#ended = this.#run();
   }
 
@@ -36,16 +36,16 @@ export class SentinelFeed {
   async #listen(): Promise<void> {
     const { address: sentinel } = this.#sentinel;
     const onMessage = (channel: string, message: string): void =>
-      this.#tell({ type: 'sentinel-event', at: Date.now(), sentinel, channel, message });
+      this.#onEvent({ type: 'sentinel-event', at: Date.now(), sentinel, channel, message });
     let onClose = (): void => {};
-    const gone = new Promise<void>((resolve) => (onClose = resolve));
+    const closed = new Promise<void>((resolve) => (onClose = resolve));
     try {
       this.#client = await this.#sentinel.client({ onMessage, onClose });
       await this.#client.command('PSUBSCRIBE', '*');
       if (this.#abort.signal.aborted) this.#client.close();
-      await gone;
+      await closed;
     } catch {
-      // The sentinel is not up yet, or has ended.
+      // The sentinel is not running. The caller retries.
     } finally {
       this.#client?.close();
     }

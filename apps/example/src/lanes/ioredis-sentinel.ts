@@ -1,7 +1,7 @@
 import { Redis, type RedisOptions } from 'ioredis';
 import type { WriteClient } from './lane.ts';
 
-/** For contrast: ioredis with its own Sentinel support, as its README shows it. */
+/** Baseline: ioredis with its built-in Sentinel support, configured as in its README. */
 export async function openIoredisSentinel(
   name: string,
   sentinels: NonNullable<RedisOptions['sentinels']>,

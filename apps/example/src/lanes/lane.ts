@@ -1,17 +1,16 @@
 import type { LaneName, LaneState } from '../page/messages.ts';
 
-/** A client that the load writes with. */
+/** The part of a Redis client that a lane needs. A lane is one client under constant load. */
 export interface WriteClient {
-  /** Writes once. The promise resolves with the acknowledgement. */
+  /** Resolves when Redis has acknowledged the write. */
   set(key: string, value: string): Promise<unknown>;
-  /** Drops the connection at once. */
+  /** Closes the connection without waiting for replies. */
   close(): void;
 }
 
-/** Connects a client as its users do. Each file in this folder exports such a function. */
-export type Open = () => Promise<WriteClient>;
+export type OpenClient = () => Promise<WriteClient>;
 
-/** The part of a lane's state that never changes. */
-export interface LaneTitle extends Pick<LaneState, 'title' | 'description' | 'ours'> {
+/** The constant part of a lane's state. */
+export interface LaneInfo extends Pick<LaneState, 'title' | 'description' | 'ours'> {
   readonly name: LaneName;
 }

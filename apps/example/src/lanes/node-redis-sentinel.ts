@@ -1,7 +1,7 @@
 import { createSentinel } from 'redis';
 import type { WriteClient } from './lane.ts';
 
-/** For contrast: node-redis with its own Sentinel support, as its documentation shows it. */
+/** Baseline: node-redis with its built-in Sentinel support, configured as in its documentation. */
 export async function openNodeRedisSentinel(
   name: string,
   sentinelRootNodes: { host: string; port: number }[],

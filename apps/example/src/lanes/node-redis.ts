@@ -2,7 +2,7 @@ import type { Resolver } from '@switchmaster/core';
 import { createClient } from '@switchmaster/node-redis';
 import type { WriteClient } from './lane.ts';
 
-/** An ordinary node-redis client, which follows the master. */
+/** A standard node-redis client that follows the master. */
 export async function openNodeRedis(resolver: Resolver): Promise<WriteClient> {
   // `connect()` waits for a master. On a busy machine, a failover may take longer than the default of 5 s.
   const client = createClient(resolver, { socket: { connectTimeout: 30_000 } });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LaneRunner } from './lane-runner.ts';
-import type { Notes, Work, WorkOrder } from './work.ts';
+import type { WorkloadContext, RunningWorkload, Workload } from './workload.ts';
 
 const title = { name: 'ioredis', title: 'a title', description: 'What it does.', ours: true } as const;
 const recorder = { operation: vi.fn<() => void>(), lost: vi.fn<() => void>() };
@@ -8,19 +8,25 @@ const recorder = { operation: vi.fn<() => void>(), lost: vi.fn<() => void>() };
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-/** A lane with one operation each 100 ms. */
-function lane(operate: (notes: Notes) => Promise<void>, kind: WorkOrder['kind'] = 'writes'): LaneRunner {
-  const begin = async (notes: Notes): Promise<Work> => ({ operate: () => operate(notes), close: () => {} });
-  return new LaneRunner(title, { kind, ratePerSecond: 10, maxPending: 60, begin }, recorder);
+/** A lane that starts one operation every 100 ms. */
+function lane(
+  operate: (context: WorkloadContext) => Promise<void>,
+  kind: Workload['kind'] = 'writes',
+): LaneRunner {
+  const start = async (context: WorkloadContext): Promise<RunningWorkload> => ({
+    operate: () => operate(context),
+    close: () => {},
+  });
+  return new LaneRunner(title, { kind, ratePerSecond: 10, maxPending: 60, start }, recorder);
 }
 
-test('counts what was acknowledged and what failed, since the start and since the latest fault', async () => {
-  let well = true;
-  const runner = lane(() => (well ? Promise.resolve() : Promise.reject(new Error('no'))));
+test('counts acknowledged and failed operations, in total and since the last fault', async () => {
+  let isHealthy = true;
+  const runner = lane(() => (isHealthy ? Promise.resolve() : Promise.reject(new Error('no'))));
   await runner.start();
   await vi.advanceTimersByTimeAsync(1000);
-  runner.noteFault();
-  well = false;
+  runner.recordFault();
+  isHealthy = false;
   await vi.advanceTimersByTimeAsync(500);
   expect(runner.state()).toMatchObject({
     enabled: true,
@@ -32,7 +38,7 @@ test('counts what was acknowledged and what failed, since the start and since th
   runner.stop();
 });
 
-test('operations without an answer hang, up to a bound, and the gap grows', async () => {
+test('operations without a reply count as hung, up to maxPending, and the gap grows', async () => {
   const runner = lane(() => new Promise(() => {}));
   await runner.start();
   await vi.advanceTimersByTimeAsync(10_000);
@@ -44,7 +50,7 @@ test('operations without an answer hang, up to a bound, and the gap grows', asyn
   expect(runner.sample(false)).toMatchObject({ pending: 0, totals: { hung: 0 } });
 });
 
-test('what a stop cuts short is no failure', async () => {
+test('an operation interrupted by stop() does not count as failed', async () => {
   let fail = (): void => {};
   const runner = lane(() => new Promise((_, reject) => (fail = () => reject(new Error('closed')))));
   await runner.start();
@@ -55,13 +61,13 @@ test('what a stop cuts short is no failure', async () => {
   expect(runner.state()).toMatchObject({ enabled: false, totals: { acknowledged: 0, failed: 0 } });
 });
 
-test('a stop while the client connects closes it as soon as it is there', async () => {
+test('stop() during connection closes the client once it has connected', async () => {
   const close = vi.fn<() => void>();
-  let connected = (_work: Work): void => {};
-  const begin = (): Promise<Work> => new Promise((resolve) => (connected = resolve));
+  let connected = (_work: RunningWorkload): void => {};
+  const start = (): Promise<RunningWorkload> => new Promise((resolve) => (connected = resolve));
   const runner = new LaneRunner(
     title,
-    { kind: 'writes', ratePerSecond: 10, maxPending: 60, begin },
+    { kind: 'writes', ratePerSecond: 10, maxPending: 60, start },
     recorder,
   );
   const started = runner.start();
@@ -72,15 +78,15 @@ test('a stop while the client connects closes it as soon as it is there', async 
   expect(runner.enabled).toBe(false);
 });
 
-test('a loss counts for the latest fault only if the write was acknowledged shortly before it, or later', async () => {
+test('a lost write counts for the last fault only if it was acknowledged around or after that fault', async () => {
   const runner = lane(() => Promise.resolve());
-  runner.noteFault();
+  runner.recordFault();
   const now = performance.timeOrigin + performance.now();
-  runner.noteLost([now - 5000, now - 10, now + 10]);
+  runner.recordLost([now - 5000, now - 10, now + 10]);
   expect(runner.state()).toMatchObject({ totals: { lost: 3 }, sinceFault: { lost: 2 } });
 });
 
-test('a cache counts its hits, misses and what it served though it was replaced', async () => {
+test('a cache lane counts hits, misses and outdated reads', async () => {
   const runner = lane(async ({ count }) => {
     count('hits');
     count('lost');

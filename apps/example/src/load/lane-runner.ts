@@ -1,23 +1,20 @@
-import type { LaneTitle } from '../lanes/lane.ts';
+import type { LaneInfo } from '../lanes/lane.ts';
 import type { LaneName, LaneSample, LaneState } from '../page/messages.ts';
-import { summarise } from './latencies.ts';
-import { Ledger } from './ledger.ts';
+import { summarizeLatencies } from './latencies.ts';
+import { WriteLog } from './write-log.ts';
 import { Pacer } from './pacer.ts';
-import { type Countable, Tally, type TwoTotals } from './tally.ts';
-import type { Work, WorkOrder } from './work.ts';
+import { type CounterName, LaneCounters, type LaneTotals } from './lane-counters.ts';
+import type { RunningWorkload, Workload } from './workload.ts';
 
-/** After this time without an answer, an operation hangs. */
+/** An operation without a reply for this long counts as hung. */
 const hungAfterMs = 5000;
-/**
- * With this many writes to look up, no operation begins, so that the ledger stays bounded while the cluster does not
- * settle.
- */
+/** The lane pauses at this many unverified writes, which bounds memory use while the cluster is unsettled. */
 const maxUnverified = 200_000;
 
 /** One run of a lane, from its start to its stop. */
 interface Run {
   /** `undefined` while the client connects. */
-  work?: Work;
+  work?: RunningWorkload;
 }
 
 /** Receives the results of a lane. */
@@ -26,25 +23,28 @@ export interface LaneRecorder {
   lost(lane: LaneName, count: number): void;
 }
 
-/** Keeps one lane working at its rate, and counts the results. */
+/** Runs one lane at its configured rate, and counts the results. */
 export class LaneRunner {
-  readonly title: LaneTitle;
-  readonly ledger: Ledger = new Ledger();
-  readonly #order: WorkOrder;
+  readonly info: LaneInfo;
+  readonly writeLog: WriteLog = new WriteLog();
+  readonly #workload: Workload;
   readonly #recorder: LaneRecorder;
   readonly #pacer: Pacer;
-  readonly #begunAt = new Set<{ readonly ms: number }>();
-  readonly #tally = new Tally();
+  readonly #pending = new Set<{ readonly ms: number }>();
+  readonly #counters = new LaneCounters();
   #sampled = { acknowledged: 0, failed: 0, latenciesMs: [] as number[] };
   #ratePerSecond: number;
   #run: Run | undefined;
 
-  constructor(title: LaneTitle, order: WorkOrder, recorder: LaneRecorder) {
-    this.title = title;
-    this.#order = order;
+  constructor(info: LaneInfo, workload: Workload, recorder: LaneRecorder) {
+    this.info = info;
+    this.#workload = workload;
     this.#recorder = recorder;
-    this.#ratePerSecond = order.ratePerSecond;
-    this.#pacer = new Pacer({ ratePerSecond: () => this.#ratePerSecond, begin: () => this.#begin() });
+    this.#ratePerSecond = workload.ratePerSecond;
+    this.#pacer = new Pacer({
+      ratePerSecond: () => this.#ratePerSecond,
+      startOperation: () => this.#startOperation(),
+    });
   }
 
   get enabled(): boolean {
@@ -60,10 +60,13 @@ export class LaneRunner {
     if (this.#run) return;
     const run: Run = {};
     this.#run = run;
-    this.#tally.beginGap();
+    this.#counters.startGap();
     try {
-      const work = await this.#order.begin({ ledger: this.ledger, count: (what) => this.#count(what) });
-      // The lane may have been stopped meanwhile.
+      const work = await this.#workload.start({
+        writeLog: this.writeLog,
+        count: (counter) => this.#count(counter),
+      });
+      // The lane may have been stopped while the client connected.
       if (this.#run !== run) return work.close();
       run.work = work;
       this.#pacer.start();
@@ -75,27 +78,27 @@ export class LaneRunner {
 
   stop(): void {
     this.#pacer.stop();
-    this.#begunAt.clear();
+    this.#pending.clear();
     this.#run?.work?.close();
     this.#run = undefined;
   }
 
-  /** Resets the counts since the latest fault. */
-  noteFault(): void {
-    this.#tally.noteFault();
+  /** Starts a new `sinceFault` period. */
+  recordFault(): void {
+    this.#counters.recordFault();
   }
 
-  /** Counts acknowledged writes that the master lacks. */
-  noteLost(acknowledgedAt: readonly number[]): void {
-    this.#tally.noteLost(acknowledgedAt);
-    this.#recorder.lost(this.title.name, acknowledgedAt.length);
+  /** Records acknowledged writes that are missing on the master. */
+  recordLost(acknowledgedAt: readonly number[]): void {
+    this.#counters.recordLost(acknowledgedAt);
+    this.#recorder.lost(this.info.name, acknowledgedAt.length);
   }
 
   state(): LaneState {
-    const { kind, maxPending } = this.#order;
+    const { kind, maxPending } = this.#workload;
     const { enabled } = this;
     return {
-      ...this.title,
+      ...this.info,
       kind,
       maxPending,
       enabled,
@@ -109,32 +112,32 @@ export class LaneRunner {
     const { latenciesMs, ...counts } = this.#sampled;
     this.#sampled = { acknowledged: 0, failed: 0, latenciesMs: [] };
     return {
-      lane: this.title.name,
+      lane: this.info.name,
       ...counts,
-      pending: this.#begunAt.size,
-      latency: summarise(latenciesMs),
-      held: held && this.title.ours,
+      pending: this.#pending.size,
+      latency: summarizeLatencies(latenciesMs),
+      held: held && this.info.ours,
       ...this.#totals(),
     };
   }
 
-  #totals(): TwoTotals {
-    if (this.enabled) this.#tally.noteGap();
+  #totals(): LaneTotals {
+    if (this.enabled) this.#counters.updateGap();
     const overdue = performance.now() - hungAfterMs;
-    const hung = [...this.#begunAt].filter(({ ms }) => ms < overdue).length;
-    return this.#tally.totals({ hung, unverified: this.ledger.acknowledged }, this.#order.kind);
+    const hung = [...this.#pending].filter(({ ms }) => ms < overdue).length;
+    return this.#counters.totals({ hung, unverified: this.writeLog.acknowledged }, this.#workload.kind);
   }
 
-  #begin(): boolean {
+  #startOperation(): boolean {
     const run = this.#run;
-    if (!run?.work || this.#begunAt.size >= this.#order.maxPending) return false;
-    if (this.ledger.size >= maxUnverified) return false;
-    const begunAt = { ms: performance.now() };
-    this.#begunAt.add(begunAt);
-    // An operation that the stop has cut short is no failure.
-    const end = (note: (ms: number) => void): void => {
-      this.#begunAt.delete(begunAt);
-      if (this.#run === run) note(performance.now() - begunAt.ms);
+    if (!run?.work || this.#pending.size >= this.#workload.maxPending) return false;
+    if (this.writeLog.size >= maxUnverified) return false;
+    const operation = { ms: performance.now() };
+    this.#pending.add(operation);
+    // An operation interrupted by `stop()` does not count.
+    const end = (record: (ms: number) => void): void => {
+      this.#pending.delete(operation);
+      if (this.#run === run) record(performance.now() - operation.ms);
     };
     run.work.operate().then(
       () => end((ms) => this.#acknowledge(ms)),
@@ -144,20 +147,20 @@ export class LaneRunner {
   }
 
   #acknowledge(ms: number): void {
-    this.#tally.acknowledge();
-    this.#recorder.operation(this.title.name, 'acknowledged', ms);
+    this.#counters.acknowledge();
+    this.#recorder.operation(this.info.name, 'acknowledged', ms);
     this.#sampled.acknowledged += 1;
     this.#sampled.latenciesMs.push(ms);
   }
 
   #fail(error: unknown, ms: number): void {
-    this.#tally.fail(error);
-    this.#recorder.operation(this.title.name, 'failed', ms);
+    this.#counters.fail(error);
+    this.#recorder.operation(this.info.name, 'failed', ms);
     this.#sampled.failed += 1;
   }
 
-  #count(what: Countable): void {
-    this.#tally.count(what);
-    if (what === 'lost') this.#recorder.lost(this.title.name, 1);
+  #count(counter: CounterName): void {
+    this.#counters.count(counter);
+    if (counter === 'lost') this.#recorder.lost(this.info.name, 1);
   }
 }

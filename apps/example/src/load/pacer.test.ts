@@ -4,38 +4,38 @@ import { Pacer } from './pacer.ts';
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
-function counting(ratePerSecond: number, room = Infinity): { pacer: Pacer; begun: () => number } {
-  let begun = 0;
-  const begin = (): boolean => {
-    if (begun >= room) return false;
-    begun += 1;
+function countingPacer(ratePerSecond: number, capacity = Infinity): { pacer: Pacer; started: () => number } {
+  let started = 0;
+  const startOperation = (): boolean => {
+    if (started >= capacity) return false;
+    started += 1;
     return true;
   };
-  return { pacer: new Pacer({ ratePerSecond: () => ratePerSecond, begin }), begun: () => begun };
+  return { pacer: new Pacer({ ratePerSecond: () => ratePerSecond, startOperation }), started: () => started };
 }
 
-test.each([1, 30, 200, 1000])('%i a second are begun in a second', (rate) => {
-  const { pacer, begun } = counting(rate);
+test.each([1, 30, 200, 1000])('starts %i operations per second', (rate) => {
+  const { pacer, started } = countingPacer(rate);
   pacer.start();
   vi.advanceTimersByTime(1000);
-  expect(begun()).toBe(rate);
+  expect(started()).toBe(rate);
   pacer.stop();
   vi.advanceTimersByTime(1000);
-  expect(begun()).toBe(rate);
+  expect(started()).toBe(rate);
 });
 
-test('what found no room is not made up for in one burst', () => {
-  let room = false;
-  let begun = 0;
-  const begin = (): boolean => {
-    if (room) begun += 1;
-    return room;
+test('does not make up for skipped operations in one burst', () => {
+  let capacity = false;
+  let started = 0;
+  const startOperation = (): boolean => {
+    if (capacity) started += 1;
+    return capacity;
   };
-  const pacer = new Pacer({ ratePerSecond: () => 100, begin });
+  const pacer = new Pacer({ ratePerSecond: () => 100, startOperation });
   pacer.start();
   vi.advanceTimersByTime(10_000);
-  room = true;
+  capacity = true;
   vi.advanceTimersByTime(5);
-  expect(begun).toBe(5);
+  expect(started).toBe(5);
   pacer.stop();
 });

@@ -1,15 +1,14 @@
-/** An operation and its rate. */
 export interface PacerOptions {
   readonly ratePerSecond: () => number;
-  /** Returns `false` if there is no room for another operation. */
-  readonly begin: () => boolean;
+  /** Starts an operation, or returns `false` if too many are pending. */
+  readonly startOperation: () => boolean;
 }
 
 const tickMs = 5;
-/** After the process stood still, the pacer catches up on this much time at most. */
+/** After an event-loop stall, the pacer catches up on at most this much time. */
 const catchUpMs = 50;
 
-/** Begins operations at a steady rate, and skips an operation if too many are pending. */
+/** Starts operations at a steady rate, skipping them while too many are pending. */
 export class Pacer {
   readonly #options: PacerOptions;
   #timer: NodeJS.Timeout | undefined;
@@ -34,9 +33,9 @@ export class Pacer {
   #tick(): void {
     const now = performance.now();
     const perMs = this.#options.ratePerSecond() / 1000;
-    const most = Math.max(1, catchUpMs * perMs);
-    this.#due = Math.min(most, this.#due + (now - this.#tickedAt) * perMs);
+    const maxDue = Math.max(1, catchUpMs * perMs);
+    this.#due = Math.min(maxDue, this.#due + (now - this.#tickedAt) * perMs);
     this.#tickedAt = now;
-    while (this.#due >= 1 && this.#options.begin()) this.#due -= 1;
+    while (this.#due >= 1 && this.#options.startOperation()) this.#due -= 1;
   }
 }

@@ -1,32 +1,34 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
 import type { RedisClient } from '@switchmaster/testing';
-import { TestBed } from '../cluster/test-bed.ts';
-import { TopologyWatch } from '../cluster/topology-watch.ts';
+import { TestCluster } from '../cluster/test-cluster.ts';
+import { TopologyMonitor } from '../cluster/topology-monitor.ts';
 import type { LaneRunner } from './lane-runner.ts';
-import { Load } from './load.ts';
+import { LoadGenerator } from './load-generator.ts';
 
 const intervalMs = 2000;
-/** Time for a write to reach the replicas, and for the sentinels to notice that the master is gone. */
-const ripeAfterMs = 3000;
+/**
+ * Writes are verified only at this age: by then they are replicated, or the sentinels have detected a crash.
+ */
+const minAgeMs = 3000;
 const commandTimeoutMs = 5000;
-const batch = 500;
+const batchSize = 500;
 
-/** Looks up the acknowledged writes on the master while the cluster is settled. */
+/** Checks that acknowledged writes exist on the master, whenever the cluster is settled. */
 @Injectable()
 export class Verifier implements OnModuleInit, OnModuleDestroy {
-  readonly #testBed: TestBed;
-  readonly #topology: TopologyWatch;
-  readonly #load: Load;
+  readonly #testCluster: TestCluster;
+  readonly #topology: TopologyMonitor;
+  readonly #load: LoadGenerator;
   readonly #abort = new AbortController();
   #ended: Promise<void> | undefined;
 
   constructor(
-    @Inject(TestBed) testBed: TestBed,
-    @Inject(TopologyWatch) topology: TopologyWatch,
-    @Inject(Load) load: Load,
+    @Inject(TestCluster) testCluster: TestCluster,
+    @Inject(TopologyMonitor) topology: TopologyMonitor,
+    @Inject(LoadGenerator) load: LoadGenerator,
   ) {
-    this.#testBed = testBed;
+    this.#testCluster = testCluster;
     this.#topology = topology;
     this.#load = load;
   }
@@ -43,31 +45,32 @@ export class Verifier implements OnModuleInit, OnModuleDestroy {
   async #run(): Promise<void> {
     const { signal } = this.#abort;
     while (!signal.aborted) {
-      // The master may just have been broken. The writes are looked up again when the cluster has settled.
-      if (this.#topology.topology.settled) await this.#lookUpAll(Date.now() - ripeAfterMs).catch(() => {});
+      // A fault may interrupt the check. The remaining writes are verified once the cluster has settled
+      // again.
+      if (this.#topology.topology.settled) await this.#verifyAll(Date.now() - minAgeMs).catch(() => {});
       await sleep(intervalMs, undefined, { signal }).catch(() => {});
     }
   }
 
-  async #lookUpAll(upTo: number): Promise<void> {
-    const master = await this.#testBed.cluster.master(undefined, { timeoutMs: commandTimeoutMs });
+  async #verifyAll(upTo: number): Promise<void> {
+    const master = await this.#testCluster.cluster.master(undefined, { timeoutMs: commandTimeoutMs });
     using client = await master.client({ timeoutMs: commandTimeoutMs });
-    for (const runner of this.#load.runners) await this.#lookUp(runner, upTo, client);
+    for (const runner of this.#load.runners) await this.#verify(runner, upTo, client);
   }
 
-  /** The oldest writes are looked up first, and taken out of the ledger. */
-  async #lookUp(runner: LaneRunner, upTo: number, master: RedisClient): Promise<void> {
+  /** Verifies a lane's writes, oldest first, and removes them from its log. */
+  async #verify(runner: LaneRunner, upTo: number, master: RedisClient): Promise<void> {
     while (!this.#abort.signal.aborted) {
-      const { ledger } = runner;
-      const entries = ledger.oldest(batch, upTo);
+      const { writeLog } = runner;
+      const entries = writeLog.oldest(batchSize, upTo);
       if (entries.length === 0) return;
       const keys = entries.map(({ key }) => key);
       const values = (await master.command('MGET', ...keys)) as readonly unknown[];
-      // Dropped before the keys are deleted, since a second look-up would not find them.
-      ledger.drop(entries.length);
+      // Drop the entries before deleting their keys: a repeated check would count them as lost.
+      writeLog.drop(entries.length);
       await master.command('UNLINK', ...keys).catch(() => {});
       const lost = entries.filter(({ acknowledged, value }, i) => acknowledged && values[i] !== value);
-      runner.noteLost(lost.map(({ at }) => at));
+      runner.recordLost(lost.map(({ at }) => at));
     }
   }
 }

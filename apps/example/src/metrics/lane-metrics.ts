@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { LaneName } from '../page/messages.ts';
 
-/** The figures of the lanes, as metrics. */
+/** Prometheus metrics for the lanes. */
 @Injectable()
 export class LaneMetrics {
   readonly #operations: Counter;
@@ -13,19 +13,19 @@ export class LaneMetrics {
     const registers = [registry];
     this.#operations = new Counter({
       name: 'example_operations_total',
-      help: 'Operations of a lane that were acknowledged, or failed.',
+      help: 'Completed operations, by lane and outcome.',
       labelNames: ['lane', 'outcome'],
       registers,
     });
     this.#lost = new Counter({
       name: 'example_lost_total',
-      help: 'Operations of a lane that were acknowledged and lost.',
+      help: 'Acknowledged operations that were later found to be lost.',
       labelNames: ['lane'],
       registers,
     });
     this.#seconds = new Histogram({
       name: 'example_operation_seconds',
-      help: 'From the call to the acknowledgement.',
+      help: 'Latency of acknowledged operations.',
       labelNames: ['lane'],
       buckets: [0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
       registers,

@@ -12,7 +12,7 @@ class Page extends PassThrough {
   }
 }
 
-const news = (at: number): LaneMessage => ({ type: 'lane', at, lane: {} as LaneMessage['lane'] });
+const update = (at: number): LaneMessage => ({ type: 'lane', at, lane: {} as LaneMessage['lane'] });
 
 function open(): { events: PageEvents; stream: EventStream; page: Page } {
   const events = new PageEvents();
@@ -22,9 +22,9 @@ function open(): { events: PageEvents; stream: EventStream; page: Page } {
   return { events, stream, page };
 }
 
-test('a page gets a snapshot, then the news, until the application ends', async () => {
+test('a page gets a snapshot and then updates, until the application shuts down', async () => {
   const { events, stream, page } = open();
-  events.publish(news(7));
+  events.publish(update(7));
   stream.onModuleDestroy();
   const text = Buffer.concat(await page.toArray()).toString();
   expect(text.split('\n\n').slice(1, 3)).toEqual([
@@ -33,9 +33,9 @@ test('a page gets a snapshot, then the news, until the application ends', async 
   ]);
 });
 
-test('a page that reads nothing is dropped before it fills the memory', () => {
+test('a page that stops reading is disconnected before its buffer grows too large', () => {
   const { events, page } = open();
-  const large = { ...news(1), lane: { description: 'x'.repeat(100_000) } as LaneMessage['lane'] };
+  const large = { ...update(1), lane: { description: 'x'.repeat(100_000) } as LaneMessage['lane'] };
   let published = 0;
   while (!page.destroyed && published < 100) {
     events.publish(large);

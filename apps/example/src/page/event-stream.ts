@@ -3,7 +3,7 @@ import type { Response } from 'express';
 import type { PageMessage, Snapshot } from './messages.ts';
 import { PageEvents } from './page-events.ts';
 
-/** A page that lags by this much is disconnected. It reconnects, and begins with a snapshot. */
+/** A page that falls this far behind is disconnected. It reconnects and gets a new snapshot. */
 const maxBufferedBytes = 4 * 1024 * 1024;
 const retryMs = 500;
 
@@ -23,10 +23,10 @@ export class EventStream implements OnModuleDestroy {
     page.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
     page.write(`retry: ${retryMs}\n\n`);
     this.#send(page, snapshot());
-    const undo = this.#events.subscribe((news) => this.#send(page, news));
+    const unsubscribe = this.#events.subscribe((update) => this.#send(page, update));
     this.#pages.add(page);
     page.on('close', () => {
-      undo();
+      unsubscribe();
       this.#pages.delete(page);
     });
   }

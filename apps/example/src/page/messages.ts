@@ -1,11 +1,10 @@
 /**
- * The messages between the application and its page. Every `at` is in milliseconds since 1970, by the clock of the
- * server. Addresses are `host:port`.
+ * The messages between the application and its page. Every `at` is a Unix time in milliseconds on the
+ * server's clock. Addresses are `host:port`.
  */
 
 /**
- * One event of `GET /api/events`. The first is always a snapshot, also after a reconnect: forget everything before
- * it.
+ * An event of `GET /api/events`. Every connection starts with a snapshot, which replaces all earlier state.
  */
 export type PageMessage =
   | Snapshot
@@ -20,14 +19,14 @@ export type PageMessage =
 export interface Snapshot {
   readonly type: 'snapshot';
   readonly at: number;
-  /** In the order of display: ours, then the contrasts. */
+  /** In display order: the switchmaster lanes, then the baselines. */
   readonly lanes: readonly LaneState[];
   /** The faults and repairs, in the order of the buttons. */
-  readonly faults: readonly FaultOffer[];
+  readonly faults: readonly FaultInfo[];
   readonly topology: Topology;
   /** The samples of the last minute, oldest first. */
   readonly samples: readonly SamplesMessage[];
-  /** The latest hundred or so of each, oldest first. */
+  /** The last 100 of each, oldest first. */
   readonly phases: readonly PhaseMessage[];
   readonly sentinelEvents: readonly SentinelEventMessage[];
   readonly faultReports: readonly FaultReport[];
@@ -45,58 +44,57 @@ export type LaneName =
   | 'ioredis-sentinel'
   | 'node-redis-sentinel';
 
-/** One client under load. */
+/** A lane is one client under constant load. */
 export interface LaneState {
   readonly name: LaneName;
-  /** For headings: `@switchmaster/ioredis`. */
+  /** For example `@switchmaster/ioredis`. */
   readonly title: string;
   /** One sentence that describes the client. */
   readonly description: string;
-  /** `false`: a client's own Sentinel support, for contrast. */
+  /** `false` for a baseline, which uses a library's built-in Sentinel support. */
   readonly ours: boolean;
-  /** `writes`: each operation sets a key of its own. `cache`: it reads or updates a cached endpoint. */
+  /** `writes`: each operation stores something new. `cache`: each reads or updates a cached endpoint. */
   readonly kind: 'writes' | 'cache';
   readonly enabled: boolean;
-  /** How many operations begin in a second, as long as fewer than `maxPending` are unanswered. */
+  /** Operations started per second. */
   readonly ratePerSecond: number;
-  /** No operation begins while this many are unanswered. */
+  /** The lane pauses while this many operations are pending. */
   readonly maxPending: number;
   /** Since the application started. */
   readonly totals: Totals;
-  /** Since the latest fault began. Repairs do not count. Before any fault: since the application started. */
+  /** Since the last fault (not repair) began, or since startup if there was none. */
   readonly sinceFault: Totals;
 }
 
 /** The outcomes of a lane's operations. */
 export interface Totals {
-  /** Writes that Redis acknowledged. Of a cache: requests that were answered. */
+  /** Writes that Redis acknowledged. For the cache lane: successful HTTP requests. */
   readonly acknowledged: number;
-  /** Rejected with an error. Whether they were run is unknown. */
+  /** Rejected with an error. They may or may not have been executed. */
   readonly failed: number;
-  /** Without an answer for more than five seconds, at this moment. */
+  /** Currently pending for more than five seconds. */
   readonly hung: number;
   /**
-   * Acknowledged writes that the master lacked when the cluster had settled. Of a cache: acknowledged updates after
-   * which a read still returned the old version.
+   * Acknowledged writes that were missing on the master after the cluster had settled. For the cache lane:
+   * reads that returned an outdated version after an acknowledged update.
    */
   readonly lost: number;
-  /** Acknowledged and not looked up yet. Of a cache always 0, since every read checks. */
+  /** Acknowledged but not yet verified. Always 0 for the cache lane, where each read is its own check. */
   readonly unverified: number;
-  /** The longest time without an acknowledgement, in milliseconds, the present one included. */
+  /** The longest time without an acknowledgement, including the current gap. */
   readonly longestGapMs: number;
   /** The error of the latest failure, if there was one. */
   readonly lastFailure?: string;
-  /** Of a cache only. */
+  /** Cache lane only. */
   readonly cache?: CacheTotals;
 }
 
-/** How a cache answered. */
 export interface CacheTotals {
   readonly hits: number;
   readonly misses: number;
 }
 
-/** The figures of all enabled lanes in the last interval, which is about 250 ms. */
+/** The statistics of all enabled lanes for one interval of about 250 ms. */
 export interface SamplesMessage {
   readonly type: 'samples';
   /** The end of the interval. */
@@ -106,20 +104,17 @@ export interface SamplesMessage {
   readonly lanes: readonly LaneSample[];
 }
 
-/** The figures of one lane in an interval. */
+/** The statistics of one lane for one interval. */
 export interface LaneSample {
   readonly lane: LaneName;
   /** In this interval. */
   readonly acknowledged: number;
   readonly failed: number;
-  /** Without an answer at the end of the interval. */
+  /** Pending at the end of the interval. */
   readonly pending: number;
-  /**
-   * From the call to the acknowledgement, for the operations that were acknowledged in the interval. `null`: there
-   * were none.
-   */
+  /** Latency of the operations acknowledged in the interval, or `null` if there were none. */
   readonly latency: Latency | null;
-  /** The resolver holds its traffic. Never true of a contrast. */
+  /** Whether the resolver is holding commands. Always `false` for a baseline. */
   readonly held: boolean;
   readonly totals: Totals;
   readonly sinceFault: Totals;
@@ -132,7 +127,7 @@ export interface Latency {
   readonly maxMs: number;
 }
 
-/** A lane was switched on or off, or has another rate. */
+/** A lane was enabled or disabled, or its rate changed. */
 export interface LaneMessage {
   readonly type: 'lane';
   readonly at: number;
@@ -150,20 +145,23 @@ export interface TopologyMessage {
 /** The resolver's topology, and the states of the processes. */
 export interface Topology {
   readonly at: number;
-  /** The master's name, as the sentinels call it. */
+  /** The master name in the Sentinel configuration. */
   readonly name: string;
-  /** The resolver's phase: `holding` traffic, or moved and `provisional` until the sentinels agree. */
+  /**
+   * The resolver's phase. `provisional` means that clients have moved, but the sentinels have not announced
+   * it yet.
+   */
   readonly phase: 'discovering' | 'following' | 'holding' | 'provisional' | 'closed';
-  /** The node that the resolver's clients are on. */
+  /** The node that the resolver's clients are connected to. */
   readonly master: string | null;
-  /** The replica that a failover under way is about to promote. */
+  /** The replica that the current failover is about to promote. */
   readonly candidate: string | null;
   readonly configEpoch: number;
-  /** The resolver has lost sight of a majority of the sentinels. */
+  /** The resolver cannot reach a majority of the sentinels. */
   readonly minority: boolean;
-  /** No failover is under way, the sentinels agree, and every node in reach replicates the master. */
+  /** No failover is in progress, the sentinels agree, and all reachable nodes replicate from the master. */
   readonly settled: boolean;
-  /** Why a fault is not possible now. */
+  /** For each fault that is not possible right now, the reason. */
   readonly obstacles: Readonly<Partial<Record<FaultName, string>>>;
   /** The members and their order never change. */
   readonly nodes: readonly NodeView[];
@@ -177,14 +175,14 @@ export type ProcessState = 'running' | 'frozen' | 'dead';
 export interface NodeView {
   readonly address: string;
   readonly state: ProcessState;
-  /** Cut off from all other servers and from the clients. */
+  /** Partitioned from all other servers and from the clients. */
   readonly isolated: boolean;
   /**
-   * Its answer to `ROLE`, asked past any partition. For some seconds there may be two masters: the one that is not
-   * `topology.master` loses its writes. `null`: it does not answer.
+   * Its `ROLE` reply, queried around any partition, or `null` if it does not reply. For a few seconds two
+   * nodes can report `master`. Writes to the one that is not `topology.master` will be lost.
    */
   readonly role: 'master' | 'replica' | null;
-  /** Of a replica: the master it replicates, and whether that link is up. */
+  /** For a replica: its master, and whether the replication link is up. */
   readonly replicates: string | null;
   readonly linkUp: boolean;
 }
@@ -195,24 +193,24 @@ export interface SentinelView {
   readonly isolated: boolean;
   /** The resolver's own connection to it. */
   readonly link: 'connecting' | 'connected' | 'lost';
-  /** The master that it names, and its config epoch. `null`: it has not answered. */
+  /** The master and config epoch that it reports, or `null` if it has not replied. */
   readonly master: string | null;
   readonly configEpoch: number | null;
 }
 
-// What happens
+// Failovers
 
 /**
- * A moment of a failover, in the usual order:
+ * The phases of a failover, in their usual order:
  *
- * - `down`: a sentinel misses the master, or the resolver does. Not in a planned failover.
- * - `elected`: the leading sentinel has chosen the replica to promote.
- * - `hold`: the resolver holds traffic.
- * - `promoted`: that replica says `master`.
- * - `moved`: the clients were told to move.
+ * - `down`: a sentinel marked the master as down. Skipped in a planned failover.
+ * - `elected`: the leader selected the replica to promote.
+ * - `hold`: the resolver started to hold commands.
+ * - `promoted`: the selected replica reported the master role.
+ * - `moved`: the resolver moved the clients to it.
  * - `announced`: a sentinel published `+switch-master`.
- * - `demoted`: the old master replicates the new one.
- * - `released`: traffic goes on where it was: the failover was called off.
+ * - `demoted`: the old master became a replica.
+ * - `released`: the failover was aborted, and commands resumed on the old master.
  */
 export type Phase = 'down' | 'elected' | 'hold' | 'promoted' | 'moved' | 'announced' | 'demoted' | 'released';
 
@@ -226,7 +224,7 @@ export interface PhaseMessage {
   readonly node: string;
 }
 
-/** An event of a sentinel, received past any partition. */
+/** A raw sentinel event, received around any partition. */
 export interface SentinelEventMessage {
   readonly type: 'sentinel-event';
   readonly at: number;
@@ -251,17 +249,17 @@ export type FaultName =
   | 'heal'
   | 'start-sentinel';
 
-export interface FaultOffer {
+export interface FaultInfo {
   readonly name: FaultName;
-  /** For a button: `Planned failover`. */
+  /** The button label, for example `Planned failover`. */
   readonly title: string;
-  /** One sentence: what will happen. */
+  /** The button's tooltip. */
   readonly description: string;
-  /** `true`: it mends the damage of a fault. */
+  /** `true` if it undoes a fault. */
   readonly repair: boolean;
 }
 
-/** The course of a fault or repair. `begun` is followed by `done` or `failed` with the same id. */
+/** The progress of a fault or repair. `begun` is followed by `done` or `failed` with the same `id`. */
 export interface FaultReport {
   readonly type: 'fault';
   readonly id: number;
@@ -280,14 +278,13 @@ export interface FaultReport {
 /** The body of `POST /api/lanes/:lane`: the changes. */
 export interface LaneRequest {
   readonly enabled?: boolean;
-  /** A whole number from 1 to 1000. */
+  /** An integer from 1 to 1000. */
   readonly ratePerSecond?: number;
 }
 
-/** The body of an answer that reports an error. */
+/** The body of an error response. */
 export interface ApiError {
   readonly statusCode: number;
-  /** One sentence, for people. */
   readonly message: string;
   readonly error: string;
 }

@@ -2,35 +2,35 @@ import { Injectable } from '@nestjs/common';
 import type { PageMessage, Snapshot } from './messages.ts';
 
 /** Every message but the snapshot. */
-export type News = Exclude<PageMessage, Snapshot>;
-/** The messages that a snapshot repeats. */
+export type Update = Exclude<PageMessage, Snapshot>;
+/** The message history that a snapshot includes. */
 export type Recent = Pick<Snapshot, 'samples' | 'phases' | 'sentinelEvents' | 'faultReports'>;
 
-/** How many messages of each kind are kept. The samples are those of a minute. */
-const kept = { samples: 240, phase: 100, 'sentinel-event': 100, fault: 100 };
+/** History length by message type. 240 samples cover one minute. */
+const historyLimits = { samples: 240, phase: 100, 'sentinel-event': 100, fault: 100 };
 
-type KeptNews = Extract<News, { type: keyof typeof kept }>;
-type Kept = { readonly [Type in keyof typeof kept]: Extract<News, { type: Type }>[] };
+type HistoryEntry = Extract<Update, { type: keyof typeof historyLimits }>;
+type History = { readonly [Type in keyof typeof historyLimits]: Extract<Update, { type: Type }>[] };
 
-/** Passes messages on to all listeners, and keeps the latest. */
+/** Broadcasts messages to all listeners, and keeps a short history. */
 @Injectable()
 export class PageEvents {
-  readonly #listeners = new Set<(news: News) => void>();
-  readonly #kept: Kept = { samples: [], phase: [], 'sentinel-event': [], fault: [] };
+  readonly #listeners = new Set<(update: Update) => void>();
+  readonly #history: History = { samples: [], phase: [], 'sentinel-event': [], fault: [] };
 
-  publish(news: News): void {
-    if (news.type in kept) this.#keep(news as KeptNews);
-    for (const listener of this.#listeners) listener(news);
+  publish(update: Update): void {
+    if (update.type in historyLimits) this.#remember(update as HistoryEntry);
+    for (const listener of this.#listeners) listener(update);
   }
 
   /** Returns a function that removes the listener. */
-  subscribe(listener: (news: News) => void): () => void {
+  subscribe(listener: (update: Update) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
   get recent(): Recent {
-    const { samples, phase, 'sentinel-event': sentinelEvents, fault } = this.#kept;
+    const { samples, phase, 'sentinel-event': sentinelEvents, fault } = this.#history;
     return {
       samples: [...samples],
       phases: [...phase],
@@ -39,9 +39,9 @@ export class PageEvents {
     };
   }
 
-  #keep(news: KeptNews): void {
-    const list: KeptNews[] = this.#kept[news.type];
-    list.push(news);
-    if (list.length > kept[news.type]) list.shift();
+  #remember(update: HistoryEntry): void {
+    const list: HistoryEntry[] = this.#history[update.type];
+    list.push(update);
+    if (list.length > historyLimits[update.type]) list.shift();
   }
 }

@@ -1,25 +1,25 @@
 import { Body, Controller, Get, HttpCode, Inject, NotFoundException, Param, Post, Res } from '@nestjs/common';
 import type { Response } from 'express';
-import { FaultDesk } from '../cluster/fault-desk.ts';
-import { Load } from '../load/load.ts';
+import { FaultService } from '../cluster/fault-service.ts';
+import { LoadGenerator } from '../load/load-generator.ts';
 import { EventStream } from './event-stream.ts';
 import type { FaultReport, LaneState, Snapshot } from './messages.ts';
-import { readLaneRequest } from './requests.ts';
+import { parseLaneRequest } from './requests.ts';
 import { Snapshots } from './snapshots.ts';
 
-/** The requests of the page; see messages.ts. */
+/** The HTTP API of the page. See messages.ts for the payloads. */
 @Controller('api')
 export class PageController {
   readonly #snapshots: Snapshots;
   readonly #stream: EventStream;
-  readonly #faults: FaultDesk;
-  readonly #load: Load;
+  readonly #faults: FaultService;
+  readonly #load: LoadGenerator;
 
   constructor(
     @Inject(Snapshots) snapshots: Snapshots,
     @Inject(EventStream) stream: EventStream,
-    @Inject(FaultDesk) faults: FaultDesk,
-    @Inject(Load) load: Load,
+    @Inject(FaultService) faults: FaultService,
+    @Inject(LoadGenerator) load: LoadGenerator,
   ) {
     this.#snapshots = snapshots;
     this.#stream = stream;
@@ -40,15 +40,15 @@ export class PageController {
   @Post('faults/:fault')
   @HttpCode(200)
   async fault(@Param('fault') fault: string): Promise<FaultReport> {
-    return await this.#faults.order(fault);
+    return await this.#faults.run(fault);
   }
 
   @Post('lanes/:lane')
   @HttpCode(200)
   async lane(@Param('lane') name: string, @Body() body: unknown): Promise<LaneState> {
-    const runner = this.#load.runners.find(({ title }) => title.name === name);
-    const names = this.#load.runners.map(({ title }) => title.name).join(', ');
-    if (!runner) throw new NotFoundException(`There is no lane '${name}'; there are ${names}.`);
-    return await this.#load.change(runner, readLaneRequest(body));
+    const runner = this.#load.runners.find(({ info }) => info.name === name);
+    const names = this.#load.runners.map(({ info }) => info.name).join(', ');
+    if (!runner) throw new NotFoundException(`Unknown lane '${name}'. Expected one of ${names}.`);
+    return await this.#load.change(runner, parseLaneRequest(body));
   }
 }

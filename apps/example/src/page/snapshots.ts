@@ -1,20 +1,20 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { faultOffers } from '../cluster/fault-offers.ts';
-import { TopologyWatch } from '../cluster/topology-watch.ts';
-import { Load } from '../load/load.ts';
+import { faultCatalog } from '../cluster/fault-catalog.ts';
+import { TopologyMonitor } from '../cluster/topology-monitor.ts';
+import { LoadGenerator } from '../load/load-generator.ts';
 import type { Snapshot } from './messages.ts';
 import { PageEvents } from './page-events.ts';
 
-/** Makes the first message for a page. */
+/** Builds the full state that a page receives when it connects. */
 @Injectable()
 export class Snapshots {
-  readonly #load: Load;
-  readonly #topology: TopologyWatch;
+  readonly #load: LoadGenerator;
+  readonly #topology: TopologyMonitor;
   readonly #events: PageEvents;
 
   constructor(
-    @Inject(Load) load: Load,
-    @Inject(TopologyWatch) topology: TopologyWatch,
+    @Inject(LoadGenerator) load: LoadGenerator,
+    @Inject(TopologyMonitor) topology: TopologyMonitor,
     @Inject(PageEvents) events: PageEvents,
   ) {
     this.#load = load;
@@ -29,7 +29,7 @@ export class Snapshots {
       type: 'snapshot',
       at: Date.now(),
       lanes,
-      faults: faultOffers,
+      faults: faultCatalog,
       topology,
       ...this.#events.recent,
     };

@@ -1,26 +1,26 @@
-import type { Open } from '../lanes/lane.ts';
+import type { OpenClient } from '../lanes/lane.ts';
 import type { LaneName } from '../page/messages.ts';
-import type { WorkOrder } from './work.ts';
+import type { Workload } from './workload.ts';
 
-/** Sets a key of its own in each operation, and enters it into the ledger. */
-export function writing(lane: LaneName, open: Open): WorkOrder {
+/** Each operation sets a new key and logs the write for verification. */
+export function writeWorkload(lane: LaneName, open: OpenClient): Workload {
   let writes = 0;
   return {
     kind: 'writes',
     ratePerSecond: 100,
     maxPending: 2000,
-    begin: async ({ ledger }) => {
+    start: async ({ writeLog }) => {
       const client = await open();
       const operate = async (): Promise<void> => {
         writes += 1;
         const value = String(writes);
         const key = `${lane}:${value}`;
-        const enter = (acknowledged: boolean): void =>
-          ledger.add({ key, value, acknowledged, at: Date.now() });
+        const log = (acknowledged: boolean): void =>
+          writeLog.add({ key, value, acknowledged, at: Date.now() });
         await client.set(key, value).then(
-          () => enter(true),
+          () => log(true),
           (error: unknown) => {
-            enter(false);
+            log(false);
             throw error;
           },
         );

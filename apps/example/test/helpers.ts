@@ -4,7 +4,7 @@ import { startExample, type Example, type ExampleOptions } from '../src/example.
 import type { LaneName, LaneState } from '../src/page/messages.ts';
 import { PageClient } from './page-client.ts';
 
-export const ourLanes: readonly LaneName[] = [
+export const switchmasterLaneNames: readonly LaneName[] = [
   'ioredis',
   'node-redis',
   'valkey-glide',
@@ -12,19 +12,21 @@ export const ourLanes: readonly LaneName[] = [
   'cache-manager',
 ];
 
-/** Operations of each lane of ours per second. A busy machine could not keep up with more. */
+/** Operations per second in each lane. A busy machine cannot sustain more. */
 export const ratePerSecond = 25;
 
-/** An example that runs, and a page that looks at it. */
-export interface Running extends AsyncDisposable {
+/** A running example application and a client for its page API. */
+export interface RunningExample extends AsyncDisposable {
   readonly example: Example;
   readonly page: PageClient;
 }
 
-/** At the end, it checks that nothing is left. */
-export async function run(options: Pick<ExampleOptions, 'replicas' | 'downAfterMs'>): Promise<Running> {
+/** Starts the example. Disposing of it checks for leaked handles. */
+export async function runExampleApp(
+  options: Pick<ExampleOptions, 'replicas' | 'downAfterMs'>,
+): Promise<RunningExample> {
   const before = snapshotHandles();
-  const common = { host: '127.0.0.1', port: 0, rate: ratePerSecond, contrasts: false };
+  const common = { host: '127.0.0.1', port: 0, rate: ratePerSecond, baselines: false };
   const example = await startExample({ ...common, ...options });
   const page = new PageClient(example.url);
   await until(() => page.topology?.settled, { timeoutMs: 60_000 });
@@ -36,36 +38,36 @@ export async function run(options: Pick<ExampleOptions, 'replicas' | 'downAfterM
   return { example, page, [Symbol.asyncDispose]: dispose };
 }
 
-/** Our lanes as they are now. */
-export async function ours(page: PageClient): Promise<LaneState[]> {
+/** The current state of the switchmaster lanes. */
+export async function switchmasterLanes(page: PageClient): Promise<LaneState[]> {
   const { lanes } = await page.state();
   return lanes.filter((lane) => lane.ours);
 }
 
-/** Presses a button that must work. */
-export async function press(page: PageClient, fault: string): Promise<void> {
+/** Injects a fault or runs a repair, and expects it to succeed. */
+export async function injectFault(page: PageClient, fault: string): Promise<void> {
   expect(await page.post(`/api/faults/${fault}`)).toMatchObject({
     status: 200,
     body: { fault, state: 'done' },
   });
 }
 
-/** Resolves when all writes that are acknowledged now were looked up. */
-export async function lookedUp(page: PageClient): Promise<void> {
+/** Resolves when all writes acknowledged so far have been verified. */
+export async function waitForVerification(page: PageClient): Promise<void> {
   const { lanes } = await page.state();
-  const isLookedUp = ({ name, totals }: LaneState): boolean => {
+  const isVerified = ({ name, totals }: LaneState): boolean => {
     const { acknowledged = 0, unverified = 0 } = page.totals.get(name) ?? {};
     return acknowledged - unverified >= totals.acknowledged;
   };
-  await eventually(() => lanes.every(isLookedUp), { timeoutMs: 60_000 });
+  await eventually(() => lanes.every(isVerified), { timeoutMs: 60_000 });
 }
 
-/** Resolves when every lane of ours has acknowledged some more. */
-export async function goOn(page: PageClient): Promise<void> {
+/** Resolves when every switchmaster lane has acknowledged ten more operations. */
+export async function waitForProgress(page: PageClient): Promise<void> {
   const { lanes } = await page.state();
   const before = new Map(lanes.map(({ name, totals }) => [name, totals.acknowledged]));
   const more = (lane: LaneName): number =>
     (page.totals.get(lane)?.acknowledged ?? 0) - (before.get(lane) ?? 0);
-  const check = (): void => expect(ourLanes.filter((lane) => more(lane) < 10)).toEqual([]);
+  const check = (): void => expect(switchmasterLaneNames.filter((lane) => more(lane) < 10)).toEqual([]);
   await eventually(check, { timeoutMs: 60_000 });
 }

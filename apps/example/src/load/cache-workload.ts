@@ -1,7 +1,7 @@
 import type { Quote } from '../lanes/quotes.ts';
-import type { Notes, WorkOrder } from './work.ts';
+import type { WorkloadContext, Workload } from './workload.ts';
 
-/** One entry of the endpoint. No two operations on it overlap, so its right version is always known. */
+/** One cached resource. Operations on it never overlap, so its expected version is always known. */
 interface Item {
   readonly path: string;
   visits: number;
@@ -12,21 +12,21 @@ interface Item {
 const items = 100;
 /** How often each item is read after an update. */
 const readsPerUpdate = 9;
-/** This process also answers the requests, so an answer may be late because it is busy. */
+/** Generous, because this process also serves the requests and may be busy. */
 const timeoutMs = 30_000;
 
 /**
- * Asks for the items of the cached endpoint and updates them, by HTTP as anybody would. A read that serves what an
- * acknowledged update had replaced counts as lost: the cache must have deleted it.
+ * Reads and updates the cached endpoint over HTTP. A read that returns an outdated version after an
+ * acknowledged update counts as lost, because the update's cache invalidation did not survive.
  *
- * @param baseUrl Asked when the work begins, since the port is known then.
+ * @param baseUrl Called when the workload starts, because the port is not known earlier.
  */
-export function asking(baseUrl: () => string): WorkOrder {
+export function cacheWorkload(baseUrl: () => string): Workload {
   return {
     kind: 'cache',
     ratePerSecond: 100,
     maxPending: items,
-    begin: async (notes) => {
+    start: async (recorder) => {
       const url = baseUrl();
       const idle = await Promise.all(
         Array.from({ length: items }, async (_, i): Promise<Item> => {
@@ -36,12 +36,12 @@ export function asking(baseUrl: () => string): WorkOrder {
       );
       const operate = async (): Promise<void> => {
         const item = idle.shift();
-        if (!item) throw new Error('more operations than items');
+        if (!item) throw new Error('More concurrent operations than items.');
         try {
           item.visits += 1;
           if (item.visits % (readsPerUpdate + 1) === 0)
             item.version = (await update(url + item.path)).version;
-          else await read(url, item, notes);
+          else await read(url, item, recorder);
         } finally {
           idle.push(item);
         }
@@ -55,15 +55,15 @@ async function update(url: string): Promise<Quote> {
   return (await (await request(url, 'PUT')).json()) as Quote;
 }
 
-async function read(url: string, item: Item, { count }: Notes): Promise<void> {
-  const answer = await request(url + item.path);
-  const { version } = (await answer.json()) as Quote;
-  count(answer.headers.get('x-cache') === 'HIT' ? 'hits' : 'misses');
+async function read(url: string, item: Item, { count }: WorkloadContext): Promise<void> {
+  const response = await request(url + item.path);
+  const { version } = (await response.json()) as Quote;
+  count(response.headers.get('x-cache') === 'HIT' ? 'hits' : 'misses');
   if (version < item.version) count('lost');
 }
 
 async function request(url: string, method = 'GET'): Promise<Response> {
-  const answer = await fetch(url, { method, signal: AbortSignal.timeout(timeoutMs) });
-  if (answer.ok) return answer;
-  throw new Error(`${method} ${url} was answered with ${answer.status}`);
+  const response = await fetch(url, { method, signal: AbortSignal.timeout(timeoutMs) });
+  if (response.ok) return response;
+  throw new Error(`${method} ${url} returned ${response.status}`);
 }

@@ -4,41 +4,41 @@ import { chromium, type Browser, type BrowserContextOptions, type Page } from 'p
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /** An open page, and the errors that the browser reported. */
-export interface Visit {
+export interface PageSession {
   readonly page: Page;
-  readonly complaints: string[];
+  readonly errors: string[];
 }
 
 export async function launch(): Promise<Browser> {
   const executablePath = process.env['CHROMIUM_PATH'];
-  if (!executablePath) throw new Error('CHROMIUM_PATH is not set: run this by `pnpm test:browser`.');
-  // Chromium's sandbox refuses to work for root.
+  if (!executablePath) throw new Error('CHROMIUM_PATH is not set. Run these tests with `pnpm test:browser`.');
+  // Chromium's sandbox does not run as root.
   const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
   return await chromium.launch({ executablePath, args });
 }
 
 /** Opens the page, and resolves when it shows the application's state. */
-export async function visit(
+export async function openPage(
   browser: Browser,
   url: string,
   options: BrowserContextOptions = {},
-): Promise<Visit> {
+): Promise<PageSession> {
   const page = await browser.newPage(options);
   page.setDefaultTimeout(60_000);
-  const complaints: string[] = [];
-  page.on('pageerror', ({ message }) => complaints.push(message));
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
   page.on('console', (message) => {
-    // The sentinels refuse a fault now and then, and the page says so.
-    if (message.type() === 'error' && !/\b409\b/.test(message.text())) complaints.push(message.text());
+    // A 409 is expected: the sentinels occasionally refuse a fault, and the page shows why.
+    if (message.type() === 'error' && !/\b409\b/.test(message.text())) errors.push(message.text());
   });
   await page.goto(url);
   await page.locator('#connection[data-state=live]').waitFor();
   await page.locator('[data-traffic]').waitFor();
-  return { page, complaints };
+  return { page, errors };
 }
 
-/** The problems that axe finds and that keep somebody from using the page. */
-export async function barriers(page: Page): Promise<string[]> {
+/** The serious and critical accessibility violations that axe finds. */
+export async function accessibilityViolations(page: Page): Promise<string[]> {
   await page.addScriptTag({ path: axe });
   return await page.evaluate<string[]>(`
     axe.run(document, { resultTypes: ['violations'] }).then(({ violations }) => violations
@@ -48,22 +48,22 @@ export async function barriers(page: Page): Promise<string[]> {
 
 /** The texts of the buttons that Tab does not reach. */
 export async function unreachedButtons(page: Page): Promise<string[]> {
-  const bound = 100;
-  const wanted = new Set(await page.locator('button:visible').allInnerTexts());
-  for (let i = 0; i < bound && wanted.size > 0; i += 1) {
+  const maxTabs = 100;
+  const remaining = new Set(await page.locator('button:visible').allInnerTexts());
+  for (let i = 0; i < maxTabs && remaining.size > 0; i += 1) {
     await page.keyboard.press('Tab');
-    wanted.delete(await page.evaluate<string>('document.activeElement.innerText'));
+    remaining.delete(await page.evaluate<string>('document.activeElement.innerText'));
   }
-  return [...wanted];
+  return [...remaining];
 }
 
 /** By how many pixels the page is wider than its window. */
-export async function overhang(page: Page): Promise<number> {
+export async function horizontalOverflow(page: Page): Promise<number> {
   return await page.evaluate<number>('document.documentElement.scrollWidth - window.innerWidth');
 }
 
-/** Takes a picture for the README, if `--screenshots` asks for it. */
-export async function picture(page: Page, name: string): Promise<void> {
+/** Saves a screenshot for the README when run with `--screenshots`. */
+export async function screenshot(page: Page, name: string): Promise<void> {
   if (!process.env['SCREENSHOTS']) return;
   await page.screenshot({ path: new URL(`../docs/${name}.png`, import.meta.url).pathname });
 }

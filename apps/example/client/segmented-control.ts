@@ -1,19 +1,19 @@
 import { html } from './dom.ts';
 
-/** A choice between a few values, side by side. The browser remembers it. */
-export function segments<Value extends string>(
+/** A segmented control. The selection is saved in `localStorage`. */
+export function segmentedControl<Value extends string>(
   fieldset: HTMLElement,
   choices: readonly { value: Value; label: string }[],
   initial: NoInfer<Value>,
   onChoose: (value: Value) => void,
 ) {
   const name = fieldset.id;
-  const remembered = recall(name);
-  const chosen = choices.find(({ value }) => value === remembered)?.value ?? initial;
+  const saved = load(name);
+  const chosen = choices.find(({ value }) => value === saved)?.value ?? initial;
   for (const { value, label } of choices) {
     const input = html('input', { type: 'radio', name, value, checked: value === chosen });
     input.addEventListener('change', () => {
-      remember(name, value);
+      save(name, value);
       onChoose(value);
     });
     fieldset.append(html('label', {}, input, html('span', {}, label)));
@@ -21,19 +21,19 @@ export function segments<Value extends string>(
   onChoose(chosen);
 }
 
-function recall(name: string): string | null {
+function load(name: string): string | null {
   try {
     return localStorage.getItem(name);
   } catch {
-    // Some browsers refuse access. Then the choice is not remembered.
+    // Storage may be blocked. The selection is then not saved.
     return null;
   }
 }
 
-function remember(name: string, value: string) {
+function save(name: string, value: string) {
   try {
     localStorage.setItem(name, value);
   } catch {
-    // The browser refuses access to its storage.
+    // Storage is blocked.
   }
 }

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 
-/** The deployment on the page, and the buttons that break it. */
-export class Board {
+/** Page object for the topology diagram, the fault buttons and the results. */
+export class Dashboard {
   readonly #page: Page;
 
   constructor(page: Page) {
@@ -12,12 +12,12 @@ export class Board {
     await this.#page.locator(`[data-fault=${fault}][aria-disabled=false]`).click();
   }
 
-  /** The node that our lanes are connected to in the picture. */
+  /** The node that the diagram shows the lanes connected to. */
   async master(): Promise<string> {
     return (await this.#page.locator('[data-traffic]').getAttribute('data-traffic')) ?? '';
   }
 
-  /** Resolves when the picture shows the lanes on another node that says `master`. */
+  /** Resolves when the diagram shows the lanes connected to a new master. */
   async masterAfter(old: string): Promise<string> {
     await this.#page.locator(`[data-traffic]:not([data-traffic="${old}"])`).waitFor();
     const master = await this.master();
@@ -29,15 +29,15 @@ export class Board {
     await this.#page.locator(`[data-node="${address}"]${state}`).waitFor();
   }
 
-  /** Resolves with the headline when the page has judged the latest fault. */
+  /** Waits for the final result of the last fault and returns its headline. */
   async verdict(): Promise<string> {
     const verdict = this.#page.locator('#verdict[data-state=final]');
     await verdict.waitFor();
     return await verdict.locator('.headline').innerText();
   }
 
-  /** Resolves when every node but the master replicates it. */
-  async mended(): Promise<void> {
+  /** Resolves when all other nodes replicate from the master. */
+  async waitForReplicas(): Promise<void> {
     const nodes = await this.#page.locator('[data-node]').count();
     await this.#page.locator('[data-node][data-role=master][data-state=running]').waitFor();
     const replicas = this.#page.locator('[data-node][data-role=replica][data-state=running]');
@@ -48,7 +48,7 @@ export class Board {
       .waitFor({ state: 'attached' });
   }
 
-  /** A column of the table, for each lane of ours. */
+  /** One column of the table, for the switchmaster lanes. */
   async ours(key: 'lost' | 'failed' | 'hung'): Promise<string[]> {
     return await this.#page.locator(`[data-ours=true] [data-key=${key}]`).allInnerTexts();
   }

@@ -1,14 +1,11 @@
-/** Where a line stands, the row of its label, and the label's width. */
+/** The x position of a vertical line, and the row and width of its label. */
 export interface Mark {
   readonly x: number;
   readonly row: number;
   readonly width: number;
 }
 
-/**
- * Puts each label to the right or the left of its line. A label is left out where it would cover another
- * one of its row.
- */
+/** Places each label to the right or left of its line, or omits it if it would overlap another in its row. */
 export function placeLabels(marks: readonly Mark[], right: number): ('left' | 'right' | undefined)[] {
   /** Where the previous label ends, by row. */
   const ends = new Map<number, number>();

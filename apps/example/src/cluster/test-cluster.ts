@@ -1,15 +1,15 @@
 import type { Cluster, Member } from '@switchmaster/testing';
 import type { ProcessState } from '../page/messages.ts';
 
-/** The state of a server, known without asking it. */
+/** The state of a server process, as known to the test kit. */
 export interface ServerState {
   readonly address: string;
   readonly state: ProcessState;
   readonly isolated: boolean;
 }
 
-/** The cluster that is broken on purpose, and its present faults. */
-export class TestBed {
+/** The test cluster, and which of its servers are isolated. */
+export class TestCluster {
   readonly cluster: Cluster;
   readonly #isolated = new Set<string>();
 
@@ -35,7 +35,10 @@ export class TestBed {
     this.#isolated.clear();
   }
 
-  /** Whether no failover is under way, the sentinels agree, and every node in reach replicates the master. */
+  /**
+   * Whether no failover is in progress, the sentinels agree, and all reachable nodes replicate from the
+   * master.
+   */
   async isSettled(): Promise<boolean> {
     try {
       const { address } = await this.cluster.settled(undefined, { timeoutMs: 0 });

@@ -2,10 +2,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import { expect, test, vi } from 'vitest';
-import { asking } from './asking.ts';
-import { Ledger } from './ledger.ts';
+import { cacheWorkload } from './cache-workload.ts';
+import { WriteLog } from './write-log.ts';
 
-/** An endpoint that answers every update with version 2, and every read with the given version. */
+/** A fake endpoint that returns version 2 for every update, and `version` for every read. */
 async function endpoint(version: number): Promise<AsyncDisposable & { readonly url: string }> {
   const server = createServer(({ method }, response) => {
     response.setHeader('x-cache', 'HIT');
@@ -23,13 +23,13 @@ async function endpoint(version: number): Promise<AsyncDisposable & { readonly u
 }
 
 test.each([
-  { served: 1, what: 'what was replaced', counts: ['hits', 'lost'] },
-  { served: 2, what: 'what is due', counts: ['hits'] },
-  { served: 3, what: 'what is newer', counts: ['hits'] },
-])('a read that serves $what counts as $counts', async ({ served, counts }) => {
+  { served: 1, what: 'an outdated version', counts: ['hits', 'lost'] },
+  { served: 2, what: 'the current version', counts: ['hits'] },
+  { served: 3, what: 'a newer version', counts: ['hits'] },
+])('a read that returns $what counts as $counts', async ({ served, counts }) => {
   await using server = await endpoint(served);
   const count = vi.fn<(what: string) => void>();
-  const work = await asking(() => server.url).begin({ ledger: new Ledger(), count });
+  const work = await cacheWorkload(() => server.url).start({ writeLog: new WriteLog(), count });
   await work.operate();
   work.close();
   expect(count.mock.calls.flat()).toEqual(counts);

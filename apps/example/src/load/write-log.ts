@@ -1,38 +1,37 @@
 /** A finished write. */
-export interface LedgerEntry {
+export interface LoggedWrite {
   readonly key: string;
   readonly value: string;
-  /** When it was acknowledged or rejected, in milliseconds since 1970. */
+  /** Unix time in milliseconds at which the write was acknowledged or rejected. */
   readonly at: number;
-  /** `false`: the write was rejected. It may have been run. */
+  /** `false` if the write was rejected. It may still have been executed. */
   readonly acknowledged: boolean;
 }
 
-/** A lane's finished writes that have to be looked up on the master, in the order of their ends. */
-export class Ledger {
-  readonly #entries: LedgerEntry[] = [];
+/** A lane's completed writes that have not yet been verified, in order of completion. */
+export class WriteLog {
+  readonly #entries: LoggedWrite[] = [];
   #acknowledged = 0;
 
   get size(): number {
     return this.#entries.length;
   }
 
-  /** How many writes in the ledger were acknowledged. */
+  /** The number of acknowledged writes in the log. */
   get acknowledged(): number {
     return this.#acknowledged;
   }
 
-  add(entry: LedgerEntry): void {
+  add(entry: LoggedWrite): void {
     this.#entries.push(entry);
     if (entry.acknowledged) this.#acknowledged += 1;
   }
 
-  /** The oldest writes that had ended by `upTo`. They stay until they are dropped. */
-  oldest(count: number, upTo: number): readonly LedgerEntry[] {
+  /** The oldest writes that completed by `upTo`. They stay in the log until `drop()` is called. */
+  oldest(count: number, upTo: number): readonly LoggedWrite[] {
     return this.#entries.slice(0, count).filter(({ at }) => at <= upTo);
   }
 
-  /** Forgets the oldest writes. */
   drop(count: number): void {
     const dropped = this.#entries.splice(0, count);
     this.#acknowledged -= dropped.filter(({ acknowledged }) => acknowledged).length;

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { ConflictException, Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Resolver } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
-import { TestBed } from '../cluster/test-bed.ts';
+import { TestCluster } from '../cluster/test-cluster.ts';
 import { NestLane } from '../lanes/nestjs.ts';
 import { LaneMetrics } from '../metrics/lane-metrics.ts';
 import type { LaneRequest, LaneState } from '../page/messages.ts';
 import { PageEvents } from '../page/page-events.ts';
-import { laneOrders } from './lane-orders.ts';
+import { createLanes } from './lanes.ts';
 import { LaneRunner } from './lane-runner.ts';
 
 const sampleMs = 250;
@@ -16,13 +16,13 @@ const connectTimeoutMs = 10_000;
 interface LoadOptions {
   /** The URL of the application. */
   readonly url: string;
-  readonly contrasts: boolean;
+  readonly baselines: boolean;
   readonly ratePerSecond: number;
 }
 
-/** Keeps the lanes working, and sends their figures to the page. */
+/** Runs the lanes and publishes their statistics to the page. */
 @Injectable()
-export class Load implements OnModuleDestroy {
+export class LoadGenerator implements OnModuleDestroy {
   readonly runners: readonly LaneRunner[];
   readonly #resolver: Resolver;
   readonly #events: PageEvents;
@@ -32,7 +32,7 @@ export class Load implements OnModuleDestroy {
   #url = '';
 
   constructor(
-    @Inject(TestBed) { cluster }: TestBed,
+    @Inject(TestCluster) { cluster }: TestCluster,
     @InjectResolver() resolver: Resolver,
     @Inject(NestLane) injected: NestLane,
     @Inject(LaneMetrics) metrics: LaneMetrics,
@@ -40,8 +40,8 @@ export class Load implements OnModuleDestroy {
   ) {
     this.#resolver = resolver;
     this.#events = events;
-    this.runners = laneOrders({ resolver, injected, cluster, baseUrl: () => this.#url }).map(
-      ([title, order]) => new LaneRunner(title, order, metrics),
+    this.runners = createLanes({ resolver, injected, cluster, baseUrl: () => this.#url }).map(
+      ([info, workload]) => new LaneRunner(info, workload, metrics),
     );
   }
 
@@ -49,14 +49,16 @@ export class Load implements OnModuleDestroy {
     return this.runners.map((runner) => runner.state());
   }
 
-  /** Starts our lanes, and the contrasts if they are wanted. Call it when the application listens. */
-  async start({ url, contrasts, ratePerSecond }: LoadOptions): Promise<void> {
+  /**
+   * Starts the switchmaster lanes and, optionally, the baselines. Call it once the application is listening.
+   */
+  async start({ url, baselines, ratePerSecond }: LoadOptions): Promise<void> {
     this.#url = url;
     this.#sampledAt = performance.now();
     this.#timer = setInterval(() => this.#sample(), sampleMs);
     for (const runner of this.runners) runner.ratePerSecond = ratePerSecond;
-    const wanted = this.runners.filter(({ title }) => title.ours || contrasts);
-    await Promise.all(wanted.map((runner) => startIfPossible(runner)));
+    const selected = this.runners.filter(({ info }) => info.ours || baselines);
+    await Promise.all(selected.map((runner) => startIfPossible(runner)));
   }
 
   onModuleDestroy(): void {
@@ -64,30 +66,30 @@ export class Load implements OnModuleDestroy {
     for (const runner of this.runners) runner.stop();
   }
 
-  /** Resolves when the change is made. If a lane is switched on, this waits for its client. */
+  /** Applies a change. Enabling a lane waits until its client has connected. */
   async change(runner: LaneRunner, { enabled, ratePerSecond }: LaneRequest): Promise<LaneState> {
     if (ratePerSecond !== undefined) runner.ratePerSecond = ratePerSecond;
     if (enabled === false) runner.stop();
-    if (enabled === true) await this.#startInTime(runner);
+    if (enabled === true) await this.#startWithTimeout(runner);
     const lane = runner.state();
     this.#events.publish({ type: 'lane', at: Date.now(), lane });
     return lane;
   }
 
-  /** Without a master a client may connect late, or not at all. */
-  async #startInTime(runner: LaneRunner): Promise<void> {
-    const { title } = runner.title;
+  /** Without a master, a client may take indefinitely to connect. */
+  async #startWithTimeout(runner: LaneRunner): Promise<void> {
+    const { title } = runner.info;
     const signal = AbortSignal.timeout(connectTimeoutMs);
-    const late = once(signal, 'abort').then(() => {
-      throw new Error(`${title} has not connected within ${connectTimeoutMs / 1000} s, and goes on trying.`);
+    const timeout = once(signal, 'abort').then(() => {
+      throw new Error(`${title} did not connect within ${connectTimeoutMs / 1000} s. It keeps trying.`);
     });
-    await Promise.race([runner.start(), late]).catch((cause: unknown) => {
+    await Promise.race([runner.start(), timeout]).catch((cause: unknown) => {
       throw new ConflictException(cause instanceof Error ? cause.message : String(cause), { cause });
     });
   }
 
-  noteFault(): void {
-    for (const runner of this.runners) runner.noteFault();
+  recordFault(): void {
+    for (const runner of this.runners) runner.recordFault();
   }
 
   #sample(): void {
@@ -104,12 +106,12 @@ export class Load implements OnModuleDestroy {
   }
 }
 
-/** A lane whose library cannot be loaded stays off. */
+/** A lane whose library fails to load stays disabled. */
 async function startIfPossible(runner: LaneRunner): Promise<void> {
   try {
     await runner.start();
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    process.stderr.write(`${runner.title.title} is off: ${why}\n`);
+    const reason = error instanceof Error ? error.message : String(error);
+    process.stderr.write(`Lane ${runner.info.title} is disabled: ${reason}\n`);
   }
 }

@@ -1,0 +1,80 @@
+import type { Totals } from '../page/messages.ts';
+
+export type CounterName = 'acknowledged' | 'failed' | 'lost' | 'hits' | 'misses';
+
+interface Counts extends Record<CounterName, number> {
+  longestGapMs: number;
+  lastFailure?: string;
+}
+
+export interface LaneTotals {
+  readonly totals: Totals;
+  readonly sinceFault: Totals;
+}
+
+/** A write acknowledged up to this long before a fault can still be lost to it. */
+const replicationMs = 1000;
+
+/** Counts the outcomes of a lane's operations, in total and since the last fault. */
+export class LaneCounters {
+  readonly #total = zeroCounts();
+  #sinceFault = zeroCounts();
+  #faultAt = 0;
+  #acknowledgedAtMs = 0;
+
+  count(counter: CounterName): void {
+    for (const counts of this.#both) counts[counter] += 1;
+  }
+
+  acknowledge(): void {
+    this.count('acknowledged');
+    this.updateGap();
+    this.startGap();
+  }
+
+  fail(error: unknown): void {
+    this.count('failed');
+    const lastFailure = error instanceof Error ? error.message : String(error);
+    for (const counts of this.#both) counts.lastFailure = lastFailure;
+  }
+
+  /** Records acknowledged writes that are missing on the master. */
+  recordLost(acknowledgedAt: readonly number[]): void {
+    this.#total.lost += acknowledgedAt.length;
+    this.#sinceFault.lost += acknowledgedAt.filter((at) => at > this.#faultAt - replicationMs).length;
+  }
+
+  /** Starts a new `sinceFault` period. */
+  recordFault(): void {
+    this.#faultAt = Date.now();
+    this.#sinceFault = zeroCounts();
+  }
+
+  /** Starts measuring the time until the next acknowledgement. */
+  startGap(): void {
+    this.#acknowledgedAtMs = performance.now();
+  }
+
+  updateGap(): void {
+    const gapMs = performance.now() - this.#acknowledgedAtMs;
+    for (const counts of this.#both) counts.longestGapMs = Math.max(counts.longestGapMs, gapMs);
+  }
+
+  /** The counts, combined with the current numbers of hung and unverified operations. */
+  totals(current: Pick<Totals, 'hung' | 'unverified'>, kind: 'writes' | 'cache'): LaneTotals {
+    const toTotals = ({ hits, misses, ...counts }: Counts): Totals => ({
+      ...counts,
+      ...current,
+      ...(kind === 'cache' ? { cache: { hits, misses } } : {}),
+    });
+    return { totals: toTotals(this.#total), sinceFault: toTotals(this.#sinceFault) };
+  }
+
+  get #both(): readonly Counts[] {
+    return [this.#total, this.#sinceFault];
+  }
+}
+
+function zeroCounts(): Counts {
+  return { acknowledged: 0, failed: 0, lost: 0, hits: 0, misses: 0, longestGapMs: 0 };
+}
