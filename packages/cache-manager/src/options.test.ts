@@ -30,7 +30,7 @@ describe('parseStoreOptions()', () => {
 
   it.each<[object, RegExp]>([
     [{}, /`resolver`: expected a resolver or resolver options, unless `client` is set/],
-    [{ client, timeout: 1 }, /unknown option `timeout` in createStore\(\); known are resolver, client/],
+    [{ client, timeout: 1 }, /unknown option `timeout` in createStore\(\); valid options: resolver, client/],
     [{ client, namespace: '' }, /`namespace`: expected/],
     [
       { client, readTimeoutMs: 0 },

@@ -515,7 +515,7 @@ describe('what is wrong is told at once, and where it was given', () => {
   ])('a PEM text as %s is not shown', async (where, flags, env, config) => {
     const SWITCHMASTER_CONFIG = await file('pem.json', config);
     const printed = await read([...least, ...flags], { ...env, SWITCHMASTER_CONFIG }).catch(inspect);
-    expect(printed).toContain(`${where}: expected the path of a file, got a PEM text`);
+    expect(printed).toContain(`${where}: expected the path of a file, got PEM content`);
     expect(printed).not.toContain('hunter2');
   });
 

@@ -1,11 +1,12 @@
 import { isIPv6 } from 'node:net';
 
-/** Where a node listens. An IPv6 address stands without brackets. */
+/** The address of a Redis node or a sentinel. An IPv6 `host` has no brackets. */
 export interface NodeAddress {
   readonly host: string;
   readonly port: number;
 }
 
+/** A sentinel, or a Redis node (a master or a replica). */
 export type ServerKind = 'sentinel' | 'node';
 
 export const defaultPorts: Readonly<Record<ServerKind, number>> = { sentinel: 26379, node: 6379 };
@@ -14,32 +15,33 @@ export function isPort(port: number): boolean {
   return Number.isInteger(port) && port >= 1 && port <= 65_535;
 }
 
-/** Whether a text may be a host name or an IP address. */
+/** Whether a string is a plausible host name or IP address. */
 export function isHost(text: string): boolean {
   return isIPv6Address(text) || (text.length <= 255 && /^[^\s\p{Cc}:/@?#[\]\\]+$/u.test(text));
 }
 
-/** The first call of `isIPv6()` takes 5 ms. An address without a colon does not need it. */
+/** The first call of `isIPv6()` takes 5 ms, so it is skipped for strings without a colon. */
 function isIPv6Address(text: string): boolean {
   return text.includes(':') && isIPv6(text);
 }
 
-/** The same text for the same address, however it was spelt: `host:port`, `[::1]:port`. */
+/** Returns a canonical string for an address, for use as a map key. Case and IPv6 notation do not affect it. */
 export function addressKey({ host, port }: NodeAddress): string {
   return `${isIPv6Address(host) ? `[${canonicalIPv6(host)}]` : host.toLowerCase()}:${port}`;
 }
 
+/** Whether two addresses are equal, ignoring case and IPv6 notation. Host names are not resolved. */
 export function sameAddress(a: NodeAddress, b: NodeAddress): boolean {
   return a.port === b.port && (a.host === b.host || addressKey(a) === addressKey(b));
 }
 
-/** `host:port`, or `[::1]:port` for an IPv6 address. */
+/** Formats an address as `host:port`, or as `[::1]:port` for IPv6. */
 export function formatAddress({ host, port }: NodeAddress): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
 /**
- * Reads `host`, `host:port`, `[::1]`, `[::1]:port` or a bare IPv6 address.
+ * Parses `host`, `host:port`, `[::1]`, `[::1]:port` or a bare IPv6 address. Throws a `TypeError` for anything else.
  *
  * @example
  * parseAddress('s1', 26379); // { host: 's1', port: 26379 }
@@ -63,15 +65,12 @@ function split(text: string): { host?: string | undefined; port?: string | undef
 
 function canonicalIPv6(host: string): string {
   const [address = '', zone] = host.split('%');
-  // A URL has the canonical form of an address, and takes no zone.
+  // `URL` normalizes IPv6 addresses, but does not accept a zone ID.
   const canonical = new URL(`http://[${address}]`).hostname.slice(1, -1);
   return zone === undefined ? canonical : `${canonical}%${zone}`;
 }
 
-/**
- * The text of a wrong address for an error message. Parts that may be a password are left out: before an `@`, in a
- * URL, in place of a port.
- */
+/** Quotes an invalid address for an error message, without the parts that could be a password. */
 function quoteRedacted(text: string): string {
   const at = text.lastIndexOf('@');
   const shown = at === -1 ? text.replace(/:\/\/.*/s, '://...') : `...${text.slice(at)}`;

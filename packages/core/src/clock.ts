@@ -2,8 +2,8 @@ import { performance } from 'node:perf_hooks';
 import * as timers from 'node:timers';
 
 /**
- * Node's own timers and clock, as they are when this module is loaded. If a test fakes the global ones later, these
- * stay real, as its servers do. In a simulated browser (jsdom) the global timers have no `unref()`.
+ * The timers are captured from `node:timers` at load time. They must keep working when a test installs fake timers, and
+ * jsdom's global timers have no `unref()`.
  */
 const { setTimeout, clearTimeout, setInterval, clearInterval, setImmediate, clearImmediate } = timers;
 // oxlint-disable-next-line typescript/unbound-method -- Only inspected: fake timers have the property `clock`.
@@ -11,7 +11,7 @@ const realNextTick = 'clock' in process.nextTick ? undefined : process.nextTick.
 const { timeOrigin } = performance;
 const sinceOrigin = performance.now.bind(performance);
 
-/** Now, in milliseconds since the epoch, with fractions; it never goes back. */
+/** Monotonic time in fractional milliseconds since the epoch. */
 export function now(): number {
   return timeOrigin + sinceOrigin();
 }
@@ -29,25 +29,25 @@ export function nextTick(run: () => void): void {
   (realNextTick ?? microtask)(run);
 }
 
-/** A timer that does not keep the process alive; returns its undo. */
+/** A `setTimeout()` that does not keep the process alive. Returns a function that cancels it. */
 export function after(delayMs: number, run: () => void): () => void {
   const timer = setTimeout(run, delayMs).unref();
   return () => clearTimeout(timer);
 }
 
-/** Calls `run` again and again, without keeping the process alive; returns its undo. */
+/** A `setInterval()` that does not keep the process alive. Returns a function that cancels it. */
 export function every(intervalMs: number, run: () => void): () => void {
   const timer = setInterval(run, intervalMs).unref();
   return () => clearInterval(timer);
 }
 
-/** Keeps the process alive until the returned function is called. Sockets and timers of ours do not. */
+/** Keeps the process alive until the returned function is called. The resolver's own sockets and timers are unref'd. */
 export function keepProcessAlive(): () => void {
   const timer = setInterval(() => {}, maxTimeoutMs);
   return () => clearInterval(timer);
 }
 
-/** Resolves after `delayMs`, or as soon as `signal` fires. */
+/** Resolves after `delayMs`, or as soon as `signal` is aborted. */
 export function sleep(delayMs: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
@@ -62,13 +62,13 @@ export function sleep(delayMs: number, signal: AbortSignal): Promise<void> {
 }
 
 /**
- * A deadline for a peer; returns its undo. If the process was busy, an answer may lie unread in the socket. So the
- * deadline passes only after the next read.
+ * A timeout for a reply. Returns a function that cancels it. It fires only after the next I/O poll, because after an
+ * event-loop stall the reply may already be waiting in the socket.
  */
 export function deadline(delayMs: number, onExpired: () => void): () => void {
   let immediate: NodeJS.Immediate | undefined;
   const timer = setTimeout(() => {
-    // With `unref()`, an idle process would not call it until something else happens.
+    // Not unref'd: an idle process would not run it until something else wakes the event loop.
     immediate = setImmediate(onExpired);
   }, delayMs).unref();
   return () => {
@@ -77,8 +77,8 @@ export function deadline(delayMs: number, onExpired: () => void): () => void {
   };
 }
 
-/** A timer for routine questions. The replies that the application waits for are read first. */
+/** A timer for background polling. It runs after pending I/O, so it does not delay the application's replies. */
 export const afterIo: typeof after = deadline;
 
-/** The longest delay that timers take. */
+/** The largest delay that Node.js timers accept. */
 export const maxTimeoutMs: number = 2 ** 31 - 1;

@@ -1,16 +1,19 @@
 /**
- * State that all copies of this package share in a process: an adapter and the resolver may come from different copies.
- * It is sealed, since Jest deletes the properties of global objects after each file of tests, and clients may still run.
+ * Returns state that is shared by all copies of this package in the process, such as the ESM and CommonJS builds. It is
+ * sealed because Jest deletes the properties of global objects after each test file, while clients may still be
+ * running.
  */
 export function shared<State extends object>(name: string, make: () => State): State {
   const all = globalThis as unknown as Record<symbol, State | undefined>;
   return (all[Symbol.for(`switchmaster.${name}`)] ??= Object.seal(make()));
 }
 
-/** Marks of our things, the same in every copy of the package that a process may have loaded. */
+/** Brands identify objects across copies of this package, where `instanceof` fails. */
 export const errorBrand: unique symbol = Symbol.for('switchmaster.error');
 export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
-/** The method of a resolver that says how clients reach its nodes. It is no part of the contract, since it gives a password. */
+/**
+ * The resolver method that returns the connection options for nodes. It is not public because it returns a password.
+ */
 export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
 export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel-set');
 

@@ -1,8 +1,8 @@
 import { channel } from 'node:diagnostics_channel';
 
 /**
- * Typed events. `on` returns its own undo. A listener that throws is reported as an uncaught exception of
- * its own and disturbs neither the other listeners nor the emitter.
+ * A typed event emitter. `on()` returns a function that removes the listener. If a listener throws, the error becomes
+ * an uncaught exception and the other listeners still run.
  */
 export class Emitter<Events> {
   readonly #listeners: { [Name in keyof Events]?: Set<(event: Events[Name]) => void> } = {};
@@ -16,7 +16,6 @@ export class Emitter<Events> {
     this.#listeners[name]?.delete(listener);
   }
 
-  /** Whether anybody listens. */
   hasListeners(name: keyof Events): boolean {
     return (this.#listeners[name]?.size ?? 0) > 0;
   }

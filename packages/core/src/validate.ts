@@ -1,19 +1,25 @@
 import { maxTimeoutMs } from './clock.ts';
 import { SwitchmasterError } from './errors.ts';
 
-/** The error for a wrong option: its name, what was expected, what came. */
+/** The `INVALID_OPTION` error for an option with an invalid value. */
 export function invalid(option: string, expected: string, got: string): SwitchmasterError {
   return new SwitchmasterError('INVALID_OPTION', `\`${option}\`: expected ${expected}, got ${got}`);
 }
 
-/** A value as messages show it. A text that may be a URL with a password is not; see {@link kindOf} for other secrets. */
+/**
+ * Formats a value for an error message. A string that may be a URL with a password is hidden. For secrets, use {@link
+ * kindOf}.
+ */
 export function show(value: unknown): string {
-  if (typeof value === 'string') return /:\/\/|@/.test(value) ? 'another text' : `'${value}'`;
+  if (typeof value === 'string')
+    return /:\/\/|@/.test(value)
+      ? 'an invalid string (not shown, as it may contain a password)'
+      : `'${value}'`;
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return `${value}`;
   return kindOf(value);
 }
 
-/** What kind of value it is: all that a message may say of a secret. */
+/** Describes only the type of a value, so it is safe for secrets. */
 export function kindOf(value: unknown): string {
   if (value === null || value === undefined) return String(value);
   if (Array.isArray(value)) return 'an array';
@@ -43,17 +49,17 @@ export function flag(value: unknown, option: string, fallback: boolean): boolean
   throw invalid(option, 'true or false', show(value));
 }
 
-/** What is said of an `undefined` that somebody gave: it was most likely read from the environment. */
-export const unset = 'undefined, as from an environment variable that is not set';
+/** Describes an explicit `undefined`, which usually comes from `process.env`. */
+export const unset = 'undefined (is an environment variable not set?)';
 
-/** What came for an option that is missing. */
+/** Describes a missing option for an error message. */
 export function missing(options: object, option: string): string {
   return option in options ? unset : 'undefined';
 }
 
 /**
- * Refuses what is no object, and an object with a key that is not `known`. `cureFor` says what to do about a key that
- * belongs elsewhere.
+ * Throws unless `options` is an object whose keys are all in `known`. `hintFor` can suggest a replacement for an
+ * unknown key.
  */
 export function knownKeys(
   options: unknown,
@@ -66,7 +72,7 @@ export function knownKeys(
   }
   const unknown = Object.keys(options).find((key) => !known.includes(key));
   if (unknown !== undefined) {
-    const hint = hintFor(unknown) ?? `known are ${known.join(', ')}`;
+    const hint = hintFor(unknown) ?? `valid options: ${known.join(', ')}`;
     throw new SwitchmasterError('INVALID_OPTION', `unknown option \`${unknown}\` in ${what}; ${hint}`);
   }
 }

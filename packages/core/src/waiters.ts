@@ -7,14 +7,14 @@ interface Waiter {
   reject(this: void, error: Error): void;
 }
 
-/** Callers that wait for a condition. Only they keep the process alive; sockets and timers of this package do not. */
+/** Calls that are waiting for a condition. They keep the process alive, unlike this package's sockets and timers. */
 export class Waiters {
   readonly #waiters = new Set<Waiter>();
   #releaseProcess: (() => void) | undefined;
 
   /**
-   * Resolves with what `attempt` returns as soon as that is not `undefined`; what it throws is thrown. If
-   * `signal` fires first, its timeout becomes the error that `diagnose` gives, any other reason is thrown.
+   * Resolves with the first result of `attempt` that is not `undefined`, and rejects if it throws. If `signal` times
+   * out first, rejects with the error from `diagnose`. Any other abort reason is thrown as is.
    */
   async wait<T>(
     attempt: () => T | undefined,
@@ -39,7 +39,7 @@ export class Waiters {
     return untilAborted(waiting, signal, () => {}, diagnose).finally(remove);
   }
 
-  /** Lets everybody look again. */
+  /** Runs every waiter's `attempt` again. */
   check(): void {
     for (const { check } of [...this.#waiters]) check();
   }
@@ -64,15 +64,14 @@ export function throwIfAborted(signal: AbortSignal | undefined, diagnose: () => 
   if (signal?.aborted) throw abortError(signal, diagnose);
 }
 
-/** The reason for an abort where waiting is pointless. The caller gets the error that says why. */
+/** An abort reason that makes the waiting call reject with the reason why there is no master. */
 export class GiveUpError extends Error {
   override readonly name: string = 'PointlessError';
 }
 
-/** After a timeout the error says why there is no master. Any other reason for the abort is thrown as it is. */
 function abortError(signal: AbortSignal | undefined, diagnose: () => SwitchmasterError): Error {
   const reason = signal?.reason as Error | undefined;
-  // Compared by name, since another copy of this package may have made it.
+  // Compared by name because it may come from another copy of this package. For the same reason the name cannot change.
   if (reason?.name === 'PointlessError') return diagnose();
   if (reason?.name !== 'TimeoutError') return reason as Error;
   const { code, message, permanent } = diagnose();
@@ -82,7 +81,7 @@ function abortError(signal: AbortSignal | undefined, diagnose: () => Switchmaste
   });
 }
 
-/** A signal that fires when either does, until it is unlinked. */
+/** Returns a signal that aborts when either input does. Call `unlink` to remove its listeners. */
 export function linkSignals(
   one: AbortSignal | undefined,
   other: AbortSignal,
@@ -98,10 +97,7 @@ export function linkSignals(
   return { signal: controller.signal, unlink: () => undo.forEach((remove) => remove()) };
 }
 
-/**
- * What `work` resolves with, unless `signal` fires first. Work that cannot be stopped is then given to
- * `discard` when it is done.
- */
+/** Resolves like `work` unless `signal` aborts first. A result that arrives after the abort is passed to `discard`. */
 export async function untilAborted<T>(
   work: Promise<T>,
   signal: AbortSignal | undefined,
@@ -125,13 +121,13 @@ export async function untilAborted<T>(
   }
 }
 
-/** A controller for whose signal any number of calls and connections may wait, without Node's warning of a leak. */
+/** An `AbortController` whose signal can have any number of listeners without a `MaxListenersExceededWarning`. */
 export function createCloseController(): AbortController {
   const controller = new AbortController();
   try {
     setMaxListeners(0, controller.signal);
   } catch {
-    // In a simulated browser (jsdom) the signal is not one of Node.js, which refuses it here. It has no limit anyway.
+    // Node.js rejects jsdom's signals here. They have no listener limit anyway.
   }
   return controller;
 }

@@ -103,7 +103,7 @@ describe('a sentinel that is connected and', () => {
       'has a name of a megabyte and more',
       (bad) => bad.reply('sentinel master', `*2\r\n$4\r\nname\r\n$${2 ** 20 + 1}\r\n`),
       'PROTOCOL_ERROR',
-      'a bulk string of more than 1048576 bytes is announced',
+      'a bulk string is longer than 1048576 bytes',
     ],
     [
       'stuffs an answer with what nobody needs',

@@ -94,7 +94,7 @@ const peers: readonly Hostile[] = [
     does: 'announces a giant',
     serve: (socket) => void socket.write('$999999999999\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a bulk string of more than 1048576 bytes is announced'),
+    says: noRedis('a bulk string is longer than 1048576 bytes'),
   },
   {
     does: 'announces a giant list',
@@ -169,7 +169,7 @@ describe('a sentinel that', () => {
   });
 
   const table: readonly [does: string, command: string, reply: string, says: RegExp][] = [
-    ['announces a giant', 'sentinel master', '$999999999999\r\n', noRedis('a bulk string of more')],
+    ['announces a giant', 'sentinel master', '$999999999999\r\n', noRedis('a bulk string is longer')],
     ['nests too deep', 'sentinel replicas', '*1\r\n'.repeat(40), noRedis('nested deeper')],
     [
       'answers with another shape',
@@ -286,7 +286,7 @@ describe('events', () => {
 
 describe('a node that', () => {
   it.each<[string, string, RegExp]>([
-    ['announces a giant', '$999999999999\r\n', noRedis('a bulk string of more')],
+    ['announces a giant', '$999999999999\r\n', noRedis('a bulk string is longer')],
     ['answers with another shape', '+master\r\n', /has no answer to ROLE: /],
     ['answers with an error', '-LOADING Redis is loading\r\n', /has no answer to ROLE: LOADING/],
   ])('%s is not taken for a master', async (_, reply, says) => {

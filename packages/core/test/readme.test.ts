@@ -139,7 +139,7 @@ describe('the table of options', () => {
   /** What is said to somebody who gives another one. */
   function known(where: string): string[] {
     const message = messageOf(() => createResolver({ wrong: 1 } as unknown as ResolverOptions));
-    const all = /known are (.*)$/.exec(message)?.[1]?.split(', ') ?? [];
+    const all = /valid options: (.*)$/.exec(message)?.[1]?.split(', ') ?? [];
     const ofResolver =
       /^(name|nodes?|url|switchOn|hold|onMinority|roleIntervalMs|discoveryTimeoutMs|guard|prefer)$/;
     return all.filter((name) => where === 'createResolver' || !ofResolver.test(name)).sort();

@@ -105,7 +105,7 @@ describe('with `readReplicas`', () => {
 it('refuses what makes no sense', () => {
   const resolver = resolverOf(cluster);
   expect(() => createRedis(resolver, { readReplicas: true, role: 'replica' })).toThrow(
-    'leave it out beside `role`',
+    'cannot be combined with `role',
   );
   expect(() => createRedis(resolver, { readReplicas: { afterWriteMs: -1 } })).toThrow(
     'readReplicas.afterWriteMs',

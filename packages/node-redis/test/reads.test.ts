@@ -115,7 +115,7 @@ describe.each(libraries)('%s with `readReplicas`', (_, library) => {
   });
 
   it('refuses what makes no sense', () => {
-    expect(() => create({ readReplicas: true, role: 'replica' })).toThrow('leave it out beside `role`');
+    expect(() => create({ readReplicas: true, role: 'replica' })).toThrow('cannot be combined with `role');
     expect(() => create({ readReplicas: { afterWriteMs: -1 } })).toThrow('readReplicas.afterWriteMs');
     expect(() => create({ readReplicas: true, RESP: 3, emitInvalidate: true })).toThrow('cannot be cached');
   });

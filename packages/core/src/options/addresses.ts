@@ -11,17 +11,17 @@ import { SwitchmasterError } from '../errors.ts';
 import { invalid, kindOf, show } from '../validate.ts';
 import { isUrl, parseDeploymentUrl, splitAddresses, type DeploymentUrl } from './url.ts';
 
-/** Where a deployment is: the checked value of `sentinels`, `nodes` or `url`. */
+/** The parsed value of `sentinels`, `nodes` or `url`. */
 export interface Location {
   readonly kind: ServerKind;
   readonly addresses: readonly NodeAddress[];
-  /** A URL may also have a name, a database and credentials. */
+  /** Set if the value was a URL, which can also contain a name, a database and credentials. */
   readonly url?: DeploymentUrl;
 }
 
-/** Reads addresses, texts of them or a URL. Without a URL, `kind` says which servers listen there. */
+/** Parses addresses or a URL. `kind` applies only to addresses: a URL has it in its scheme. */
 export function parseLocation(value: unknown, option: string, kind: ServerKind): Location {
-  // A URL may have been split at its commas.
+  // The caller may have split a URL with several hosts at its commas.
   const text = Array.isArray(value) && typeof value[0] === 'string' ? value.join(',') : value;
   if (typeof text !== 'string' || !isUrl(text))
     return { kind, addresses: parseAddresses(value, option, kind) };
@@ -30,19 +30,19 @@ export function parseLocation(value: unknown, option: string, kind: ServerKind):
 }
 
 export const expectedAddresses: Readonly<Record<ServerKind, string>> = {
-  sentinel: "one or more sentinels' addresses, such as [{ host: 's1', port: 26379 }]",
-  node: "one or more nodes' addresses, such as ['localhost:6379']",
+  sentinel: "one or more sentinel addresses, such as [{ host: 's1', port: 26379 }]",
+  node: "one or more node addresses, such as ['localhost:6379']",
 };
 
 function parseAddresses(value: unknown, option: string, kind: ServerKind): NodeAddress[] {
   const list: unknown = typeof value === 'string' ? splitAddresses(value) : value;
-  // A trailing comma leaves an empty text, and a text in a list may have commas itself.
+  // Allow trailing commas, and comma-separated addresses inside an array element.
   const all = Array.isArray(list)
     ? list.flatMap((one: unknown) => (typeof one === 'string' ? one.split(/[\s,]*,[\s,]*/) : [one]))
     : [];
   const addresses = all.filter((one) => typeof one !== 'string' || one.trim() !== '');
   if (addresses.length === 0)
-    throw invalid(option, expectedAddresses[kind], Array.isArray(list) ? 'none' : show(list));
+    throw invalid(option, expectedAddresses[kind], Array.isArray(list) ? 'an empty list' : show(list));
   return addresses.map((one, index) => parseAddressOption(one, `${option}[${index}]`, kind));
 }
 
@@ -59,19 +59,19 @@ function parseAddressOption(address: unknown, option: string, kind: ServerKind =
   return Object.freeze({ host, port });
 }
 
-/** Describes a wrong host without its text, which may have a password. */
+/** Describes an invalid host without quoting it, because it may contain a password. */
 function describeInvalidHost(host: unknown): string {
   if (!host) return show(host);
   if (typeof host !== 'string') return kindOf(host);
-  if (isUrl(host)) return 'a URL; give it as `url`';
-  if (host.includes('@')) return 'a text with `@`; give credentials in `sentinel` or `node`';
-  if (/[\s,]/.test(host)) return 'a text with a blank or a comma; give each address by itself';
-  if (/^([^:]+|\[.*\]):\d+$/.test(host)) return 'a text that ends with a port; give the port only as `port`';
+  if (isUrl(host)) return 'a URL. Pass it as `url`';
+  if (host.includes('@')) return 'a string with `@`. Set credentials in `sentinel` or `node`';
+  if (/[\s,]/.test(host)) return 'a string with whitespace or a comma. Pass each address separately';
+  if (/^([^:]+|\[.*\]):\d+$/.test(host)) return 'a string that ends with a port. Set the port in `port`';
   const [character] = /[\p{Cc}:/?#[\]\\]/u.exec(host) ?? [];
-  return `a text with ${character === undefined ? 'more than 255 characters' : JSON.stringify(character)}`;
+  return `a string with ${character === undefined ? 'more than 255 characters' : JSON.stringify(character)}`;
 }
 
-/** Reads `'host'` or `'host:port'`. */
+/** Parses `host` or `host:port`. */
 export function parseAddressString(text: string, option: string, defaultPort: number): NodeAddress {
   try {
     return parseAddress(text, defaultPort);
@@ -83,12 +83,15 @@ export function parseAddressString(text: string, option: string, defaultPort: nu
 export type AddressMap = (address: NodeAddress) => NodeAddress;
 
 const identity: AddressMap = (address) => address;
-/** Resolvers with the same function share what they know, so each function is wrapped only once. */
+/**
+ * Resolvers share connections only if their `mapAddress` is the same function, so each function is wrapped only once.
+ */
 const wrappedMaps = new WeakMap<AddressMap, AddressMap>();
 
 export function parseAddressMap(map: AddressMap | undefined): AddressMap {
   if (map === undefined) return identity;
-  if (typeof map !== 'function') throw invalid('mapAddress', 'a function from address to address', show(map));
+  if (typeof map !== 'function')
+    throw invalid('mapAddress', 'a function that maps an address to an address', show(map));
   const checked: AddressMap = wrappedMaps.get(map) ?? ((address) => mapAndValidate(map, address));
   wrappedMaps.set(map, checked);
   return checked;

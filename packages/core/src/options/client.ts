@@ -6,9 +6,9 @@ import { credentialOrigins, type ServerOptions } from './server.ts';
 import type { Deployment } from './types.ts';
 
 /**
- * Which kind of node a client wants, the master by default.
+ * Validates the option `role`. The default is `'master'`.
  *
- * @throws SwitchmasterError `INVALID_OPTION` for any other word: a client that only reads must not get the master.
+ * @throws SwitchmasterError `INVALID_OPTION` for any other value, so that a typo cannot send reads to the master.
  */
 export function parseRole(role: unknown): 'master' | 'replica' {
   return oneOf(role, 'role', ['master', 'replica']);
@@ -19,17 +19,22 @@ export function parseReplicaSelector(prefer: ReplicaSelector | undefined): Repli
   throw invalid('prefer', 'a function, such as `leastLag`', kindOf(prefer));
 }
 
-/** Which writes count as done. */
+/** The option `durable`: a write succeeds only after replicas have acknowledged it. */
 export interface DurableOptions {
-  /** How many replicas must have a write. Default: 1. */
+  /** How many replicas must acknowledge each write. Default 1. */
   readonly replicas?: number | undefined;
-  /** How long they may take, in milliseconds. Default: 500. */
+  /** How long to wait for the acknowledgments, in milliseconds. Default 500. */
   readonly timeoutMs?: number | undefined;
 }
 
+/** {@link DurableOptions} with the defaults applied. */
 export type Durability = Required<{ readonly [Key in keyof DurableOptions]: number }>;
 
-/** @throws SwitchmasterError `INVALID_OPTION`. */
+/**
+ * Validates the option `durable` and applies its defaults.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
+ */
 export function parseDurable(durable: DurableOptions, role: ConnectRole): Durability {
   assertMasterRole(role, 'durable');
   knownKeys(durable, '`durable`', ['replicas', 'timeoutMs']);
@@ -39,14 +44,14 @@ export function parseDurable(durable: DurableOptions, role: ConnectRole): Durabi
   };
 }
 
-/** How a client that writes to the master reads from replicas. */
+/** The option `readReplicas`: a client writes to the master and reads from a replica. */
 export interface ReadReplicasOptions {
-  /** For how long after a write of its own a client reads from the master, in milliseconds. Default: 1000. */
+  /** How long a client keeps reading from the master after its own last write, in milliseconds. Default 1000. */
   readonly afterWriteMs?: number | undefined;
 }
 
 /**
- * Checks the option `readReplicas`, and returns `afterWriteMs`.
+ * Validates the option `readReplicas` and returns its `afterWriteMs`.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
@@ -58,7 +63,7 @@ export function parseReadReplicas(reads: ReadReplicasOptions | true, role: Conne
 }
 
 function assertMasterRole(role: ConnectRole, option: string): void {
-  const message = `\`${option}\` is for the master: leave it out beside \`role\``;
+  const message = `\`${option}\` cannot be combined with \`role: 'replica'\`. Remove one of them.`;
   if (role === 'replica') throw new SwitchmasterError('INVALID_OPTION', message);
 }
 

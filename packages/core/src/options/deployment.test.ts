@@ -166,12 +166,21 @@ describe('a deployment without Sentinel', () => {
   });
 
   it.each([
-    [{ nodes: ['h'], sentinels: ['s1'] }, '`nodes`: expected nothing beside `sentinels`, got an array'],
-    [{ nodes: [] }, "`nodes`: expected one or more nodes' addresses, such as ['localhost:6379'], got none"],
-    [{ url: 's1:26379' }, "`url`: expected a URL, such as 'redis://localhost:6379', got another text"],
+    [
+      { nodes: ['h'], sentinels: ['s1'] },
+      '`nodes`: expected no value because `sentinels` is set, got an array',
+    ],
+    [
+      { nodes: [] },
+      "`nodes`: expected one or more node addresses, such as ['localhost:6379'], got an empty list",
+    ],
+    [
+      { url: 's1:26379' },
+      "`url`: expected a URL, such as 'redis://localhost:6379', got an invalid string (not shown, as it may contain a password)",
+    ],
     [
       { url: 'redis://h/mymaster' },
-      '`url`: expected a URL that ends with the number of a database, or redis+sentinel:// with the name of a master, got another end',
+      '`url`: expected a URL that ends with a database number (a master name requires redis+sentinel://), got a different path or query',
     ],
   ])('%o is refused', (options, message) => {
     expect(refusalOf(() => check(options))).toBe(message);
@@ -258,10 +267,9 @@ describe('a server is talked to', () => {
 
 describe('every bad option is refused in one sentence', () => {
   const urlExpected =
-    "`sentinels`: expected one or more sentinels' addresses, such as [{ host: 's1', port: 26379 }]";
-  const nameExpected =
-    "`name`: expected the master's name in the sentinels' configuration, such as 'mymaster'";
-  const unset = 'undefined, as from an environment variable that is not set';
+    "`sentinels`: expected one or more sentinel addresses, such as [{ host: 's1', port: 26379 }]";
+  const nameExpected = "`name`: expected the master's name from sentinel.conf, such as 'mymaster'";
+  const unset = 'undefined (is an environment variable not set?)';
   const msExpected = 'expected a duration in milliseconds greater than 0';
 
   it.each<[object, string]>([
@@ -275,7 +283,7 @@ describe('every bad option is refused in one sentence', () => {
     [{ name: null }, `${nameExpected}, got null`],
     [{ sentinels: undefined }, `${urlExpected}, got ${unset}`],
     [{ sentinels: null }, `${urlExpected}, got null`],
-    [{ sentinels: [] }, `${urlExpected}, got none`],
+    [{ sentinels: [] }, `${urlExpected}, got an empty list`],
     [{ sentinels: {} }, `${urlExpected}, got an object`],
     [{ sentinels: 26379 }, `${urlExpected}, got 26379`],
     [{ sentinels: [{}] }, '`sentinels[0].host`: expected a host name or IP address, got undefined'],
@@ -298,42 +306,39 @@ describe('every bad option is refused in one sentence', () => {
     [{ sentinels: ['s1', 's2:x'] }, '`sentinels[1]`: expected host, host:port or [IPv6]:port, got "s2:..."'],
     [
       { sentinels: 'redis+sentinel://s1:x/mymaster' },
-      '`sentinels[0]`: expected host, host:port or [IPv6]:port in the URL, got another text',
+      '`sentinels[0]`: expected host, host:port or [IPv6]:port in the URL, got an invalid string (not shown, as it may contain a password)',
     ],
     [
       { sentinels: 'redis+sentinel://s1/my%master' },
-      '`sentinels`: expected a URL in which % starts an escape, such as %25, got a broken escape',
+      '`sentinels`: expected a percent-encoded URL (write % as %25), got an invalid percent-escape',
     ],
-    [
-      { sentinels: 'redis+sentinel://s1/other' },
-      "`name`: expected the same as in the URL in `sentinels`, 'other', got 'mymaster'",
-    ],
+    [{ sentinels: 'redis+sentinel://s1/other' }, "`name`: expected 'other' to match the URL, got 'mymaster'"],
     [{ sentinel: 'secret' }, '`sentinel`: expected an object, got a string'],
     [{ sentinel: null }, '`sentinel`: expected an object, got null'],
     [{ node: 5 }, '`node`: expected an object, got a number'],
     [
       { node: { user: 'app' } },
-      'unknown option `user` in `node`; known are username, password, credentials, tls, lookup',
+      'unknown option `user` in `node`; valid options: username, password, credentials, tls, lookup',
     ],
     [
       { node: { password: 5 } },
-      '`node.password`: expected a string (for one that changes, give `node.credentials`), got a number',
+      '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got a number',
     ],
     [
       { node: { password: null } },
-      '`node.password`: expected a string (for one that changes, give `node.credentials`), got null',
+      '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got null',
     ],
     [
       { sentinel: { username: {}, password: 'x' } },
-      '`sentinel.username`: expected a string (for one that changes, give `sentinel.credentials`), got an object',
+      '`sentinel.username`: expected a string (for rotating credentials, use `sentinel.credentials`), got an object',
     ],
     [
       { node: { username: 'app' } },
-      '`node.password`: expected a string, as `node.username` is given, got undefined',
+      '`node.password`: expected a string because `node.username` is set, got undefined',
     ],
     [
       { node: { password: () => 'secret' } },
-      '`node.password`: expected a string (for one that changes, give `node.credentials`), got a function',
+      '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got a function',
     ],
     [
       { node: { credentials: { password: 'secret' } } },
@@ -341,15 +346,15 @@ describe('every bad option is refused in one sentence', () => {
     ],
     [
       { sentinel: { credentials: () => ({ password: 'secret' }), password: 'secret' } },
-      '`sentinel.password`: expected nothing beside `sentinel.credentials`, got a string',
+      '`sentinel.password`: expected no value because `sentinel.credentials` is set, got a string',
     ],
     [
       { sentinel: { credentials: () => ({ password: 'secret' }), username: 'app' } },
-      '`sentinel.username`: expected nothing beside `sentinel.credentials`, got a string',
+      '`sentinel.username`: expected no value because `sentinel.credentials` is set, got a string',
     ],
     [
       { sentinel: { lookup: '8.8.8.8' } },
-      '`sentinel.lookup`: expected a function, as of net.connect(), got a string',
+      '`sentinel.lookup`: expected a function like dns.lookup(), got a string',
     ],
     [{ credentialsTimeoutMs: 0 }, `\`credentialsTimeoutMs\`: ${msExpected}, got 0`],
     [
@@ -365,14 +370,17 @@ describe('every bad option is refused in one sentence', () => {
       { node: { tls: { minVersion: 'TLSv9' } } },
       '`node.tls`: expected options that tls.connect() can use, got \'"TLSv9" is not a valid minimum TLS protocol version\'',
     ],
-    [{ mapAddress: {} }, '`mapAddress`: expected a function from address to address, got an object'],
+    [
+      { mapAddress: {} },
+      '`mapAddress`: expected a function that maps an address to an address, got an object',
+    ],
     [{ switchOn: 'never' }, "`switchOn`: expected 'promotion' or 'announcement', got 'never'"],
     [{ switchOn: null }, "`switchOn`: expected 'promotion' or 'announcement', got null"],
     [{ onMinority: true }, "`onMinority`: expected 'continue' or 'hold', got true"],
     [{ hold: true }, '`hold`: expected false or { timeoutMs, leadMs }, got true'],
     [{ hold: null }, '`hold`: expected false or { timeoutMs, leadMs }, got null'],
     [{ hold: 2000 }, '`hold`: expected false or { timeoutMs, leadMs }, got 2000'],
-    [{ hold: { ms: 2000 } }, 'unknown option `ms` in `hold`; known are timeoutMs, leadMs'],
+    [{ hold: { ms: 2000 } }, 'unknown option `ms` in `hold`; valid options: timeoutMs, leadMs'],
     [{ hold: { leadMs: -1 } }, `\`hold.leadMs\`: ${msExpected}, got -1`],
     [{ hold: { timeoutMs: 0 } }, `\`hold.timeoutMs\`: ${msExpected}, got 0`],
     [{ hold: { timeoutMs: Infinity } }, `\`hold.timeoutMs\`: ${msExpected}, got Infinity`],
@@ -384,12 +392,12 @@ describe('every bad option is refused in one sentence', () => {
     [{ discoveryTimeoutMs: 0n }, `\`discoveryTimeoutMs\`: ${msExpected}, got 0`],
     [{ backoff: 50 }, '`backoff` expects an object, got a number'],
     [{ backoff: null }, '`backoff` expects an object, got null'],
-    [{ backoff: { min: 5 } }, 'unknown option `min` in `backoff`; known are initialMs, maxMs'],
+    [{ backoff: { min: 5 } }, 'unknown option `min` in `backoff`; valid options: initialMs, maxMs'],
     [{ backoff: { initialMs: 0 } }, `\`backoff.initialMs\`: ${msExpected}, got 0`],
     [{ backoff: { maxMs: -1 } }, `\`backoff.maxMs\`: ${msExpected}, got -1`],
     [
       { wrong: 'mymaster' },
-      'unknown option `wrong` in createResolver(); known are sentinels, mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs, sentinel, pingIntervalMs, refreshIntervalMs, backoff, name, node, switchOn, hold, onMinority, roleIntervalMs, discoveryTimeoutMs, guard, prefer, nodes, url',
+      'unknown option `wrong` in createResolver(); valid options: sentinels, mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs, sentinel, pingIntervalMs, refreshIntervalMs, backoff, name, node, switchOn, hold, onMinority, roleIntervalMs, discoveryTimeoutMs, guard, prefer, nodes, url',
     ],
   ])('%o', (options, message) => {
     expect(refusalOf(() => check({ ...least, ...options }))).toBe(message);
@@ -398,45 +406,48 @@ describe('every bad option is refused in one sentence', () => {
   it.each([
     [
       undefined,
-      'createResolver() expects options or a URL, got undefined, as from an environment variable that is not set',
+      'createResolver() expects options or a URL, got undefined (is an environment variable not set?)',
     ],
     [null, 'createResolver() expects an object, got null'],
-    [':secret@s1/mymaster', "`url`: expected a URL, such as 'redis://localhost:6379', got another text"],
+    [
+      ':secret@s1/mymaster',
+      "`url`: expected a URL, such as 'redis://localhost:6379', got an invalid string (not shown, as it may contain a password)",
+    ],
   ])('%o in place of options', (options, message) => {
     expect(refusalOf(() => check(options as unknown as object))).toBe(message);
   });
 
   it.each<[object, string]>([
-    [{ url: undefined }, "`url`: expected a URL, such as 'redis://localhost:6379', got undefined, as from"],
+    [{ url: undefined }, "`url`: expected a URL, such as 'redis://localhost:6379', got undefined (is an"],
     [{ url: '' }, "`url`: expected a URL, such as 'redis://localhost:6379', got ''"],
-    [{ nodes: undefined }, "`nodes`: expected one or more nodes' addresses, such as ['localhost:6379'], got"],
-    [{}, "`sentinels`: expected one or more sentinels' addresses"],
+    [{ nodes: undefined }, "`nodes`: expected one or more node addresses, such as ['localhost:6379'], got"],
+    [{}, '`sentinels`: expected one or more sentinel addresses'],
   ])('%o, which says nowhere', (options, message) => {
     expect(refusalOf(() => check({ name: 'mymaster', ...options }))).toContain(message);
   });
 
   it.each([
-    ['password', 'give `node.password` or `sentinel.password`'],
-    ['tls', 'give `node.tls` or `sentinel.tls`'],
-    ['sentinelPassword', 'give `sentinel.password`'],
-    ['master', 'give `name`'],
-    ['host', "give `sentinels`, or without Sentinel `nodes: ['host:port']`"],
-    ['db', 'give it to the client'],
-    ['maxRetriesPerRequest', 'give it to the client'],
-    ['sentinelRetryStrategy', 'give `backoff`'],
+    ['password', 'use `node.password` or `sentinel.password`'],
+    ['tls', 'use `node.tls` or `sentinel.tls`'],
+    ['sentinelPassword', 'use `sentinel.password`'],
+    ['master', 'use `name`'],
+    ['host', "use `sentinels`, or `nodes: ['host:port']` without Sentinel"],
+    ['db', 'pass it to the client instead'],
+    ['maxRetriesPerRequest', 'pass it to the client instead'],
+    ['sentinelRetryStrategy', 'use `backoff`'],
   ])('%s, which belongs elsewhere', (option, cure) => {
     const message = refusalOf(() => check({ ...least, [option]: 'hunter2' }));
     expect(message).toBe(`unknown option \`${option}\` in createResolver(); ${cure}`);
   });
 
   it.each([
-    ['127.0.0.1:26379', 'a text that ends with a port; give the port only as `port`'],
-    ['[::1]:26379', 'a text that ends with a port; give the port only as `port`'],
-    ['redis://app:secret@s1', 'a URL; give it as `url`'],
-    ['app:secret@s1', 'a text with `@`; give credentials in `sentinel` or `node`'],
-    ['s1:26379,s2:26379', 'a text with a blank or a comma; give each address by itself'],
-    ['s1/mymaster', 'a text with "/"'],
-    ['x'.repeat(256), 'a text with more than 255 characters'],
+    ['127.0.0.1:26379', 'a string that ends with a port. Set the port in `port`'],
+    ['[::1]:26379', 'a string that ends with a port. Set the port in `port`'],
+    ['redis://app:secret@s1', 'a URL. Pass it as `url`'],
+    ['app:secret@s1', 'a string with `@`. Set credentials in `sentinel` or `node`'],
+    ['s1:26379,s2:26379', 'a string with whitespace or a comma. Pass each address separately'],
+    ['s1/mymaster', 'a string with "/"'],
+    ['x'.repeat(256), 'a string with more than 255 characters'],
   ])('the host %s', (host, flaw) => {
     expect(refusalOf(() => check({ ...least, sentinels: [{ host, port: 26379 }] }))).toBe(
       `\`sentinels[0].host\`: expected a host name or IP address, got ${flaw}`,
@@ -445,13 +456,13 @@ describe('every bad option is refused in one sentence', () => {
 
   it('a password for a set', () => {
     expect(refusalOf(() => checkSet({ sentinels: ['s1'], password: 'hunter2' }))).toBe(
-      'unknown option `password` in createSentinelSet(); give `sentinel.password`',
+      'unknown option `password` in createSentinelSet(); use `sentinel.password`',
     );
   });
 
   it('a name for a set, which has all of them', () => {
     expect(refusalOf(() => checkSet({ sentinels: ['s1'], name: 'mymaster' }))).toMatch(
-      /^unknown option `name` in createSentinelSet\(\); known are sentinels, /,
+      /^unknown option `name` in createSentinelSet\(\); valid options: sentinels, /,
     );
   });
 
@@ -460,7 +471,7 @@ describe('every bad option is refused in one sentence', () => {
     async (option) => {
       await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
       expect(refusalOf(() => check({ name: 'm', sentinels: set, [option]: {} }))).toBe(
-        `\`${option}\`: expected to be given to createSentinelSet(), which made \`sentinels\`, got it here`,
+        `\`${option}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
       );
     },
   );
@@ -516,7 +527,7 @@ describe('no message shows a secret', () => {
     ['a URL with a bad host', { sentinels: `redis+sentinel://app:${secret}@s1:x/m` }],
     ['a URL with a bad port', { sentinels: `redis+sentinel://app:${secret}@s1:0/m` }],
     ['a URL without a host', { sentinels: `redis+sentinel://app:${secret}@/m` }],
-    ['a URL with a broken escape', { sentinels: `redis+sentinel://app:${secret}%zz@s1/m` }],
+    ['a URL with an invalid percent-escape', { sentinels: `redis+sentinel://app:${secret}%zz@s1/m` }],
     ['a URL with another name', { sentinels: `redis+sentinel://app:${secret}@s1/other` }],
     ['URLs in a list', { sentinels: ['s1', `redis+sentinel://app:${secret}@s1/mymaster`] }],
     ['a URL without a host in a list', { sentinels: [`redis://:${secret}`] }],

@@ -14,12 +14,12 @@ import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failo
 import { parseServerOptions } from './server.ts';
 import { isUrl } from './url.ts';
 
-/** The options of a resolver, checked and with all defaults. The rest of core sees only this value. */
+/** Resolver options after validation, with all defaults applied. The rest of core does not validate them again. */
 export interface ParsedResolverOptions extends DialOptions {
   readonly name: string;
-  /** The database that the URL names. */
+  /** The database number from the URL. */
   readonly database: number | undefined;
-  /** The servers that say which node is the master: a shared set, sentinels, or nodes without Sentinel. */
+  /** Where to find out which node is the master: a shared sentinel set, sentinels, or standalone nodes. */
   readonly source: SentinelSet | ParsedSetOptions | ParsedNodeSetOptions;
   readonly node: ParsedServerOptions;
   readonly roleIntervalMs: number;
@@ -44,7 +44,7 @@ const resolverNames = [...setNames, 'name', 'node', ...monitorOptionNames, 'pref
 
 type AnyOptions = Omit<ResolverOptions, 'sentinels'> & { [Name in (typeof locationNames)[number]]?: unknown };
 
-/** Checks all options at the call, so that a wrong one does not show only at the first failover. */
+/** Validates all options up front, so that a mistake does not go unnoticed until the first failover. */
 export function parseResolverOptions(deployment: Deployment): ParsedResolverOptions {
   if ((deployment as unknown) === undefined)
     throw new SwitchmasterError('INVALID_OPTION', `createResolver() expects options or a URL, got ${unset}`);
@@ -80,8 +80,9 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
   knownKeys(options, 'createSentinelSet()', setNames, (key) => serverOptionHint(key, 'sentinel'));
   const location = parseLocation(options.sentinels, 'sentinels', 'sentinel');
   if (location.kind === 'node') {
-    const expected = "sentinels, such as 'redis+sentinel://s1:26379' (createResolver() takes a URL of nodes)";
-    throw invalid('sentinels', expected, 'a URL of nodes');
+    const expected =
+      "sentinels, such as 'redis+sentinel://s1:26379' (pass a node URL to createResolver() instead)";
+    throw invalid('sentinels', expected, 'a node URL');
   }
   return parseSet(options, location, parseDialOptions(options));
 }
@@ -114,12 +115,15 @@ function parseDialOptions(options: AnyOptions): DialOptions {
   };
 }
 
-/** A shared set has its own options for sentinels, so they cannot be given again. */
+/** Returns the sentinel set passed in `sentinels`, if any. Options that belong to the set are rejected here. */
 function sharedSetOf(options: AnyOptions): SentinelSet | undefined {
   if (!isSentinelSet(options.sentinels)) return undefined;
   const misplaced = setOnlyNames.find((key) => options[key] !== undefined);
   if (misplaced)
-    throw invalid(misplaced, 'to be given to createSentinelSet(), which made `sentinels`', 'it here');
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      `\`${misplaced}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
+    );
   return options.sentinels;
 }
 
@@ -137,11 +141,15 @@ function missingLocationError(options: AnyOptions): SwitchmasterError {
 function locationOf(options: AnyOptions): Location {
   const [option, other] = locationNames.filter((key) => options[key] !== undefined);
   if (option === undefined) throw missingLocationError(options);
-  if (other) throw invalid(other, `nothing beside \`${option}\``, kindOf(options[other]));
+  if (other) throw invalid(other, `no value because \`${option}\` is set`, kindOf(options[other]));
   const value = options[option];
   const isString = typeof value === 'string';
   if (option === 'url' && !(isString && isUrl(value)))
-    throw invalid(option, expected.url, isString && value !== '' ? 'another text' : show(value));
+    throw invalid(
+      option,
+      expected.url,
+      isString && value !== '' ? 'an invalid string (not shown, as it may contain a password)' : show(value),
+    );
   return parseLocation(value, option, option === 'nodes' ? 'node' : 'sentinel');
 }
 
@@ -154,12 +162,12 @@ function parseName(options: AnyOptions, { kind, addresses: [first], url }: Locat
   if (typeof value !== 'string' || !/^\S+$/.test(value)) {
     throw invalid(
       'name',
-      "the master's name in the sentinels' configuration, such as 'mymaster'",
+      "the master's name from sentinel.conf, such as 'mymaster'",
       value === undefined ? missingName(options) : show(value),
     );
   }
   if (nameInUrl !== undefined && value !== nameInUrl) {
-    throw invalid('name', `the same as in the URL in \`sentinels\`, ${show(nameInUrl)}`, show(value));
+    throw invalid('name', `${show(nameInUrl)} to match the URL`, show(value));
   }
   return value;
 }

@@ -64,7 +64,7 @@ describe('optionsFromEnv()', () => {
       "`REDIS_PORT`: expected a port from 1 to 65535, got 'abc'",
     ],
     [{ REDIS_SENTINELS: 's1', REDIS_SENTINEL_PORT: '0' }, '`REDIS_SENTINEL_PORT`: expected a port'],
-    [{ REDIS_SENTINELS: 's1', REDIS_DB: 'two' }, '`REDIS_DB`: expected the number of a database'],
+    [{ REDIS_SENTINELS: 's1', REDIS_DB: 'two' }, '`REDIS_DB`: expected a database number'],
     [{ REDIS_SENTINELS: 's1', REDIS_TLS: 'maybe' }, '`REDIS_TLS`: expected 1 or 0'],
     [{ REDIS_SENTINELS: 's1', SWITCHMASTER_TIMEOUT_MS: '1.5' }, '`SWITCHMASTER_TIMEOUT_MS`: expected'],
     [{ REDIS_SENTINELS: 's1', SWITCHMASTER_MAP_ADDRESS: 'a' }, '`SWITCHMASTER_MAP_ADDRESS`: expected'],
@@ -128,7 +128,7 @@ describe('optionsFromEnv()', () => {
     const printed = await Promise.resolve({ REDIS_HOST: 'r1', [name]: text })
       .then(optionsFromEnv)
       .catch(inspect);
-    expect(printed).toContain(`\`${name}\`: expected the path of a file, got a PEM text`);
+    expect(printed).toContain(`\`${name}\`: expected the path of a file, got PEM content`);
     expect(printed).not.toMatch(/hunter22|LS0t/);
   });
 

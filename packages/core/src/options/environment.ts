@@ -10,24 +10,25 @@ import { isUrl, splitAddresses } from './url.ts';
 /** Numbers and booleans are accepted because validated configuration, such as Nest's `ConfigService`, has them. */
 type Environment = Readonly<Record<string, string | number | boolean | null | undefined>>;
 
+/** The settings for sentinels or for nodes that were found in environment variables. */
 export type ServerEnvironment = setting.ServerSettings;
 
-/** The settings of a deployment that variables give. */
+/** The settings that were found in environment variables. */
 export interface DeploymentEnvironment {
   readonly name?: string;
-  /** In place of `sentinels`, or where a node without Sentinel is. */
+  /** A Sentinel URL or the URL of a standalone node. Never set together with `sentinels`. */
   readonly url?: string;
-  /** Addresses, separated by commas. */
+  /** Comma-separated addresses. */
   readonly sentinels?: string;
   readonly database?: number;
-  /** Announced address → address to dial. */
+  /** Maps announced addresses to the addresses to connect to. */
   readonly mapAddress?: Readonly<Record<string, string>>;
   readonly timeoutMs?: number;
   readonly sentinel: ServerEnvironment;
   readonly node: ServerEnvironment;
 }
 
-/** A setting that variables give. */
+/** A setting that can come from an environment variable. */
 export type EnvironmentKey =
   | Exclude<keyof DeploymentEnvironment, ServerKind>
   | 'sentinelPort'
@@ -35,7 +36,7 @@ export type EnvironmentKey =
   | 'port'
   | `${ServerKind}.${keyof ServerEnvironment}`;
 
-/** The variables of other programs. Ours are `SWITCHMASTER_` and the name of the setting. */
+/** Variable names that other programs commonly use. They have a lower precedence than `SWITCHMASTER_*`. */
 const commonVariables: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
   name: ['REDIS_SENTINEL_MASTER_NAME', 'REDIS_SENTINEL_NAME', 'REDIS_SENTINEL_MASTER', 'REDIS_MASTER_NAME'],
   url: ['REDIS_URL'],
@@ -52,14 +53,14 @@ const commonVariables: Readonly<Partial<Record<EnvironmentKey, readonly string[]
   database: ['REDIS_DB'],
   'sentinel.username': ['REDIS_SENTINEL_USERNAME'],
   'sentinel.password': ['REDIS_SENTINEL_PASSWORD'],
-  // REDIS_TLS counts for sentinels too: a failed handshake is better than a password in plain text.
+  // REDIS_TLS applies to sentinels too: a failed handshake is better than a password sent in plain text.
   'sentinel.tls': ['REDIS_SENTINEL_TLS', 'REDIS_TLS'],
   'node.username': ['REDIS_USERNAME'],
   'node.password': ['REDIS_PASSWORD'],
   'node.tls': ['REDIS_TLS'],
 };
 
-/** The variables for a setting. The first one that is set counts. */
+/** The environment variables for a setting, in order of precedence. */
 export function envVarNamesFor(key: EnvironmentKey): readonly string[] {
   const suffix = key === 'sentinels' ? 'sentinel' : key.replace('.', '_');
   const own = `SWITCHMASTER_${suffix.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}`;
@@ -69,10 +70,9 @@ export function envVarNamesFor(key: EnvironmentKey): readonly string[] {
 }
 
 /**
- * Reads every variable of a deployment: `SWITCHMASTER_*`, and the `REDIS_*` of other programs. `optionsFromEnv()` and the
- * command line both use this function.
+ * Reads all `SWITCHMASTER_*` and `REDIS_*` variables. Used by both `optionsFromEnv()` and the CLI.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, with the name of the variable that is wrong.
+ * @throws SwitchmasterError `INVALID_OPTION`, naming the invalid variable.
  */
 export function settingsFromEnv(env: Environment = process.env): DeploymentEnvironment {
   return {
@@ -89,11 +89,11 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
 }
 
 /**
- * The options of a resolver, from the variables that deployments have: `REDIS_SENTINELS` or `REDIS_SENTINEL_HOSTS`,
- * `REDIS_SENTINEL_MASTER_NAME`, `REDIS_PASSWORD`, `REDIS_SENTINEL_PASSWORD` and their like, or a URL in `REDIS_URL`.
- * Where none of them names sentinels, it is the plain node of `REDIS_URL` or `REDIS_HOST`.
+ * Builds resolver options from common environment variables, such as `REDIS_SENTINELS`, `REDIS_SENTINEL_MASTER_NAME`,
+ * `REDIS_PASSWORD`, `REDIS_SENTINEL_PASSWORD` and `REDIS_URL`. If no variable lists sentinels, the options are for the
+ * standalone node in `REDIS_URL` or `REDIS_HOST`.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, if a variable is wrong, or none says where the deployment is.
+ * @throws SwitchmasterError `INVALID_OPTION` if a variable is invalid, or if none contains an address.
  *
  * @example
  * const resolver = createResolver(optionsFromEnv());
@@ -126,7 +126,7 @@ function variableIn(env: Environment, key: EnvironmentKey): string | undefined {
   return envVarNamesFor(key).find((name) => valueOf(env, name).trim());
 }
 
-/** A URL of sentinels goes before the URL of a plain node. */
+/** A Sentinel URL takes precedence over the URL of a standalone node. */
 function urlVariableIn(env: Environment): string | undefined {
   const hasSentinels = (name: string): boolean =>
     /^\s*(redis|valkey)s?[+-]sentinel:/i.test(valueOf(env, name));
@@ -142,7 +142,7 @@ function read<T>(
   return name === undefined ? undefined : parse(valueOf(env, name), name);
 }
 
-/** Sentinels go before a URL, and a URL before a host. */
+/** In order of precedence: sentinels, a URL, a host. */
 function locationInEnv(env: Environment): Pick<DeploymentEnvironment, 'url' | 'sentinels'> {
   const port = read(env, 'sentinelPort', toPort);
   const sentinels = read(env, 'sentinels', (text, name) => {
@@ -166,11 +166,11 @@ function serverIn(env: Environment, kind: ServerKind): ServerEnvironment {
   return omitUndefined({ ...Object.fromEntries(texts), tls: read(env, `${kind}.tls`, toBoolean) });
 }
 
-/** Only a URL can name a database. The URL's own database stays. */
+/** Adds the database to the URL, because there is no option for it. A database that is already in the URL wins. */
 function withDatabase(text: string, { addresses, url }: Location, database: number): string {
   if (!url) return `redis+sentinel://${addresses.map(formatAddress).join(',')}?db=${database}`;
   if (url.database !== undefined) return text;
-  // The query stands between the password, which may have any character, and `#name`.
+  // The query goes before `#name`. The password may contain `#` and `?` too.
   const [, login = '', target = '', fragment = ''] = /^(.*@)?([^#]*)(.*)$/s.exec(text) ?? [];
   return `${login}${target}${target.includes('?') ? '&' : '?'}db=${database}${fragment}`;
 }
@@ -211,10 +211,10 @@ function omitUndefined<T extends object>(values: T): { [K in keyof T]?: Exclude<
 
 const trim = (text: string): string => text.trim();
 
-/** A password may have blanks of its own. */
+/** Passwords are not trimmed, because their spaces may be intended. */
 const firstLine = (text: string): string => text.split(/[\r\n]/, 1)[0] ?? '';
 
-/** Where a service is named redis, Kubernetes sets REDIS_PORT to tcp://10.0.0.1:6379. */
+/** If a Kubernetes service is named redis, Kubernetes sets REDIS_PORT to a value like tcp://10.0.0.1:6379. */
 function toPort(text: string, name: string): number {
   const port = Number(/^\w+:\/\/.*:(\d+)$/.exec(trim(text))?.[1] ?? text);
   if (isPort(port)) return port;
@@ -228,7 +228,7 @@ function toName(text: string, name: string): string {
 
 function toDatabase(text: string, name: string): number {
   if (/^\s*\d+\s*$/.test(text)) return Number(text);
-  throw invalid(name, 'the number of a database', show(text));
+  throw invalid(name, 'a database number', show(text));
 }
 
 function toBoolean(text: string, name: string): boolean {

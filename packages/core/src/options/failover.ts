@@ -5,7 +5,7 @@ import type { ResolverOptions } from './types.ts';
 
 export type FailoverSettings = Omit<Settings, 'minorityAfterMs'>;
 
-/** Checks the options that say when to hold traffic, and when to move. */
+/** Parses the options that control when traffic is held and moved. */
 export function parseFailoverOptions(options: Omit<ResolverOptions, 'sentinels'>): FailoverSettings {
   return {
     switchOn: oneOf(options.switchOn, 'switchOn', ['promotion', 'announcement']),

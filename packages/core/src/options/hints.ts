@@ -1,29 +1,29 @@
 import { serverOptionNames } from './server.ts';
 import type { ServerKind } from '../address.ts';
 
-/** By the names that options have in other libraries. */
+/** What to use instead of options from other Redis libraries. */
 const hints: Readonly<Record<string, string>> = {
-  master: 'give `name`',
-  masterName: 'give `name`',
-  sentinelRootNodes: 'give `sentinels`',
-  sentinelUsername: 'give `sentinel.username`',
-  sentinelPassword: 'give `sentinel.password`',
-  sentinelTLS: 'give `sentinel.tls`',
-  natMap: 'give `mapAddress`',
-  nodeAddressMap: 'give `mapAddress`',
-  nodeClientOptions: 'give `node`',
-  sentinelClientOptions: 'give `sentinel`',
-  sentinelRetryStrategy: 'give `backoff`',
-  sentinelReconnectStrategy: 'give `backoff`',
-  sentinelCommandTimeout: 'give `commandTimeoutMs`',
-  enableTLSForSentinelMode: 'give `node.tls`',
-  failoverDetector: 'leave it out',
-  updateSentinels: 'leave it out',
-  host: "give `sentinels`, or without Sentinel `nodes: ['host:port']`",
-  port: "give `sentinels`, or without Sentinel `nodes: ['host:port']`",
+  master: 'use `name`',
+  masterName: 'use `name`',
+  sentinelRootNodes: 'use `sentinels`',
+  sentinelUsername: 'use `sentinel.username`',
+  sentinelPassword: 'use `sentinel.password`',
+  sentinelTLS: 'use `sentinel.tls`',
+  natMap: 'use `mapAddress`',
+  nodeAddressMap: 'use `mapAddress`',
+  nodeClientOptions: 'use `node`',
+  sentinelClientOptions: 'use `sentinel`',
+  sentinelRetryStrategy: 'use `backoff`',
+  sentinelReconnectStrategy: 'use `backoff`',
+  sentinelCommandTimeout: 'use `commandTimeoutMs`',
+  enableTLSForSentinelMode: 'use `node.tls`',
+  failoverDetector: 'remove it',
+  updateSentinels: 'remove it',
+  host: "use `sentinels`, or `nodes: ['host:port']` without Sentinel",
+  port: "use `sentinels`, or `nodes: ['host:port']` without Sentinel",
 };
 
-/** Options that people give here since ioredis and node-redis take everything in one object. */
+/** Client options that users pass here by mistake, because ioredis and node-redis take everything in one object. */
 const clientOptionNames: ReadonlySet<string> = new Set([
   ...['db', 'database', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect'],
   ...['retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout'],
@@ -31,15 +31,15 @@ const clientOptionNames: ReadonlySet<string> = new Set([
   ...['socket', 'commandOptions', 'RESP', 'disableOfflineQueue', 'pingInterval'],
 ]);
 
-/** The cure for an option that `createResolver()` does not know. */
+/** The hint for an option that `createResolver()` does not know. */
 export function hintFor(key: string): string | undefined {
-  if (clientOptionNames.has(key)) return 'give it to the client';
+  if (clientOptionNames.has(key)) return 'pass it to the client instead';
   return serverOptionHint(key, 'node', 'sentinel') ?? (Object.hasOwn(hints, key) ? hints[key] : undefined);
 }
 
-/** The cure for an option that belongs into `node` or `sentinel` and stands beside them. */
+/** The hint for an option that was set at the top level but belongs in `node` or `sentinel`. */
 export function serverOptionHint(key: string, ...kinds: readonly ServerKind[]): string | undefined {
   return serverOptionNames.includes(key)
-    ? `give ${kinds.map((kind) => `\`${kind}.${key}\``).join(' or ')}`
+    ? `use ${kinds.map((kind) => `\`${kind}.${key}\``).join(' or ')}`
     : undefined;
 }

@@ -15,27 +15,27 @@ import type { ParsedServerOptions } from '../wire/dial.ts';
 import { parseProviderResult, ProviderCredentials } from '../wire/provider-credentials.ts';
 import type { DeploymentUrl } from './url.ts';
 
-/** How to connect to sentinels, or to nodes. */
+/** Connection options for sentinels or for Redis nodes. */
 export interface ServerOptions {
-  /** ACL user. Default: the server's `default` user, if a password is given. */
+  /** The ACL username. Default: the `default` user. */
   readonly username?: string | undefined;
-  /** Default: no authentication. An empty text means no password. A server without a password is used without. */
+  /**
+   * The password. It is ignored, with a warning, if the server requires none. Default, or an empty string: no
+   * authentication.
+   */
   readonly password?: string | undefined;
   /**
-   * For credentials that change, in place of `username` and `password`: returns the valid ones. It is called for
-   * every connection, several at once, so it should keep its answer until that is about to expire.
+   * Returns the current credentials, for tokens and rotating passwords. Use it instead of `username` and `password`. It
+   * is called for each new connection, so cache the result if the call is expensive.
    */
   readonly credentials?: CredentialsProvider | undefined;
-  /**
-   * `true`, or options of `tls.connect()`. A node that is known by a host name is asked for under that name,
-   * unless `servername` says otherwise. Default: plain TCP.
-   */
+  /** `true`, or options for `tls.connect()`. `servername` defaults to the server's host name. Default: plain TCP. */
   readonly tls?: boolean | ConnectionOptions | undefined;
-  /** As of `net.connect()`: how host names become addresses, asked at every dial. Default: `dns.lookup`. */
+  /** Resolves host names for each connection, as in `net.connect()`. Default `dns.lookup`. */
   readonly lookup?: LookupFunction | undefined;
 }
 
-/** For a client that dials nodes by itself: the credentials that are valid now, and the options of TLS. */
+/** The current credentials and the TLS options for nodes, for a client that opens its own connections. */
 export interface NodeConnectionOptions extends Omit<StaticCredentials, 'origin'> {
   readonly tls?: ConnectionOptions | undefined;
 }
@@ -46,8 +46,8 @@ export const credentialOrigins: WeakMap<object, string> = new WeakMap();
 export const serverOptionNames: readonly string[] = ['username', 'password', 'credentials', 'tls', 'lookup'];
 
 /**
- * Checks `sentinel` or `node`, and fills its gaps from the URL. The URL's user and password are for the nodes, as in other
- * libraries, and for sentinels that accept them. The `s` of `rediss` is for the servers that the URL names.
+ * Parses the option `sentinel` or `node`, with defaults from the URL. The URL's credentials apply to both. A `rediss`
+ * scheme turns on TLS only for the kind of server that the URL lists.
  */
 export function parseServerOptions(
   option: ServerKind,
@@ -58,7 +58,7 @@ export function parseServerOptions(
   knownKeys(server, `\`${option}\``, serverOptionNames);
   const { tls, lookup } = server as ServerOptions;
   if (lookup !== undefined && typeof lookup !== 'function')
-    throw invalid(`${option}.lookup`, 'a function, as of net.connect()', kindOf(lookup));
+    throw invalid(`${option}.lookup`, 'a function like dns.lookup()', kindOf(lookup));
   const parsed = parseCredentials(server, option, url);
   const origin = credentialOrigins.get(server);
   const own = origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
@@ -69,7 +69,7 @@ export function parseServerOptions(
   };
 }
 
-/** Errors name only the types of wrong values, since the values may be secrets. */
+/** Errors show only the type of an invalid value, because the value may be a secret. */
 function parseCredentials(
   { username, password, credentials }: ServerOptions,
   option: ServerKind,
@@ -77,15 +77,15 @@ function parseCredentials(
 ): CredentialsSource {
   for (const [key, value] of Object.entries({ username, password })) {
     if (value !== undefined && typeof value !== 'string') {
-      const expected = `a string (for one that changes, give \`${option}.credentials\`)`;
+      const expected = `a string (for rotating credentials, use \`${option}.credentials\`)`;
       throw invalid(`${option}.${key}`, expected, kindOf(value));
     }
     if (value !== undefined && credentials !== undefined)
-      throw invalid(`${option}.${key}`, `nothing beside \`${option}.credentials\``, kindOf(value));
+      throw invalid(`${option}.${key}`, `no value because \`${option}.credentials\` is set`, kindOf(value));
   }
   if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`, url);
   if (!username || password !== undefined) return normalizeCredentials({ username, password });
-  throw invalid(`${option}.password`, `a string, as \`${option}.username\` is given`, kindOf(password));
+  throw invalid(`${option}.password`, `a string because \`${option}.username\` is set`, kindOf(password));
 }
 
 function parseProvider(
@@ -102,7 +102,7 @@ function parseProvider(
   );
 }
 
-/** Reads certificates and keys once, so that a wrong one is refused now and not at each connection. */
+/** Loads certificates and keys once, so that an invalid one fails now instead of at each connection. */
 function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOptions | undefined {
   if (tls === undefined || typeof tls === 'boolean') return tls ? {} : undefined;
   if (typeof tls !== 'object' || tls === null)
@@ -111,7 +111,7 @@ function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOpti
     createSecureContext(tls);
     return tls;
   } catch (error) {
-    // Node.js puts the received value at the end of its message.
+    // Node.js appends the received value, which may be a key, to its message.
     const why = (error as Error).message.replace(/\.? Received\b[^]*/, '');
     throw invalid(`${option}.tls`, 'options that tls.connect() can use', `'${why}'`);
   }

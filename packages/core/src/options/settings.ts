@@ -6,7 +6,7 @@ import { invalid, show } from '../validate.ts';
 import { parseAddressString, type AddressMap } from './addresses.ts';
 import { splitAddresses } from './url.ts';
 
-/** How to get in at a kind of server. `ca`, `cert` and `key` are the paths of PEM files. */
+/** Connection settings for sentinels or nodes. `ca`, `cert` and `key` are paths of PEM files. */
 export interface ServerSettings {
   readonly username?: string;
   readonly password?: string;
@@ -18,7 +18,7 @@ export interface ServerSettings {
   readonly servername?: string;
 }
 
-/** The settings of a server that are texts. */
+/** The keys of {@link ServerSettings} that have string values. */
 export const serverTexts = [
   'username',
   'password',
@@ -32,25 +32,25 @@ export const serverTexts = [
 export function milliseconds(value: unknown, name: string): number {
   const ms = typeof value === 'string' ? Number(value) : value;
   if (typeof ms === 'number' && Number.isInteger(ms) && ms >= 1) return ms;
-  throw invalid(name, 'a whole number of milliseconds from 1', show(String(value)));
+  throw invalid(name, 'a whole number of milliseconds greater than 0', show(String(value)));
 }
 
-/** Returns `undefined` for a word that means neither on nor off. */
+/** Parses `1`/`0`, `true`/`false`, `yes`/`no` and `on`/`off`. Returns `undefined` for anything else. */
 export function onOrOff(value: unknown): boolean | undefined {
   const word = String(value).trim().toLowerCase();
   if (['1', 'true', 'yes', 'on'].includes(word)) return true;
   return ['0', 'false', 'no', 'off'].includes(word) ? false : undefined;
 }
 
-/** Reads `announced=dialled,announced=dialled`. */
+/** Parses comma-separated `announced=actual` address pairs. */
 export function mappings(text: string, name: string): Record<string, string> {
   const pairs = splitAddresses(text).map((pair) => pair.split('='));
   if (pairs.every(([from, to, ...rest]) => from && to && rest.length === 0))
     return Object.fromEntries(pairs) as Record<string, string>;
-  throw invalid(name, 'announced=dialled, such as 10.0.0.1:6379=localhost:7001', show(text));
+  throw invalid(name, 'announced=actual, such as 10.0.0.1:6379=localhost:7001', show(text));
 }
 
-/** Makes the option `mapAddress`. `nameOf` says where the mapping of an announced address was given. */
+/** Builds the option `mapAddress`. `nameOf` returns the setting that a pair came from, for error messages. */
 export function addressMap(pairs: Record<string, string>, nameOf: (from: string) => string): AddressMap {
   const map = new Map(
     Object.entries(pairs).map(([from, to]) => [
@@ -61,7 +61,7 @@ export function addressMap(pairs: Record<string, string>, nameOf: (from: string)
   return (address) => map.get(addressKey(address)) ?? address;
 }
 
-/** Makes the option `tls`. A file or a server name turns TLS on, unless `tls` is `false`. */
+/** Builds the option `tls`. Setting a file or a server name turns TLS on, unless `tls` is `false`. */
 export function tls(
   server: ServerSettings,
   nameOf: (key: keyof ServerSettings) => string,
@@ -74,7 +74,7 @@ export function tls(
   return (server.tls ?? Object.keys(options).length > 0) && options;
 }
 
-/** Returns the text of a file. */
+/** Reads a text file. */
 export function file(given: string, name: string): string {
   const checked = path(given, name);
   try {
@@ -85,13 +85,13 @@ export function file(given: string, name: string): string {
   }
 }
 
-/** Refuses a PEM text, also in Base64 or without its first line: an error of the file system would show the key. */
+/** Rejects PEM content, also in Base64 or without its header, because a file system error would print the key. */
 export function path(text: string, name: string): string {
   if (!/-----(BEGIN|END) |LS0tLS1CRUdJTi|[\w+/]{64}\r?\n./.test(text)) return text;
-  throw invalid(name, 'the path of a file', 'a PEM text; save it in a file');
+  throw invalid(name, 'the path of a file', 'PEM content. Save it to a file');
 }
 
-/** Decodes UTF-8, or UTF-16 as PowerShell and Notepad write it, without the byte order mark. */
+/** Decodes UTF-8, or the UTF-16 that PowerShell and Notepad write, and strips the byte order mark. */
 export function decode(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }

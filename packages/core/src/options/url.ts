@@ -11,7 +11,7 @@ export interface DeploymentUrl {
   readonly secure: boolean;
 }
 
-/** A text from the environment may have several addresses, with commas, blanks or line breaks between them. */
+/** Splits a list of addresses at commas and whitespace. */
 export function splitAddresses(text: string): string[] {
   return text.split(/[\s,]+/).filter((one) => one !== '');
 }
@@ -24,15 +24,15 @@ const urlPattern =
   /^(?:redis|valkey)(?<secure>s?)(?<sentinel>[+-]sentinel)?:\/\/(?:(?<auth>.*)@)?(?<hosts>[^/?#@]+)(?:\/(?<path>[^?#]*))?(?:\?(?<query>[^#]*))?(?:#(?<fragment>.*))?$/i;
 
 /**
- * Reads a URL by hand, since the class `URL` allows only one host. Errors name the `option` and never show the text,
- * which may have a password.
+ * Parses a URL without the `URL` class, which allows only one host. Errors name the `option` but never quote the URL,
+ * because it may contain a password.
  */
 export function parseDeploymentUrl(text: string, option: string): DeploymentUrl {
   const parts = urlPattern.exec(text.trim())?.groups;
   if (parts === undefined) {
     const expected =
       "a URL like 'redis+sentinel://s1:26379,s2:26379/mymaster', or 'redis://localhost:6379' without Sentinel";
-    throw invalid(option, expected, 'another text');
+    throw invalid(option, expected, 'an invalid string (not shown, as it may contain a password)');
   }
   const { secure, sentinel, auth, hosts = '' } = parts;
   const kind = sentinel ? 'sentinel' : 'node';
@@ -48,7 +48,7 @@ export function parseDeploymentUrl(text: string, option: string): DeploymentUrl 
 type Target = Pick<DeploymentUrl, 'name' | 'database'>;
 type Parts = Partial<Record<string, string>>;
 
-/** `/name`, `/name/2`, `/name?db=2`; or, as Lettuce has it, `/2#name` and `/2?sentinelMasterId=name`. */
+/** Accepts `/name`, `/name/2` and `/name?db=2`, and Lettuce's `/2#name` and `/2?sentinelMasterId=name`. */
 function parseTarget({ path = '', query, fragment }: Parts, option: string): Target {
   const {
     db,
@@ -60,31 +60,34 @@ function parseTarget({ path = '', query, fragment }: Parts, option: string): Tar
   const name = sentinelMasterId || segments.shift();
   const [number = database, ...rest] = segments;
   if (rest.length > 0 || Object.keys(others).length > 0 || !/^\d*$/.test(number ?? ''))
-    throw invalid(option, 'a URL that ends with /name, /name/2 or /name?db=2', 'another end');
+    throw invalid(option, 'a URL that ends with /name, /name/2 or /name?db=2', 'a different path or query');
   return {
     name: name ? percentDecode(name, option) : undefined,
     database: number ? Number(number) : undefined,
   };
 }
 
-/** `/2` or `?db=2`. */
+/** Accepts `/2` and `?db=2`. */
 function parseDatabase({ path, query, fragment }: Parts, option: string): Target {
   const { db, database = db, ...others } = Object.fromEntries(new URLSearchParams(query));
   const number = path?.replace(/\/$/, '') || database || '';
   if (fragment || Object.keys(others).length > 0 || !/^\d*$/.test(number)) {
-    const expected =
-      'a URL that ends with the number of a database, or redis+sentinel:// with the name of a master';
-    throw invalid(option, expected, 'another end');
+    const expected = 'a URL that ends with a database number (a master name requires redis+sentinel://)';
+    throw invalid(option, expected, 'a different path or query');
   }
   return { name: undefined, database: number === '' ? undefined : Number(number) };
 }
 
-/** Without the `@`, user and password look like a host. Errors must not show them. */
+/** If the `@` is missing, the username and password end up here, so the error must not quote the input. */
 function parseHost(text: string, option: string, kind: ServerKind): NodeAddress {
   try {
     return parseAddress(text, defaultPorts[kind]);
   } catch {
-    throw invalid(option, 'host, host:port or [IPv6]:port in the URL', 'another text');
+    throw invalid(
+      option,
+      'host, host:port or [IPv6]:port in the URL',
+      'an invalid string (not shown, as it may contain a password)',
+    );
   }
 }
 
@@ -103,6 +106,6 @@ function percentDecode(text: string, option: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw invalid(option, 'a URL in which % starts an escape, such as %25', 'a broken escape');
+    throw invalid(option, 'a percent-encoded URL (write % as %25)', 'an invalid percent-escape');
   }
 }

@@ -9,7 +9,7 @@ interface HoldSchedule {
 // Other versions of core in the same process use this key too.
 const schedule = shared('planned-holds', (): HoldSchedule => ({ holds: new Map(), nextAt: Infinity }));
 
-/** Plans a hold: whoever writes at that moment or later calls `hold` first. `Infinity` removes it. */
+/** Schedules `hold` to be called by the first {@link applyDueHolds} at or after `at`. `Infinity` cancels it. */
 export function scheduleHold(hold: () => void, at: number): void {
   if ((schedule.holds.get(hold) ?? Infinity) === at) return;
   if (at === Infinity) schedule.holds.delete(hold);
@@ -18,8 +18,8 @@ export function scheduleHold(hold: () => void, at: number): void {
 }
 
 /**
- * Begins every hold that is due. Adapters call it before they write. A process that stood still runs its timers late, and
- * the user's may come before the one that begins the hold: what they write would be lost.
+ * Starts any hold whose time has come. Call it before each write in a custom client. After an event-loop stall, the
+ * application's timers can run before the timer that starts the hold, and their writes would be lost.
  *
  * @example
  * const write = socket.write;

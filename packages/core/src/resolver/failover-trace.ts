@@ -2,16 +2,18 @@ import { tracingChannel } from 'node:diagnostics_channel';
 import type { HoldEvent, ReleaseEvent, SwitchEvent, toEvent } from '../topology/events.ts';
 
 /**
- * A failover on the tracing channel `switchmaster:failover`: `start` at the hold, `asyncEnd` at the move or release. All
- * its messages are this one object, so that a tool can keep its span by it.
+ * A message on the tracing channel `switchmaster:failover`. `start` is published at the hold, and `asyncEnd` at the
+ * move or release. All events of one failover carry the same object, so it can be used as the key of a span.
  */
 export interface FailoverMessage {
   readonly name: string;
-  /** Missing where traffic moved without a hold. */
+  /** Absent if traffic moved without a hold. */
   readonly hold?: HoldEvent;
-  /** Set at the end, if traffic moved. */
+  /** Set at the end if traffic moved to a new master. */
   switch?: SwitchEvent;
-  /** Set at the end, if traffic stayed. If the resolver was closed, the message has neither a move nor a release. */
+  /**
+   * Set at the end if traffic stayed on the same master. Neither this nor `switch` is set if the resolver was closed.
+   */
   release?: ReleaseEvent;
 }
 
@@ -19,14 +21,14 @@ type TracedEvent = ReturnType<typeof toEvent>;
 
 const channels = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
 
-/** Tells the tracing channel of the failovers of one master. */
+/** Publishes the failovers of one master on the tracing channel. */
 export class FailoverTrace {
   #current: FailoverMessage | undefined;
 
   record({ type, event }: TracedEvent): void {
     if (type === 'hold') this.#current = begin({ name: event.name, hold: event });
     else if (type === 'release') this.#end({ release: event });
-    // The first master is no failover.
+    // Discovering the first master is not a failover.
     else if (type === 'switch' && event.from) {
       this.#current ??= begin({ name: event.name });
       this.#end({ switch: event });

@@ -5,7 +5,7 @@ interface Member {
   readonly follower: Follower;
 }
 
-/** The one place that calls followers. */
+/** The followers of one resolver. An error in one follower does not affect the others. */
 export class Followers {
   readonly #followers = new Set<Member>();
   readonly #onError: (error: unknown) => void;
@@ -16,9 +16,9 @@ export class Followers {
     this.#onError = onError;
   }
 
-  /** A follower that joins while traffic is held is told so as soon as the caller's turn is over. */
+  /** The follower joins in a microtask. If traffic is held at that point, it receives `hold()`. */
   add(follower: Follower): () => void {
-    // A wrapper, so that a follower may follow twice and undo each time by itself.
+    // The wrapper lets the same follower be added twice and removed separately.
     const member: Member = { follower };
     let active = true;
     microtask(() => {
@@ -46,7 +46,7 @@ export class Followers {
     }
   }
 
-  /** Sums up the commands that wait in followers. `undefined` outside a hold, or if no follower reports them. */
+  /** The total of the followers' held commands. `undefined` outside a hold, or if no follower reports a count. */
   get waiting(): HeldCommands | undefined {
     if (!this.#held) return undefined;
     const held: HeldCommands[] = [];
@@ -55,7 +55,7 @@ export class Followers {
     return held[0] && { commands: sum(held, 'commands'), bytes: sum(held, 'bytes') };
   }
 
-  /** Final: followers that are about to join get no call either. */
+  /** Removes all followers permanently, including those that have not joined yet. */
   clear(): void {
     this.#cleared = true;
     this.#followers.clear();

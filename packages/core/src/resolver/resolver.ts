@@ -31,10 +31,10 @@ import { identityKey, monitorKey } from './sharing-key.ts';
 export type { ConnectOptions, MasterOptions, Resolver };
 
 /**
- * Starts to watch a master through its sentinels. Only a waiting call keeps the process alive. Resolvers with the same
- * sentinels and settings share their connections. If the name is the same too, they share their topology.
+ * Creates a resolver, which tracks the current master. Only a pending call keeps the process alive. Resolvers with the
+ * same sentinels and settings share their connections, and also their topology if the name is the same.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, at once.
+ * @throws SwitchmasterError `INVALID_OPTION`, synchronously.
  *
  * @example
  * const resolver = createResolver({ name: 'mymaster', sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
@@ -44,6 +44,7 @@ export type { ConnectOptions, MasterOptions, Resolver };
  * const resolver = createResolver(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with Sentinel or without
  */
 export function createResolver(deployment: Deployment): Resolver;
+/** Creates a resolver, which tracks the current master. */
 export function createResolver(options: ResolverOptions): Resolver;
 export function createResolver(options: Deployment): Resolver {
   return resolverFromParsed(parseResolverOptions(options));
@@ -53,7 +54,7 @@ export function resolverFromParsed(options: ParsedResolverOptions): Resolver {
   return new MasterResolver(options);
 }
 
-/** Whether `value` is a {@link Resolver}, also one made by another copy of this package. */
+/** Whether `value` is a {@link Resolver}, including one from another copy of this package. */
 export function isResolver(value: unknown): value is Resolver {
   return hasBrand(value, resolverBrand);
 }
@@ -194,7 +195,7 @@ class MasterResolver implements Resolver {
     return this.close();
   }
 
-  /** Made for each call of `connect()`, since every client has a resolver and would keep these functions. */
+  /** Created for each `connect()` call. Keeping these closures would cost memory in every client's resolver. */
   #dialContext(): DialContext {
     return {
       closing: this.#closing.signal,
@@ -265,7 +266,7 @@ class MasterResolver implements Resolver {
     if (held) this.#emitter.emit('resume', Object.freeze({ name: this.name, ...held, at: now() }));
   }
 
-  /** Until there is a first master, this error is the only news for callers that wait. */
+  /** Emits each error code once while there is no master yet. Otherwise a stuck startup would be silent. */
   #reportStartupError(cause: Error): void {
     const error = asSwitchmasterError(cause, 'MASTER_UNREACHABLE');
     if (this.topology.master || this.#reportedStartupErrors.has(error.code)) return;

@@ -8,10 +8,10 @@ import { joinPool } from './credentials-pool.ts';
 import { sourceKey } from './sharing-key.ts';
 
 /**
- * Connects to sentinels, to be shared by resolvers: one connection per sentinel and process, whatever the
- * number of master names and clients. A resolver that was given a set leaves it open when it is closed.
+ * Connects to a group of sentinels so that several resolvers can share one connection per sentinel. Closing a resolver
+ * does not close a set that was passed to it.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, at once.
+ * @throws SwitchmasterError `INVALID_OPTION`, synchronously.
  *
  * @example
  * const sentinels = createSentinelSet({ sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
@@ -22,37 +22,37 @@ export function createSentinelSet(options: SentinelSetOptions): SentinelSet {
   return new SentinelLinks(parseSetOptions(options));
 }
 
-/** The servers that say which node is the master: sentinels, or the nodes themselves. */
+/** The servers that report which node is the master: sentinels, or the nodes themselves without Sentinel. */
 export interface TopologySource extends Pick<
   SentinelLinks,
   'unreachableAfterMs' | 'assertOpen' | 'join' | 'ask' | 'request' | 'on' | 'close'
 > {
-  /** Adds what is needed to dial a node. */
+  /** Adds source-specific settings to a node's endpoint. */
   adaptEndpoint?(endpoint: Endpoint): Endpoint;
 }
 
-/** A set that resolvers with the same addresses share. */
+/** A reference to a source that resolvers with the same options share. */
 export interface SharedSource {
   readonly source: TopologySource;
-  /** Closes the set if this was its last user. */
+  /** Closes the source if this was the last reference. */
   release(): Promise<void>;
 }
 
 interface SourceEntry {
-  /** Kept here, so that each user need not keep its own copy. */
+  /** Stored here so that each user does not retain its own copy of the string. */
   readonly key: string;
   readonly source: TopologySource;
   users: number;
 }
 
-/** By {@link sourceKey}. */
+/** Keyed by {@link sourceKey}. */
 const sharedSources = new Map<string, SourceEntry>();
 
 function createSource(options: ParsedSetOptions | ParsedNodeSetOptions): TopologySource {
   return options.kind === 'node' ? new NodeSet(options) : new SentinelLinks(options);
 }
 
-/** One connection per sentinel and process: resolvers that were given the same addresses and settings share them. */
+/** Returns the source for these options, and creates it if no other resolver is using one. */
 export function acquireSource(options: ParsedSetOptions | ParsedNodeSetOptions): SharedSource {
   const key = sourceKey(options);
   const { server, leave } = joinPool(key, options.server);

@@ -9,45 +9,46 @@ import type { Attempt } from '../nodes/connect.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
 
+/** Options of {@link Resolver.master}. */
 export interface MasterOptions {
-  /** Ends the wait. A timeout's signal gives the error that says why there is no master. */
+  /** Cancels the wait. If it is a timeout signal, the call rejects with the reason why there is no master. */
   readonly signal?: AbortSignal | undefined;
   /**
-   * Wait also for a name that no sentinel knows, since a deployment that is being set up may get it yet. Default
-   * `false`: `NAME_UNKNOWN` is told at once.
+   * Keep waiting if no sentinel knows the name, as while a deployment is being set up. Default `false`: reject at once
+   * with `NAME_UNKNOWN`.
    */
   readonly waitForName?: boolean | undefined;
 }
 
+/** Options of {@link Resolver.connect}. */
 export interface ConnectOptions extends MasterOptions {
-  /** `'replica'`: one that is in step, or the master while there is none. Default `'master'`. */
+  /** `'replica'` connects to a replica that is in sync, or to the master if there is none. Default `'master'`. */
   readonly role?: ConnectRole | undefined;
-  /** Which replica to read from; see {@link ResolverOptions.prefer}, which is the default. */
+  /** Chooses the replica to read from. Default: {@link ResolverOptions.prefer}. */
   readonly prefer?: ReplicaSelector | undefined;
   /**
-   * For adapters of clients that count their attempts. Fails as a plain client's attempt would: when the named node
-   * refuses the connection or the credentials, or has another role.
+   * For clients that have their own retry logic. Fails like a plain client's connection attempt instead of retrying:
+   * when the node refuses the connection, rejects the credentials or has the wrong role.
    */
   readonly attempt?: Attempt | undefined;
 }
 
-/** Always knows the master of one name, and tells followers when to hold, move and go on. */
+/** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */
 export interface Resolver extends AsyncDisposable {
-  /** The master's name in the sentinels' configuration. */
+  /** The master's name, as in `sentinel monitor`. */
   readonly name: string;
-  /** The database that the URL in `sentinels` names. Adapters choose it; sockets of `connect()` are in database 0. */
+  /** The database number from the URL. Adapters select it; sockets from `connect()` start in database 0. */
   readonly database?: number | undefined;
-  /** The option `prefer`. */
+  /** The value of the option `prefer`. */
   readonly prefer?: ReplicaSelector | undefined;
-  /** What is known now; frozen, a new object at each change. */
+  /** A frozen snapshot of the current topology. Each change creates a new object. */
   readonly topology: TopologySnapshot;
   /**
-   * The announced address of the master, which has said `master` to `ROLE`. Waits while there is none or
-   * traffic is held, for as long as `signal` allows.
+   * Returns the announced address of the master, verified with `ROLE`. Waits while there is no master or traffic is
+   * held.
    *
-   * @throws SwitchmasterError At once where waiting is pointless: `NAME_UNKNOWN`, `AUTH_REFUSED`, `CLOSED`, and
-   * `PROTOCOL_ERROR` where Redis nodes were given as sentinels.
-   * At the signal's timeout with the code that says why there is no master.
+   * @throws SwitchmasterError At once for `NAME_UNKNOWN`, `AUTH_REFUSED` and `CLOSED`, and for `PROTOCOL_ERROR` if
+   * `sentinels` lists Redis nodes. When `signal` times out, the error explains why there is no master.
    *
    * @example
    * const { host, port } = await resolver.master({ signal: AbortSignal.timeout(2000) });
@@ -61,33 +62,34 @@ export interface Resolver extends AsyncDisposable {
    * if (problem) console.warn(problem.code, problem.message);
    */
   diagnose(): SwitchmasterError | undefined;
-  /** The healthy replicas: they are up, and linked to the master if there is one. */
+  /** Returns the healthy replicas: those that are up and, if there is a master, connected to it. */
   replicas(): readonly Replica[];
-  /** The address to dial for an announced one, by the option `mapAddress`. */
+  /** Applies the option `mapAddress` to an announced address. */
   mapAddress(address: NodeAddress): NodeAddress;
   /**
-   * A net or TLS socket whose peer has just said the right `ROLE`, authenticated with the credentials in
-   * `node`, if any, and on RESP2. Waits and throws as {@link Resolver.master}. It is the caller's to close.
+   * Opens a TCP or TLS socket to a node and verifies the node's role on it. The socket uses RESP2 and is authenticated
+   * with the credentials in `node`. The caller must close it. Waits and throws like {@link Resolver.master}.
    *
    * @example
    * const socket = await resolver.connect({ signal: AbortSignal.timeout(2000) });
    * socket.write('PING\r\n');
    */
   connect(options?: ConnectOptions): Promise<Socket>;
-  /** Tells `follower` of every failover until the returned function is called. */
+  /** Notifies `follower` of every failover until the returned function is called. */
   follow(follower: Follower): () => void;
   /**
-   * Reports that a client met READONLY, a refused connection or a deadline at `address`. The resolver asks the master
-   * and the sentinels at once, and moves only if they confirm a change. After NOREPLICAS, `topology.lacksReplicas` says
-   * whether the refused command is worth repeating.
+   * Reports that a client got `READONLY`, a refused connection or a timeout from `address`. The resolver queries the
+   * master and the sentinels at once, and moves only if they confirm a change. After reporting `NOREPLICAS`, check
+   * `topology.lacksReplicas` to see whether the command is worth retrying.
    */
   suspect(address: NodeAddress, error?: unknown): void;
-  /** Calls `listener` at each event; returns its undo. */
+  /** Adds an event listener. Returns a function that removes it. */
   on<Name extends keyof ResolverEvents>(
     name: Name,
     listener: (event: ResolverEvents[Name]) => void,
   ): () => void;
+  /** Removes an event listener. */
   off<Name extends keyof ResolverEvents>(name: Name, listener: (event: ResolverEvents[Name]) => void): void;
-  /** Ends everything: waiting calls are rejected with `CLOSED`, followers hear no more. A shared set stays open. */
+  /** Closes the resolver. Pending calls reject with `CLOSED`, and followers are removed. A shared set stays open. */
   close(): Promise<void>;
 }

@@ -3,21 +3,20 @@ export interface BackoffOptions {
   readonly maxMs: number;
   /** The factor from one delay to the next. Default 2. */
   readonly factor?: number;
-  /** The share of each delay that is random, from 0 to 1: with 0.5, 100 ms become 50–100 ms. Default 0.5. */
+  /** The random fraction of each delay, from 0 to 1. With 0.5, a delay of 100 ms becomes 50 to 100 ms. Default 0.5. */
   readonly jitter?: number;
-  /** From 0 to below 1. Default `Math.random`. */
+  /** Returns a number in [0, 1). Default `Math.random`. */
   readonly random?: () => number;
 }
 
-/** A delay, and the one after it. It is a value: to start over, go back to the first one. */
+/** One step of a backoff sequence. Steps are immutable: to reset the backoff, reuse the first one. */
 export interface Backoff {
   readonly delayMs: number;
   next(): Backoff;
 }
 
 /**
- * Delays that grow exponentially up to a limit. The jitter keeps clients that failed together from coming
- * back together.
+ * Exponential backoff with a maximum. Jitter keeps clients that failed together from retrying together.
  *
  * @example
  * const first = backoff({ initialMs: 100, maxMs: 300, jitter: 0 });

@@ -15,7 +15,7 @@ import { ReplyError, type Push, type Reply } from './resp/reply.ts';
 
 interface PendingReply {
   readonly expected: number;
-  /** The command has several confirmations, but a single reply if it fails. */
+  /** For `SUBSCRIBE`, which gets one confirmation per channel but only one reply if it fails. */
   readonly endsOnError: boolean;
   readonly replies: Reply[];
   readonly cancelDeadline: () => void;
@@ -23,12 +23,12 @@ interface PendingReply {
   reject(error: Error): void;
 }
 
-/** No real deployment has as many events a second. More would keep the process from all other work. */
+/** Far above any real deployment. A flood of push messages would starve the event loop. */
 const maxPushesPerSecond = 5000;
 
-/** One socket that speaks RESP: commands in, replies and pushes out, a deadline on every command. */
+/** A minimal RESP client on one socket. Every command has a timeout. */
 export class Connection {
-  /** When the last byte came. */
+  /** When data was last received. */
   lastByteAt: number = now();
   readonly #endpoint: Endpoint;
   readonly #credentials: StaticCredentials;
@@ -42,10 +42,7 @@ export class Connection {
   #onClose: (error: Error) => void = () => {};
   #onPush: ((push: Push) => void) | undefined;
 
-  /**
-   * Asks for the credentials, and dials within the endpoint's connect timeout. `signal` ends the connection at
-   * any time.
-   */
+  /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
   static async open(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
     return new Connection(endpoint, credentials, await dial(endpoint, signal), signal);
@@ -68,7 +65,7 @@ export class Connection {
     socket.on('data', this.#onData).on('close', this.#onSocketClose).on('error', this.#onSocketError);
   }
 
-  /** The IP address and port of the peer. */
+  /** The remote IP address and port. */
   get peer(): string | undefined {
     const { remoteAddress, remotePort } = this.#socket;
     return remoteAddress && `${remoteAddress} ${remotePort}`;
@@ -78,22 +75,19 @@ export class Connection {
     return this.#socket instanceof TLSSocket ? this.#socket.getPeerCertificate() : undefined;
   }
 
-  /** One command. An error reply is thrown, as it came. */
+  /** Sends one command. An error reply is thrown. */
   async request(...args: Command): Promise<Reply> {
     const [reply] = await this.requestAll([args]);
     if (reply instanceof ReplyError) throw reply;
     return reply ?? null;
   }
 
-  /** Several commands in one write. Error replies are returned, not thrown. */
+  /** Sends several commands in one write. Error replies are returned, not thrown. */
   requestAll(commands: readonly Command[]): Promise<Reply[]> {
     return this.#send(commands, commands.length, false);
   }
 
-  /**
-   * `SUBSCRIBE`. Resolves when every channel is confirmed, and rejects if the server refuses. From then on messages
-   * go to `onMessage`.
-   */
+  /** Subscribes to channels. Resolves when all are confirmed, or with the error reply if the server denies it. */
   async subscribe(
     channels: readonly string[],
     onMessage: (channel: string, payload: string) => void,
@@ -109,7 +103,7 @@ export class Connection {
     return replies.find((reply) => reply instanceof ReplyError);
   }
 
-  /** `AUTH`, if there are credentials. A server without a password accepts the connection without. */
+  /** Sends `AUTH` if there is a password. A server that requires no password is not an error. */
   async authenticate(): Promise<void> {
     const { username, password, isShared } = this.#credentials;
     if (password === undefined) return;
@@ -124,9 +118,7 @@ export class Connection {
     warnPasswordUnused(this.#endpoint);
   }
 
-  /**
-   * `HELLO 3`, which authenticates as well. Returns whether the server speaks RESP3. If not, call `authenticate()`.
-   */
+  /** Sends `HELLO 3` with the credentials. Returns whether the server supports RESP3. If not, call `authenticate()`. */
   async hello(credentials: StaticCredentials = this.#credentials): Promise<boolean> {
     const { username = 'default', password } = credentials;
     const auth = password === undefined ? [] : ['AUTH', username, password];
@@ -135,7 +127,7 @@ export class Connection {
     if (!(reply instanceof ReplyError)) return true;
     const error: unknown = reply;
     if (isUnsupportedOrDenied(error) || isNoPasswordSet(reply)) return false;
-    // Some servers answer NOAUTH although `HELLO` had the password.
+    // Some servers reply NOAUTH even though `HELLO` included the password.
     if (password !== undefined && reply.code === 'NOAUTH') return false;
     if (this.#mayRetryWithoutCredentials(credentials) && isAuthError(reply)) return this.hello({});
     throw this.rejectionError(reply, command);
@@ -146,7 +138,7 @@ export class Connection {
     return isShared && this.#endpoint.kind === 'sentinel';
   }
 
-  /** The error for a command that the peer refused. */
+  /** Builds the error for a rejected command, and reports rejected credentials to their source. */
   rejectionError(reply: ReplyError, command: Command): SwitchmasterError {
     const error = handshakeError(this.#endpoint, reply, command, this.redact(reply));
     const { credentials } = this.#endpoint;
@@ -155,23 +147,22 @@ export class Connection {
     return error;
   }
 
-  /** The message about a question that the peer does not answer. */
   restriction(query: Query, reply: ReplyError): Restriction {
     return restriction(this.#endpoint, query, reply);
   }
 
-  /** The peer's words, for an error message. */
+  /** The error's message with this connection's credentials removed. */
   redact(error: Error): string {
     return redactServerText(error.message, this.#credentials);
   }
 
-  /** Calls `listener` once when the connection ends, or at once if it has ended. */
+  /** Calls `listener` once when the connection closes, or immediately if it already has. */
   onClose(listener: (error: Error) => void): void {
     this.#onClose = listener;
     if (this.#closedBy) listener(this.#closedBy);
   }
 
-  /** Hands the socket to the caller, without any listener of this class. */
+  /** Removes this object's listeners from the socket and passes ownership to the caller. */
   detach(): Socket {
     const socket = this.#socket;
     this.#signal.removeEventListener('abort', this.#onAbort);
@@ -264,7 +255,7 @@ export class Connection {
   }
 }
 
-/** With RESP2, messages and confirmations come as replies. */
+/** With RESP2, pub/sub messages and confirmations arrive as ordinary array replies. */
 function isMessage(reply: Reply): reply is ['message' | 'subscribe', ...Reply[]] {
   return Array.isArray(reply) && (reply[0] === 'message' || reply[0] === 'subscribe');
 }

@@ -4,15 +4,15 @@ import type { Writable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 
 /**
- * Writes straight to the file descriptor of a connected socket: the stream takes a twentieth of the time of a short command.
- * The stream gets what the system does not take at once, and everything with TLS and on Windows.
+ * Writes directly to a connected socket's file descriptor, which saves about 5% of the time of a short command. Falls
+ * back to the stream for bytes that the kernel does not accept at once, for TLS, and on Windows.
  *
  * @example
  * const writer = new DirectWriter(socket);
  * if (!writer.write(command)) await once(socket, 'drain');
  */
 export class DirectWriter {
-  /** The bytes that went straight to the descriptor. The stream's `bytesWritten` lacks them. */
+  /** The number of bytes written directly. The stream's own `bytesWritten` does not include them. */
   bytesWritten = 0;
   readonly #stream: Writable;
   readonly #fd: number;
@@ -22,7 +22,7 @@ export class DirectWriter {
     this.#fd = descriptorOf(stream);
   }
 
-  /** As `socket.write()`: after `false`, wait for `drain`. */
+  /** Like `socket.write()`: if it returns `false`, wait for `drain`. */
   write(chunk: string | Uint8Array): boolean {
     const written = this.#writeAtOnce(chunk);
     if (written === 0) return this.#pass(chunk);
@@ -32,23 +32,23 @@ export class DirectWriter {
 
   #writeAtOnce(chunk: string | Uint8Array): number {
     const stream = this.#stream;
-    // The descriptor of a closed socket may belong to another one by now. Bytes that wait in the stream go first.
+    // A closed socket's descriptor may have been reused, and bytes buffered in the stream must go first.
     if (this.#fd < 0 || !stream.writable || stream.writableLength > 0 || stream.writableCorked > 0) return 0;
     try {
       return writeSync(this.#fd, chunk as string);
     } catch {
-      // The connection is full or broken. The stream waits, or reports the error.
+      // The send buffer is full or the connection is broken. The stream handles both.
       return 0;
     }
   }
 
-  /** `PacedWrites` has replaced the socket's own `write()`. */
+  /** Bypasses the socket's own `write()`, which an adapter may have replaced. */
   #pass(chunk: string | Uint8Array): boolean {
     return Socket.prototype.write.call(this.#stream, chunk);
   }
 }
 
-/** Where Node.js keeps the descriptor is not documented, so everything also works without it. */
+/** `_handle.fd` is undocumented. Returns -1 if it is unavailable, and the writer then uses the stream. */
 function descriptorOf(stream: Writable): number {
   if (stream instanceof TLSSocket) return -1;
   const handle = Reflect.get(stream, '_handle') as { readonly fd?: number } | null | undefined;

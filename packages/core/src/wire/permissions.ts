@@ -2,51 +2,49 @@ import { now } from '../clock.ts';
 import { commandName, isUnsupportedOrDenied, type Command } from './command.ts';
 import type { Reply, ReplyError } from './resp/reply.ts';
 
-/** A question to a server, such as for its role. */
+/** A piece of information to get from a server, such as its role. */
 export interface Query {
-  /** The commands that answer it, the best first. */
+  /** Alternative commands that provide it, in order of preference. */
   readonly variants: readonly [Command, ...Command[]];
-  /** What is worse without an answer. `undefined`: the question has to be answered. */
+  /** What works less well without it. `undefined` means that the query is required. */
   readonly degradation?: string;
 }
 
-/** A question for which the server refuses every command. */
+/** A command that the resolver would like to use, but that a server denies or does not support. */
 export interface Restriction {
   readonly server: 'sentinel' | 'node';
-  /** The best command for it, such as `SENTINEL MASTER`. */
+  /** The command, such as `SENTINEL MASTER`. */
   readonly command: string;
-  /** The rule of an ACL that allows the command. `undefined`: the server does not know the command. */
+  /** The ACL rule that would allow the command. `undefined` if the server does not support the command. */
   readonly right: string | undefined;
-  /** Names the server and the command, what is worse without it, and the cure. */
+  /** Names the server and the command, and explains the consequence and the fix. */
   readonly message: string;
 }
 
-/** The part of a connection that questions need. */
 interface QueryConnection {
   requestAll(commands: readonly Command[]): Promise<Reply[]>;
   restriction(query: Query, reply: ReplyError): Restriction;
 }
 
 /**
- * How long a refused command is not tried again. A server may log each refusal, and the right may be granted
- * meanwhile.
+ * How long to wait before retrying a denied command. Servers log each denial, but the permission may be granted later.
  */
 const retryDeniedAfterMs = 60_000;
 
-/** Knows which commands one server refuses, and asks with others. */
+/** Remembers which commands a server denies or does not support, and runs queries with their alternatives. */
 export class CommandFallbacks {
   readonly #onRestriction: (restriction: Restriction) => void;
-  /** When the server last refused each command, by its name. */
+  /** Keyed by command name. */
   readonly #deniedAt = new Map<string, number>();
 
-  /** `tell` is called for each question for which the server refuses every command. */
+  /** `onRestriction` is called when the last alternative of a query is denied. */
   constructor(onRestriction: (restriction: Restriction) => void = () => {}) {
     this.#onRestriction = onRestriction;
   }
 
   /**
-   * Asks all questions in one write, and repeats refused ones with the next command. `undefined` stands for a
-   * question without an answer. A temporary error is an answer.
+   * Runs all queries in one write, and retries denied ones with their next alternative. The result is `undefined` for a
+   * query with no alternative left. Transient errors are returned as results.
    */
   async run(connection: QueryConnection, queries: readonly Query[]): Promise<(Reply | undefined)[]> {
     const results: (Reply | undefined)[] = queries.map(() => undefined);
@@ -70,7 +68,7 @@ export class CommandFallbacks {
     return results;
   }
 
-  /** The command to ask with. `undefined`: the server has refused all of them. */
+  /** The best command that has not been denied recently, if any. */
   commandFor({ variants }: Query): Command | undefined {
     const since = now() - retryDeniedAfterMs;
     return variants.find((command) => (this.#deniedAt.get(commandName(command)) ?? -Infinity) < since);

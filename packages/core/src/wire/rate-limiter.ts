@@ -1,4 +1,4 @@
-/** Counts events within a second, and says when there are too many. */
+/** Counts events in one-second windows. */
 export class RateLimiter {
   readonly #perSecond: number;
   #since = -Infinity;
@@ -8,7 +8,7 @@ export class RateLimiter {
     this.#perSecond = perSecond;
   }
 
-  /** Counts one more, and says whether it is within the limit. */
+  /** Counts an event and returns whether it is within the limit. */
   take(atMs: number): boolean {
     if (atMs - this.#since >= 1000) {
       this.#since = atMs;

@@ -20,12 +20,9 @@ describe('what a peer said', () => {
 
 describe('what the decoder said', () => {
   it.each<[string, string]>([
-    [
-      'no RESP type starts like this: "HTTP/1.1 400 Ba"...',
-      'no RESP type starts like this: "HTTP/1.1 400 Ba"...',
-    ],
-    ['no RESP type starts like this: "hunter2-secret\\r"...', 'no RESP type starts like this'],
-    ['no RESP type starts like this: "xxxxxxxxxxxxhunt"...', 'no RESP type starts like this'],
+    ['unknown RESP type: "HTTP/1.1 400 Ba"...', 'unknown RESP type: "HTTP/1.1 400 Ba"...'],
+    ['unknown RESP type: "hunter2-secret\\r"...', 'unknown RESP type'],
+    ['unknown RESP type: "xxxxxxxxxxxxhunt"...', 'unknown RESP type'],
     ['a reply arrived with no command pending', 'a reply arrived with no command pending'],
   ])('%s is told as %s', (text, told) => expect(redactDecoderError(text, credentials)).toBe(told));
 

@@ -2,7 +2,7 @@ import type { Credentials } from './credentials.ts';
 
 const maxLength = 200;
 
-/** A server's words for an error message: one short line without our credentials. */
+/** Makes a server's text safe for an error message: removes credentials and control characters, and truncates it. */
 export function redactServerText(text: string, credentials: Credentials): string {
   const clean = secretsOf(credentials).reduce((result, secret) => result.replaceAll(secret, '***'), text);
   const line = clean.replaceAll(/\p{Cc}/gu, '?');
@@ -11,7 +11,7 @@ export function redactServerText(text: string, credentials: Credentials): string
 
 const excerpt = /: ".*"(\.\.\.)?$/s;
 
-/** The decoder's message. It quotes the received bytes only if they hold no part of our credentials. */
+/** Removes the quoted bytes from a decoder error if they contain part of the credentials. */
 export function redactDecoderError(text: string, credentials: Credentials): string {
   const shown = excerpt.exec(text)?.[0] ?? '';
   const isEcho = secretsOf(credentials).some((secret) =>
@@ -20,7 +20,7 @@ export function redactDecoderError(text: string, credentials: Credentials): stri
   return isEcho ? text.replace(excerpt, '') : text;
 }
 
-/** An excerpt may begin or end within a secret, so four matching characters in a row count. */
+/** An excerpt can start or end inside a secret, so any four consecutive characters count as a match. */
 function partsOf(secret: string): string[] {
   return Array.from({ length: Math.max(1, secret.length - 3) }, (_, at) => secret.slice(at, at + 4));
 }

@@ -7,7 +7,7 @@ export function markAddress(socket: Socket, address: NodeAddress): Socket {
   return Object.assign(socket, { [mark]: address });
 }
 
-/** The announced address of the node that a socket from {@link Resolver.connect} leads to. */
+/** Returns the announced address of the node behind a socket from {@link Resolver.connect}. */
 export function addressOf(socket: Socket): NodeAddress | undefined {
   return (socket as Socket & { readonly [mark]?: NodeAddress })[mark];
 }

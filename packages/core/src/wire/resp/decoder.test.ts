@@ -142,16 +142,16 @@ describe('a stream', () => {
 });
 
 const bad: { is: string; wire: string; message: string }[] = [
-  { is: 'another protocol', wire: 'HTTP/1.1 400 Bad Request\r\n', message: 'no RESP type' },
-  { is: 'a TLS alert', wire: '\x15\x03\x01\x00\x02\x02\x46', message: 'the peer speaks TLS, not plain RESP' },
-  { is: 'an inline reply', wire: 'OK\r\n', message: 'no RESP type starts like this: "OK\\r\\n"' },
-  { is: 'an empty line', wire: '\r\n', message: 'no RESP type' },
-  { is: 'a zero byte', wire: '\0', message: 'no RESP type' },
-  { is: 'a bad type within an array', wire: '*2\r\n:1\r\nx', message: 'no RESP type starts like this: "x"' },
+  { is: 'another protocol', wire: 'HTTP/1.1 400 Bad Request\r\n', message: 'unknown RESP type' },
+  { is: 'a TLS alert', wire: '\x15\x03\x01\x00\x02\x02\x46', message: 'the server uses TLS, not plain RESP' },
+  { is: 'an inline reply', wire: 'OK\r\n', message: 'unknown RESP type: "OK\\r\\n"' },
+  { is: 'an empty line', wire: '\r\n', message: 'unknown RESP type' },
+  { is: 'a zero byte', wire: '\0', message: 'unknown RESP type' },
+  { is: 'a bad type within an array', wire: '*2\r\n:1\r\nx', message: 'unknown RESP type: "x"' },
   { is: 'a line that ends in LF', wire: '+OK\n', message: 'a line does not end in CRLF: "+OK\\n"' },
   { is: 'a type and LF', wire: '+\n', message: 'a line does not end in CRLF' },
-  { is: 'a CR within a line', wire: '+O\rK\r\n', message: 'a line has a CR in its midst' },
-  { is: 'a CR within an error', wire: '-O\r\r\n', message: 'a line has a CR in its midst' },
+  { is: 'a CR within a line', wire: '+O\rK\r\n', message: 'a line contains a stray CR' },
+  { is: 'a CR within an error', wire: '-O\r\r\n', message: 'a line contains a stray CR' },
   {
     is: 'a short bulk string',
     wire: '$5\r\nhell\r\n+',
@@ -174,7 +174,7 @@ const bad: { is: string; wire: string; message: string }[] = [
     wire: `$${'9'.repeat(400)}\r\n`,
     message: 'not a length: "$999999999999999"...',
   },
-  { is: 'a huge length', wire: '$1048577\r\n', message: 'a bulk string of more than 1048576 bytes' },
+  { is: 'a huge length', wire: '$1048577\r\n', message: 'a bulk string is longer than 1048576 bytes' },
   { is: 'a huge count', wire: '*65537\r\n', message: 'a reply has more than 65536 elements' },
   { is: 'a huge count of pairs', wire: '%32769\r\n', message: 'a reply has more than 65536 elements' },
   { is: 'a null map', wire: '%-1\r\n', message: 'not a length: "%-1"' },
@@ -203,7 +203,7 @@ const bad: { is: string; wire: string; message: string }[] = [
   { is: 'an empty big number', wire: '(\r\n', message: 'not a big number' },
   { is: 'another boolean', wire: '#true\r\n', message: 'not a boolean: "true"' },
   { is: 'an empty boolean', wire: '#\r\n', message: 'not a boolean' },
-  { is: 'a null with a content', wire: '_0\r\n', message: 'a null has a content' },
+  { is: 'a null with a content', wire: '_0\r\n', message: 'a null is followed by data' },
   {
     is: 'a verbatim string without format',
     wire: '=3\r\ntxt\r\n',
@@ -237,11 +237,11 @@ describe('a refusal', () => {
   it('is the end: further writes are refused with it as their cause', () => {
     const got: Reply[] = [];
     const decoder = new Decoder({ reply: (reply) => got.push(reply), push: () => {} });
-    expect(() => decoder.write(Buffer.from('x'))).toThrow('no RESP type');
+    expect(() => decoder.write(Buffer.from('x'))).toThrow('unknown RESP type');
     for (const wire of ['+OK\r\n', 'x']) {
       const error = errorOf(() => decoder.write(Buffer.from(wire)));
       expect(error).toBeInstanceOf(ProtocolError);
-      expect(error).toMatchObject({ cause: { message: 'no RESP type starts like this: "x"' } });
+      expect(error).toMatchObject({ cause: { message: 'unknown RESP type: "x"' } });
     }
     expect(got).toEqual([]);
   });

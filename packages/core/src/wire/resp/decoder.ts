@@ -14,27 +14,27 @@ import {
   verbatim,
 } from './values.ts';
 
-/** Gets each decoded value at once and in order. It must not call `write()` of the decoder. */
+/** Receives each decoded value synchronously and in order. It must not call the decoder's `write()`. */
 export interface Sink {
   reply(reply: Reply): void;
   push(push: Push): void;
 }
 
-/** How much memory a reply may take. A larger one is a {@link ProtocolError}. */
+/** Limits on the size of a reply. Exceeding one throws a {@link ProtocolError}. */
 export interface Limits {
   /** Length of one bulk string. Default 1 MiB. */
   readonly maxBulkBytes: number;
-  /** Length of one line, its type and line end included. Default 64 KiB. */
+  /** Length of one line, including the type byte and CRLF. Default 64 KiB. */
   readonly maxLineBytes: number;
   /** Length of one whole reply on the wire. Default 4 MiB. */
   readonly maxReplyBytes: number;
-  /** Items of all aggregates in one reply; a map's field and value are two. Default 65,536. */
+  /** Total number of elements in one reply. Each map entry counts as two. Default 65,536. */
   readonly maxElements: number;
-  /** Aggregates within aggregates. Default 32. */
+  /** Nesting depth of aggregates. Default 32. */
   readonly maxDepth: number;
 }
 
-/** A thousand replicas, as a sentinel lists them, take about a megabyte and 45,000 elements. */
+/** For scale: `SENTINEL REPLICAS` with 1,000 replicas is about 1 MB and 45,000 elements. */
 const defaultLimits: Limits = {
   maxBulkBytes: 1024 * 1024,
   maxLineBytes: 64 * 1024,
@@ -49,9 +49,9 @@ const DOLLAR = 0x24;
 const ZERO = 0x30;
 
 /**
- * - `line`: reading a line, from its type to its line end. Every value starts with one.
- * - `bulk`: reading the `length` bytes of a bulk string and the line end after them.
- * - `stopped`: something was refused; where the next value starts is unknown, so nothing more is read.
+ * - `line`: reading a line, from the type byte to CRLF. Every value starts with one.
+ * - `bulk`: reading the `length` bytes of a bulk string and its CRLF.
+ * - `stopped`: an error occurred. The start of the next value is unknown, so nothing more is read.
  */
 type DecoderState =
   | { readonly at: 'line' }
@@ -60,7 +60,7 @@ type DecoderState =
 
 const readingLine: DecoderState = { at: 'line' };
 
-/** An aggregate whose items are still arriving. Maps gather fields and values in turn. */
+/** An incomplete aggregate. For a map, `items` alternates between keys and values. */
 interface Frame {
   readonly type: AggregateType;
   readonly items: Reply[];
@@ -68,9 +68,8 @@ interface Frame {
 }
 
 /**
- * Turns bytes in any chunks into replies and pushes. Each byte is looked at once and copied at most a few times.
- * Memory grows with the received bytes, not with the announced lengths. A {@link ProtocolError}, or a sink that
- * throws, stops the decoder: then drop the connection.
+ * A streaming RESP2 and RESP3 decoder. It runs in linear time, and its memory use depends on the bytes received, not on
+ * the declared lengths. After a {@link ProtocolError} or an error in the sink, close the connection.
  */
 export class Decoder {
   readonly #sink: Sink;
@@ -98,7 +97,7 @@ export class Decoder {
     }
   }
 
-  /** Reads the part of the current line or bulk that is in `chunk`, and returns where the next one starts. */
+  /** Reads as much of the current line or bulk string as `chunk` has, and returns the next offset. */
   #read(chunk: Buffer, from: number): number {
     const state = this.#state;
     switch (state.at) {
@@ -107,11 +106,11 @@ export class Decoder {
       case 'bulk':
         return this.#readBulk(chunk, from, state.type, state.length);
       case 'stopped':
-        throw new ProtocolError('nothing more is read after an earlier error', { cause: state.cause });
+        throw new ProtocolError('the decoder stopped after an earlier error', { cause: state.cause });
     }
   }
 
-  /** A sentinel's report has hundreds of short strings. One that is whole and well-formed is read in a single step. */
+  /** Fast path for a complete bulk string of up to 99 bytes. Sentinel replies contain hundreds of them. */
   #readShortBulk(chunk: Buffer, from: number): number | undefined {
     if (chunk[from] !== DOLLAR || this.#partial.length > 0) return undefined;
     const first = (chunk[from + 1] ?? 0) - ZERO;
@@ -164,7 +163,7 @@ export class Decoder {
     return to;
   }
 
-  /** A whole line, line end included. */
+  /** Handles a complete line, including CRLF. */
   #line(bytes: Buffer, from: number, to: number): void {
     const type = typeAt(bytes, from);
     if (bytes[to - 2] !== CR) throw malformed('a line does not end in CRLF', bytes, from, to);
@@ -184,7 +183,7 @@ export class Decoder {
       case '#':
         return this.#value(boolean(bytes, start, end));
       case '_':
-        if (start !== end) throw malformed('a null has a content', bytes, from, to);
+        if (start !== end) throw malformed('a null is followed by data', bytes, from, to);
         return this.#value(null);
       default:
         return this.#startValue(type, lengthOf(type, bytes, start, end));
@@ -195,13 +194,13 @@ export class Decoder {
     if (length === -1) return this.#value(null);
     if (type !== '$' && type !== '=' && type !== '!') return this.#aggregate(type, length);
     if (length > this.#limits.maxBulkBytes) {
-      throw new ProtocolError(`a bulk string of more than ${this.#limits.maxBulkBytes} bytes is announced`);
+      throw new ProtocolError(`a bulk string is longer than ${this.#limits.maxBulkBytes} bytes`);
     }
     this.#countBytes(length + 2);
     this.#state = { at: 'bulk', type, length };
   }
 
-  /** The content of a bulk, line end included. */
+  /** Handles the content of a bulk string, including CRLF. */
   #bulk(bytes: Buffer, from: number, to: number, type: BulkType): void {
     const end = to - 2;
     if (bytes[end] !== CR || bytes[end + 1] !== LF) {
@@ -228,7 +227,7 @@ export class Decoder {
     else if (type !== '|') this.#value(type === '%' ? new Map() : []);
   }
 
-  /** A complete value. It may complete the aggregate that it is in, which may complete the one around it… */
+  /** Adds a complete value to its aggregate, and closes every aggregate that this completes. */
   #value(value: Reply): void {
     let item = value;
     for (;;) {
@@ -238,7 +237,7 @@ export class Decoder {
       frame.missing -= 1;
       if (frame.missing > 0) return;
       this.#open.pop();
-      // Attributes describe the value that follows them, which the aggregate around them still lacks.
+      // Attributes only annotate the next value, so they do not count as an element of the outer aggregate.
       if (frame.type === '|') return;
       if (frame.type === '>') return this.#push(frame.items);
       item = frame.type === '%' ? mapOf(frame.items) : frame.items;
@@ -269,7 +268,7 @@ export class Decoder {
   }
 }
 
-/** The bytes of a line or bulk that comes in several chunks. The room doubles, so the cost of copying is linear. */
+/** Collects a line or bulk string that spans several chunks. The capacity doubles, so copying takes linear time. */
 class PartialBuffer {
   bytes: Buffer = Buffer.alloc(0);
   length = 0;
@@ -285,7 +284,7 @@ class PartialBuffer {
     this.length = length;
   }
 
-  /** Keeps the room for the next one, unless it is large. */
+  /** Keeps the buffer for reuse unless it is large. */
   clear(): void {
     this.length = 0;
     if (this.bytes.length > 64 * 1024) this.bytes = Buffer.alloc(0);

@@ -1,7 +1,7 @@
-/** One command as it goes on the wire, an array of bulk strings; to be written as UTF-8. */
+/** Encodes a command as a RESP array of bulk strings. Write the result as UTF-8. */
 export function encodeCommand(args: readonly (string | number)[]): string {
-  // A server does not answer an empty command. Each later reply would then go to the wrong command.
-  if (args.length === 0) throw new TypeError('a command needs at least its name, got no arguments');
+  // Servers do not reply to an empty command, so every later reply would be matched to the wrong command.
+  if (args.length === 0) throw new TypeError('Cannot encode an empty command.');
   let wire = `*${args.length}\r\n`;
   for (const arg of args) {
     const text = String(arg);
@@ -10,7 +10,6 @@ export function encodeCommand(args: readonly (string | number)[]): string {
   return wire;
 }
 
-/** Several commands, to be written at once. */
 export function encodePipeline(commands: readonly (readonly (string | number)[])[]): string {
   return commands.map(encodeCommand).join('');
 }

@@ -13,31 +13,32 @@ const type = {
 } as const;
 
 /**
- * Counts the messages of a RESP stream, replies or commands, without decoding them. Pushes do not count. It keeps no
- * bytes, and takes a few nanoseconds for each message.
+ * Counts the replies or commands in a RESP stream without decoding or buffering them. Push messages are not counted.
  */
 export class MessageCounter {
-  /** How many messages have ended. */
+  /** The number of complete messages so far. */
   total = 0;
-  /** Whether the last message that began has ended, pushes included. */
+  /** Whether the stream is at a message boundary. Push messages count here. */
   isBetween = true;
   #type = 0;
   #number = 0;
   #isNegative = false;
-  /** How many bytes of the current string are missing, its line end included. */
+  /** Remaining bytes of the current bulk string, including CRLF. */
   #stringBytes = 0;
-  /** How many elements of the current message are missing. */
+  /** Remaining elements of the current message. */
   #missing = 1;
   #isPush = false;
 
-  /** Reads until `until` messages have ended since the beginning, and returns that position in `bytes`. */
+  /** Reads until {@link total} reaches `until` or the bytes run out. Returns the offset where it stopped. */
   read(bytes: Uint8Array, from: number = 0, until: number = Infinity): number {
     let at = from;
     while (at < bytes.length && this.total < until) at = this.#readNext(bytes, at);
     return at;
   }
 
-  /** Reads to the end of one message or push, and returns that position in `bytes`. */
+  /**
+   * Reads to the end of one message or push message, or until the bytes run out. Returns the offset where it stopped.
+   */
   readOne(bytes: Uint8Array, from: number): number {
     let at = from;
     do at = this.#readNext(bytes, at);

@@ -1,22 +1,22 @@
 /**
- * A reply of a Redis server, RESP2 or RESP3. Bulk, simple and verbatim strings are text, sets are arrays, and every
- * kind of null is `null`. Big numbers, and integers that a `number` cannot hold exactly, are `bigint`. An error reply
- * is a value, also inside an aggregate.
+ * A decoded RESP2 or RESP3 reply. All string types become strings, sets become arrays, and all null types become
+ * `null`. Big numbers and unsafe integers become `bigint`. An error reply is a {@link ReplyError} value, also inside an
+ * aggregate.
  */
 export type Reply = string | number | bigint | boolean | null | ReplyError | Reply[] | Map<Reply, Reply>;
 
-/** A message that a RESP3 server sends without a command, such as one of a subscribed channel. */
+/** A RESP3 push message, such as a pub/sub message. */
 export interface Push {
-  /** The first item: `message`, `subscribe`, `invalidate`… */
+  /** The first element, such as `message`, `subscribe` or `invalidate`. */
   readonly kind: string;
-  /** The items after it. */
+  /** The remaining elements. */
   readonly items: readonly Reply[];
 }
 
-/** An error that the server replied: `-NOAUTH Authentication required.` */
+/** An error reply from a server, such as `NOAUTH Authentication required.` */
 export class ReplyError extends Error {
   override readonly name: string = 'ReplyError';
-  /** The first word of the message: `ERR`, `NOAUTH`, `WRONGPASS`… */
+  /** The first word of the message, such as `ERR`, `NOAUTH` or `WRONGPASS`. */
   readonly code: string;
 
   constructor(message: string) {
@@ -25,14 +25,14 @@ export class ReplyError extends Error {
   }
 }
 
-/** The bytes are no Redis protocol, or the reply has another shape than the command's. */
+/** The bytes are not valid RESP, or a reply has an unexpected type. */
 export class ProtocolError extends Error {
   override readonly name: string = 'ProtocolError';
 }
 
 /**
- * Fields and values, from a RESP3 map or the flat array of RESP2. Values that are not scalar are left out, so a field
- * of a later server does no harm.
+ * Converts a RESP3 map or a flat RESP2 array to a `Map`. Non-scalar values are skipped, so that fields added by newer
+ * servers cause no errors.
  */
 export function asMap(reply: Reply): Map<string, string> {
   const fields = new Map<string, string>();

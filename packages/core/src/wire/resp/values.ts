@@ -15,14 +15,14 @@ export function typeAt(bytes: Buffer, at: number): Type {
 }
 
 function describeUnknownType(type: string): string {
-  if (type === '\x15' || type === '\x16') return 'the peer speaks TLS, not plain RESP';
+  if (type === '\x15' || type === '\x16') return 'the server uses TLS, not plain RESP';
   if (type === '.' || type === ';') return 'streamed replies are unsupported';
-  return 'no RESP type starts like this';
+  return 'unknown RESP type';
 }
 
 export function text(bytes: Buffer, from: number, to: number): string {
   const line = bytes.toString('utf8', from, to);
-  if (line.includes('\r')) throw malformed('a line has a CR in its midst', bytes, from, to);
+  if (line.includes('\r')) throw malformed('a line contains a stray CR', bytes, from, to);
   return line;
 }
 
@@ -63,7 +63,7 @@ export function boolean(bytes: Buffer, from: number, to: number): boolean {
   return value === 't';
 }
 
-/** An announced length. In RESP2, -1 stands for null. */
+/** Parses a declared length. In RESP2, -1 means null. */
 export function lengthOf(type: BulkType | AggregateType, bytes: Buffer, from: number, to: number): number {
   const digits = bytes.toString('latin1', from, to);
   if (/^\d{1,15}$/.test(digits)) return Number(digits);
@@ -78,7 +78,7 @@ export function mapOf(items: readonly Reply[]): Map<Reply, Reply> {
   return map;
 }
 
-/** The error with a short excerpt only, since the bytes may be data. */
+/** Quotes at most 16 bytes, because they may be user data. */
 export function malformed(what: string, bytes: Buffer, from: number, to: number): ProtocolError {
   const excerpt = JSON.stringify(bytes.toString('latin1', from, Math.min(to, from + 16)));
   const printable = excerpt.replace(/[^ -~]/g, (char) => `\\x${char.charCodeAt(0).toString(16)}`);
