@@ -74,3 +74,9 @@ it.each([['doctor'], ['watch', '--once'], ['switchover', '--dry-run']])(
     expect(stdout + stderr).not.toMatch(/[^\P{Cc}\n]|[\u{202A}-\u{202E}]/u);
   },
 );
+
+it('repair --json keeps its keys', async () => {
+  const flags = ['--dry-run', '--json', '-p', String(sentinel.port), '-n', 'mymaster'];
+  const { stdout } = await runProgram(['repair', ...flags]);
+  expect(JSON.parse(stdout)).toEqual({ verdict: 'dry-run', remedies: [] });
+});

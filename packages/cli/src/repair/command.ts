@@ -70,7 +70,7 @@ async function repair(connection: ConnectionOptions, options: Options, context: 
   const intended = [...fixes.map(describeFix), 'ends every pause of writes'];
   output.text(`Repair of ${found.name}:\n\n${bulletList(intended, output.width).join('\n')}\n`);
   if (options.dryRun === true) {
-    output.json({ verdict: 'dry-run', fixes: fixes.map(fixJson) });
+    output.json({ verdict: 'dry-run', remedies: fixes.map(fixJson) });
     output.text('Nothing was done (--dry-run).');
     return exitCodes.ok;
   }
@@ -78,7 +78,7 @@ async function repair(connection: ConnectionOptions, options: Options, context: 
   using deployment = await openDeployment(connection, context.signal);
   const failures = await applyFixes(deployment, fixes, found);
   const verdict = failures.length === 0 ? 'repaired' : 'unfinished';
-  output.json({ verdict, fixes: fixes.map(fixJson), reasons: failures });
+  output.json({ verdict, remedies: fixes.map(fixJson), reasons: failures });
   output.text(
     failures.length === 0
       ? output.colors.green('Repaired: one master, and all settings are what they were.')
