@@ -13,27 +13,27 @@ describe('parseAddress', () => {
     ['[::1]:5000', '::1', 5000],
     ['[fe80::1%eth0]:5000', 'fe80::1%eth0', 5000],
     ['redis_a', 'redis_a', 26379],
-  ])('reads %s', (text, host, port) => {
+  ])('parses %s', (text, host, port) => {
     expect(parseAddress(text, 26379)).toEqual({ host, port });
   });
 
-  it('freezes what it read', () => {
+  it('returns a frozen object', () => {
     expect(Object.isFrozen(parseAddress('s1:1', 26379))).toBe(true);
   });
 
   it.each(['', ' ', 's1:', ':1', 's1:-1', 's1:1:2', 's1 :1', '[::1', '::1]', '[s1]:1', '[::1]1'])(
-    'refuses %j, quoting it',
+    'rejects %j and quotes it in the error',
     (text) => {
       expect(() => parseAddress(text, 26379)).toThrow(TypeError);
       expect(() => parseAddress(text, 26379)).toThrow(`got ${JSON.stringify(text)}`);
     },
   );
 
-  it.each(['s1:0', 's1:65536', '[::1]:0', 's1:99999999999999999999'])('refuses the port of %j', (text) => {
+  it.each(['s1:0', 's1:65536', '[::1]:0', 's1:99999999999999999999'])('rejects the port of %j', (text) => {
     expect(() => parseAddress(text, 26379)).toThrow(/^expected a port from 1 to 65535, got \d+ in "/);
   });
 
-  it('refuses a default port that is none', () => {
+  it('rejects an invalid default port', () => {
     expect(() => parseAddress('s1', 0)).toThrow('expected a port from 1 to 65535, got 0 in "s1"');
   });
 
@@ -44,14 +44,14 @@ describe('parseAddress', () => {
     },
   );
 
-  it('nor what stands where a port should: who forgets the host of a URL has a password there', () => {
+  it('does not quote an invalid port, which is the password if a URL lacks its host', () => {
     expect(() => parseAddress('user:secret', 26379)).toThrow('got "user:..."');
   });
 });
 
 describe('isHost', () => {
   it.each(['s1', 'S1.example', 'a_b', '10.0.0.1', '::1', 'fe80::1%eth0', 'münchen.example', 'x'.repeat(255)])(
-    '%s may be one',
+    'accepts %s',
     (text) => expect(isHost(text)).toBe(true),
   );
   it.each([
@@ -66,7 +66,7 @@ describe('isHost', () => {
     's1?x',
     '[::1]',
     'x'.repeat(256),
-  ])('%j is none', (text) => expect(isHost(text)).toBe(false));
+  ])('rejects %j', (text) => expect(isHost(text)).toBe(false));
 });
 
 describe('addressKey', () => {
@@ -107,8 +107,8 @@ describe('formatAddress', () => {
 });
 
 describe('isPort', () => {
-  it.each([1, 6379, 65_535])('%d is one', (port) => expect(isPort(port)).toBe(true));
-  it.each([0, -1, 65_536, 1.5, Number.NaN, Infinity])('%d is none', (port) =>
+  it.each([1, 6379, 65_535])('accepts %d', (port) => expect(isPort(port)).toBe(true));
+  it.each([0, -1, 65_536, 1.5, Number.NaN, Infinity])('rejects %d', (port) =>
     expect(isPort(port)).toBe(false),
   );
 });

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 
-/** What a process of its own prints. */
+/** Runs a program in a child process and returns its output. */
 async function run(source: string): Promise<string> {
   const args = ['--import=tsx', '--input-type=module', '--eval', source];
   const cwd = fileURLToPath(new URL('.', import.meta.url));
@@ -11,8 +11,8 @@ async function run(source: string): Promise<string> {
   return stdout.trim();
 }
 
-/** In this process there is always something that wakes it. */
-test('a deadline is met where nothing else happens, and not when something does', async () => {
+/** This needs a child process, because something always wakes the test runner's event loop. */
+test('a deadline fires on time in an otherwise idle process', async () => {
   const nextMs = 2000;
   const tookMs = await run(`
     import { deadline } from './clock.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { shared } from './cross-copy.ts';
 
-/** Clients may go on for a moment after a file of tests. Writing to what is left would end the whole run. */
-test('shared state outlives Jest, which deletes what global objects have after each file of tests', () => {
+/** Clients may run briefly after a test file ends. An error in them would abort the whole Jest run. */
+test('shared state survives when Jest deletes the properties of global objects', () => {
   const state = shared('test', () => ({ count: 0 }));
   for (const key of Reflect.ownKeys(state)) Reflect.deleteProperty(state, key);
   state.count++;

@@ -19,7 +19,7 @@ const make = (): {
   };
 };
 
-/** The exceptions that nobody caught, in place of the test runner's own report of them. */
+/** Collects uncaught exceptions instead of letting the test runner report them. */
 async function uncaughtDuring(run: () => void): Promise<unknown[]> {
   const uncaught: unknown[] = [];
   const before = process.listeners('uncaughtException');
@@ -36,7 +36,7 @@ async function uncaughtDuring(run: () => void): Promise<unknown[]> {
 }
 
 describe('Emitter', () => {
-  it('tells every listener, in the order in which they came', () => {
+  it('calls listeners in the order they were added', () => {
     const { emitter, heard, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.on('tick', listen('b'));
@@ -44,22 +44,22 @@ describe('Emitter', () => {
     expect(heard).toEqual(['a 1', 'b 1']);
   });
 
-  it('tells only those of that event', () => {
+  it('calls only the listeners of the emitted event', () => {
     const { emitter, heard, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.emit('error', new Error('boom'));
     expect(heard).toEqual([]);
   });
 
-  it('drops an event that nobody listens to, an error too', () => {
+  it('ignores an event without listeners, even an error', () => {
     const { emitter } = make();
     expect(() => emitter.emit('error', new Error('boom'))).not.toThrow();
   });
 
   it.each([
-    ['what on() returned', (undo: () => void) => undo()],
+    ['the function returned by on()', (undo: () => void) => undo()],
     ['off()', (_: () => void, off: () => void) => off()],
-  ])('stops telling after %s', (_, stop) => {
+  ])('removes a listener with %s', (_, stop) => {
     const { emitter, heard, listen } = make();
     const a = listen('a');
     const undo = emitter.on('tick', a);
@@ -70,7 +70,7 @@ describe('Emitter', () => {
     expect(undo).not.toThrow();
   });
 
-  it('tells nobody after clear()', () => {
+  it('calls no listener after clear()', () => {
     const { emitter, heard, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.clear();
@@ -78,7 +78,7 @@ describe('Emitter', () => {
     expect(heard).toEqual([]);
   });
 
-  it('does not mind listeners that come and go while it tells', () => {
+  it('allows listeners to be added and removed during an emit', () => {
     const { emitter, heard, listen } = make();
     const late = listen('late');
     const undo = emitter.on('tick', (n) => {
@@ -91,7 +91,7 @@ describe('Emitter', () => {
     expect(heard).toEqual(['once 1', 'late 2']);
   });
 
-  it('reports what a listener throws as uncaught, and tells the others all the same', async () => {
+  it("reports a listener's error as uncaught and still calls the other listeners", async () => {
     const { emitter, heard, listen } = make();
     const boom = new Error('boom');
     emitter.on('tick', () => {
@@ -103,7 +103,7 @@ describe('Emitter', () => {
     expect(uncaught).toEqual([boom]);
   });
 
-  it('keeps a listener that is given twice once', () => {
+  it('calls a listener once even if it was added twice', () => {
     const { emitter } = make();
     const listener = vi.fn<(n: number) => void>();
     emitter.on('tick', listener);

@@ -20,18 +20,18 @@ describe('SwitchmasterError', () => {
     expect(error).toBeInstanceOf(Error);
   });
 
-  it('has no cause where none is given', () => {
+  it('has no cause unless one is passed', () => {
     expect('cause' in new SwitchmasterError('CLOSED', 'closed')).toBe(false);
   });
 
-  it('keeps its brand out of sight', () => {
+  it('has a non-enumerable brand', () => {
     const error = new SwitchmasterError('CLOSED', 'closed');
     expect(Object.keys(error).sort()).toEqual(['code', 'name', 'permanent']);
     expect(inspect(error)).not.toContain('switchmaster.error');
   });
 });
 
-it('an error names the options as those do who gave them', () => {
+it('renameOptionsInError() uses the option names that the user wrote', () => {
   const error = new SwitchmasterError('MASTER_UNREACHABLE', 'say so with `mapAddress`; check `node.tls`');
   const fresh = renameOptionsInError(error, { mapAddress: 'natMap', node: 'no' });
   expect(fresh).toMatchObject({ code: error.code, message: 'say so with `natMap`; check `node.tls`' });
@@ -40,18 +40,18 @@ it('an error names the options as those do who gave them', () => {
 });
 
 describe('isSwitchmasterError', () => {
-  /** What another copy of this package throws: the same brand, another class. */
+  /** An error from another copy of this package has the same brand but a different class. */
   const foreign = Object.assign(new Error('closed'), {
     code: 'CLOSED',
     [Symbol.for('switchmaster.error')]: true,
   });
 
   it.each<[string, unknown, boolean]>([
-    ['an error of this copy', new SwitchmasterError('CLOSED', 'closed'), true],
-    ['an error of another copy', foreign, true],
+    ['an error from this copy', new SwitchmasterError('CLOSED', 'closed'), true],
+    ['an error from another copy', foreign, true],
     ['another error', new Error('closed'), false],
     ['an error with a code only', Object.assign(new Error('closed'), { code: 'CLOSED' }), false],
-    ['a text', 'CLOSED', false],
+    ['a string', 'CLOSED', false],
     ['null', null, false],
     ['undefined', undefined, false],
   ])('%s', (_, value, expected) => {
@@ -60,14 +60,14 @@ describe('isSwitchmasterError', () => {
 });
 
 describe('asSwitchmasterError', () => {
-  it('leaves one as it is', () => {
+  it('returns a SwitchmasterError unchanged', () => {
     const error = new SwitchmasterError('CLOSED', 'closed');
     expect(asSwitchmasterError(error, 'TIMED_OUT')).toBe(error);
   });
 
   it.each([
     ['an error', new Error('boom'), 'boom'],
-    ['whatever else was thrown', 'boom', 'boom'],
+    ['any other thrown value', 'boom', 'boom'],
     ['nothing', undefined, 'undefined'],
   ])('wraps %s', (_, cause, message) => {
     expect(asSwitchmasterError(cause, 'PROTOCOL_ERROR')).toMatchObject({

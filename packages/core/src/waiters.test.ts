@@ -5,7 +5,7 @@ import { linkSignals, untilAborted, Waiters, GiveUpError } from './waiters.ts';
 
 const diagnose = (): SwitchmasterError => new SwitchmasterError('MASTER_UNREACHABLE', 'r1:6379 is away');
 
-/** A condition that becomes true when the test says so. */
+/** A condition that the test can make true. */
 function condition(): { attempt: () => string | undefined; value: string | undefined; asked: number } {
   const state = {
     value: undefined as string | undefined,
@@ -26,7 +26,7 @@ function withResolvers(): { promise: Promise<string>; resolve: (value: string) =
 
 const listeners = (signal: AbortSignal): number => getEventListeners(signal, 'abort').length;
 
-/** How many timers keep this process alive, besides those of the test runner. */
+/** The number of timers that keep this process alive, excluding the test runner's. */
 const awake = (): number =>
   process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length - ofRunner;
 let ofRunner = 0;
@@ -35,14 +35,14 @@ beforeEach(() => {
   ofRunner = awake();
 });
 
-describe('WaitingRoom', () => {
-  it('resolves at once with what is there', async () => {
+describe('Waiters', () => {
+  it('resolves immediately if the condition already holds', async () => {
     const room = new Waiters();
     await expect(room.wait(() => 'master', undefined, diagnose)).resolves.toBe('master');
     expect(awake()).toBe(0);
   });
 
-  it('resolves as soon as a check finds it', async () => {
+  it('resolves when a check finds the condition true', async () => {
     const room = new Waiters();
     const found = condition();
     const waiting = room.wait(found.attempt, undefined, diagnose);
@@ -52,7 +52,7 @@ describe('WaitingRoom', () => {
     await expect(waiting).resolves.toBe('master');
   });
 
-  it('lets everybody look', async () => {
+  it('checks every waiter', async () => {
     const room = new Waiters();
     const found = condition();
     const all = Promise.all([1, 2, 3].map(() => room.wait(found.attempt, undefined, diagnose)));
@@ -79,7 +79,7 @@ describe('WaitingRoom', () => {
     expect(awake()).toBe(0);
   });
 
-  it('rejects everybody at its end', async () => {
+  it('rejects all waiters with rejectAll()', async () => {
     const room = new Waiters();
     const closed = new SwitchmasterError('CLOSED', 'closed');
     const all = Promise.allSettled([1, 2].map(() => room.wait(() => undefined, undefined, diagnose)));
@@ -87,7 +87,7 @@ describe('WaitingRoom', () => {
     await expect(all).resolves.toEqual([1, 2].map(() => ({ status: 'rejected', reason: closed })));
   });
 
-  it('keeps the process alive as long as somebody waits', async () => {
+  it('keeps the process alive while a call is waiting', async () => {
     const room = new Waiters();
     const found = condition();
     const two = [room.wait(found.attempt, undefined, diagnose), room.wait(() => 'b', undefined, diagnose)];
@@ -98,7 +98,7 @@ describe('WaitingRoom', () => {
     expect(awake()).toBe(0);
   });
 
-  it('asks nobody any more who has left', async () => {
+  it('stops checking a waiter that has finished', async () => {
     const room = new Waiters();
     const found = condition();
     const controller = new AbortController();
@@ -111,14 +111,14 @@ describe('WaitingRoom', () => {
   });
 });
 
-describe('a signal that fires', () => {
+describe('an aborted signal', () => {
   const timeout = (): Error => new DOMException('The operation was aborted due to timeout', 'TimeoutError');
   const changedMind = new Error('changed my mind');
 
   it.each([
     ['before', (controller: AbortController, reason: Error) => controller.abort(reason), () => {}],
     ['while waiting', () => {}, (controller: AbortController, reason: Error) => controller.abort(reason)],
-  ])('%s: a timeout is explained, another reason is given back', async (_, before, meanwhile) => {
+  ])('%s: a timeout yields the diagnosis, and any other reason is rethrown', async (_, before, meanwhile) => {
     for (const [reason, expected] of [
       [timeout(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away. The call timed out.' }],
       [new GiveUpError(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away' }],
@@ -135,7 +135,7 @@ describe('a signal that fires', () => {
     }
   });
 
-  it('as AbortSignal.timeout() does, is a timeout', async () => {
+  it('from AbortSignal.timeout() counts as a timeout', async () => {
     const waiting = new Waiters().wait(() => undefined, AbortSignal.timeout(5), diagnose);
     await expect(waiting).rejects.toMatchObject({
       code: 'MASTER_UNREACHABLE',
@@ -143,39 +143,39 @@ describe('a signal that fires', () => {
     });
   });
 
-  it('has its reason as the cause, and the code of the diagnosis', async () => {
+  it("yields the diagnosis' code, with the abort reason as the cause", async () => {
     const reason = timeout();
     const waiting = new Waiters().wait(() => undefined, AbortSignal.abort(reason), diagnose);
     await expect(waiting).rejects.toMatchObject({ name: 'SwitchmasterError', cause: reason });
   });
 
-  it('without a reason, is the AbortError of the platform', async () => {
+  it('without a reason yields the standard AbortError', async () => {
     const waiting = new Waiters().wait(() => undefined, AbortSignal.abort(), diagnose);
     await expect(waiting).rejects.toMatchObject({ name: 'AbortError' });
   });
 
-  it('comes first, even where the answer is there', async () => {
+  it('takes precedence even if the condition already holds', async () => {
     const waiting = new Waiters().wait(() => 'master', AbortSignal.abort(changedMind), diagnose);
     await expect(waiting).rejects.toBe(changedMind);
   });
 });
 
 describe('untilAborted', () => {
-  it('is the work where there is no signal', async () => {
+  it('returns the result of the work if there is no signal', async () => {
     await expect(untilAborted(Promise.resolve(1), undefined, () => {}, diagnose)).resolves.toBe(1);
   });
 
   it.each([
     ['resolves', () => Promise.resolve('done'), { status: 'fulfilled', value: 'done' }],
     ['rejects', () => Promise.reject(new Error('boom')), { status: 'rejected', reason: new Error('boom') }],
-  ])('lets the signal go when the work %s', async (_, work, expected) => {
+  ])('removes its abort listener when the work %s', async (_, work, expected) => {
     const { signal } = new AbortController();
     const [result] = await Promise.allSettled([untilAborted(work(), signal, () => {}, diagnose)]);
     expect(result).toEqual(expected);
     expect(listeners(signal)).toBe(0);
   });
 
-  it('discards what comes too late', async () => {
+  it('discards a result that arrives after the abort', async () => {
     const late: string[] = [];
     const socket = withResolvers();
     const controller = new AbortController();
@@ -189,7 +189,7 @@ describe('untilAborted', () => {
 });
 
 describe('linkSignals', () => {
-  it.each(['the first', 'the second'])('fires with %s, for the same reason', (which) => {
+  it.each(['the first', 'the second'])('aborts with %s, with the same reason', (which) => {
     const [a, b] = [new AbortController(), new AbortController()];
     const { signal } = linkSignals(a.signal, b.signal);
     expect(signal.aborted).toBe(false);
@@ -198,12 +198,12 @@ describe('linkSignals', () => {
     expect(signal.reason).toBe(reason);
   });
 
-  it('has fired where one of them has', () => {
+  it('is already aborted if an input is', () => {
     expect(linkSignals(AbortSignal.abort('a'), new AbortController().signal).signal.reason).toBe('a');
     expect(linkSignals(undefined, AbortSignal.abort('b')).signal.reason).toBe('b');
   });
 
-  it('leaves nothing behind', () => {
+  it('removes its listeners on unlink()', () => {
     const [a, b] = [new AbortController(), new AbortController()];
     const { signal, unlink } = linkSignals(a.signal, b.signal);
     expect([listeners(a.signal), listeners(b.signal)]).toEqual([1, 1]);

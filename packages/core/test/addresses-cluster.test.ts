@@ -41,7 +41,7 @@ async function allConnected(resolver: Resolver): Promise<void> {
   );
 }
 
-/** Whether a server answers there. */
+/** Whether a server accepts connections at this address. */
 function isReachable({ host, port }: NodeAddress): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect({ host, port });
@@ -51,12 +51,13 @@ function isReachable({ host, port }: NodeAddress): Promise<boolean> {
   });
 }
 
-/** A proxy to each of the servers, at another port, as behind a NAT. */
+/** Starts a proxy on a different port for each server, as a NAT would. */
 async function doorsTo(
   members: readonly Member[],
 ): Promise<{ of(address: NodeAddress): TcpProxy; close(): Promise<void> }> {
   const doors = new Map<string, TcpProxy>();
-  for (const { address, addresses } of members) doors.set(address, await startProxy({ to: addresses.listen }));
+  for (const { address, addresses } of members)
+    doors.set(address, await startProxy({ to: addresses.listen }));
   return {
     of: (address) => {
       const door = doors.get(formatAddress(address));
@@ -69,10 +70,10 @@ async function doorsTo(
   };
 }
 
-// The announced addresses are cut off from this process by the address that its connections come from. Only Linux has
-// several.
+// The announced addresses reject this process by its source address. Only Linux has several loopback addresses by
+// default.
 describe.runIf(process.platform === 'linux')('behind a NAT', () => {
-  it('mapAddress leads through its doors, and a failover is followed by announced addresses', async () => {
+  it('mapAddress connects through the NAT, and failovers are reported with announced addresses', async () => {
     await using cluster = await startCluster({ proxied: true, replicas: 1 });
     const members = [...cluster.nodes, ...cluster.sentinelHandles];
     await cluster.isolate(members, { mode: 'drop' });
@@ -88,7 +89,7 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
       );
     }
     await using resolver = resolverOf(cluster, {
-      // One sentinel is enough: it names the others by their announced addresses.
+      // One sentinel is enough: it reports the announced addresses of the others.
       sentinels: cluster.sentinels.slice(0, 1),
       mapAddress: (address) => addressOnly(doors.of(address)),
     });
@@ -106,7 +107,7 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
   });
 });
 
-it('announced ports are dialled, whatever ports the servers listen at', async () => {
+it('connects to the announced ports, even if the servers listen on others', async () => {
   await using cluster = await startCluster({ proxied: true, replicas: 1 });
   for (const { addresses } of [...cluster.nodes, ...cluster.sentinelHandles])
     expect(addresses.listen.port).not.toBe(addresses.announce.port);
@@ -125,7 +126,7 @@ it('announced ports are dialled, whatever ports the servers listen at', async ()
 });
 
 describe('host names, resolved and announced by the sentinels', () => {
-  it('are the addresses of masters, replicas and sentinels, and a failover is followed', async () => {
+  it('identify masters, replicas and sentinels through a failover', async () => {
     await using cluster = await startCluster({ hostname: 'localhost', replicas: 1 });
     const { name, sentinels } = cluster;
     await using resolver = createResolver({
@@ -142,7 +143,7 @@ describe('host names, resolved and announced by the sentinels', () => {
     socket.destroy();
   });
 
-  it('are the names that TLS asks for', async () => {
+  it('are used as the TLS server name', async () => {
     const tls = selfSignedCertificate({ hosts: ['localhost'] });
     await using cluster = await startCluster({ hostname: 'localhost', replicas: 1, sentinels: 1, tls });
     const [own, ofIp] = [{ tls: { ca: tls.ca } }, { host: '127.0.0.1', port: at(cluster.sentinels, 0).port }];
@@ -159,12 +160,12 @@ const hasIPv6 = Object.values(networkInterfaces()).some((all) =>
   all?.some(({ address }) => address === '::1'),
 );
 
-it.runIf(hasIPv6)('IPv6: a failover is followed, however the address is spelt', async () => {
+it.runIf(hasIPv6)('follows a failover over IPv6, in any address notation', async () => {
   await using cluster = await startCluster({ host: '::1', replicas: 1 });
   const ports = cluster.sentinels.map(({ port }) => port);
   await using resolver = resolverOf(cluster, { sentinels: [`[::1]:${ports[0]}`, `[0:0:0::1]:${ports[1]}`] });
   expect(await resolver.master(within(20_000))).toEqual({ host: '::1', port: at(cluster.nodes, 0).port });
-  // A sentinel that is configured and learnt counts once.
+  // A sentinel that is both configured and discovered counts once.
   await allConnected(resolver);
   const master = await followFailover(cluster, resolver);
   const socket = await resolver.connect(within(20_000));
@@ -172,7 +173,7 @@ it.runIf(hasIPv6)('IPv6: a failover is followed, however the address is spelt', 
   socket.destroy();
 });
 
-/** Names that lead where the test says, and may lead elsewhere later. */
+/** A fake DNS whose records the test can change. */
 class Dns {
   readonly names = new Map<string, string>();
   readonly asked: string[] = [];
@@ -189,9 +190,9 @@ class Dns {
   };
 }
 
-// A name leads to a host, and only Linux has a host for each server without further set-up.
-describe.runIf(process.platform === 'linux')('DNS that changes', () => {
-  it('is asked at every dial: a sentinel is found where its name leads now', async () => {
+// Each server needs its own IP address, which only Linux provides without setup.
+describe.runIf(process.platform === 'linux')('changing DNS records', () => {
+  it('are resolved for each connection, so a sentinel is found at its new address', async () => {
     await using cluster = await startCluster({ addressing: 'hosts', replicas: 1 });
     const [first, second] = [at(cluster.sentinels, 0), at(cluster.sentinels, 1)];
     const dns = new Dns();
@@ -202,7 +203,7 @@ describe.runIf(process.platform === 'linux')('DNS that changes', () => {
     await cluster.kill(first);
     dns.names.delete(names.host);
     const before = dns.asked.length;
-    // While the name is gone, it is looked up again and again.
+    // The lookup is retried while the record is missing.
     await eventually(() => expect(dns.asked.length).toBeGreaterThan(before + 2));
     dns.names.set(names.host, second.host);
     await eventually(() =>
@@ -213,10 +214,10 @@ describe.runIf(process.platform === 'linux')('DNS that changes', () => {
     await followFailover(cluster, resolver);
   });
 
-  it('is asked at every dial: each node is reached where its name leads now', async () => {
+  it('are resolved for each connection, so each node is reached at its new address', async () => {
     await using cluster = await startCluster({ addressing: 'hosts', replicas: 1 });
     const dns = new Dns();
-    // As with a headless service: the announced addresses change, and each has a name.
+    // Like a Kubernetes headless service: the announced addresses change, and each has a host name.
     const nameOf = (host: string): string => `node-${host.replaceAll('.', '-')}.example`;
     for (const { host } of cluster.nodes) dns.names.set(nameOf(host), host);
     const hosts = new Set(cluster.nodes.map(({ host }) => host));
@@ -228,7 +229,7 @@ describe.runIf(process.platform === 'linux')('DNS that changes', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
     const master = await followFailover(cluster, resolver);
     expect(dns.asked).toContain(nameOf(master.host));
-    // The name moves to a node that is no master, and back. Each dial asks for the role again.
+    // The name points to a replica and then back to the master. Each new connection checks the role.
     dns.names.set(nameOf(master.host), old.host);
     const before = dns.asked.length;
     const waiting = resolver.connect(within(20_000));
@@ -248,14 +249,14 @@ describe.runIf(process.platform === 'linux')('DNS that changes', () => {
       },
       /the resolver is broken/,
     ],
-    ['never answers', () => {}, /no connection within 100 ms/],
+    ['never calls back', () => {}, /no connection within 100 ms/],
     [
-      'answers nonsense',
+      'returns an invalid result',
       (_, options, callback) =>
         options.all ? callback(null, [{ address: 'nowhere', family: 4 }]) : callback(null, 'nowhere', 4),
       /Invalid IP address: nowhere/,
     ],
-  ])('a look-up that %s is told', async (_, lookup, says) => {
+  ])('a lookup that %s is reported', async (_, lookup, says) => {
     await using resolver = createResolver({
       ...{ name: 'mymaster', sentinels: ['s1.example'], sentinel: { lookup } },
       connectTimeoutMs: 100,

@@ -16,7 +16,7 @@ import {
 assertNoLeaks();
 
 describe('mapAddress', () => {
-  /** The addresses that containers announce to each other, and those that can be reached from here. */
+  /** The addresses that containers announce to each other, and the ones that this process can reach. */
   const announced = {
     master: { host: '10.0.0.1', port: 6379 },
     replica: { host: '10.0.0.2', port: 6379 },
@@ -26,7 +26,7 @@ describe('mapAddress', () => {
     ],
   };
 
-  it('is for dialling only: masters, replicas and sentinels keep their announced address', async () => {
+  it('only affects connections: masters, replicas and sentinels keep their announced address', async () => {
     await using fakes = await startFakes({ sentinels: 2 });
     const [s1, s2] = [at(fakes.sentinels, 0), at(fakes.sentinels, 1)];
     const [a1, a2] = [at(announced.sentinels, 0), at(announced.sentinels, 1)];
@@ -73,7 +73,7 @@ describe('mapAddress', () => {
     moved.destroy();
   });
 
-  it('is named in messages where it makes a difference', async () => {
+  it('appears in error messages if it changed the address', async () => {
     await using fakes = await startFakes({ sentinels: 1 });
     for (const fake of fakes.sentinels) fake.master = announced.master;
     await using resolver = fastResolver({
@@ -96,15 +96,15 @@ describe('mapAddress', () => {
       'no such container',
     ],
     [
-      'gives nothing',
+      'returns nothing',
       () => undefined as unknown as NodeAddress,
       'expected a host name or IP address, got undefined',
     ],
-    ['gives a bad port', () => ({ host: 'x', port: 0 }), 'expected a port from 1 to 65535, got 0'],
+    ['returns an invalid port', () => ({ host: 'x', port: 0 }), 'expected a port from 1 to 65535, got 0'],
   ];
 
   it.each(broken)(
-    'that %s for a sentinel of the list costs that sentinel only',
+    'that %s for a configured sentinel affects only that sentinel',
     async (_, wrong, message) => {
       await using fakes = await startFakes();
       await using resolver = fastResolver({
@@ -121,7 +121,7 @@ describe('mapAddress', () => {
   );
 
   it.each(broken)(
-    'that %s for the master is an error like any other, and may be mended',
+    'that %s for the master causes an ordinary error, and can recover',
     async (_, wrong, message) => {
       await using fakes = await startFakes();
       let mapAddress = wrong;
@@ -135,7 +135,7 @@ describe('mapAddress', () => {
     },
   );
 
-  it.each(broken)('that %s for the candidate keeps nobody from what comes after', async (_, wrong) => {
+  it.each(broken)('that %s for the candidate does not block later events', async (_, wrong) => {
     await using fakes = await startFakes({ replicas: 2 });
     const third = at(fakes.nodes, 2);
     await using resolver = fastResolver({
@@ -153,7 +153,7 @@ describe('mapAddress', () => {
   });
 
   it.each(broken)(
-    'that %s for a sentinel that is learnt costs that sentinel only',
+    'that %s for a discovered sentinel affects only that sentinel',
     async (_, wrong, message) => {
       await using fakes = await startFakes();
       const unlucky = at(fakes.sentinels, 2);
@@ -175,7 +175,7 @@ describe('mapAddress', () => {
     },
   );
 
-  it.each(broken)('that %s is what connect() says, too', async (_, wrong, message) => {
+  it.each(broken)('that %s is also reported by connect()', async (_, wrong, message) => {
     await using fakes = await startFakes();
     let mapAddress = (address: NodeAddress): NodeAddress => address;
     await using resolver = fastResolver({
@@ -193,7 +193,7 @@ const hasIPv6 = Object.values(networkInterfaces()).some((all) =>
 );
 
 describe.runIf(hasIPv6)('IPv6', () => {
-  it('is as good as any other address, for sentinels and nodes', async () => {
+  it('works for sentinels and nodes', async () => {
     await using master = await startFakeNode({ host: '::1' });
     await using replica = await startFakeNode({ host: '::1', role: 'replica', master });
     await using sentinel = await startFakeSentinel({
@@ -212,7 +212,7 @@ describe.runIf(hasIPv6)('IPv6', () => {
     await eventually(() => expect(calls.at(-1)).toBe(`move [::1]:${replica.port} announcement`));
   });
 
-  it('is one address, however it is spelt', async () => {
+  it('treats different notations as one address', async () => {
     await using master = await startFakeNode({ host: '::1' });
     await using one = await startFakeSentinel({ host: '::1', master: addressOnly(master) });
     await using other = await startFakeSentinel({
@@ -234,7 +234,7 @@ describe.runIf(hasIPv6)('IPv6', () => {
   });
 });
 
-it('host names are looked up anew at each dial', async () => {
+it('host names are resolved again for each connection', async () => {
   await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
   for (const fake of fakes.sentinels) fake.master = { host: 'localhost', port: fakes.master.port };
   await using resolver = fastResolver({ sentinels: fakes.addresses.map(({ port }) => `localhost:${port}`) });
@@ -245,14 +245,14 @@ it('host names are looked up anew at each dial', async () => {
   expect(resolver.topology.master).toEqual({ host: 'localhost', port: fakes.master.port });
 });
 
-it('a master that some sentinels name by its host name, and others by its address, is one', async () => {
+it('a master that sentinels report by both host name and IP address is one node', async () => {
   await using fakes = await startFakes({ host: '127.0.0.1' });
   const { port } = fakes.master;
   at(fakes.sentinels, 0).master = { host: 'localhost', port };
   await using resolver = fastResolver({ sentinels: fakes.addresses });
   const { calls, events } = new Recorder(resolver);
   await resolver.master(within(20_000));
-  // Now as many sentinels give the name as give the address.
+  // Now equally many sentinels report the host name and the IP address.
   await at(fakes.sentinels, 2).close();
   await eventually(() => expect(events.sentinel.some(({ state }) => state === 'lost')).toBe(true));
   const asked = fakes.master.received.length;

@@ -17,13 +17,13 @@ import {
 assertNoLeaks();
 
 interface Attempt extends Disposable {
-  /** The address that it led to, or the code of its error and the server's words. */
+  /** Resolves with the address that it connected to, or with the error code and the server's reply. */
   readonly end: Promise<string>;
-  /** The reason why it has waited. */
+  /** The error codes passed to `onWaiting`. */
   readonly waits: string[];
 }
 
-/** One attempt of a client that counts them. */
+/** Starts one connection attempt, like a client that has its own retry logic. */
 function attempt(resolver: Resolver, timeoutMs?: number, role: 'master' | 'replica' = 'master'): Attempt {
   const waits: string[] = [];
   const connection = new FollowingConnection(
@@ -45,8 +45,8 @@ function attempt(resolver: Resolver, timeoutMs?: number, role: 'master' | 'repli
   return { end, waits, [Symbol.dispose]: () => connection.close() };
 }
 
-describe('an attempt of a client that counts them', () => {
-  it('ends as soon as the master refuses the connection, before and after it was known', async () => {
+describe('a fail-fast connection attempt', () => {
+  it('fails as soon as the master refuses the connection, before and after discovery', async () => {
     await using fakes = await startFakes();
     await fakes.master.close();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -60,7 +60,7 @@ describe('an attempt of a client that counts them', () => {
     expect([first.waits, later.waits]).toEqual([[], []]);
   });
 
-  it('ends with what the master said that refuses the password', async () => {
+  it("fails with the master's reply if it rejects the password", async () => {
     await using master = await startFakeNode({ host: loopback, password: 'right' });
     await using sentinel = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
     await using resolver = fastResolver({ sentinels: [sentinel], node: { password: 'wrong' } });
@@ -70,7 +70,7 @@ describe('an attempt of a client that counts them', () => {
     );
   });
 
-  it('ends where the node says that it is a replica', async () => {
+  it('fails if the node reports that it is a replica', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     fakes.master.role = 'replica';
@@ -78,13 +78,13 @@ describe('an attempt of a client that counts them', () => {
     expect(await mismatch.end).toBe('ROLE_MISMATCH: ');
   });
 
-  it('waits for sentinels that start late, and for a name that they get late, and says so', async () => {
+  it('waits for sentinels that start late or learn the name late, and reports why', async () => {
     await using master = await startFakeNode({ host: loopback });
     await using sentinel = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
     sentinel.reply('sentinel get-master-addr-by-name', '*-1\r\n');
     await sentinel.refuse();
     await using resolver = fastResolver({ sentinels: [sentinel] });
-    // Only a silent node has this deadline.
+    // This timeout runs only while a node is unresponsive.
     using hasty = attempt(resolver, 1);
     using late = attempt(resolver);
     await eventually(() => expect(late.waits).toContain('SENTINELS_UNREACHABLE'));
@@ -95,7 +95,7 @@ describe('an attempt of a client that counts them', () => {
     expect(await late.end).toBe(formatAddress(master));
   });
 
-  it('waits while the master loads its data, and ends when it is silent for too long', async () => {
+  it('waits while the master loads its dataset, and fails if it is unresponsive for too long', async () => {
     await using fakes = await startFakes();
     fakes.master.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -108,7 +108,7 @@ describe('an attempt of a client that counts them', () => {
     expect(await silent.end).toMatch(/^(TIMED_OUT|MASTER_UNREACHABLE): $/);
   });
 
-  it('ends for a reader as well, where no node answers', async () => {
+  it('also fails for a replica connection if no node replies', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
@@ -117,7 +117,7 @@ describe('an attempt of a client that counts them', () => {
     expect(await silent.end).toMatch(/^(TIMED_OUT|MASTER_UNREACHABLE): $/);
   });
 
-  it('waits while a planned failover holds traffic, and leads to the new master', async () => {
+  it('waits during the hold of a planned failover, then connects to the new master', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
@@ -130,7 +130,7 @@ describe('an attempt of a client that counts them', () => {
     expect(await moving.end).toBe(formatAddress(fakes.replica));
   });
 
-  it('ends without Sentinel, too, and finds a server that has come back', async () => {
+  it('also fails without Sentinel, and finds a server that has restarted', async () => {
     const { host, port } = await deadAddress();
     await using resolver = createResolver({ ...quick, nodes: [{ host, port }] });
     using away = attempt(resolver);

@@ -40,7 +40,7 @@ describe('ACL users', () => {
 
   const options = (): ResolverOptions => ({ name: 'mymaster', sentinels: cluster.sentinels, sentinel, node });
 
-  it('are enough to find the master and to get a socket', async () => {
+  it('can find the master and get a socket', async () => {
     await using resolver = fastResolver(options());
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     const socket = await resolver.connect(within(20_000));
@@ -51,9 +51,9 @@ describe('ACL users', () => {
   });
 
   it.each<[string, typeof node, Partial<ResolverOptions>]>([
-    ["the nodes'", node, { sentinel }],
-    ["the sentinels'", sentinel, { node }],
-  ])('in a URL may be %s', async (_, { username, password }, others) => {
+    ['the node credentials', node, { sentinel }],
+    ['the sentinel credentials', sentinel, { node }],
+  ])('a URL can contain %s', async (_, { username, password }, others) => {
     const hosts = cluster.sentinels.map(formatAddress).join();
     await using resolver = fastResolver({
       sentinels: `redis+sentinel://${username}:${password}@${hosts}`,
@@ -70,17 +70,17 @@ describe('ACL users', () => {
       /^Sentinel \S+ rejected the connection: NOAUTH. Check `sentinel.username` and `sentinel.password`/,
     ],
     [
-      'a wrong one',
+      'a wrong sentinel password',
       { sentinel: { ...sentinel, ...wrong } },
       /^Sentinel \S+ rejected the connection: WRONGPASS. Check `sentinel/,
     ],
     [
-      'a wrong user',
+      'a wrong sentinel username',
       { sentinel: { ...sentinel, username: 'nobody' } },
       /^Sentinel \S+ rejected the connection: WRONGPASS\. /,
     ],
     [
-      'a password without its user',
+      'a sentinel password without its username',
       { sentinel: { password: sentinel.password } },
       /^Sentinel \S+ rejected the connection: WRONGPASS\. /,
     ],
@@ -90,21 +90,21 @@ describe('ACL users', () => {
       /^Node \S+ rejected the connection: NOAUTH. Check `node.username` and `node.password`/,
     ],
     [
-      'a wrong one',
+      'a wrong node password',
       { node: { ...node, ...wrong } },
       /^Node \S+ rejected the connection: WRONGPASS. Check `node/,
     ],
     [
-      'a wrong user',
+      'a wrong node username',
       { node: { ...node, username: 'nobody' } },
       /^Node \S+ rejected the connection: WRONGPASS\. /,
     ],
     [
-      'a password without its user',
+      'a node password without its username',
       { node: { password: node.password } },
       /^Node \S+ rejected the connection: WRONGPASS\. /,
     ],
-  ])('%s is told at once', async (_, credentials, message) => {
+  ])('%s is reported immediately', async (_, credentials, message) => {
     await using resolver = fastResolver({ ...options(), ...credentials });
     const { signal } = within(20_000);
     const error: unknown = await resolver.master({ signal }).catch((reason: unknown) => reason);
@@ -128,19 +128,19 @@ describe('passwords of the default user', () => {
   it.each<[string, Partial<ResolverOptions>]>([
     ['alone', { sentinel: { password: 'sentinel-secret' }, node: { password: 'node-secret' } }],
     [
-      'with its name',
+      'with the username default',
       {
         sentinel: { username: 'default', password: 'sentinel-secret' },
         node: { username: 'default', password: 'node-secret' },
       },
     ],
-  ])('are taken %s', async (_, credentials) => {
+  ])('are accepted %s', async (_, credentials) => {
     await using resolver = fastResolver({ sentinels: cluster.sentinels, ...credentials });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
   });
 
   it.each(['sentinel-secret@', ':sentinel-secret@', 'default:sentinel-secret@'])(
-    'are taken from a URL: %s',
+    'are read from a URL: %s',
     async (auth) => {
       const { host, port } = at(cluster.sentinels, 0);
       await using resolver = fastResolver({
@@ -152,7 +152,7 @@ describe('passwords of the default user', () => {
     },
   );
 
-  it('that are wrong are told at once', async () => {
+  it('that are wrong are reported immediately', async () => {
     const right = { sentinel: { password: 'sentinel-secret' }, node: { password: 'node-secret' } };
     for (const kind of ['sentinel', 'node'] as const) {
       await using resolver = fastResolver({
@@ -169,8 +169,8 @@ describe('passwords of the default user', () => {
   });
 });
 
-describe('passwords that nobody asks for yet', () => {
-  it('are given, and their servers used without, which is said once', async () => {
+describe('passwords for servers that require none', () => {
+  it('are ignored with a single warning', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
     await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
     const options = {
@@ -191,7 +191,7 @@ describe('passwords that nobody asks for yet', () => {
   it.each([
     ['5', '-ERR Client sent AUTH, but no password is set\r\n'],
     ['4', "-ERR unknown command 'AUTH'\r\n"],
-  ])('may meet a sentinel of Redis %s beside others that ask for them', async (_, refusal) => {
+  ])('work with a Redis %s sentinel next to others that require one', async (_, refusal) => {
     await using master = await startFakeNode({ host: loopback });
     const common = { host: loopback, protocol: 2, master: addressOnly(master) } as const;
     await using open = await startFakeSentinel(common);
@@ -208,10 +208,10 @@ describe('passwords that nobody asks for yet', () => {
 
   it.each<[string, ResolverOptions['node']]>([
     ['password', { password: '' }],
-    ['user and password', { username: '', password: '' }],
+    ['username and password', { username: '', password: '' }],
     ['password of `default`', { username: 'default', password: '' }],
-    ['answer of `credentials()`', { credentials: () => ({ username: '', password: '' }) }],
-  ])('are none at all where they are empty: %s', async (_, empty) => {
+    ['result of `credentials()`', { credentials: () => ({ username: '', password: '' }) }],
+  ])('are not sent if they are empty: %s', async (_, empty) => {
     await using master = await startFakeNode({ host: loopback });
     await using fake = await startFakeSentinel({ host: loopback, protocol: 2, master: addressOnly(master) });
     await using resolver = fastResolver({ sentinels: [fake], sentinel: empty, node: empty });
@@ -220,11 +220,11 @@ describe('passwords that nobody asks for yet', () => {
   });
 });
 
-describe('sentinels that know no HELLO', () => {
+describe('sentinels that do not support HELLO', () => {
   it.each([
     ['a password', { password: 'sentinel-secret' }],
     ['a user', { username: 'watcher', password: 'sentinel-secret' }],
-  ])('are given %s on both connections', async (_, credentials) => {
+  ])('receive %s on both connections', async (_, credentials) => {
     await using master = await startFakeNode({ host: loopback });
     await using fake = await startFakeSentinel({
       host: loopback,
@@ -243,8 +243,8 @@ describe('sentinels that know no HELLO', () => {
 
   it.each([
     ['none', {}, 'NOAUTH'],
-    ['a wrong one', { password: 'wrong' }, 'WRONGPASS'],
-  ])('and refuse %s say so', async (_, credentials, code) => {
+    ['a wrong password', { password: 'wrong' }, 'WRONGPASS'],
+  ])('report an error when they reject %s', async (_, credentials, code) => {
     await using fake = await startFakeSentinel({ host: loopback, protocol: 2, password: 'sentinel-secret' });
     await using resolver = fastResolver({ sentinels: [fake], sentinel: credentials });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
@@ -258,7 +258,7 @@ it.each([
   ['hello', '-ERR max number of clients reached\r\n', 'ERR max number of clients reached'],
   ['hello', "-BUSY with 'default sentinel-secret'\r\n", "BUSY with 'default ***'"],
 ])(
-  'a sentinel that is not in the mood (%s: %s) is no refusal, and its words are given without our password',
+  'a transient handshake error (%s: %s) is not AUTH_REFUSED, and is reported without the password',
   async (command, reply, said) => {
     await using fake = await startFakeSentinel({ host: loopback, password: 'sentinel-secret' });
     fake.reply(command, reply);
@@ -272,18 +272,21 @@ it.each([
   },
 );
 
-describe('a URL with a user and a password', () => {
+describe('a URL with a username and a password', () => {
   const user = { username: 'app', password: 'secret' };
   it.each([
     ['nodes', user, {}, 3],
-    ['nodes, and the sentinels are old', user, {}, 2],
-  ] as const)('is for %s alone: the others ask for none', async (_, ofNodes, ofSentinels, protocol) => {
-    await using master = await startFakeNode({ host: loopback, ...ofNodes });
-    await using fake = await startFakeSentinel({ host: loopback, master, protocol, ...ofSentinels });
-    const sentinels = `redis+sentinel://app:secret@${formatAddress(fake)}/mymaster`;
-    await using resolver = fastResolver({ sentinels });
-    expect(await leadsTo(resolver)).toEqual(addressOnly(master));
-  });
+    ['nodes, with RESP2 sentinels', user, {}, 2],
+  ] as const)(
+    'can apply only to %s if the other servers need no credentials',
+    async (_, ofNodes, ofSentinels, protocol) => {
+      await using master = await startFakeNode({ host: loopback, ...ofNodes });
+      await using fake = await startFakeSentinel({ host: loopback, master, protocol, ...ofSentinels });
+      const sentinels = `redis+sentinel://app:secret@${formatAddress(fake)}/mymaster`;
+      await using resolver = fastResolver({ sentinels });
+      expect(await leadsTo(resolver)).toEqual(addressOnly(master));
+    },
+  );
 
   it.each([3, 2] as const)('may have only the password of RESP%i sentinels', async (protocol) => {
     await using master = await startFakeNode({ host: loopback });

@@ -18,7 +18,7 @@ interface Client {
   closed: boolean;
 }
 
-/** What the servers of a test make of a call. */
+/** An error with a failure classification. */
 class Trouble extends Error {
   readonly kind: CallFailure;
 
@@ -70,7 +70,7 @@ function promote({ fakes }: Scene): void {
 
 const portOf = async ({ address }: Client): Promise<number> => address.port;
 
-/** A call that ends when the test says so. */
+/** A call that the test settles. */
 class Open<T> {
   resolve!: (value: T) => void;
   reject!: (error: Error) => void;
@@ -80,8 +80,8 @@ class Open<T> {
   });
 }
 
-describe('the calls of a client factory', () => {
-  it('reach the master, in their order', async () => {
+describe('calls through a client factory', () => {
+  it('reach the master in order', async () => {
     await using scene = await settle();
     const order: number[] = [];
     const calls = [1, 2, 3].map((number) => scene.clients.run(async () => order.push(number)));
@@ -90,7 +90,7 @@ describe('the calls of a client factory', () => {
     expect(order).toEqual([1, 2, 3]);
   });
 
-  it('wait in a hold, and go to the new master', async () => {
+  it('wait during a hold, then go to the new master', async () => {
     await using scene = await settle();
     const { clients, fakes, made } = scene;
     await clients.run(portOf);
@@ -105,7 +105,7 @@ describe('the calls of a client factory', () => {
     await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
   });
 
-  it('are no more at a time than a client takes', async () => {
+  it('are limited to maxPending at a time', async () => {
     await using scene = await settle({ maxPending: 2 });
     const calls = [new Open<number>(), new Open<number>(), new Open<number>()];
     let given = 0;
@@ -117,7 +117,7 @@ describe('the calls of a client factory', () => {
     expect(await Promise.all(answers)).toEqual([0, 1, 2]);
   });
 
-  it('throw what the server answers, and are not given again', async () => {
+  it("reject with the server's error and are not retried", async () => {
     await using scene = await settle();
     let given = 0;
     const wrong = new Error('WRONGTYPE');
@@ -126,14 +126,14 @@ describe('the calls of a client factory', () => {
     expect(given).toBe(1);
   });
 
-  it('fail after their patience, and say why', async () => {
+  it('fail after masterTimeoutMs with the reason', async () => {
     await using scene = await settle({ masterTimeoutMs: 100 });
     await scene.clients.get();
     await hold(scene);
     await expect(scene.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
   });
 
-  it('fail with what keeps their client from being made', async () => {
+  it('fail with the error from creating their client', async () => {
     const create = (): never => {
       throw new Trouble('lost');
     };
@@ -149,7 +149,7 @@ describe('the calls of a client factory', () => {
     ['lost', 'moved', 'lost', 1],
     ['lost', 'lost', 'answered', 2],
   ];
-  it.each(cases)('that end as %s, with `repeat: %s`, are %s', async (kind, repeat, outcome, times) => {
+  it.each(cases)('that fail as %s, with `repeat: %s`, are %s', async (kind, repeat, outcome, times) => {
     await using scene = await settle();
     let given = 0;
     const call = async (): Promise<string> => {
@@ -160,7 +160,7 @@ describe('the calls of a client factory', () => {
     expect([await answer, given]).toEqual([outcome, times]);
   });
 
-  it('that are refused by the dozen bring no warning of a leak', async () => {
+  it('cause no MaxListenersExceededWarning when many are refused', async () => {
     await using scene = await settle();
     const warnings: string[] = [];
     const note = ({ message }: Error): number => warnings.push(message);
@@ -174,7 +174,7 @@ describe('the calls of a client factory', () => {
     expect([given, warnings]).toEqual([48, []]);
   });
 
-  it('that wait at a master go on at the next one', async () => {
+  it('that are blocking continue on the new master', async () => {
     await using scene = await settle();
     const { clients, fakes } = scene;
     const old = new Open<number>();
@@ -189,7 +189,7 @@ describe('the calls of a client factory', () => {
     expect(await answer).toBe(fakes.replica.port);
   });
 
-  it('leave a client that is silent, which ends with its last call', async () => {
+  it('replace an unresponsive client, which is closed after its last call', async () => {
     await using scene = await settle();
     const { clients, made } = scene;
     const slow = new Open<string>();
@@ -202,7 +202,7 @@ describe('the calls of a client factory', () => {
     await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
   });
 
-  it('fail with the reason for which the factory is closed, and afterwards at once', async () => {
+  it("reject with the factory's close reason, and immediately after that", async () => {
     await using scene = await settle();
     await scene.clients.run(portOf);
     await hold(scene);
@@ -213,7 +213,7 @@ describe('the calls of a client factory', () => {
   });
 });
 
-it('a client that could not be made at the move is made again, though nobody asks for it', async () => {
+it('a client that could not be created at the move is retried without a call', async () => {
   const tried: NodeAddress[] = [];
   await using scene = await settle({
     create: (address) => {

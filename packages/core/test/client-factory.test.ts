@@ -23,7 +23,7 @@ import {
 
 assertNoLeaks();
 
-/** A client that cannot be moved. */
+/** A client that cannot reconnect to another address. */
 interface Client {
   readonly address: NodeAddress;
   closed: boolean;
@@ -35,7 +35,7 @@ interface Scene extends AsyncDisposable {
   readonly clients: ClientFactory<Client>;
   readonly made: Client[];
   readonly errors: string[];
-  /** Runs before each client is made, and may throw. */
+  /** Runs before each client is created. It may throw. */
   beforeCreate: (address: NodeAddress) => void | Promise<void>;
   beforeClose: () => void | Promise<void>;
 }
@@ -77,7 +77,7 @@ function failOver({ fakes }: Scene): void {
 }
 
 describe('a client factory', () => {
-  it('makes one client per master, when it is asked for', async () => {
+  it('creates one client per master, on demand', async () => {
     await using scene = await settle();
     const { clients, made, fakes } = scene;
     expect(made).toEqual([]);
@@ -87,7 +87,7 @@ describe('a client factory', () => {
     expect(made).toEqual([{ address: addressOnly(fakes.master), closed: false }]);
   });
 
-  it('closes it when its master is left, and makes another one', async () => {
+  it("closes the old master's client and creates a new one", async () => {
     await using scene = await settle();
     const { clients, made, fakes } = scene;
     const old = await clients.get(within(20_000));
@@ -98,7 +98,7 @@ describe('a client factory', () => {
     expect(made).toHaveLength(2);
   });
 
-  it('makes the next one at the move, before anybody asks for it', async () => {
+  it('creates the next client at the move, before it is requested', async () => {
     await using scene = await settle();
     const { clients, made, fakes } = scene;
     await clients.get(within(20_000));
@@ -111,7 +111,7 @@ describe('a client factory', () => {
     expect(made[1]).toEqual({ address: addressOnly(fakes.replica), closed: false });
   });
 
-  it('makes none where nobody has asked for one', async () => {
+  it('creates no client at a move if none was ever requested', async () => {
     await using scene = await settle();
     const { made, fakes, resolver } = scene;
     await resolver.master(within(20_000));
@@ -121,7 +121,7 @@ describe('a client factory', () => {
     expect(made).toEqual([]);
   });
 
-  it('makes it again when it is asked for, where that failed at the move', async () => {
+  it('creates the client on demand if that failed at the move', async () => {
     await using scene = await settle();
     const { clients, made, fakes } = scene;
     await clients.get(within(20_000));
@@ -137,7 +137,7 @@ describe('a client factory', () => {
     expect(made).toHaveLength(2);
   });
 
-  it('closes one that is still being made when its master is left as well', async () => {
+  it('closes a client that was still being created when its master was replaced', async () => {
     await using scene = await settle();
     const { clients, made, fakes, resolver } = scene;
     const first = await clients.get(within(20_000));
@@ -156,7 +156,7 @@ describe('a client factory', () => {
     expect(last.address).toEqual(addressOnly(fakes.master));
   });
 
-  it('hands nobody a client of a master that was left, also not one that was waited for', async () => {
+  it('never returns a client of a former master, even to a caller that was waiting for it', async () => {
     await using scene = await settle();
     const { clients, made, fakes } = scene;
     let finish = (): void => {};
@@ -185,7 +185,7 @@ describe('a client factory', () => {
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
   });
 
-  it('keeps the client where the failover is called off', async () => {
+  it('keeps the client if the failover is aborted', async () => {
     await using scene = await settle({ hold: { timeoutMs: 50 } });
     const { clients, fakes, resolver } = scene;
     const client = await clients.get(within(20_000));
@@ -196,7 +196,7 @@ describe('a client factory', () => {
     expect(client.closed).toBe(false);
   });
 
-  it('throws what create throws, and tries again the next time', async () => {
+  it('rethrows an error from create(), and retries on the next call', async () => {
     await using scene = await settle();
     const { clients } = scene;
     const boom = new Error('boom');
@@ -208,7 +208,7 @@ describe('a client factory', () => {
     expect((await clients.get(within(20_000))).closed).toBe(false);
   });
 
-  it('is not disturbed by a client that cannot be closed', async () => {
+  it('ignores an error from closing a client', async () => {
     await using scene = await settle();
     const { clients, fakes } = scene;
     await clients.get(within(20_000));
@@ -220,7 +220,7 @@ describe('a client factory', () => {
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
   });
 
-  it('gives clients the address to dial', async () => {
+  it('passes the mapped address to create()', async () => {
     const mapAddress = ({ port }: NodeAddress): NodeAddress => ({ host: 'localhost', port });
     await using scene = await settle({ mapAddress }, '127.0.0.1');
     expect((await scene.clients.get(within(20_000))).address).toEqual({
@@ -229,7 +229,7 @@ describe('a client factory', () => {
     });
   });
 
-  it('ends with its signal while a client is being made; who comes next gets that client', async () => {
+  it('can be aborted while a client is being created, and the next caller gets that client', async () => {
     await using scene = await settle();
     const { clients, made } = scene;
     let finish = (): void => {};
@@ -246,7 +246,7 @@ describe('a client factory', () => {
     expect(made).toEqual([client]);
   });
 
-  it('closes its client with itself, leaves the resolver open, and gives no more', async () => {
+  it('closes its client on close(), leaves the resolver open, and returns no more clients', async () => {
     await using scene = await settle();
     const { clients, resolver, fakes } = scene;
     const client = await clients.get(within(20_000));
@@ -260,7 +260,7 @@ describe('a client factory', () => {
     await clients.close();
   });
 
-  it('rejects who waits when it is closed, and closes the client that comes too late', async () => {
+  it('rejects pending calls on close(), and closes a client that is created afterwards', async () => {
     await using scene = await settle();
     const { clients, made } = scene;
     let finish: (() => void) | undefined;
@@ -274,7 +274,7 @@ describe('a client factory', () => {
     await eventually(() => expect(made).toMatchObject([{ closed: true }]));
   });
 
-  it('makes none for who waited while it was closed', async () => {
+  it('creates no client for a call that was pending at close()', async () => {
     await using scene = await settle();
     const { clients, made, fakes, resolver } = scene;
     await clients.get(within(20_000));
@@ -287,7 +287,7 @@ describe('a client factory', () => {
     expect(made).toMatchObject([{ closed: true }]);
   });
 
-  it('rejects who waits when its resolver is closed', async () => {
+  it('rejects pending calls when its resolver is closed', async () => {
     await using scene = await settle();
     const { clients, resolver, fakes } = scene;
     await clients.get(within(20_000));
@@ -299,7 +299,7 @@ describe('a client factory', () => {
     await expect(clients.get()).rejects.toMatchObject({ code: 'CLOSED' });
   });
 
-  it('refuses a signal that has fired, and a closed resolver, also where there is a client', async () => {
+  it('rejects an aborted signal and a closed resolver, even if it has a client', async () => {
     await using scene = await settle();
     const { clients, resolver } = scene;
     const client = await clients.get(within(20_000));
@@ -310,7 +310,7 @@ describe('a client factory', () => {
     await expect(clients.get()).rejects.toMatchObject({ code: 'CLOSED' });
   });
 
-  it('is disposed of', async () => {
+  it('supports await using', async () => {
     const scene = await settle();
     let client: Client | undefined;
     {

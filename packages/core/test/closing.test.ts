@@ -27,20 +27,20 @@ const closed = {
   message: "The resolver for 'mymaster' is closed.",
 };
 
-/** How to bring a resolver into a state in which `master()` waits. */
+/** Setups in which `master()` has to wait. */
 const waits: Record<string, (fakes: Fakes, resolver: () => Resolver) => Promise<Resolver>> = {
   'no sentinel can be reached': async (fakes, resolver) => {
     await Promise.all(fakes.sentinels.map((fake) => fake.close()));
     return resolver();
   },
-  'sentinels are dialled': (_, resolver) => Promise.resolve(resolver()),
+  'sentinel connections are being opened': (_, resolver) => Promise.resolve(resolver()),
   'sentinels hang': async (fakes, resolver) => {
     for (const fake of fakes.sentinels) fake.hang();
     const made = resolver();
     await eventually(() => expect(fakes.sentinels.every(({ received }) => received.length > 0)).toBe(true));
     return made;
   },
-  'sentinels hang when asked': async (fakes, resolver) => {
+  'sentinels hang on a query': async (fakes, resolver) => {
     for (const fake of fakes.sentinels) fake.hang('sentinel master');
     const made = resolver();
     await eventually(() =>
@@ -73,26 +73,26 @@ const waits: Record<string, (fakes: Fakes, resolver: () => Resolver) => Promise<
   },
 };
 
-/** How to bring a resolver into a state in which nobody waits. */
+/** Setups in which no call is waiting. */
 const goesOn: Record<string, (fakes: Fakes, resolver: Resolver) => Promise<void>> = {
-  'all is well': () => Promise.resolve(),
+  'everything is healthy': () => Promise.resolve(),
   'a move is provisional': async (fakes, resolver) => {
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('provisional'));
   },
-  'an old master is watched': async (fakes, resolver) => {
+  'a former master is monitored': async (fakes, resolver) => {
     fakes.announce(fakes.replica);
     fakes.replica.promote();
     await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
   },
-  'sentinels are lost': async (fakes, resolver) => {
+  'sentinels are disconnected': async (fakes, resolver) => {
     await Promise.all(fakes.sentinels.map((fake) => fake.close()));
     await eventually(() => expect(resolver.topology.minority).toBe(true));
   },
 };
 
 describe('close()', () => {
-  it.each(Object.keys(waits))('rejects who waits while %s, and leaves nothing behind', async (state) => {
+  it.each(Object.keys(waits))('rejects pending calls while %s, and leaks nothing', async (state) => {
     await using fakes = await startFakes();
     const resolver = await waits[state]?.(fakes, () => fastResolver({ sentinels: fakes.addresses }));
     if (resolver === undefined) throw new Error('no resolver');
@@ -114,7 +114,7 @@ describe('close()', () => {
     );
   });
 
-  it.each(Object.keys(goesOn))('leaves nothing behind while %s', async (state) => {
+  it.each(Object.keys(goesOn))('leaks nothing while %s', async (state) => {
     await using fakes = await startFakes();
     const resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     await resolver.master(within(20_000));
@@ -128,7 +128,7 @@ describe('close()', () => {
     );
   });
 
-  it('ends a dial that is under way, also in TLS', async () => {
+  it('cancels a connection attempt, including a TLS handshake', async () => {
     await using proxy = await startProxy({ to: await deadAddress(), mode: 'blackhole' });
     const resolver = fastResolver({ sentinels: [proxy], sentinel: { tls: true }, connectTimeoutMs: 60_000 });
     await eventually(() => expect(proxy.connections).toBe(1));
@@ -154,7 +154,7 @@ describe('close()', () => {
     expect(told).toEqual([]);
   });
 
-  it('does not take the sockets with it that connect() has handed out', async () => {
+  it('leaves sockets from connect() open', async () => {
     await using fakes = await startFakes();
     const resolver = fastResolver({ sentinels: fakes.addresses });
     const socket = await resolver.connect(within(20_000));
@@ -168,14 +168,14 @@ describe('close()', () => {
     socket.destroy();
   });
 
-  it('may be called by a listener, in the middle of everything', async () => {
+  it('can be called from a listener during a failover', async () => {
     await using fakes = await startFakes();
     const resolver = fastResolver({ sentinels: fakes.addresses });
     resolver.on('switch', () => void resolver.close());
     await expect(resolver.master(within(20_000))).rejects.toMatchObject(closed);
   });
 
-  it('is what `await using` does', async () => {
+  it('is called by `await using`', async () => {
     await using fakes = await startFakes();
     let kept: Resolver;
     {
@@ -192,7 +192,7 @@ interface Child {
   readonly ended: Promise<number | null>;
 }
 
-/** Runs a program that has `createResolver` and the options. It reports by printing lines. */
+/** Runs a program in a child process, with `createResolver` and `options` in scope. It reports through stdout. */
 function run(program: string, options: object): Child {
   const source = `
     import { createResolver } from ${JSON.stringify(core)};
@@ -208,25 +208,22 @@ function run(program: string, options: object): Child {
 }
 
 describe('a process', () => {
-  it.each(['dead', 'alive'])(
-    'with a resolver that nobody closes ends by itself (sentinels %s)',
-    async (state) => {
-      await using fakes = await startFakes();
-      if (state === 'dead') await Promise.all(fakes.sentinels.map((fake) => fake.close()));
-      const child = run(
-        `const resolver = createResolver(options);
+  it.each(['dead', 'alive'])('exits even if its resolver is never closed (sentinels %s)', async (state) => {
+    await using fakes = await startFakes();
+    if (state === 'dead') await Promise.all(fakes.sentinels.map((fake) => fake.close()));
+    const child = run(
+      `const resolver = createResolver(options);
        resolver.follow({ hold() {}, move() {}, release() {} });
        resolver.on('topology', () => {});
        ${state === 'alive' ? 'await resolver.master();' : ''}
        console.log('done');`,
-        { name: 'mymaster', sentinels: fakes.addresses },
-      );
-      expect(await child.ended).toBe(0);
-      expect(child.output).toEqual(['done']);
-    },
-  );
+      { name: 'mymaster', sentinels: fakes.addresses },
+    );
+    expect(await child.ended).toBe(0);
+    expect(child.output).toEqual(['done']);
+  });
 
-  it('that waits for the master of a dead deployment stays alive until its signal fires', async () => {
+  it('that waits for an unreachable master stays alive until its signal aborts', async () => {
     const child = run(
       `const resolver = createResolver(options);
        const began = performance.now();
@@ -239,7 +236,7 @@ describe('a process', () => {
   });
 
   it.each(['master', 'connect'])(
-    'that waits in %s() without a signal stays alive as long as it takes',
+    'that waits in %s() without a signal stays alive until the call resolves',
     async (call) => {
       await using fakes = await startFakes({ sentinels: 1 });
       await using door = await startFakeSentinel({ host: loopback, master: addressOnly(fakes.master) });
@@ -251,7 +248,7 @@ describe('a process', () => {
        found.destroy?.();`,
         { name: 'mymaster', sentinels: [addressOnly(door), await deadAddress()], backoff: { maxMs: 50 } },
       );
-      // By now the process has had enough time to end.
+      // By now the process has had enough time to exit.
       await door.accept();
       door.hang();
       await eventually(() => expect(door.accepted).toBeGreaterThan(1), { timeoutMs: 20_000 });
@@ -261,7 +258,7 @@ describe('a process', () => {
     },
   );
 
-  it('may wait at its top level in several resolvers', async () => {
+  it('can use top-level await on several resolvers', async () => {
     await using fakes = await startFakes();
     const child = run(
       `const resolvers = [createResolver(options), createResolver(options)];
@@ -274,7 +271,7 @@ describe('a process', () => {
   });
 });
 
-it('a resolver with default options leaves nothing behind either', async () => {
+it('a resolver with default options leaks nothing', async () => {
   await using fakes = await startFakes();
   const resolver = createResolver({ name: 'mymaster', sentinels: fakes.addresses });
   await resolver.master(within(20_000));

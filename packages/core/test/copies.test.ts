@@ -5,14 +5,14 @@ import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './
 
 assertNoLeaks();
 
-/** A second copy of the package, as if two dependencies each brought their own. */
+/** Loads a second copy of the package, as if two dependencies each had their own. */
 vi.resetModules();
 const theirs = await import('../src/index.ts');
 
 describe('two copies of this package in one process', () => {
-  it('are two copies', () => expect(theirs.SwitchmasterError).not.toBe(ours.SwitchmasterError));
+  it('have separate classes', () => expect(theirs.SwitchmasterError).not.toBe(ours.SwitchmasterError));
 
-  it("take each other's sentinel sets", async () => {
+  it("accept each other's sentinel sets", async () => {
     await using fakes = await startFakes();
     await using sentinels = theirs.createSentinelSet({ sentinels: fakes.addresses });
     expect(ours.isSentinelSet(sentinels)).toBe(true);
@@ -23,7 +23,7 @@ describe('two copies of this package in one process', () => {
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]));
   });
 
-  it("know each other's resolvers, sockets and errors", async () => {
+  it("recognize each other's resolvers, sockets and errors", async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(theirs.isResolver(resolver)).toBe(true);

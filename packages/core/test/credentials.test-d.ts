@@ -10,10 +10,10 @@ import {
 
 const least = { name: 'm', sentinels: ['s1'] };
 
-/** As a function returns the token of a cloud. */
+/** Stands in for a cloud SDK function that returns a token. */
 declare function token(): Promise<string>;
 
-test('credentials are given, or asked for, now or later', () => {
+test('credentials can be static, or come from a sync or async function', () => {
   createResolver({ ...least, node: { username: 'app', password: 'secret' } });
   createResolver({ ...least, node: { credentials: () => ({ password: 'secret' }) } });
   createResolver({
@@ -25,7 +25,7 @@ test('credentials are given, or asked for, now or later', () => {
   expectTypeOf<ReturnType<CredentialsProvider>>().toEqualTypeOf<Credentials | Promise<Credentials>>();
 });
 
-test('node-redis has a provider of the same shape', () => {
+test("node-redis' provider has a compatible type", () => {
   const provider: {
     readonly type: 'async-credentials-provider';
     readonly credentials: () => Promise<{ username?: string; password?: string }>;
@@ -34,7 +34,7 @@ test('node-redis has a provider of the same shape', () => {
   createResolver({ ...least, node: { credentials: () => provider.credentials() } });
 });
 
-test('what else might be meant is refused', () => {
+test('other shapes are type errors', () => {
   // @ts-expect-error a function is `credentials`
   createResolver({ ...least, node: { password: () => 'secret' } });
   // @ts-expect-error both, in an object
@@ -46,6 +46,6 @@ test('what else might be meant is refused', () => {
   createResolver({ ...least, node: { credentials: () => ({ password: 5 }) } });
 });
 
-test('names are looked up as by net.connect()', () => {
+test('lookup has the same type as in net.connect()', () => {
   expectTypeOf<ServerOptions['lookup']>().toEqualTypeOf<LookupFunction | undefined>();
 });

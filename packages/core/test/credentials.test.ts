@@ -23,7 +23,7 @@ import {
 
 assertNoLeaks();
 
-/** Hands out credentials, and counts how often it was asked. */
+/** A credentials provider that counts its calls. */
 class Vault {
   asked = 0;
   current: Credentials;
@@ -38,7 +38,7 @@ class Vault {
   };
 }
 
-describe('credentials that change, on real servers', () => {
+describe('rotating credentials on real servers', () => {
   let cluster: Cluster;
   let onSentinels: Vault;
   let onNodes: Vault;
@@ -67,7 +67,7 @@ describe('credentials that change, on real servers', () => {
     await everywhere('node', 'CLIENT', 'KILL', 'USER', 'app');
   };
 
-  it('are asked for anew at every connection, for sentinels and nodes each', async () => {
+  it('are fetched for every connection, separately for sentinels and nodes', async () => {
     onSentinels.asked = 0;
     onNodes.asked = 0;
     await using resolver = fastResolver(options());
@@ -75,7 +75,7 @@ describe('credentials that change, on real servers', () => {
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
     );
-    // Connections that began at the same moment shared an answer.
+    // Concurrent connections share one call.
     expect([1, 2, 3]).toContain(onSentinels.asked);
     expect(onNodes.asked).toBe(1);
     (await resolver.connect(within(20_000))).destroy();
@@ -88,7 +88,7 @@ describe('credentials that change, on real servers', () => {
     );
   });
 
-  it('may be those of another user, whose predecessor is deleted', async () => {
+  it('can switch to another user when the previous one is disabled', async () => {
     await using resolver = fastResolver(options());
     await resolver.master(within(20_000));
     await everywhere('sentinel', 'ACL', 'SETUSER', 'watcher-2', ...aclRulesOf('sentinel'));
@@ -115,7 +115,7 @@ describe('credentials that change, on real servers', () => {
     }
   });
 
-  it('that are refused say where they came from, and the next ones may be right', async () => {
+  it('that are rejected produce an error that names the provider, and are fetched again', async () => {
     const vault = new Vault({ username: 'watcher', password: 'out-of-date' });
     await using resolver = fastResolver({ ...options(), sentinel: { credentials: vault.ask } });
     await expect(resolver.master(within(20_000))).rejects.toMatchObject({
@@ -128,7 +128,7 @@ describe('credentials that change, on real servers', () => {
     await eventually(() => expect(resolver.topology.verified).toBe(true));
   });
 
-  it('are asked for by a set that is shared, too', async () => {
+  it('also work for a shared sentinel set', async () => {
     onSentinels.asked = 0;
     await using set = createSentinelSet({
       sentinels: cluster.sentinels,
@@ -139,7 +139,7 @@ describe('credentials that change, on real servers', () => {
     expect(onSentinels.asked).toBeGreaterThan(0);
   });
 
-  it('rotate while traffic goes on: nothing is lost, and nobody is refused', async () => {
+  it('can rotate under traffic without lost writes or auth errors', async () => {
     await using resolver = createResolver({ name: cluster.name, ...options() });
     const { events } = new Recorder(resolver);
     await resolver.master(within(20_000));
@@ -158,7 +158,7 @@ describe('credentials that change, on real servers', () => {
       await eventually(() => expect(written.length).toBeGreaterThan(goal));
     };
     await more();
-    // The servers accept the new password, the client uses it, and then it is the only one.
+    // Add the new password on the servers, switch the client to it, then remove the old one.
     await everywhere('sentinel', 'ACL', 'SETUSER', 'watcher', '>second');
     await everywhere('node', 'ACL', 'SETUSER', 'app', '>second');
     onSentinels.current = { username: 'watcher', password: 'second' };
@@ -180,14 +180,14 @@ describe('credentials that change, on real servers', () => {
     expect(events.error.filter(({ code }) => code === 'AUTH_REFUSED')).toEqual([]);
   });
 
-  /** If a resolver has a set, the set's options say how to connect to sentinels. */
+  /** With a sentinel set, the sentinel options belong to the set and must be removed here. */
   function quickResolverOf(sentinels: ReturnType<typeof createSentinelSet>): ReturnType<typeof fastResolver> {
     const own = { refreshIntervalMs: undefined, pingIntervalMs: undefined, backoff: undefined };
     return fastResolver({ ...options(), ...own, sentinel: undefined, sentinels });
   }
 });
 
-describe('a provider', () => {
+describe('a credentials provider', () => {
   const credentials = { username: 'app', password: 'right' };
   const bad: [does: string, provider: () => unknown, says: string][] = [
     [
@@ -199,21 +199,29 @@ describe('a provider', () => {
     ],
     ['rejects', () => Promise.reject(new Error('the vault is away')), 'threw: the vault is away'],
     // oxlint-disable-next-line typescript/prefer-promise-reject-errors
-    ['rejects with no error', () => Promise.reject('a text'), 'threw: a string'],
+    ['rejects with a non-error', () => Promise.reject('a text'), 'threw: a string'],
     ['hangs', () => new Promise(() => {}), 'did not return within 100 ms'],
-    ['gives nothing', () => undefined, 'returned undefined; expected { username, password }'],
-    ['gives a text', () => 'right', 'returned a string; expected { username, password }'],
-    ['gives no password', () => ({ username: 'app' }), 'returned undefined as `password`; expected a string'],
+    ['returns nothing', () => undefined, 'returned undefined; expected { username, password }'],
+    ['returns a string', () => 'right', 'returned a string; expected { username, password }'],
     [
-      'gives a password in bytes',
+      'returns no password',
+      () => ({ username: 'app' }),
+      'returned undefined as `password`; expected a string',
+    ],
+    [
+      'returns a Buffer as the password',
       () => ({ password: Buffer.from('right') }),
       'returned an object as `password`',
     ],
-    ['gives an odd user', () => ({ username: 5, password: 'right' }), 'returned a number as `username`'],
+    [
+      'returns a number as the username',
+      () => ({ username: 5, password: 'right' }),
+      'returned a number as `username`',
+    ],
   ];
 
-  describe.each(['sentinel', 'node'] as const)('of a %s', (kind) => {
-    it.each(bad)('that %s is told, and asked again until it is right', async (_, provider, says) => {
+  describe.each(['sentinel', 'node'] as const)('for a %s', (kind) => {
+    it.each(bad)('that %s is reported, and called again until it succeeds', async (_, provider, says) => {
       await using fakes = await startFakes({ [kind]: credentials });
       let answer = provider;
       await using resolver = fastResolver({
@@ -233,7 +241,7 @@ describe('a provider', () => {
     });
   });
 
-  it('that fails for a while costs nothing that is connected', async () => {
+  it('that fails temporarily does not affect open connections', async () => {
     await using fakes = await startFakes({ sentinel: credentials, node: credentials });
     let sealed = false;
     const provider = (): Credentials => {
@@ -251,7 +259,7 @@ describe('a provider', () => {
     );
     sealed = true;
     at(fakes.sentinels, 0).dropConnections();
-    // The first error reports the lost connection. There is no news until it is back.
+    // The first error reports the lost connection. No more events follow until it is restored.
     await eventually(() => expect(events.sentinel.at(-1)).toMatchObject({ state: 'lost' }));
     await eventually(() =>
       expect(resolver.connect(within(300))).rejects.toMatchObject({
@@ -271,7 +279,7 @@ describe('a provider', () => {
     (await resolver.connect(within(20_000))).destroy();
   });
 
-  it('that hangs is left alone when the resolver is closed', async () => {
+  it('that hangs does not block close()', async () => {
     await using fakes = await startFakes({ sentinel: credentials });
     let asked = 0;
     const resolver = fastResolver({
@@ -290,7 +298,7 @@ describe('a provider', () => {
     expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([0, 0, 0]);
   });
 
-  it('takes the place of the credentials in a URL', async () => {
+  it('overrides the credentials in a URL', async () => {
     await using fakes = await startFakes({
       sentinel: credentials,
       node: { username: 'app', password: 'for-nodes' },

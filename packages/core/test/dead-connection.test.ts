@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { addressOf, createResolver, formatAddress } from '../src/index.ts';
 import { loopback, fastResolver } from './support.ts';
 
-describe('a dead line', () => {
-  test('to a master that is well is noticed, and whoever was on such a line may dial again', async () => {
+describe('a dead connection', () => {
+  test('to a healthy master is detected, and client sockets are destroyed so that they reconnect', async () => {
     await using cluster = await startCluster({ proxied: true });
     await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
     const socket = await resolver.connect();
@@ -31,7 +31,7 @@ describe('a dead line', () => {
     expect(moves).toEqual([]);
   });
 
-  test('is not what a master has that was slow for everybody', async () => {
+  test('is not assumed if the master was slow for all connections', async () => {
     await using master = await startFakeNode({ host: loopback });
     await using sentinel = await startFakeSentinel({ host: loopback, master });
     await using resolver = fastResolver({ sentinels: [sentinel], commandTimeoutMs: 4000 });
@@ -40,8 +40,8 @@ describe('a dead line', () => {
 
     master.hang('role');
     const before = asked();
-    // One question on the old connection, and after two seconds of silence one on a fresh connection. The answer is
-    // late after two more seconds.
+    // One ROLE on the old connection, then one on a new connection after two seconds without a reply. The reply times
+    // out two seconds later.
     await eventually(() => expect(asked()).toBe(before + 2));
     master.resume();
     await eventually(() => expect(asked()).toBeGreaterThan(before + 6));

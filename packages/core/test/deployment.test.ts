@@ -18,15 +18,15 @@ import {
 assertNoLeaks();
 
 /*
- * Real servers, with the default options unless a test says otherwise. Sentinels take a silent master for dead after
- * half a second, to save time.
+ * Real servers, with default options unless a test overrides them. Sentinels mark a master as down after 500 ms, to
+ * save time.
  */
 const downAfterMs = 500;
-/** Two sentinels that vote each for themselves try again after twice this time. */
+/** After a split vote, sentinels retry after twice this time. */
 const failoverTimeoutMs = 2000;
 
 describe('a failover is followed', () => {
-  it('while the sentinel that is asked first is dead', async () => {
+  it('while the first configured sentinel is down', async () => {
     await using cluster = await startCluster({ downAfterMs, failoverTimeoutMs });
     await using resolver = resolverOf(cluster);
     const old = await cluster.master();
@@ -71,7 +71,7 @@ describe('a failover is followed', () => {
       expect(calls).toEqual(['hold failover', `move ${master.address} promotion`]);
     }));
 
-  it('of another name does nothing, on the same connections', async () => {
+  it('only by the resolver of that name, when connections are shared', async () => {
     await using cluster = await startCluster({ names: ['one', 'two'], replicas: 1 });
     await using sentinels = createSentinelSet({ sentinels: cluster.sentinels });
     await using one = createResolver({ name: 'one', sentinels });
@@ -90,7 +90,7 @@ describe('a failover is followed', () => {
   });
 });
 
-it('five names and five resolvers need one connection to each sentinel', async () => {
+it('five resolvers for five names share one connection per sentinel', async () => {
   const names = ['one', 'two', 'three', 'four', 'five'];
   await using cluster = await startCluster({ names, replicas: 0 });
   await using sentinels = createSentinelSet({ sentinels: cluster.sentinels });
@@ -109,16 +109,16 @@ it('five names and five resolvers need one connection to each sentinel', async (
     (list as string).split('\n').filter((line) => line.includes('name=switchmaster')),
   );
   expect(ours.map(({ length }) => length)).toEqual([1, 1, 1]);
-  // Before Redis 7.0, servers do not list the RESP version of a client.
+  // Before Redis 7.0, CLIENT LIST does not show the RESP version.
   expect(ours.flat()).toEqual(Array(3).fill(expect.stringMatching(/ sub=[1-9](?!.* resp=2)/)));
   await Promise.all(resolvers.map((resolver) => resolver.close()));
 });
 
-it('a process that is busy for longer than its deadlines takes nobody for dead', async () => {
+it('an event-loop stall longer than the timeouts does not mark any server as down', async () => {
   await using cluster = await startCluster();
   await using resolver = createResolver({
     ...{ name: cluster.name, sentinels: cluster.sentinels },
-    // The shortest time for which a process may be busy in a test.
+    // Short timeouts keep the stall short.
     ...{
       commandTimeoutMs: 800,
       connectTimeoutMs: 800,
@@ -147,7 +147,7 @@ it('a process that is busy for longer than its deadlines takes nobody for dead',
   expect(lost()).toHaveLength(before);
 });
 
-it('with all sentinels dead a connection that breaks comes back to the master', async () => {
+it('with all sentinels down, a broken connection reconnects to the master', async () => {
   await using cluster = await startCluster();
   await using resolver = fastResolver({ name: cluster.name, sentinels: cluster.sentinels, ...fastTimeouts });
   const { calls } = new Recorder(resolver);
@@ -163,9 +163,9 @@ it('with all sentinels dead a connection that breaks comes back to the master', 
   expect(calls).toEqual([]);
 });
 
-it('a client on the wrong side of a partition can hold, and is led to the new master after it', async () => {
+it('a client on the minority side of a partition can hold, and then moves to the new master', async () => {
   await using cluster = await startCluster({ proxied: true, downAfterMs, failoverTimeoutMs });
-  // The deadlines for a sentinel that hangs are short, and all other options are the defaults.
+  // Short timeouts for unresponsive sentinels; all other options are the defaults.
   await using resolver = createResolver({
     ...{ name: cluster.name, sentinels: cluster.sentinels, onMinority: 'hold' },
     ...{ pingIntervalMs: 100, commandTimeoutMs: 1500, connectTimeoutMs: 1500 },
@@ -187,7 +187,7 @@ it('a client on the wrong side of a partition can hold, and is led to the new ma
   expect(events.minority.map(({ minority }) => minority)).toEqual([true, false]);
 });
 
-it('readers are led to replicas that are in step, also after a failover', async () => {
+it('replica connections go to replicas that are in sync, also after a failover', async () => {
   await using cluster = await startCluster({ downAfterMs });
   await using resolver = resolverOf(cluster);
   const old = await cluster.master();
@@ -205,7 +205,7 @@ it('readers are led to replicas that are in step, also after a failover', async 
   after.destroy();
 });
 
-it('a new master that refuses writes without replicas gets them when it has one', async () => {
+it('writes wait until a new master has the replicas that it requires', async () => {
   await using cluster = await startCluster({ nodeConfig: { 'min-replicas-to-write': '1' } });
   await using resolver = resolverOf(cluster);
   const { calls } = new Recorder(resolver);
@@ -213,7 +213,7 @@ it('a new master that refuses writes without replicas gets them when it has one'
   expect(await write(resolver, 'before')).toBe(old.address);
   await cluster.failover();
   await eventually(() => expect(calls).toContain('hold few-replicas'));
-  // `write()` throws at a refusal.
+  // `write()` throws if the write is rejected.
   const master = await write(resolver, 'after');
   expect(master).not.toBe(old.address);
   expect(calls).toEqual([

@@ -20,7 +20,7 @@ assertNoLeaks();
 describe('a cold start', () => {
   it.each([
     ['RESP3, over one connection', 3, [1, 1, 1]],
-    ['RESP2, over two, where HELLO is refused', 2, [2, 2, 2]],
+    ['RESP2, over two connections if HELLO is rejected', 2, [2, 2, 2]],
   ] as const)('finds the master by %s to each sentinel', async (_, protocol, connections) => {
     await using fakes = await startFakes({ sentinel: { protocol } });
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -28,7 +28,7 @@ describe('a cold start', () => {
     await eventually(() => expect(fakes.sentinels.map((fake) => fake.connections)).toEqual(connections));
   });
 
-  it('needs one address of one sentinel; the others are learnt', async () => {
+  it('needs only one sentinel address, and discovers the others', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
@@ -39,10 +39,10 @@ describe('a cold start', () => {
     );
   });
 
-  it('asks all sentinels at once: two dead ones first in the list cost nothing', async () => {
+  it('queries all sentinels in parallel, so two dead ones cause no delay', async () => {
     await using fakes = await startFakes();
     await Promise.all(fakes.sentinels.slice(0, 2).map((fake) => fake.close()));
-    // If the resolver waited for these sentinels, it would do so for longer than the test may take.
+    // If the resolver waited for these sentinels, the test would time out.
     await using resolver = fastResolver({
       sentinels: fakes.addresses,
       ...{ discoveryTimeoutMs: 600_000, backoff: { initialMs: 600_000 } },
@@ -55,10 +55,10 @@ describe('a cold start', () => {
     ['the second', [1]],
     ['the last', [2]],
     ['the first two', [0, 1]],
-  ])('is in time where %s of three hang', async (_, hung) => {
+  ])('finishes in time if %s of three sentinels hang', async (_, hung) => {
     await using fakes = await startFakes();
     for (const index of hung) at(fakes.sentinels, index).hang();
-    // Sentinels that have not answered by then are not waited for, whatever their own deadlines are.
+    // Discovery does not wait longer than this, whatever the connection timeouts are.
     await using resolver = fastResolver({
       sentinels: fakes.addresses,
       ...{ discoveryTimeoutMs: 300, connectTimeoutMs: 600_000, commandTimeoutMs: 600_000 },
@@ -66,7 +66,7 @@ describe('a cold start', () => {
     expect(await resolver.master()).toEqual(addressOnly(fakes.master));
   });
 
-  it('believes the highest config epoch, and the node that confirms it', async () => {
+  it('follows the highest config epoch once that node confirms its role', async () => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 2).master = addressOnly(fakes.replica);
     at(fakes.sentinels, 2).configEpoch = 2;
@@ -76,7 +76,7 @@ describe('a cold start', () => {
     expect(resolver.topology.configEpoch).toBe(2);
   });
 
-  it('waits for a node that does not say `master` yet', async () => {
+  it('waits for a node that does not report the role master yet', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -118,11 +118,14 @@ describe('a cold start', () => {
 interface Refusal {
   readonly code: string;
   readonly message: string;
-  /** It did not wait for the deadline. */
+  /** Whether it failed before the timeout. */
   readonly early: boolean;
 }
 
-/** The result of `master()`: at once, or when its deadline passes after an error has come. */
+/**
+ * Returns the error of `master()`: either an immediate one, or the one at a timeout once the expected error has
+ * occurred.
+ */
 async function refusal(
   sentinels: readonly NodeAddress[],
   expected: RegExp | 'at once',
@@ -144,8 +147,8 @@ async function refusal(
   return { code, message, early };
 }
 
-describe('where there is no master to give, master() says why', () => {
-  it('at once: the sentinels do not know the name', async () => {
+describe('master() explains why there is no master', () => {
+  it('immediately if the sentinels do not know the name', async () => {
     await using fakes = await startFakes();
     const asked = fakes.addresses.map(({ port }) => `${loopback}:${port}`).join(', ');
     expect(await refusal(fakes.addresses, 'at once', 'other')).toEqual({
@@ -155,7 +158,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at once, though one sentinel is dead and one hangs', async () => {
+  it('immediately even if one sentinel is down and one hangs', async () => {
     await using fakes = await startFakes();
     await at(fakes.sentinels, 0).close();
     at(fakes.sentinels, 1).hang();
@@ -165,7 +168,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('not where one of them knows it', async () => {
+  it('but succeeds if one sentinel knows the name', async () => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 0).forget('mymaster');
     at(fakes.sentinels, 1).forget('mymaster');
@@ -173,7 +176,7 @@ describe('where there is no master to give, master() says why', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('at the deadline: nobody is there', async () => {
+  it('at the timeout if no sentinel is reachable', async () => {
     const { host, port } = await deadAddress();
     expect(await refusal([{ host, port }], /ECONNREFUSED/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
@@ -182,7 +185,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at the deadline: everybody hangs', async () => {
+  it('at the timeout if all sentinels hang', async () => {
     await using fake = await startFakeSentinel({ host: loopback });
     fake.hang();
     expect(await refusal([fake], /did not reply to HELLO/)).toEqual({
@@ -192,7 +195,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at once: a data node was given as a sentinel', async () => {
+  it('immediately if a Redis node was configured as a sentinel', async () => {
     await using node = await startFakeNode({ host: loopback });
     expect(await refusal([node], 'at once')).toEqual({
       code: 'PROTOCOL_ERROR',
@@ -201,12 +204,12 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('not where another sentinel may come back', async () => {
+  it('but keeps waiting if another sentinel may come back', async () => {
     await using node = await startFakeNode({ host: loopback });
     expect(await refusal([node, await deadAddress()], /no sentinel; name/)).toMatchObject({ early: false });
   });
 
-  it('not for a name that is waited for', async () => {
+  it('but keeps waiting with waitForName', async () => {
     await using fakes = await startFakes();
     for (const fake of fakes.sentinels) fake.forget('mymaster');
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -216,7 +219,7 @@ describe('where there is no master to give, master() says why', () => {
     expect(await master).toEqual(addressOnly(fakes.master));
   });
 
-  it('at the deadline: what is there speaks no Redis', async () => {
+  it('at the timeout if the sentinel does not speak RESP', async () => {
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     expect(await refusal([web], /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
@@ -224,7 +227,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at the deadline: the master cannot be reached', async () => {
+  it('at the timeout if the master is unreachable', async () => {
     await using fakes = await startFakes();
     await fakes.master.close();
     const { port } = fakes.master;
@@ -235,7 +238,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at the deadline: the master is a replica', async () => {
+  it('at the timeout if the master is a replica', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
     expect(await refusal(fakes.addresses, /says that it is a replica/)).toEqual({
@@ -245,7 +248,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at the deadline: the master is a sentinel', async () => {
+  it('at the timeout if the master is a sentinel', async () => {
     await using fakes = await startFakes({ sentinels: 2 });
     const [one, other] = [at(fakes.sentinels, 0), at(fakes.sentinels, 1)];
     for (const fake of fakes.sentinels) fake.master = addressOnly(other);
@@ -256,7 +259,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('at the deadline: the master speaks no Redis', async () => {
+  it('at the timeout if the master does not speak RESP', async () => {
     await using fakes = await startFakes();
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     for (const fake of fakes.sentinels) fake.master = addressOnly(web);
@@ -266,7 +269,7 @@ describe('where there is no master to give, master() says why', () => {
     });
   });
 
-  it('and connect() says the same', async () => {
+  it('and connect() rejects with the same errors', async () => {
     await using fakes = await startFakes();
     await using unknown = fastResolver({ name: 'other', sentinels: fakes.addresses });
     await expect(unknown.connect(within(20_000))).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });

@@ -7,12 +7,12 @@ import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, 
 assertNoLeaks();
 
 /*
- * Real servers, with the default options unless a test says otherwise. Sentinels take a silent master for dead after
- * half a second, to save time.
+ * Real servers, with default options unless a test overrides them. Sentinels mark a master as down after 500 ms, to
+ * save time.
  */
 const downAfterMs = 500;
 
-/** When the resolver told its followers to move to the address, and when the sentinels announced it. */
+/** Returns when the resolver moved to the address, and when the sentinels announced it. */
 async function movedAndAnnounced(
   { events }: Recorder,
   observer: Observer,
@@ -22,7 +22,7 @@ async function movedAndAnnounced(
   return { movedAt: events.switch.at(-1)?.at ?? Infinity, announcedAt };
 }
 
-/** Counts on the master as fast as it answers. If a number comes twice, the first one was lost. */
+/** Increments a counter on the master in a loop. A repeated value means that a write was lost. */
 async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
   let last = 0;
   while (!isOver()) {
@@ -48,7 +48,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
 }
 
 describe('a failover', () => {
-  it('that is planned: hold, then move before any sentinel announces it', () =>
+  it('that is planned causes a hold, then a move before any sentinel announces it', () =>
     retryOnStall(async () => {
       await using cluster = await startCluster();
       await using observer = await cluster.observe();
@@ -76,10 +76,10 @@ describe('a failover', () => {
       const master = await cluster.masterAfter(old);
       expect(to).toEqual(addressOnly(master));
       expect(await master.command('GET', 'after')).toBe('after');
-      // The old master stays a master for about ten seconds, and events report it.
+      // The old master keeps its role for about ten seconds, which `stale-master` reports.
       await eventually(() => expect(recorder.events['stale-master'].length).toBeGreaterThan(0));
       expect(recorder.events['stale-master'][0]).toMatchObject({ address: addressOnly(old), master: to });
-      // No client has written there since.
+      // No client has written to it since the move.
       await eventually(() =>
         expect(recorder.events.loss[0]).toMatchObject({ from: addressOnly(old), to, bytes: 0 }),
       );
@@ -87,7 +87,7 @@ describe('a failover', () => {
       await clients.close();
     }));
 
-  it('whose leader is 40 ms away: what was counted up to the hold is there afterwards', () =>
+  it('loses no write when its leader has 40 ms of latency', () =>
     retryOnStall(async () => {
       await using cluster = await startCluster({ proxied: true });
       for (const sentinel of cluster.sentinelHandles) cluster.proxy(sentinel).delayMs = 40;
@@ -101,7 +101,7 @@ describe('a failover', () => {
     }));
 
   it.each(['kill', 'freeze'] as const)(
-    'after a %s: the same, and what comes back is followed by nobody',
+    'after a %s causes a move, and the old master is not used when it returns',
     (fault) =>
       retryOnStall(async () => {
         await using cluster = await startCluster({ downAfterMs });
@@ -128,7 +128,7 @@ describe('a failover', () => {
       }),
   );
 
-  it('and another one, and another one: always on the last master', async () => {
+  it('that is repeated several times always ends on the latest master', async () => {
     await using cluster = await startCluster();
     await using resolver = resolverOf(cluster);
     const { calls } = new Recorder(resolver);
@@ -140,7 +140,7 @@ describe('a failover', () => {
       expect(await write(resolver, `round${round}`)).toBe(master.address);
     }
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
-    // Each election has an epoch of its own: on a busy machine there may be more of them than were asked for.
+    // Each election has its own epoch. A busy machine may cause more elections than the test requested.
     const moves = calls.filter((call) => call.startsWith('move')).length;
     expect(moves).toBeGreaterThanOrEqual(3);
     expect(moves).toBeLessThanOrEqual(resolver.topology.configEpoch);

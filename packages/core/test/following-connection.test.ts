@@ -48,8 +48,8 @@ async function open({ connection }: Scene): Promise<Socket> {
 
 const name = ({ host, port }: { readonly host: string; readonly port: number }): string => `${host}:${port}`;
 
-describe('a connection that follows', () => {
-  it('leads to the master, and says where that is', async () => {
+describe('FollowingConnection', () => {
+  it('connects to the master and exposes its address', async () => {
     await using scene = await settle();
     expect(scene.connection.address).toBeUndefined();
     const socket = await open(scene);
@@ -58,7 +58,7 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('is told to hold, and to leave for the new master', async () => {
+  it('calls hold(), then reconnect() with the new master', async () => {
     await using scene = await settle();
     const { fakes, connection, calls } = scene;
     const socket = await open(scene);
@@ -71,7 +71,7 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('goes on where it was when a failover is called off', async () => {
+  it('keeps its socket when a failover is aborted', async () => {
     await using scene = await settle();
     const { fakes, calls } = scene;
     const socket = await open(scene);
@@ -82,7 +82,7 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('hands out no socket while traffic is held, and then one that leads to the new master', async () => {
+  it('returns no socket during a hold, and then one for the new master', async () => {
     await using scene = await settle();
     const { fakes, resolver, connection, calls } = scene;
     await resolver.master(within(20_000));
@@ -96,7 +96,7 @@ describe('a connection that follows', () => {
     socket?.destroy();
   });
 
-  it('leaves a replica that is none any more, and none that no sentinel names', async () => {
+  it('leaves a node that is no longer a replica, but not one that sentinels merely stop listing', async () => {
     await using scene = await settle('replica');
     const { fakes, connection, resolver, calls } = scene;
     await eventually(() => expect(resolver.replicas()).toHaveLength(1));
@@ -110,7 +110,7 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('goes from the master to a replica as soon as there is one', async () => {
+  it('moves from the master to a replica as soon as one is available', async () => {
     await using scene = await settle('replica');
     const { fakes, connection, calls } = scene;
     fakes.replica.link = 'sync';
@@ -121,14 +121,14 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('says after its time why there is none', async () => {
+  it('reports why there is no connection after timeoutMs', async () => {
     await using scene = await settle('master', { timeoutMs: 300 });
     for (const sentinel of scene.fakes.sentinels) await sentinel.close();
     await scene.fakes.master.close();
     await expect(scene.connection.open()).rejects.toMatchObject({ name: 'SwitchmasterError' });
   });
 
-  it('hears nothing after its end', async () => {
+  it('makes no calls after close()', async () => {
     await using scene = await settle();
     const { fakes, connection, resolver, calls } = scene;
     const socket = await open(scene);
@@ -140,7 +140,7 @@ describe('a connection that follows', () => {
     socket.destroy();
   });
 
-  it('of a closed resolver says so when it is opened', async () => {
+  it('rejects in open() if the resolver is closed', async () => {
     await using scene = await settle();
     await scene.resolver.close();
     const late = new FollowingConnection(scene.resolver, { role: 'master' }, { reconnect() {} });
@@ -149,10 +149,10 @@ describe('a connection that follows', () => {
   });
 });
 
-describe('a connection whose commands are slow', () => {
+describe('FollowingConnection with slow commands', () => {
   const master = { host: '127.0.0.1', port: 1 };
 
-  /** The calls that its owner gets, while the test decides what the resolver says. */
+  /** Records the calls to the connection's owner while the test drives a fake resolver. */
   async function script(slowestMs: number) {
     let follower: Follower | undefined;
     const resolver = {
@@ -177,7 +177,7 @@ describe('a connection whose commands are slow', () => {
     };
   }
 
-  it('holds as soon as a failover begins, once, and until the resolver says so', async () => {
+  it('holds once as soon as a failover starts, until the resolver ends the hold', async () => {
     const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(10);
     follower()?.prepare?.(10);
@@ -188,14 +188,14 @@ describe('a connection whose commands are slow', () => {
     connection.close();
   });
 
-  it('goes on by itself where the resolver does not hold', async () => {
+  it('releases by itself if the resolver does not start a hold', async () => {
     const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(10);
     await eventually(() => expect(calls).toEqual(['hold', 'release']));
     connection.close();
   });
 
-  it('waits for the resolver where it is quicker than it has to be', async () => {
+  it('does not hold early if its commands are fast enough', async () => {
     const { connection, calls, follower } = await script(40);
     follower()?.prepare?.(40);
     expect(calls).toEqual([]);
@@ -203,11 +203,11 @@ describe('a connection whose commands are slow', () => {
   });
 });
 
-describe('a lease', () => {
+describe('ResolverLease', () => {
   const options = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
   const isOpen = (resolver: Resolver): boolean => resolver.topology.phase !== 'closed';
 
-  it('closes a resolver of its own with the last user, and makes another for the next', () => {
+  it('closes its own resolver after the last user, and creates a new one for the next', () => {
     const lease = new ResolverLease(options);
     const [one, two] = [{}, {}];
     const first = lease.acquire(one);
@@ -222,7 +222,7 @@ describe('a lease', () => {
     expect(isOpen(second)).toBe(false);
   });
 
-  it('waits for a user that comes back', async () => {
+  it('keeps the resolver for a user that returns within the grace period', async () => {
     const lease = new ResolverLease(options, { graceMs: 50 });
     const user = {};
     const first = lease.acquire(user);
@@ -233,7 +233,7 @@ describe('a lease', () => {
     await eventually(() => expect(isOpen(first)).toBe(false));
   });
 
-  it('closes a resolver that nobody has used, and makes another for who comes then', async () => {
+  it('closes an unused resolver, and creates a new one for a later user', async () => {
     const lease = new ResolverLease(options, { graceMs: 50 });
     const { resolver } = lease;
     await eventually(() => expect(isOpen(resolver)).toBe(false));
@@ -242,7 +242,7 @@ describe('a lease', () => {
     lease.release(user);
   });
 
-  it('knows the name and the database, and connects nobody before the first user comes', async () => {
+  it('exposes the name and the database without connecting', async () => {
     await using fakes = await startFakes();
     const [sentinel] = fakes.addresses;
     const lease = new ResolverLease(`redis+sentinel://${formatAddress(at(fakes.addresses, 0))}/mymaster/2`);
@@ -254,7 +254,7 @@ describe('a lease', () => {
     lease.release(user);
   });
 
-  it('leaves the resolver alone that it was handed', async () => {
+  it('does not close a resolver that was passed in', async () => {
     await using resolver = fastResolver(options);
     const lease = new ResolverLease(resolver);
     const user = {};

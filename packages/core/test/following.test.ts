@@ -30,13 +30,13 @@ interface Scene extends Fakes {
   readonly events: Recorder['events'];
 }
 
-/** Fakes, and a resolver that knows their master. */
+/** Starts fake servers and a resolver that has discovered their master. */
 async function settle(
   options: Partial<ResolverOptions> = {},
   fakesOptions: Parameters<typeof startFakes>[0] = {},
 ): Promise<Scene> {
   const fakes = await startFakes(fakesOptions);
-  // On a busy machine, a hold must not end before the event that should end it.
+  // The hold must not time out on a busy machine before the event that should end it.
   const resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 20_000 }, ...options });
   const { calls, events } = new Recorder(resolver);
   await resolver.master(within(20_000));
@@ -54,7 +54,7 @@ async function settle(
 }
 
 describe('a planned failover', () => {
-  it('is hold, then move as soon as the candidate says `master`', async () => {
+  it('causes a hold, then a move as soon as the candidate reports the role master', async () => {
     await using scene = await settle();
     const { resolver, calls, events, master, replica } = scene;
     const leader = at(scene.sentinels, 0);
@@ -80,7 +80,7 @@ describe('a planned failover', () => {
     expect(events.release).toEqual([]);
   });
 
-  it('has its phases in the event', async () => {
+  it('reports its phases in the switch event', async () => {
     await using scene = await settle();
     const { calls, events, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
@@ -112,7 +112,7 @@ describe('a planned failover', () => {
     socket.destroy();
   });
 
-  it('back to a master that not every sentinel knows to be demoted moves when it is announced', async () => {
+  it('back to a former master that some sentinels have not seen demoted moves at the announcement', async () => {
     await using scene = await settle();
     const { calls, replica, sentinels } = scene;
     for (const fake of sentinels.slice(1)) {
@@ -125,8 +125,8 @@ describe('a planned failover', () => {
     const answers = sentinels.map((one) => asked(one, 'SENTINEL MASTER mymaster'));
     scene.select(at(sentinels, 0), replica);
     await eventually(() => expect(calls).toEqual(['hold failover']));
-    // When the second answer is here, the resolver has read the first. A real promotion takes 100 ms from here, a
-    // fake one none.
+    // Once the second reply is sent, the resolver has read the first. A real promotion would take another 100 ms; a
+    // fake one is instant.
     await eventually(() => {
       const since = sentinels.map((one, n) => asked(one, 'SENTINEL MASTER mymaster') - at(answers, n));
       expect(Math.min(...since)).toBeGreaterThan(1);
@@ -141,7 +141,7 @@ describe('a planned failover', () => {
     );
   });
 
-  it('that is called off is released on the spot', async () => {
+  it('that is aborted releases traffic immediately', async () => {
     await using scene = await settle();
     const { resolver, calls, events, master, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
@@ -152,7 +152,7 @@ describe('a planned failover', () => {
     expect(events.release[0]?.heldMs).toBeGreaterThan(0);
   });
 
-  it('that comes to nothing is released at the deadline', async () => {
+  it('that stalls releases traffic at the hold timeout', async () => {
     await using scene = await settle({ hold: { timeoutMs: 150 } });
     const { calls, events, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
@@ -160,7 +160,7 @@ describe('a planned failover', () => {
     expect(events.release[0]?.heldMs).toBeGreaterThanOrEqual(150);
   });
 
-  it('holds nothing with hold: false', async () => {
+  it('causes no hold with hold: false', async () => {
     await using scene = await settle({ hold: false });
     const { calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
@@ -173,7 +173,7 @@ describe('a planned failover', () => {
     const { resolver, calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
     scene.promote(at(scene.sentinels, 0), replica);
-    // By now the candidate has said `master`.
+    // By now the candidate has reported the role master.
     await eventually(() =>
       expect(replica.received.filter(({ text }) => text === 'ROLE').length).toBeGreaterThan(3),
     );
@@ -185,7 +185,7 @@ describe('a planned failover', () => {
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
   });
 
-  it('of another master is nothing to us', async () => {
+  it('of another master name is ignored', async () => {
     await using scene = await settle();
     const { calls, events, master, replica } = scene;
     for (const fake of scene.sentinels)
@@ -206,7 +206,7 @@ describe('a planned failover', () => {
 });
 
 describe('a move at the promotion', () => {
-  it('is held again where the leader is lost, until the others agree', async () => {
+  it('is held again if the leader is lost, until the other sentinels agree', async () => {
     await using scene = await settle();
     const { calls, replica } = scene;
     scene.promote(at(scene.sentinels, 0), replica);
@@ -218,7 +218,7 @@ describe('a move at the promotion', () => {
     expect(calls).toHaveLength(4);
   });
 
-  it('is undone where the others still name the old master when an announcement is overdue', async () => {
+  it('is undone if the announcement is overdue and the other sentinels still report the old master', async () => {
     await using scene = await settle();
     const { calls, master, replica } = scene;
     scene.promote(at(scene.sentinels, 0), replica);
@@ -230,7 +230,7 @@ describe('a move at the promotion', () => {
 });
 
 describe('after a move', () => {
-  it('the old master is watched, and told of as long as it goes on as a master', async () => {
+  it('the old master is monitored and reported as long as it keeps the role master', async () => {
     await using scene = await settle();
     const { events, master, replica } = scene;
     scene.announce(replica);
@@ -244,7 +244,7 @@ describe('after a move', () => {
     });
     expect(second?.forMs).toBeGreaterThan(first?.forMs ?? 0);
     master.demote(addressOnly(replica));
-    // The connections to the old master end when it is a replica.
+    // The resolver disconnects from the old master once it is a replica.
     await eventually(() => expect(master.connections).toBe(0));
     const calls = events['stale-master'].length;
     const asked = replica.received.length;
@@ -254,7 +254,7 @@ describe('after a move', () => {
 });
 
 describe('suspect()', () => {
-  it('asks again, and nothing moves where all is well', async () => {
+  it('triggers a check, and nothing moves if the master is healthy', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
     const { resolver, calls, master, sentinels } = scene;
     const asked = [master, ...sentinels].map(({ received }) => received.length);
@@ -268,7 +268,7 @@ describe('suspect()', () => {
     expect(calls).toEqual([]);
   });
 
-  it('moves where it is confirmed', async () => {
+  it('causes a move if the change is confirmed', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
     const { resolver, calls, master, replica } = scene;
     replica.role = 'master';
@@ -280,7 +280,7 @@ describe('suspect()', () => {
     await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(replica)} announcement`));
   });
 
-  it('of an address that is nobody asks as well, and does no harm', async () => {
+  it('with an unknown address triggers a harmless check', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
     const { resolver, sentinels, calls } = scene;
     const asked = sentinels.map(({ received }) => received.length);
@@ -293,8 +293,8 @@ describe('suspect()', () => {
   });
 });
 
-describe('the master is watched', () => {
-  it('a demotion that nobody announced is noticed, and followed', async () => {
+describe('master monitoring', () => {
+  it('detects and follows an unannounced demotion', async () => {
     await using scene = await settle({ refreshIntervalMs: 60_000 });
     const { calls, master, replica } = scene;
     replica.role = 'master';
@@ -305,7 +305,7 @@ describe('the master is watched', () => {
     );
   });
 
-  it('one that hangs is not given to anybody, until it is back', async () => {
+  it('does not return a hanging master until it recovers', async () => {
     await using scene = await settle(fastTimeouts);
     const { resolver, events, master, calls } = scene;
     master.hang();
@@ -320,7 +320,7 @@ describe('the master is watched', () => {
     expect(calls).toEqual([]);
   });
 
-  it('one that only drops its connections is no fault, also while it is being asked', async () => {
+  it('does not treat dropped connections as a fault, even during a role check', async () => {
     await using scene = await settle();
     const { resolver, events, master } = scene;
     const asked = (): number => master.received.filter(({ text }) => text === 'ROLE').length;
@@ -335,7 +335,7 @@ describe('the master is watched', () => {
   });
 });
 
-describe('while a majority of the sentinels is out of sight', () => {
+describe('while a majority of the sentinels is unreachable', () => {
   const lose = async (scene: Scene): Promise<void> => {
     for (const fake of scene.sentinels.slice(1)) {
       await fake.refuse();
@@ -343,7 +343,7 @@ describe('while a majority of the sentinels is out of sight', () => {
     }
   };
 
-  it("traffic goes on, and the topology says so ('continue')", () =>
+  it("traffic continues and the topology reports the minority ('continue')", () =>
     retryOnStall(async () => {
       await using scene = await settle(fastTimeouts);
       const { resolver, calls, events } = scene;
@@ -373,7 +373,7 @@ describe('while a majority of the sentinels is out of sight', () => {
 });
 
 describe('followers', () => {
-  it('that join during a hold are told of it, and only of what comes then', async () => {
+  it('that join during a hold receive it, and then only later calls', async () => {
     await using scene = await settle();
     const { resolver, calls, replica } = scene;
     scene.select(at(scene.sentinels, 0), replica);
@@ -388,7 +388,7 @@ describe('followers', () => {
     );
   });
 
-  it('that throw are reported, and disturb nobody', async () => {
+  it('that throw are reported and do not affect others', async () => {
     await using scene = await settle();
     const { resolver, events, replica } = scene;
     const boom = new Error('boom');
@@ -411,7 +411,7 @@ describe('followers', () => {
     expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', cause: boom });
   });
 
-  it('that unfollow hear no more, in the middle of a failover either', async () => {
+  it('that unfollow receive no more calls, even during a failover', async () => {
     await using scene = await settle();
     const { resolver, calls, replica } = scene;
     const heard: string[] = [];
@@ -430,7 +430,7 @@ describe('followers', () => {
     expect(heard).toEqual(['hold']);
   });
 
-  it('may close the resolver inside a call', async () => {
+  it('can close the resolver during a call', async () => {
     await using scene = await settle();
     const { resolver, calls, replica } = scene;
     const heard: string[] = [];
@@ -452,7 +452,7 @@ describe('followers', () => {
     );
   });
 
-  it('may ask for what they need inside a call', async () => {
+  it('can call the resolver during a call', async () => {
     await using scene = await settle();
     const { resolver, replica } = scene;
     const seen: unknown[] = [];
@@ -473,7 +473,7 @@ describe('followers', () => {
 });
 
 describe('replicas', () => {
-  it('are those that are healthy', async () => {
+  it('lists only healthy replicas', async () => {
     await using scene = await settle({}, { replicas: 2 });
     const { resolver, sentinels, nodes } = scene;
     const [, second, third] = nodes.map(addressOnly);
@@ -493,7 +493,7 @@ describe('replicas', () => {
     );
   });
 
-  it("are what connect({ role: 'replica' }) leads to, also from a cold start", async () => {
+  it("are used by connect({ role: 'replica' }), also from a cold start", async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
@@ -501,7 +501,7 @@ describe('replicas', () => {
     socket.destroy();
   });
 
-  it('that are no replicas any more are not handed out', async () => {
+  it('that have changed role are not used', async () => {
     await using scene = await settle({}, { replicas: 2 });
     const { resolver, nodes } = scene;
     at(nodes, 1).role = 'master';
@@ -512,7 +512,7 @@ describe('replicas', () => {
     }
   });
 
-  it('that have no link to their master are handed out where no other is fine', async () => {
+  it('that are disconnected from their master are used as a last resort', async () => {
     await using scene = await settle({ ...fastTimeouts }, { replicas: 2 });
     const { resolver, nodes, master } = scene;
     const lead = async (): Promise<unknown> => {
@@ -534,7 +534,7 @@ describe('replicas', () => {
     ['none of them is healthy', { replicas: 1, flags: 's_down,slave' }],
     ['none of them can be reached', { replicas: 1, dead: true }],
   ])(
-    'give way to the master where %s',
+    'are replaced by the master if %s',
     async (_, { replicas, flags, dead }: { replicas: number; flags?: string; dead?: boolean }) => {
       await using scene = await settle({}, { replicas });
       const { resolver, master, nodes, sentinels } = scene;
@@ -548,7 +548,7 @@ describe('replicas', () => {
     },
   );
 
-  it('serve readers while traffic is held', async () => {
+  it('serve reads while traffic is held', async () => {
     await using scene = await settle({}, { replicas: 2 });
     const { resolver, calls, replica } = scene;
     await eventually(() => expect(resolver.replicas()).toHaveLength(2));
@@ -560,12 +560,12 @@ describe('replicas', () => {
   });
 });
 
-describe('onlookers', () => {
+describe('observers', () => {
   const channels = ['hold', 'switch', 'release', 'sentinel', 'stale-master', 'minority'] as const;
   const undo: (() => void)[] = [];
   afterEach(() => undo.splice(0).forEach((one) => one()));
 
-  it('on diagnostics channels get what listeners get', async () => {
+  it('on diagnostics channels receive the same events as listeners', async () => {
     const published: [string, unknown][] = [];
     for (const name of channels) {
       const onMessage = (message: unknown): void => void published.push([name, message]);
@@ -578,7 +578,7 @@ describe('onlookers', () => {
     scene.promote(at(sentinels, 0), replica);
     scene.announce(replica);
     await eventually(() => expect(events['stale-master'].length).toBeGreaterThan(0));
-    // Without the leader's announcement, the lost leader would be the reason to hold.
+    // Without the leader's announcement, losing the leader would cause a hold.
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
     for (const fake of sentinels) {
       await fake.refuse();
@@ -594,7 +594,7 @@ describe('onlookers', () => {
     }
   });
 
-  it('of topology hear of changes, and of nothing else', async () => {
+  it('of topology are notified only of changes', async () => {
     await using scene = await settle();
     const { resolver, events, sentinels, master } = scene;
     const before = events.topology.length;
@@ -609,7 +609,7 @@ describe('onlookers', () => {
     expect(events.topology).toHaveLength(before);
   });
 
-  it('need not be there: an error that nobody listens to crashes nobody', async () => {
+  it('are optional: an error event without a listener does not crash the process', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: [...fakes.addresses, '127.0.0.1:1'] });
     await resolver.master(within(20_000));
@@ -617,7 +617,7 @@ describe('onlookers', () => {
     await eventually(() => expect(resolver.topology.verified).toBe(false));
   });
 
-  it('stop when they say so', async () => {
+  it('can be removed', async () => {
     await using scene = await settle();
     const { resolver, replica, calls } = scene;
     const heard: string[] = [];
@@ -639,7 +639,7 @@ describe('an AbortSignal', () => {
     ["connect({ role: 'replica' })", (resolver, signal) => resolver.connect({ role: 'replica', signal })],
   ];
 
-  it.each(waitingCalls)('ends %s with its reason', async (_, call) => {
+  it.each(waitingCalls)('rejects %s with its reason', async (_, call) => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
     const reason = new Error('changed my mind');
     const controller = new AbortController();
@@ -649,7 +649,7 @@ describe('an AbortSignal', () => {
     await expect(call(resolver, controller.signal)).rejects.toBe(reason);
   });
 
-  it.each(waitingCalls)('that is a timeout lets %s say what is wrong', async (_, call) => {
+  it.each(waitingCalls)('that times out makes %s explain the problem', async (_, call) => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
     await expect(call(resolver, AbortSignal.timeout(50))).rejects.toMatchObject({
       code: 'SENTINELS_UNREACHABLE',
@@ -657,7 +657,7 @@ describe('an AbortSignal', () => {
     });
   });
 
-  it('ends connect() in the middle of dialling', async () => {
+  it('cancels connect() while it is connecting', async () => {
     await using scene = await settle({ roleIntervalMs: 60_000 });
     const { resolver, master } = scene;
     master.hang('role');

@@ -19,7 +19,7 @@ const userOn = (kind: 'sentinel' | 'node'): string =>
   page.split(`<!-- rights: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
 const credentials = { username: 'guard', password: 'secret' };
 
-describe('the guard, where down-after-milliseconds is 30 s', () => {
+describe('the guard, with down-after-milliseconds at 30 s', () => {
   let cluster: Cluster;
   let observer: Observer;
   beforeAll(async () => {
@@ -32,7 +32,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
   });
   afterAll(() => cluster.stop());
 
-  /** Nothing is to be late here, on a busy machine either. */
+  /** Long timeouts, so that none expires on a busy machine. */
   const timeouts = { connectTimeoutMs: 5000, commandTimeoutMs: 5000 };
   async function post(guard: GuardOptions | boolean): Promise<Resolver> {
     const { name, sentinels } = cluster;
@@ -55,7 +55,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
         channel === '+sdown' && payload.startsWith(`master ${cluster.name} ${master.host} ${master.port}`),
     ).length;
 
-  it('leaves a master alone that is started again in time', async () => {
+  it('does not fail over a master that restarts within the grace period', async () => {
     await using resolver = await post({ graceMs: 60_000 });
     const { events } = new Recorder(resolver);
     const master = await cluster.master();
@@ -66,7 +66,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
     expect(failovers()).toBe(0);
   });
 
-  it('says when a master came back without its data', async () => {
+  it('reports a master that restarted without its data', async () => {
     await using resolver = await post({ dryRun: true });
     const { events } = new Recorder(resolver);
     const master = await cluster.settled();
@@ -78,7 +78,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
     await eventually(() => expect(events.guard.at(-1)).toMatchObject({ action: 'end', reason: 'empty' }));
   });
 
-  it('has one that is gone replaced once, however many guards there are', async () => {
+  it('fails over a dead master once, however many guards are running', async () => {
     await using one = await post(true);
     await using other = await post({ graceMs: 250 });
     const [{ events }, { events: others }] = [new Recorder(one), new Recorder(other)];
@@ -94,7 +94,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
     expect(lostTo(old)).toBe(0);
   });
 
-  it('sets back what a guard has left that was killed during a failover', async () => {
+  it('restores the settings of a guard that was killed during a failover', async () => {
     const { name, sentinels, sentinelHandles } = cluster;
     const downAfter = async (): Promise<unknown[]> => {
       const rows = await Promise.all(sentinelHandles.map((one) => one.command('SENTINEL', 'MASTER', name)));
@@ -114,10 +114,10 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
     await setAll(30_000);
   });
 
-  it('has one that hangs replaced after silentMs', async () => {
+  it('fails over a hanging master after silentMs', async () => {
     await using resolver = await post({ silentMs: 3000 });
     const { events } = new Recorder(resolver);
-    // The sentinels refuse a second failover while the first one ends.
+    // The sentinels reject a second failover until the first one has finished.
     const old = await cluster.settled();
     await cluster.freeze(old);
     await cluster.masterAfter(old);
@@ -126,7 +126,7 @@ describe('the guard, where down-after-milliseconds is 30 s', () => {
     await cluster.thaw(old);
   });
 
-  it('tells at once of a right that is missing', async () => {
+  it('reports a missing ACL permission at startup', async () => {
     const rules = userOn('sentinel').split(' ').slice(2);
     const others = rules.filter((rule) => rule !== '+sentinel|failover');
     for (const sentinel of cluster.sentinelHandles)

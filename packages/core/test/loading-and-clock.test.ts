@@ -4,12 +4,12 @@ import { addressOnly, assertNoLeaks, loopback, fastResolver, within } from './su
 
 assertNoLeaks();
 
-it('a master that loads its data is none until it is done', async () => {
+it('a master that is loading its dataset is not used until it has finished', async () => {
   await using master = await startFakeNode({ host: loopback });
   await using fake = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
   await using resolver = fastResolver({ sentinels: [fake] });
   await resolver.master(within(20_000));
-  // A restart ends all connections, and `ROLE` is answered at once after it.
+  // A restart closes all connections. The server then replies to `ROLE` while it is still loading.
   master.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
   master.dropConnections();
   await eventually(() => expect(resolver.topology.verified).toBe(false));
@@ -24,7 +24,7 @@ it('a master that loads its data is none until it is done', async () => {
   socket.on('error', () => {}).destroy();
 });
 
-it('a clock that jumps, as that of a test does, is not ours', async () => {
+it('a fake clock that jumps does not affect the resolver', async () => {
   await using master = await startFakeNode({ host: loopback });
   await using fake = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
   await using resolver = fastResolver({ sentinels: [fake] });

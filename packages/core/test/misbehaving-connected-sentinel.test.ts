@@ -14,7 +14,7 @@ import {
 
 assertNoLeaks();
 
-/* Sentinels that accept the connection, answer well, and then do harm. Each has two good colleagues. */
+/* Each test has one sentinel that connects normally and then misbehaves, and two healthy ones. */
 
 const row = (fields: Readonly<Record<string, string>>): string => {
   const words = Object.entries(fields).flat();
@@ -36,10 +36,10 @@ async function withConnected(
   options: Partial<ResolverOptions> = {},
 ): Promise<void> {
   await using fakes = await startFakes();
-  // Lost sentinels stay lost, so that there is one error of each.
+  // No reconnects, so that each sentinel causes exactly one error.
   await using resolver = fastResolver({
     ...{ sentinels: fakes.addresses, backoff: { initialMs: 60_000 } },
-    // A busy machine needs its time for a flood of bytes.
+    // A busy machine needs time to read this much data.
     ...{ commandTimeoutMs: 10_000, ...options },
   });
   const recorder = new Recorder(resolver);
@@ -48,17 +48,17 @@ async function withConnected(
     expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
   );
   await test({ fakes, bad: at(fakes.sentinels, 0), resolver, recorder });
-  // The other sentinels carry on, and the resolver follows the master that they name.
+  // The other sentinels are unaffected, and the resolver follows the master that they report.
   expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
   fakes.announce(fakes.replica, fakes.sentinels.slice(1));
   fakes.replica.promote();
   await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
 }
 
-describe('a sentinel that is connected and', () => {
+describe('a connected sentinel that', () => {
   const harms: [does: string, harm: (bad: FakeSentinel) => void, code: string, says: string][] = [
     [
-      'floods us with events of our master',
+      'floods events for our master',
       (bad) => {
         for (let count = 0; count < 20_000; count += 1)
           bad.publish('+reboot', 'master mymaster 10.0.0.1 6379');
@@ -67,7 +67,7 @@ describe('a sentinel that is connected and', () => {
       'sent more than 500 events about `mymaster` within a second',
     ],
     [
-      'floods us with events for nobody',
+      'floods events for another master',
       (bad) => {
         for (let count = 0; count < 20_000; count += 1)
           bad.publish('+sdown', `master m${count} 10.0.0.1 6379`);
@@ -76,44 +76,44 @@ describe('a sentinel that is connected and', () => {
       'more than 5000 push messages arrived within a second',
     ],
     [
-      'answers more than it was asked',
+      'sends more replies than commands',
       (bad) => bad.reply('ping', '+PONG\r\n+PONG\r\n'),
       'PROTOCOL_ERROR',
       'a reply arrived with no command pending',
     ],
     [
-      'begins an answer and never ends it',
+      'never finishes a reply',
       (bad) => bad.reply('sentinel replicas', '*3\r\n$100000\r\nna'),
       'TIMED_OUT',
       'did not reply to SENTINEL GET-MASTER-ADDR-BY-NAME, SENTINEL MASTER, SENTINEL REPLICAS, SENTINEL SENTINELS, INFO within',
     ],
     [
-      'names a million replicas',
+      'lists a million replicas',
       (bad) => bad.reply('sentinel replicas', '*1000000\r\n'),
       'PROTOCOL_ERROR',
       'a reply has more than 65536 elements',
     ],
     [
-      'names a million sentinels, in a million maps',
+      'lists a million sentinels',
       (bad) => bad.reply('sentinel sentinels', `*60000\r\n${'%1\r\n+ip\r\n+10.0.0.1\r\n'.repeat(60_000)}`),
       'PROTOCOL_ERROR',
       'a reply has more than 65536 elements',
     ],
     [
-      'has a name of a megabyte and more',
+      'sends a name larger than 1 MiB',
       (bad) => bad.reply('sentinel master', `*2\r\n$4\r\nname\r\n$${2 ** 20 + 1}\r\n`),
       'PROTOCOL_ERROR',
       'a bulk string is longer than 1048576 bytes',
     ],
     [
-      'stuffs an answer with what nobody needs',
+      'pads a reply with unneeded data',
       (bad) => bad.reply('sentinel master', `*100\r\n${`$100000\r\n${'x'.repeat(100_000)}\r\n`.repeat(100)}`),
       'PROTOCOL_ERROR',
       'a reply is longer than 4194304 bytes',
     ],
   ];
 
-  it.each(harms)('%s is given up with one clear error', (_, harm, code, says) =>
+  it.each(harms)('%s is disconnected with one clear error', (_, harm, code, says) =>
     withConnected(
       async ({ bad, resolver, recorder: { events } }) => {
         harm(bad);
@@ -135,12 +135,12 @@ describe('a sentinel that is connected and', () => {
 
   const fill = 'x'.repeat(60_000);
   it.each<[does: string, host: string]>([
-    ['of sixty thousand letters', fill],
-    ['with an end of line', 'r1\r\nand more'],
-    ['that a terminal would obey', '\u001b[2J'],
-    ['that is a URL', 'redis://app:secret@r1'],
-    ['that is empty', ''],
-  ])('names hosts %s: they are no addresses', (_, host) =>
+    ['of 60,000 characters', fill],
+    ['with a line break', 'r1\r\nand more'],
+    ['with terminal escape codes', '\u001b[2J'],
+    ['that are URLs', 'redis://app:secret@r1'],
+    ['that are empty', ''],
+  ])('reports hosts %s has those addresses ignored', (_, host) =>
     withConnected(async ({ bad, fakes, resolver, recorder: { events } }) => {
       const named = { name: host, ip: host, port: '1', runid: host, ...healthy };
       const asked = bad.received.length;
@@ -165,7 +165,7 @@ describe('a sentinel that is connected and', () => {
     }),
   );
 
-  it('names a thousand replicas and sentinels is believed as far as a deployment is thinkable', () =>
+  it('lists a thousand replicas and sentinels has its lists truncated', () =>
     withConnected(async ({ bad, resolver }) => {
       const many = (index: number): Readonly<Record<string, string>> => ({
         ...{ ip: `127.9.${index >> 8}.${index & 255}`, port: '1', runid: `${index}`.padStart(40, '0') },
@@ -181,7 +181,7 @@ describe('a sentinel that is connected and', () => {
       bad.reply('sentinel replicas', undefined);
     }));
 
-  it('names itself as the master is not believed', async () => {
+  it('reports itself as the master is ignored', async () => {
     await using fakes = await startFakes();
     const bad = at(fakes.sentinels, 0);
     bad.master = addressOnly(bad);
@@ -199,7 +199,7 @@ describe('a sentinel that is connected and', () => {
     );
   });
 
-  it('names itself as its colleague, at many addresses, is one, and is asked once', async () => {
+  it('lists itself as a peer under many addresses is counted and queried once', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
     const bad = at(fakes.sentinels, 0);
     bad.others = [
@@ -217,7 +217,7 @@ describe('a sentinel that is connected and', () => {
   });
 });
 
-it('a sentinel that lets us in only to drop us is dialled ever more slowly', async () => {
+it('a sentinel that drops every connection is retried with increasing backoff', async () => {
   await using fakes = await startFakes({ sentinels: 1 });
   const only = at(fakes.sentinels, 0);
   await using resolver = fastResolver({
@@ -231,11 +231,11 @@ it('a sentinel that lets us in only to drop us is dialled ever more slowly', asy
   await eventually(() => expect(events.sentinel.length).toBeGreaterThan(12));
   undo();
   const times = events.sentinel.map(({ at: time }) => time);
-  // From connection to connection: the pause begins before the event of the loss.
+  // Measured between connections, because the delay starts before the `lost` event.
   const pauses = events.sentinel.flatMap(({ state }, index) =>
     state === 'connected' && index > 1 ? [at(times, index) - at(times, index - 2)] : [],
   );
-  // Half of each pause is random, and timers are never early by more than a millisecond.
+  // Jitter removes up to half of each delay, and timers fire at most 1 ms early.
   const least = pauses.map((_, index) => 5 * 2 ** index - 1);
   expect(pauses.every((pause, index) => pause >= at(least, index))).toBe(true);
   expect(pauses.length).toBeGreaterThan(5);

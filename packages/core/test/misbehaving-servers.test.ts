@@ -19,7 +19,7 @@ import {
 
 assertNoLeaks();
 
-/** Writes for as long as the peer reads, and counts the bytes. */
+/** Writes for as long as the client reads, and counts the bytes. */
 function pour(socket: Socket, chunk: Buffer, count: (bytes: number) => void): void {
   const more = (): void => {
     while (!socket.destroyed && socket.write(chunk)) count(chunk.length);
@@ -33,19 +33,19 @@ interface Hostile {
   readonly serve: (socket: Socket, count: (bytes: number) => void) => void;
   readonly code: string;
   readonly says: RegExp;
-  /** How many bytes one connection may make us read before we end it. */
+  /** The most bytes that the resolver may read before it closes the connection. */
   readonly maxBytes?: number;
 }
 
-/** The count includes the bytes in the buffers of the kernel. */
+/** The count includes bytes in kernel buffers. */
 const little = 8 * 1024 * 1024;
 const deadline = /did not reply to HELLO within 500 ms/;
 const noRedis = (why: string): RegExp => new RegExp(`sent invalid RESP: .*${why}`);
 
 const peers: readonly Hostile[] = [
-  { does: 'says nothing', serve: () => {}, code: 'TIMED_OUT', says: deadline },
+  { does: 'sends nothing', serve: () => {}, code: 'TIMED_OUT', says: deadline },
   {
-    does: 'closes at once',
+    does: 'closes the connection immediately',
     serve: (socket) => socket.end(),
     code: 'SENTINELS_UNREACHABLE',
     says: /disconnected: the server closed the connection\. If it expects TLS, set `sentinel.tls`/,
@@ -64,7 +64,7 @@ const peers: readonly Hostile[] = [
     maxBytes: little,
   },
   {
-    does: 'never ends a status',
+    does: 'never ends a simple string',
     serve: (socket, count) => {
       socket.write('+');
       pour(socket, Buffer.alloc(16_384, 'x'), count);
@@ -74,7 +74,7 @@ const peers: readonly Hostile[] = [
     maxBytes: little,
   },
   {
-    does: 'never ends a list',
+    does: 'never ends an array',
     serve: (socket, count) => {
       socket.write('*60000\r\n');
       pour(socket, Buffer.from(`$65000\r\n${'x'.repeat(65_000)}\r\n`), count);
@@ -84,20 +84,20 @@ const peers: readonly Hostile[] = [
     maxBytes: 2 * little,
   },
   {
-    does: 'nests without end',
+    does: 'nests arrays endlessly',
     serve: (socket, count) => pour(socket, Buffer.from('*1\r\n'.repeat(100)), count),
     code: 'PROTOCOL_ERROR',
     says: noRedis('nested deeper than 32'),
     maxBytes: little,
   },
   {
-    does: 'announces a giant',
+    does: 'declares a huge bulk string',
     serve: (socket) => void socket.write('$999999999999\r\n'),
     code: 'PROTOCOL_ERROR',
     says: noRedis('a bulk string is longer than 1048576 bytes'),
   },
   {
-    does: 'announces a giant list',
+    does: 'declares a huge array',
     serve: (socket) => void socket.write('*99999999\r\n'),
     code: 'PROTOCOL_ERROR',
     says: noRedis('more than 65536 elements'),
@@ -115,7 +115,7 @@ const peers: readonly Hostile[] = [
     says: noRedis(''),
   },
   {
-    does: 'drips its answer',
+    does: 'sends its reply very slowly',
     serve: (socket) => {
       const wire = Buffer.from(`+${'OK'.repeat(10_000)}\r\n`);
       let sent = 0;
@@ -126,13 +126,13 @@ const peers: readonly Hostile[] = [
     says: deadline,
   },
   {
-    does: 'answers what nobody asked',
+    does: 'sends an unsolicited reply',
     serve: (socket) => void socket.write('+OK\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n'),
     code: 'PROTOCOL_ERROR',
     says: noRedis('a reply arrived with no command pending'),
   },
   {
-    does: 'pushes what nobody subscribed to, without end',
+    does: 'sends unsolicited push messages endlessly',
     serve: (socket) => {
       const push = '>3\r\n$7\r\nmessage\r\n$14\r\n+switch-master\r\n$23\r\nmymaster 10.0.0.1 1 x 1\r\n';
       const timer = setInterval(() => socket.write(push), 5);
@@ -144,15 +144,15 @@ const peers: readonly Hostile[] = [
 ];
 
 describe('a sentinel that', () => {
-  it.each(peers)('$does is given up with a clear error, and the others carry on', async (peer) => {
+  it.each(peers)('$does is disconnected with a clear error, without affecting the others', async (peer) => {
     await using fakes = await startFakes({ sentinels: 2 });
     let bytes = 0;
     await using bad = await startServer((socket) => peer.serve(socket, (more) => (bytes += more)));
     await using resolver = fastResolver({
       sentinels: [bad, ...fakes.addresses],
-      // Once is enough.
+      // No reconnects.
       backoff: { initialMs: 60_000 },
-      // A busy machine needs its time for a flood of bytes.
+      // A busy machine needs time to read this much data.
       commandTimeoutMs: peer.code === 'TIMED_OUT' ? 500 : 5000,
     });
     const { events } = new Recorder(resolver);
@@ -169,55 +169,65 @@ describe('a sentinel that', () => {
   });
 
   const table: readonly [does: string, command: string, reply: string, says: RegExp][] = [
-    ['announces a giant', 'sentinel master', '$999999999999\r\n', noRedis('a bulk string is longer')],
-    ['nests too deep', 'sentinel replicas', '*1\r\n'.repeat(40), noRedis('nested deeper')],
     [
-      'answers with another shape',
+      'declares a huge bulk string',
+      'sentinel master',
+      '$999999999999\r\n',
+      noRedis('a bulk string is longer'),
+    ],
+    ['nests too deeply', 'sentinel replicas', '*1\r\n'.repeat(40), noRedis('nested deeper')],
+    [
+      'replies with the wrong type',
       'sentinel master',
       '+OK\r\n',
       /gave no usable answer about `mymaster`: expected/,
     ],
     [
-      'answers with numbers',
+      'replies with numbers',
       'sentinel replicas',
       '*1\r\n:5\r\n',
       /gave no usable answer about `mymaster`: expected/,
     ],
-    ['answers with an odd row', 'sentinel sentinels', '*1\r\n*1\r\n+name\r\n', /gave no usable answer/],
     [
-      'answers with an error',
+      'replies with an odd number of fields',
+      'sentinel sentinels',
+      '*1\r\n*1\r\n+name\r\n',
+      /gave no usable answer/,
+    ],
+    [
+      'replies with an error',
       'sentinel get-master-addr-by-name',
       '-ERR boom\r\n',
       /gave no usable answer about `mymaster`: ERR boom/,
     ],
     [
-      'answers with an error to HELLO',
+      'replies to HELLO with an error',
       'hello',
       '-BUSY try later\r\n',
       /rejected the connection: BUSY try later/,
     ],
-    ['answers with an error to SUBSCRIBE', 'subscribe', '-BUSY no\r\n', /rejected the connection: BUSY no/],
+    ['replies to SUBSCRIBE with an error', 'subscribe', '-BUSY no\r\n', /rejected the connection: BUSY no/],
   ];
-  it.each(table)('%s to a question (%s) is not believed', async (_, command, reply, says) => {
+  it.each(table)('%s (command: %s) is ignored', async (_, command, reply, says) => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 0).reply(command, reply);
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
-    // The sentinel is asked again and again, and accepted as soon as its answer makes sense.
+    // The sentinel is queried repeatedly, and accepted as soon as its reply is valid.
     await using alone = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     await eventually(() => expect(alone.master(expiredSignal())).rejects.toThrow(says));
     at(fakes.sentinels, 0).reply(command, undefined);
     expect(await alone.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('names two thousand others is believed as far as a deployment is thinkable', async () => {
+  it('lists two thousand peers has its list truncated', async () => {
     await using fakes = await startFakes();
     const { port } = await deadAddress();
     at(fakes.sentinels, 0).others = Array.from({ length: 2000 }, (_, index) => ({
       host: `127.1.${index >> 8}.${index & 255}`,
       port,
     }));
-    // With the default backoff, a useless address is dialled once a second.
+    // With the default backoff, an unreachable address is retried once a second.
     await using resolver = fastResolver({ sentinels: fakes.addresses, backoff: {} });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     await eventually(() => expect(resolver.topology.sentinels.length).toBeGreaterThan(3));
@@ -227,19 +237,19 @@ describe('a sentinel that', () => {
 
 describe('events', () => {
   it.each([
-    ['of another master', '+switch-master', 'other 127.0.0.1 1 127.0.0.1 2'],
-    ['without a word', '+switch-master', ''],
-    ['with half a payload', '+switch-master', 'mymaster 127.0.0.1'],
-    ['of a failover of another master', '+selected-slave', 'slave x 127.0.0.1 2 @ other 127.0.0.1 1'],
-    ['of an abort that nobody waits for', '-failover-abort-not-elected', 'master mymaster 127.0.0.1 1'],
-    ['of the end of the world', '+tilt', '#tilt mode entered'],
+    ['for another master', '+switch-master', 'other 127.0.0.1 1 127.0.0.1 2'],
+    ['with an empty payload', '+switch-master', ''],
+    ['with a truncated payload', '+switch-master', 'mymaster 127.0.0.1'],
+    ['for a failover of another master', '+selected-slave', 'slave x 127.0.0.1 2 @ other 127.0.0.1 1'],
+    ['for an abort of an unknown failover', '-failover-abort-not-elected', 'master mymaster 127.0.0.1 1'],
+    ['on an unknown channel', '+tilt', '#tilt mode entered'],
   ])('%s change nothing', async (_, channel, payload) => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     const { calls } = new Recorder(resolver);
     await resolver.master(within(20_000));
     for (const fake of fakes.sentinels) fake.publish(channel, payload);
-    // Later answers on the same connections show that these messages were read.
+    // Later replies on the same connections prove that these messages were read.
     const asked = fakes.sentinels.map(({ received }) => received.length);
     for (const fake of fakes.sentinels) fake.publishReplica('+slave', fakes.replica);
     await eventually(() =>
@@ -249,7 +259,7 @@ describe('events', () => {
     expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
   });
 
-  it('that point at nothing hold for no longer than allowed, and move nobody', async () => {
+  it('that name a nonexistent candidate cause only a bounded hold and no move', async () => {
     await using fakes = await startFakes();
     const nothing = await deadAddress();
     await using resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 200 } });
@@ -263,7 +273,7 @@ describe('events', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('of a switch to nothing, in all earnest, hold for no longer than allowed as well', () =>
+  it('that announce a switch to a nonexistent node cause only a bounded hold', () =>
     retryOnStall(async () => {
       await using fakes = await startFakes();
       const nothing = await deadAddress();
@@ -272,7 +282,7 @@ describe('events', () => {
       await resolver.master(within(20_000));
       for (const fake of fakes.sentinels) fake.switchMaster(nothing);
       await eventually(() => expect(calls).toEqual(['hold announced', 'release deadline']));
-      // The sentinels give good answers again.
+      // The sentinels return to valid replies.
       fakes.replica.promote();
       for (const fake of fakes.sentinels) fake.switchMaster(addressOnly(fakes.replica));
       await eventually(() =>
@@ -286,10 +296,10 @@ describe('events', () => {
 
 describe('a node that', () => {
   it.each<[string, string, RegExp]>([
-    ['announces a giant', '$999999999999\r\n', noRedis('a bulk string is longer')],
-    ['answers with another shape', '+master\r\n', /has no answer to ROLE: /],
-    ['answers with an error', '-LOADING Redis is loading\r\n', /has no answer to ROLE: LOADING/],
-  ])('%s is not taken for a master', async (_, reply, says) => {
+    ['declares a huge bulk string', '$999999999999\r\n', noRedis('a bulk string is longer')],
+    ['replies with the wrong type', '+master\r\n', /has no answer to ROLE: /],
+    ['replies with an error', '-LOADING Redis is loading\r\n', /has no answer to ROLE: LOADING/],
+  ])('%s is not accepted as the master', async (_, reply, says) => {
     await using fakes = await startFakes();
     fakes.master.reply('role', reply);
     await using resolver = fastResolver({ sentinels: fakes.addresses });
@@ -298,7 +308,7 @@ describe('a node that', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('hangs is not taken for a master, and does not keep it from being found', async () => {
+  it('hangs is not accepted as the master, and does not block discovery', async () => {
     await using fakes = await startFakes();
     fakes.master.hang();
     await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });

@@ -28,20 +28,20 @@ const toList = (reply: Reply | undefined): readonly Reply[] =>
 
 const sentinel = { username: 'app', password: 'secret' };
 
-/** The rights that a client without us needs. */
+/** The permissions that any Sentinel client needs. */
 const needed = {
   sentinel: ['on', '>secret', '+sentinel|get-master-addr-by-name'],
   node: ['on', '>secret'],
 } as const;
 
-/** Without this right, another one tells as much. And before Redis 7.0, a new user may read every channel. */
+/** These have an equivalent fallback command. Before Redis 7.0, a new user can also read all channels by default. */
 const replaceable = { sentinel: ['+ping', 'resetchannels'], node: ['+role'] } as const;
 
-/** The rights that improve our guarantees. */
+/** The permissions that only improve the guarantees. */
 const optional = (kind: 'sentinel' | 'node'): readonly string[] =>
   aclRulesOf(kind).filter((rule) => [...needed[kind], ...replaceable[kind]].every((one) => one !== rule));
 
-describe('the documented users with the least rights', () => {
+describe('the documented least-privilege users', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({
@@ -55,7 +55,7 @@ describe('the documented users with the least rights', () => {
   const options = (): ResolverOptions => ({
     sentinels: cluster.sentinels,
     ...{ sentinel, node: sentinel },
-    // No deadline may pass, even on a busy machine.
+    // Long timeouts, so that none expires on a busy machine.
     ...{ connectTimeoutMs: 5000, commandTimeoutMs: 5000 },
   });
   const members = (kind: 'sentinel' | 'node') =>
@@ -78,12 +78,12 @@ describe('the documented users with the least rights', () => {
     expect(events.error.filter(({ code }) => code === 'AUTH_REFUSED')).toEqual([]);
   });
 
-  it('leave nothing in the log of what the servers refused', async () => {
+  it('cause no entries in ACL LOG', async () => {
     for (const member of [...cluster.sentinelHandles, ...cluster.nodes])
       expect(await member.command('ACL', 'LOG')).toEqual([]);
   });
 
-  /** The error of a user without this rule. It names the rule, if the server says that a right is missing. */
+  /** The expected error for a user without this rule. After NOPERM, it names the rule. */
   const complaint = (kind: 'sentinel' | 'node', rule: string): RegExp => {
     if (!rule.startsWith('+'))
       return new RegExp(
@@ -96,28 +96,25 @@ describe('the documented users with the least rights', () => {
 
   it.each(
     (['sentinel', 'node'] as const).flatMap((kind) => needed[kind].map((rule) => [kind, rule] as const)),
-  )(
-    'are the least: on a %s, without `%s`, it is told what is missing, and welcome as soon as it is there',
-    async (kind, rule) => {
-      const rules = aclRulesOf(kind);
-      await setUser(kind, 'reset', ...rules.filter((one) => one !== rule));
-      try {
-        await using resolver = fastResolver(options());
-        await expect(resolver.master(within(20_000))).rejects.toMatchObject({
-          code: 'AUTH_REFUSED',
-          message: expect.stringMatching(complaint(kind, rule)) as string,
-        });
-        await setUser(kind, 'reset', ...rules);
-        await eventually(() => expect(resolver.topology.verified).toBe(true));
-      } finally {
-        await setUser(kind, 'reset', ...rules);
-      }
-    },
-  );
+  )('on a %s, a missing `%s` is reported, and works as soon as it is granted', async (kind, rule) => {
+    const rules = aclRulesOf(kind);
+    await setUser(kind, 'reset', ...rules.filter((one) => one !== rule));
+    try {
+      await using resolver = fastResolver(options());
+      await expect(resolver.master(within(20_000))).rejects.toMatchObject({
+        code: 'AUTH_REFUSED',
+        message: expect.stringMatching(complaint(kind, rule)) as string,
+      });
+      await setUser(kind, 'reset', ...rules);
+      await eventually(() => expect(resolver.topology.verified).toBe(true));
+    } finally {
+      await setUser(kind, 'reset', ...rules);
+    }
+  });
 
   it.each(
     (['sentinel', 'node'] as const).flatMap((kind) => optional(kind).map((rule) => [kind, rule] as const)),
-  )('are more than enough: on a %s, `%s` may be left out, which is told once', async (kind, rule) => {
+  )('on a %s, `%s` is optional, and its absence is reported once', async (kind, rule) => {
     const rules = aclRulesOf(kind);
     await setUser(kind, 'reset', ...rules.filter((one) => one !== rule));
     try {
@@ -135,7 +132,7 @@ describe('the documented users with the least rights', () => {
     }
   });
 
-  it('are not needed by a user without dangerous commands, who follows a failover as well', async () => {
+  it('a user without dangerous commands can also follow a failover', async () => {
     await setUser('node', 'reset', 'on', '>secret', '~*', '&*', '+@all', '-@dangerous');
     await setUser('sentinel', 'reset', 'on', '>secret', '+sentinel|get-master-addr-by-name');
     await Promise.all(
@@ -152,13 +149,13 @@ describe('the documented users with the least rights', () => {
       ...['sentinel SENTINEL MYID', 'sentinel SENTINEL REPLICAS', 'sentinel SENTINEL SENTINELS'],
       'sentinel SUBSCRIBE',
     ]);
-    // Each refusal is in the server's log, so the question is not repeated soon.
+    // The server logs each denial, so the command is not retried soon.
     const [log] = await Promise.all(cluster.sentinelHandles.map((one) => one.command('ACL', 'LOG')));
     expect(Math.max(...toList(log).map((entry) => Number(toList(entry)[1])))).toBeLessThan(4);
   });
 });
 
-it('an answer that is of no use is told once, however often it comes and in whatever words', async () => {
+it('an unusable reply is reported once, even if it recurs with different text', async () => {
   await using master = await startFakeNode({ host: loopback });
   await using fake = await startFakeSentinel({ host: loopback, master: addressOnly(master) });
   await using resolver = fastResolver({ sentinels: [fake] });

@@ -2,10 +2,7 @@ import { readFile } from 'node:fs/promises';
 
 const page: string = await readFile(new URL('../../../docs/security.md', import.meta.url), 'utf8');
 
-/**
- * The words that the page on security gives a user of ours on servers of a kind: `on`, a password, channels,
- * commands.
- */
+/** The ACL rules that docs/security.md recommends for a sentinel or a node: `on`, a password, channels and commands. */
 export function aclRulesOf(kind: 'sentinel' | 'node'): readonly string[] {
   const line = page.split(`<!-- rights: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
   const [user, name, ...rules] = line.split(' ');
@@ -14,7 +11,7 @@ export function aclRulesOf(kind: 'sentinel' | 'node'): readonly string[] {
   return rules;
 }
 
-/** The page's line with another name and password. */
+/** The `user` line from docs/security.md, with a different username and password. */
 export function userLine(kind: 'sentinel' | 'node', username: string, password: string): string {
   const rules = aclRulesOf(kind).map((rule) => (rule.startsWith('>') ? `>${password}` : rule));
   return `user ${username} ${rules.join(' ')}`;

@@ -8,7 +8,7 @@ import { assertNoLeaks, Recorder } from './support.ts';
 
 assertNoLeaks();
 
-/** The README, and the pages of the manual whose examples need nothing but core. */
+/** The README, and the docs pages whose examples use only core. */
 const pages = await Promise.all(
   [
     '../README.md',
@@ -19,7 +19,7 @@ const readme = pages.join('\n');
 const examples = parseExamples(readme);
 const from = import.meta.url;
 
-/** The first column of a table, and the others beside it. */
+/** Parses a Markdown table into a map from the first column to the other columns. */
 function table(marker: string): Map<string, string[]> {
   const rows = readme.split(`<!-- ${marker} -->\n\n`)[1]?.split('\n\n')[0]?.split('\n') ?? [];
   return new Map(
@@ -40,11 +40,11 @@ describe('the examples', () => {
   });
   afterAll(() => cluster.stop());
 
-  it('are there', () => expect(examples.length).toBeGreaterThan(7));
+  it('exist', () => expect(examples.length).toBeGreaterThan(7));
 
   it('compile', async () => expect(await typeErrors(examples, { from })).toBe(''));
 
-  it('would not, if they drifted', async () => {
+  it('fail to compile if they use an unknown option', async () => {
     const code =
       "import { createResolver } from '@switchmaster/core';\ncreateResolver({ nam: 'mymaster' });\n";
     expect(await typeErrors([{ heading: '', code, expectedOutput: [] }], { from })).toContain(
@@ -57,7 +57,7 @@ describe('the examples', () => {
     expect(output.filter((line) => example.expectedOutput.includes(line))).toEqual(example.expectedOutput);
   });
 
-  it('have a client that loses no write in a planned failover, and fails none', () =>
+  it('include a custom client that loses and fails no write in a planned failover', () =>
     retryOnStall(async () => {
       const example = examples.find(({ code }) => code.includes('createTinyClient')) as Example;
       const { exports } = await runExample(example, {
@@ -90,11 +90,11 @@ describe('the examples', () => {
     }));
 });
 
-describe('the table of options', () => {
+describe('the options table', () => {
   const rows = table('options');
   const names = [...rows.keys()].map((name) => name.replace(' ◦', ''));
 
-  it('has all of them', () => {
+  it('lists every option', () => {
     const [resolverOptions, setOptions] = ['createResolver', 'createSentinelSet'].map((name) => known(name));
     expect(names.filter((name) => !name.includes('.')).sort()).toEqual(resolverOptions);
     const marked = [...rows.keys()]
@@ -103,7 +103,7 @@ describe('the table of options', () => {
     expect(marked.filter((name) => !name.includes('.')).sort()).toEqual(setOptions);
   });
 
-  it('has their defaults', () => {
+  it('has the right defaults', () => {
     const {
       source: topologySource,
       settings,
@@ -128,7 +128,7 @@ describe('the table of options', () => {
     }
   });
 
-  it('has the defaults of the guard on its own page', () => {
+  it('has the right guard defaults in docs/guard.md', () => {
     const { guard } = parseResolverOptions({ name: 'm', sentinels: ['s1'], guard: true });
     const output = [...table('guard')].map(([name, [, value]]) => [name.replace('guard.', ''), value]);
     expect(Object.fromEntries(output)).toEqual(
@@ -136,7 +136,7 @@ describe('the table of options', () => {
     );
   });
 
-  /** What is said to somebody who gives another one. */
+  /** The valid options, according to the error message for an unknown one. */
   function known(where: string): string[] {
     const message = messageOf(() => createResolver({ wrong: 1 } as unknown as ResolverOptions));
     const all = /valid options: (.*)$/.exec(message)?.[1]?.split(', ') ?? [];
@@ -155,13 +155,13 @@ function messageOf(run: () => unknown): string {
   return '';
 }
 
-it('the table of errors has all of them', async () => {
+it('the errors table lists every code', async () => {
   const source = await readFile(new URL('../src/errors.ts', import.meta.url), 'utf8');
   const codes = [...source.matchAll(/^ {2}\| '(\w+)'/gm)].map(([, code = '']) => code);
   expect(new Set(table('errors').keys())).toEqual(new Set(codes));
 });
 
-it('the table of events has all of them, and their channels', async () => {
+it('the events table lists every event and its diagnostics channel', async () => {
   await using resolver = createResolver({ name: 'mymaster', sentinels: ['127.0.0.1:1'] });
   const { events } = new Recorder(resolver);
   expect([...table('events').keys()].sort()).toEqual(Object.keys(events).sort());

@@ -19,7 +19,7 @@ async function readFrom(resolver: Resolver, prefer?: ReplicaSelector): Promise<u
   return addressOf(socket);
 }
 
-it('a reader in a zone reads there, and elsewhere when the zone is gone', async () => {
+it('sameZone() reads from the local zone, and from another one when it is down', async () => {
   await using fakes = await startFakes({ replicas: 3 });
   const [, here, there, nowhere] = fakes.nodes;
   if (!here || !there || !nowhere) throw new Error('there are three replicas');
@@ -33,7 +33,7 @@ it('a reader in a zone reads there, and elsewhere when the zone is gone', async 
   expect([there, nowhere].map(addressOnly)).toContainEqual(await readFrom(resolver));
 });
 
-it('a client returns to its zone when that is back', async () => {
+it('a client returns to its zone when the zone recovers', async () => {
   await using fakes = await startFakes({ replicas: 3 });
   const [, here, there, third] = fakes.nodes;
   if (!here || !there || !third) throw new Error('there are three replicas');
@@ -50,14 +50,14 @@ it('a client returns to its zone when that is back', async () => {
   const socket = await reader.open();
   expect([there, third].map(addressOnly)).toContainEqual(addressOnly(reader.address ?? here));
   await here.accept();
-  // Any news makes the client choose again.
+  // Any topology change makes the client choose again.
   for (const sentinel of fakes.sentinels) sentinel.replicas = sentinel.replicas.slice(0, 2);
   await eventually(() => expect(told).toEqual(['hold', `leave for ${here.port}`]));
   reader.close();
   socket.destroy();
 });
 
-it('a preference that throws is told, and leaves no connection', async () => {
+it('an error in a replica selector is reported and leaks no connection', async () => {
   await using fakes = await startFakes();
   await using resolver = fastResolver({ sentinels: fakes.addresses });
   const prefer = (): never => {

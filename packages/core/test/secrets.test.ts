@@ -29,14 +29,14 @@ const secrets = {
   nodeUser: 'node-user-91bb',
   nodePassword: 'node-password-d4f3',
   passphrase: 'passphrase-58aa',
-  // As a function `credentials()` returns them.
+  // Returned by a `credentials()` function.
   token: 'eyJ-token-0c9d',
   oldToken: 'eyJ-token-b7e2',
 };
 const sentinel = { username: secrets.sentinelUser, password: secrets.sentinelPassword };
 const node = { username: secrets.nodeUser, password: secrets.nodePassword };
 
-/** Every way to print the object. */
+/** Formats a value in every common way. */
 function printed(value: unknown): string {
   const json =
     JSON.stringify(value, (_, one: unknown) => (typeof one === 'bigint' ? String(one) : one)) ?? '';
@@ -51,7 +51,7 @@ function printed(value: unknown): string {
 
 function leaked(values: readonly unknown[]): string[] {
   const text = values.map(printed).join('\n');
-  // The secrets themselves, and as a URL or base64 would have them.
+  // Searches for each secret in plain, URL-encoded and Base64 form.
   return Object.entries(secrets).flatMap(([name, secret]) =>
     [secret, encodeURIComponent(secret), Buffer.from(secret).toString('base64').slice(0, -4)].some((form) =>
       text.includes(form),
@@ -61,12 +61,12 @@ function leaked(values: readonly unknown[]): string[] {
   );
 }
 
-it('the search finds what is there', () => {
+it('the leak detector finds a planted secret', () => {
   expect(leaked([{ deep: [{ in: new Error(`x ${secrets.nodePassword} y`) }] }])).toEqual(['nodePassword']);
   expect(leaked([new Map([[Symbol('x'), { y: secrets.sentinelUser }]])])).toEqual(['sentinelUser']);
 });
 
-describe('no secret is in anything that is told or printed', () => {
+describe('no secret appears in any event, error or inspected object', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({
@@ -81,39 +81,39 @@ describe('no secret is in anything that is told or printed', () => {
   afterAll(() => cluster.stop());
 
   const cases: Record<string, () => Partial<ResolverOptions>> = {
-    'all is well': () => ({ sentinel, node }),
-    'sentinels refuse the password': () => ({ sentinel: { ...sentinel, username: 'nobody' }, node }),
-    'nodes refuse the password': () => ({ sentinel, node: { ...node, username: 'nobody' } }),
-    'a node is taken for a sentinel': () => ({
+    'everything is healthy': () => ({ sentinel, node }),
+    'sentinels reject the password': () => ({ sentinel: { ...sentinel, username: 'nobody' }, node }),
+    'nodes reject the password': () => ({ sentinel, node: { ...node, username: 'nobody' } }),
+    'a node is configured as a sentinel': () => ({
       sentinels: cluster.nodes.map(({ host, port }) => ({ host, port })),
       sentinel: node,
       node,
     }),
-    'TLS is spoken to a plain port': () => ({
+    'TLS is used on a plain port': () => ({
       sentinel: { ...sentinel, tls: { passphrase: secrets.passphrase } },
       node,
       connectTimeoutMs: 100,
     }),
-    'providers give them, and are refused': () => ({
+    'sentinels reject credentials from providers': () => ({
       sentinel: { credentials: () => ({ username: secrets.sentinelUser, password: secrets.token }) },
       node: { credentials: () => Promise.resolve({ password: secrets.token }) },
     }),
-    'providers give them, and nodes refuse them': () => ({
+    'nodes reject credentials from providers': () => ({
       sentinel: { credentials: () => sentinel },
       node: { credentials: () => ({ username: secrets.nodeUser, password: secrets.oldToken }) },
     }),
-    'providers give something else': () => ({
+    'providers return the wrong type': () => ({
       sentinel: { credentials: () => secrets.token as unknown as Credentials },
       node: { credentials: () => [secrets.token] as unknown as Credentials },
     }),
-    'providers give half of it': () => ({
+    'providers return incomplete credentials': () => ({
       sentinel: { credentials: () => ({ username: secrets.token }) },
       node: { credentials: () => ({ username: secrets.oldToken, password: 5 as unknown as string }) },
     }),
-    'nobody is there': () => ({ sentinels: ['127.0.0.1:1'], sentinel, node }),
+    'no server is reachable': () => ({ sentinels: ['127.0.0.1:1'], sentinel, node }),
   };
 
-  it.each(Object.keys(cases))('where %s', async (situation) => {
+  it.each(Object.keys(cases))('when %s', async (situation) => {
     const told: unknown[] = [];
     const onMessage = (message: unknown): void => void told.push(message);
     subscribe('switchmaster:sentinel', onMessage);
@@ -138,7 +138,7 @@ describe('no secret is in anything that is told or printed', () => {
     await clients.close();
   });
 
-  it('where a set is shared, or made from a URL', async () => {
+  it('when a set is shared or created from a URL', async () => {
     const { sentinelUser, sentinelPassword } = secrets;
     const hosts = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join();
     const url = `redis+sentinel://${sentinelUser}:${sentinelPassword}@${hosts}/mymaster`;
@@ -149,7 +149,7 @@ describe('no secret is in anything that is told or printed', () => {
     expect(leaked([set, set.sentinels, shared, own, shared.topology])).toEqual([]);
   });
 
-  it('where options are refused', () => {
+  it('when options are rejected', () => {
     const attempt = (options: object): unknown => {
       try {
         return createResolver(options as ResolverOptions);
@@ -174,7 +174,7 @@ describe('no secret is in anything that is told or printed', () => {
     expect(leaked(errors)).toEqual([]);
   });
 
-  it('where options are refused that have them in an odd place', () => {
+  it('when rejected options have a secret in an unexpected field', () => {
     const { sentinelUser: user, sentinelPassword: password, token, passphrase } = secrets;
     const wrong: unknown[] = [
       { sentinels: [`http://${user}:${password}@s1:26379`] },
@@ -207,12 +207,12 @@ describe('no secret is in anything that is told or printed', () => {
 
   it.each<[what: string, answer: (password: string) => string]>([
     ['as an error', (password) => `-ERR you said ${password}\r\n`],
-    ['as the code of an error', (password) => `-${password} is wrong, auth failed\r\n`],
-    ['where an answer should be', (password) => `*1\r\n-${password} ${password}\r\n`],
-    ['as no RESP', (password) => `${password}\r\n`],
-    ['cut off, as no RESP', (password) => `x${password.slice(0, 15)}`],
+    ['as an error code', (password) => `-${password} is wrong, auth failed\r\n`],
+    ['as an ordinary reply', (password) => `*1\r\n-${password} ${password}\r\n`],
+    ['as invalid RESP', (password) => `${password}\r\n`],
+    ['truncated, as invalid RESP', (password) => `x${password.slice(0, 15)}`],
     ['as an integer', (password) => `:${password}\r\n`],
-  ])('where a server repeats the password (%s), to whatever question', async (_, answer) => {
+  ])('when a server echoes the password (%s) in reply to any command', async (_, answer) => {
     for (const command of ['sentinel myid', 'sentinel master', 'sentinel sentinels', 'subscribe', 'role']) {
       await using fakes = await startFakes({
         ...{ sentinels: 1, sentinel: { password: secrets.sentinelPassword } },
@@ -232,7 +232,7 @@ describe('no secret is in anything that is told or printed', () => {
     }
   });
 
-  it.each(['HELLO', 'AUTH', 'ROLE'])('where a server repeats what it was sent (%s)', async (command) => {
+  it.each(['HELLO', 'AUTH', 'ROLE'])('when a server echoes its input (%s)', async (command) => {
     await using echo = await startServer((socket) =>
       socket.on('data', (bytes: Buffer) => {
         const said = String(bytes).replace(/\r\n/g, ' ');
@@ -247,7 +247,7 @@ describe('no secret is in anything that is told or printed', () => {
     expect(leaked([error, events, resolver.topology])).toEqual([]);
   });
 
-  it('where certificates and keys are given', async () => {
+  it('when certificates and keys are configured', async () => {
     const { key, cert, ca } = selfSignedCertificate();
     const told: unknown[] = [];
     const onMessage = (message: unknown): void => void told.push(message);

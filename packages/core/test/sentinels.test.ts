@@ -22,9 +22,9 @@ import {
   within,
 } from './support.ts';
 
-/** Core's own clock ignores the global fake timers of a test. */
+/** Core's clock ignores global fake timers, so the module is mocked. */
 const clock = vi.hoisted(() => {
-  // Files share a process. Modules that an earlier file has loaded would keep the real clock.
+  // Test files share a process, and modules loaded by an earlier file would keep the real clock.
   vi.resetModules();
   return { aheadMs: 0 };
 });
@@ -39,18 +39,18 @@ const connections = (fakes: readonly FakeSentinel[]): number[] => fakes.map((fak
 const states = ({ topology }: Resolver): string[] =>
   topology.sentinels.map(({ host, port, origin, state }) => `${host}:${port} ${origin} ${state}`);
 
-/** Introduces these sentinels to each other, and to no others. */
+/** Makes these sentinels list exactly each other as peers. */
 function introduce(fakes: readonly FakeSentinel[]): void {
   for (const fake of fakes) {
     fake.others = fakes.filter((one) => one !== fake).map(({ host, port, id }) => ({ host, port, id }));
   }
 }
 
-/** How often it was asked for the other sentinels. */
+/** How many times it received `SENTINEL SENTINELS`. */
 const rounds = (received: FakeSentinel['received']): number =>
   received.filter(({ text }) => text.startsWith('SENTINEL SENTINELS')).length;
 
-/** When all sentinels have answered once more, their earlier messages have been read. */
+/** Waits for one more reply from each sentinel, which proves that their earlier messages were read. */
 async function haveSaidSo(fakes: readonly FakeSentinel[]): Promise<void> {
   const before = fakes.map(({ received }) => received.length);
   await eventually(() => {
@@ -74,14 +74,14 @@ const forShared = { roleIntervalMs: quick.roleIntervalMs, discoveryTimeoutMs: qu
 const quickResolverOf = (name: string, sentinels: SentinelSet): Resolver =>
   createResolver({ ...forShared, name, sentinels });
 
-describe('the routine questions', () => {
-  /** The name of each report that a sentinel was asked for, in order. */
+describe('periodic refreshes', () => {
+  /** The master names that a sentinel was queried for, in order. */
   const asked = ({ received }: FakeSentinel): string[] =>
     received.flatMap(({ text }) => /^SENTINEL MASTER (.+)$/.exec(text)?.[1] ?? []);
   const times = (fake: FakeSentinel, name: string): number =>
     asked(fake).filter((one) => one === name).length;
 
-  it('have their own moment for each name, which its sentinels share', async () => {
+  it('are scheduled per name, for all sentinels together', async () => {
     await using fakes = await startFakes();
     const names = Array.from({ length: 20 }, (_, index) => `name${index}`);
     for (const fake of fakes.sentinels) {
@@ -101,7 +101,7 @@ describe('the routine questions', () => {
     await Promise.all(resolvers.map((resolver) => resolver.close()));
   });
 
-  it('about a name end with its last resolver', async () => {
+  it('for a name stop when its last resolver closes', async () => {
     await using fakes = await startFakes({ sentinels: 1 });
     const only = at(fakes.sentinels, 0);
     only.monitor('other', { master: addressOnly(fakes.master) });
@@ -123,7 +123,7 @@ describe('the routine questions', () => {
     expect(times(only, 'other')).toBe(before);
   });
 
-  it('are frequent only for a name of which a sentinel tells no events', async () => {
+  it('are more frequent only for a name whose events are unavailable', async () => {
     await using fakes = await startFakes({ sentinels: 1 });
     const only = at(fakes.sentinels, 0);
     await using sentinels = createSentinelSet({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
@@ -136,10 +136,10 @@ describe('the routine questions', () => {
   });
 });
 
-describe('a set that is shared', () => {
+describe('a shared sentinel set', () => {
   const names = ['one', 'two', 'three', 'four', 'five'];
 
-  it('has one connection per sentinel, for whatever number of resolvers', async () => {
+  it('has one connection per sentinel for any number of resolvers', async () => {
     await using fakes = await startFakes();
     const masters = names.map((_, index) => at([fakes.master, fakes.replica], index % 2));
     fakes.replica.role = 'master';
@@ -157,7 +157,7 @@ describe('a set that is shared', () => {
     await Promise.all(resolvers.map((resolver) => resolver.close()));
   });
 
-  it("tells each resolver of its own master's failover only", async () => {
+  it("notifies each resolver only of its own master's failover", async () => {
     await using fakes = await startFakes();
     for (const fake of fakes.sentinels) {
       fake.monitor('other', { master: addressOnly(fakes.master), others: fake.others, configEpoch: 1 });
@@ -186,7 +186,7 @@ describe('a set that is shared', () => {
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]));
   });
 
-  it('leaves resolvers what they know when it is closed itself, and takes no new ones', async () => {
+  it('accepts no new resolvers after close(), while existing ones keep their topology', async () => {
     await using fakes = await startFakes();
     const sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
     await using resolver = quickResolverOf('mymaster', sentinels);
@@ -205,7 +205,7 @@ describe('a set that is shared', () => {
     );
   });
 
-  it('tells of its sentinels itself', async () => {
+  it('emits its own sentinel events', async () => {
     await using fakes = await startFakes({ sentinels: 2 });
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses.slice(0, 1) });
     const heard: string[] = [];
@@ -227,8 +227,8 @@ describe('a set that is shared', () => {
   });
 });
 
-describe('sentinels are learnt', () => {
-  it('as soon as one says that there is a new one', async () => {
+describe('sentinels are discovered', () => {
+  it('as soon as a sentinel announces a new one', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
     await resolver.master(within(20_000));
@@ -245,7 +245,7 @@ describe('sentinels are learnt', () => {
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${fourth.port} learnt connected`));
   });
 
-  it('by asking, where that was missed', async () => {
+  it('by polling if the event was missed', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
@@ -258,7 +258,7 @@ describe('sentinels are learnt', () => {
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${fourth.port} learnt connected`));
   });
 
-  it('and replaced, one by one, until none of the configured ones is left; then there is a failover', async () => {
+  it('and a failover is followed after all configured ones have been replaced', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     const { calls, events } = new Recorder(resolver);
@@ -296,7 +296,7 @@ describe('sentinels are learnt', () => {
     await Promise.all(fresh.map((one) => one.close()));
   });
 
-  it('and forgotten, when they are gone and nobody names them any more', async () => {
+  it('and removed once they are down and no sentinel lists them', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
     const { events } = new Recorder(resolver);
@@ -308,7 +308,7 @@ describe('sentinels are learnt', () => {
     await haveSaidSo(left);
     await stop(gone);
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${gone.port} learnt lost`));
-    // After a minute, and after another one if the sentinel was named once more meanwhile.
+    // Removal takes one minute, or two if the sentinel was listed again in between.
     const later = async (): Promise<void> => {
       clock.aheadMs += 61_000;
       await eventually(() => expect(resolver.topology.sentinels).toHaveLength(2), { timeoutMs: 5000 });
@@ -321,7 +321,7 @@ describe('sentinels are learnt', () => {
     expect(events.sentinel.at(-1)).toMatchObject({ address: addressOnly(gone), state: 'forgotten' });
   });
 
-  it('and configured ones are never forgotten', async () => {
+  it('and configured ones are never removed', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     await resolver.master(within(20_000));
@@ -336,10 +336,10 @@ describe('sentinels are learnt', () => {
   });
 });
 
-describe('one sentinel under two names', () => {
+describe('one sentinel with two addresses', () => {
   const twins = (fakes: Fakes): string[] => fakes.addresses.map(({ port }) => `localhost:${port}`);
 
-  it('keeps one connection, where both are configured', async () => {
+  it('keeps one connection if both are configured', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
     await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
@@ -347,7 +347,7 @@ describe('one sentinel under two names', () => {
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1]));
   });
 
-  it('keeps the configured one, where the other is learnt', async () => {
+  it('keeps the configured address if the other is discovered', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1' });
     await using resolver = fastResolver({ sentinels: twins(fakes) });
     await resolver.master(within(20_000));
@@ -355,7 +355,7 @@ describe('one sentinel under two names', () => {
       expect(states(resolver)).toEqual(twins(fakes).map((address) => `${address} configured connected`)),
     );
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1, 1, 1]));
-    // This stays so, whatever addresses the sentinels name.
+    // This holds whichever addresses the sentinels report.
     const asked = fakes.sentinels.map(({ received }) => received.length);
     await eventually(() =>
       expect(fakes.sentinels.every(({ received }, index) => received.length > at(asked, index) + 4)).toBe(
@@ -365,7 +365,7 @@ describe('one sentinel under two names', () => {
     expect(connections(fakes.sentinels)).toEqual([1, 1, 1]);
   });
 
-  it('tries both when it is lost, and keeps one when it is back', async () => {
+  it('is retried at both after a disconnect, and keeps one connection when it is back', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
     await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
@@ -381,8 +381,8 @@ describe('one sentinel under two names', () => {
   });
 });
 
-describe('a sentinel that is lost', () => {
-  it('is told of, dialled again, and asked for what was missed', async () => {
+describe('a disconnected sentinel', () => {
+  it('is reported, reconnected, and queried for missed changes', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
     const { calls, events } = new Recorder(resolver);
@@ -393,7 +393,7 @@ describe('a sentinel that is lost', () => {
       expect(events.sentinel.slice(3).map(({ state }) => state)).toEqual(['lost', 'lost', 'lost']),
     );
     expect(at(events.error, 0)).toMatchObject({ code: 'SENTINELS_UNREACHABLE' });
-    // No watcher is told.
+    // No subscriber receives this event.
     fakes.announce(fakes.replica);
     fakes.replica.promote();
     expect(calls).toEqual([]);
@@ -406,7 +406,7 @@ describe('a sentinel that is lost', () => {
     ]);
   });
 
-  it('is noticed where it hangs', async () => {
+  it('is detected if it hangs', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({
       sentinels: fakes.addresses,
@@ -431,7 +431,7 @@ describe('a sentinel that is lost', () => {
     );
   });
 
-  it('on RESP2 is lost with either of its two connections', async () => {
+  it('on RESP2 counts as lost if either of its two connections closes', async () => {
     await using fakes = await startFakes({ sentinels: 1, sentinel: { protocol: 2 } });
     await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     const { events } = new Recorder(resolver);
@@ -444,7 +444,7 @@ describe('a sentinel that is lost', () => {
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([2]));
   });
 
-  it('moves nobody back with the old news that it returns with', async () => {
+  it('does not move clients back when it returns with stale information', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     const { calls } = new Recorder(resolver);
@@ -459,7 +459,7 @@ describe('a sentinel that is lost', () => {
     await eventually(() =>
       expect(resolver.topology.sentinels[2]).toMatchObject({ master: addressOnly(fakes.master) }),
     );
-    // The old master still says `master` as well.
+    // The old master still reports the role master too.
     const asked = fakes.master.received.length;
     await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(asked));
     expect(calls).toEqual(after);
@@ -467,8 +467,8 @@ describe('a sentinel that is lost', () => {
   });
 });
 
-describe('where all sentinels are dead', () => {
-  it('traffic goes on, and a master that restarts is the master once it says so', async () => {
+describe('when all sentinels are down', () => {
+  it('traffic continues, and a restarted master is used once it confirms its role', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     const { calls, events } = new Recorder(resolver);
@@ -493,7 +493,7 @@ describe('where all sentinels are dead', () => {
     expect(calls).toEqual([]);
   });
 
-  it('a master that comes back as a replica is not given to anybody', async () => {
+  it('a master that restarts as a replica is not returned', async () => {
     await using fakes = await startFakes();
     await using resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     await resolver.master(within(20_000));
@@ -505,7 +505,7 @@ describe('where all sentinels are dead', () => {
     fakes.master.master = addressOnly(fakes.replica);
     await fakes.master.accept();
     await expect(resolver.master(within(300))).rejects.toMatchObject({ name: 'SwitchmasterError' });
-    // The node names its own master, and that node says `master`.
+    // The node reports which master it replicates, and that node confirms its role.
     fakes.replica.promote();
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.replica));
   });

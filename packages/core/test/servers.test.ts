@@ -28,7 +28,7 @@ function serversOf({ name, sentinels }: Cluster): ReturnType<typeof createServer
 }
 
 describe('a connection to one server', () => {
-  it('asks sentinels and nodes, each with their own credentials', async () => {
+  it('queries sentinels and nodes with their respective credentials', async () => {
     const servers = serversOf(cluster);
     using sentinel = await servers.connect('sentinel', at(servers.sentinels, 0));
     expect(await sentinel.request('SENTINEL', 'CKQUORUM', servers.name)).toMatch(/^OK 3 usable/);
@@ -37,14 +37,14 @@ describe('a connection to one server', () => {
     expect(node.certificate?.subjectaltname).toContain('127.0.0.1');
   });
 
-  it('throws an error reply, and goes on', async () => {
+  it('throws an error reply and stays usable', async () => {
     const servers = serversOf(cluster);
     using node = await servers.connect('node', at(cluster.nodes, 0));
     await expect(node.request('NONSENSE')).rejects.toBeInstanceOf(ReplyError);
     expect(await node.request('PING')).toBe('PONG');
   });
 
-  it('hears what is published', async () => {
+  it('receives published messages', async () => {
     const servers = serversOf(cluster);
     using listener = await servers.connect('node', at(cluster.nodes, 0));
     using speaker = await servers.connect('node', at(cluster.nodes, 0));
@@ -54,7 +54,7 @@ describe('a connection to one server', () => {
     await eventually(() => expect(heard).toEqual(['news: good']));
   });
 
-  it('says when it is gone, and is not dialled again', async () => {
+  it('reports when it closes, and does not reconnect', async () => {
     await using node = await startFakeNode();
     const servers = createServers({ name: 'm', sentinels: ['s1'] });
     using connection = await servers.connect('node', node);
@@ -64,7 +64,7 @@ describe('a connection to one server', () => {
     await expect(connection.request('PING')).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
   });
 
-  it('is not waited for longer than the deadlines allow', async () => {
+  it('respects the timeouts', async () => {
     await using node = await startFakeNode();
     const servers = createServers({ name: 'm', sentinels: ['s1'], commandTimeoutMs: 50 });
     using connection = await servers.connect('node', node, within(20_000));
@@ -73,7 +73,7 @@ describe('a connection to one server', () => {
   });
 });
 
-it('a shared set has no servers of its own to name', async () => {
+it('createServers() rejects a sentinel set', async () => {
   await using sentinels = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
   expect(() => createServers({ name: 'm', sentinels })).toThrow('`sentinels`: expected addresses or a URL');
 });

@@ -50,11 +50,11 @@ async function setUp(): Promise<Stage> {
   };
 }
 
-/** Only resolvers that watch the master ask for its `ROLE`. */
+/** Counts monitoring connections, which are the only ones that send `ROLE`. */
 const watchers = ({ master }: Fakes): number => master.connections;
 
-describe('resolvers of one set, name and settings', () => {
-  it('watch their master over one connection, and move in the same turn', async () => {
+describe('resolvers with the same set, name and settings', () => {
+  it('monitor the master over one connection, and move in the same tick', async () => {
     await using stage = await setUp();
     const { fakes, join } = stage;
     const members = Array.from({ length: 50 }, () => join());
@@ -69,7 +69,7 @@ describe('resolvers of one set, name and settings', () => {
     expect(new Set(members.map(({ resolver }) => resolver.topology)).size).toBe(1);
   });
 
-  it('are told of the same thing once on the diagnostics channels', async () => {
+  it('publish each event once on the diagnostics channels', async () => {
     const published: unknown[] = [];
     const note = (message: unknown): void => void published.push(message);
     subscribe('switchmaster:switch', note);
@@ -83,7 +83,7 @@ describe('resolvers of one set, name and settings', () => {
     }
   });
 
-  it('have their own followers, listeners and end', async () => {
+  it('have their own followers and listeners, and close independently', async () => {
     await using stage = await setUp();
     const { fakes, join } = stage;
     const [one, other] = [join(), join()];
@@ -102,7 +102,7 @@ describe('resolvers of one set, name and settings', () => {
     await eventually(() => expect(fakes.nodes.map(({ connections }) => connections)).toEqual([0, 0]));
   });
 
-  it('hear of what was known before they came', async () => {
+  it('receive the state that was known before they joined', async () => {
     await using stage = await setUp();
     const { fakes, join } = stage;
     await join().resolver.master(within(20_000));
@@ -123,7 +123,7 @@ describe('resolvers of one set, name and settings', () => {
     expect(late.calls).toEqual([]);
   });
 
-  it('and of a hold that they came into, and of how it ends', async () => {
+  it('receive a hold that is active when they join, and its end', async () => {
     await using stage = await setUp();
     const { fakes, join } = stage;
     const early = join();
@@ -139,7 +139,7 @@ describe('resolvers of one set, name and settings', () => {
     expect(last.calls).toEqual([]);
   });
 
-  it('may be made and closed by a listener of one of them', async () => {
+  it('can be created and closed from a listener of one of them', async () => {
     await using stage = await setUp();
     const { fakes, join } = stage;
     const first = join();
@@ -158,7 +158,7 @@ describe('resolvers of one set, name and settings', () => {
   });
 });
 
-it('resolvers with other settings watch for themselves', async () => {
+it('resolvers with different settings have separate monitors', async () => {
   await using stage = await setUp();
   const { fakes, join } = stage;
   const members = [join(), join({ switchOn: 'announcement' }), join({ node: { lookup: () => {} } })];
@@ -170,14 +170,14 @@ it('resolvers with other settings watch for themselves', async () => {
   expect(at(members, 1).calls).toEqual(['hold failover']);
 });
 
-describe('resolvers that were given addresses', () => {
+describe('resolvers created from addresses', () => {
   const given = ({ addresses }: Fakes): ResolverOptions => ({
     ...quick,
     name: 'mymaster',
     sentinels: addresses,
   });
 
-  it('share the connections to the sentinels, which the last one closes', async () => {
+  it('share their sentinel connections until the last one closes', async () => {
     await using fakes = await startFakes();
     const resolvers = Array.from({ length: 20 }, () => createResolver(given(fakes)));
     await Promise.all(resolvers.map((resolver) => resolver.master(within(20_000))));
@@ -211,7 +211,7 @@ describe('resolvers that were given addresses', () => {
     socket.on('error', () => {}).destroy();
   });
 
-  it('have others after that', async () => {
+  it('open new connections after all were closed', async () => {
     await using fakes = await startFakes();
     for (const round of [1, 2]) {
       await using resolver = createResolver(given(fakes));
@@ -222,7 +222,7 @@ describe('resolvers that were given addresses', () => {
     }
   });
 
-  it('and other settings do not share them', async () => {
+  it('do not share connections if their settings differ', async () => {
     await using fakes = await startFakes();
     await using one = createResolver(given(fakes));
     await using other = createResolver({ ...given(fakes), pingIntervalMs: 150 });

@@ -28,7 +28,7 @@ assertNoLeaks();
 
 const set = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue';
 
-/** Opens a connection as adapters do. */
+/** Opens a connection the way adapters do. */
 async function openPatiently(resolver: Resolver): Promise<void> {
   const connection = new FollowingConnection(
     resolver,
@@ -42,7 +42,7 @@ async function openPatiently(resolver: Resolver): Promise<void> {
   }
 }
 
-/** The node that a write goes to. */
+/** Writes a key and returns the node that received it. */
 async function write(resolver: Resolver): Promise<string | undefined> {
   const socket = await resolver.connect(within(20_000));
   try {
@@ -57,17 +57,14 @@ async function write(resolver: Resolver): Promise<string | undefined> {
 const refusal = (reason: string) => (): string =>
   `-NOPERM User default has no permissions to run ${reason}\r\n`;
 
-describe('one plain node', () => {
+describe('a standalone node', () => {
   it.each<[string, (address: string) => Deployment]>([
-    ['a URL in place of options', (address) => `redis://${address}`],
+    ['a URL instead of options', (address) => `redis://${address}`],
     ['`url`', (address) => ({ url: `redis://${address}/2` })],
     ['`nodes`', (address) => ({ nodes: [address] })],
     ['`nodes` as a text', (address) => ({ nodes: `${address},` })],
-    [
-      'a URL where sentinels are in production',
-      (address) => ({ name: 'm', sentinels: `redis://${address}` }),
-    ],
-  ])('is the master, given as %s', async (_, deployment) => {
+    ['a URL in the option sentinels', (address) => ({ name: 'm', sentinels: `redis://${address}` })],
+  ])('is the master when passed as %s', async (_, deployment) => {
     await using node = await startFakeNode({ host: loopback });
     await using resolver = createResolver(deployment(formatAddress(node)));
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(node));
@@ -75,7 +72,7 @@ describe('one plain node', () => {
     expect(resolver.topology).toMatchObject({ phase: 'following', sentinels: [], minority: false });
   });
 
-  it('takes the user and the password of the URL', async () => {
+  it('uses the username and password from the URL', async () => {
     await using node = await startFakeNode({ host: loopback, username: 'app', password: 'p@ss' });
     await using resolver = createResolver(`redis://app:p%40ss@${formatAddress(node)}`);
     expect(await write(resolver)).toBe(formatAddress(node));
@@ -83,14 +80,14 @@ describe('one plain node', () => {
     await expect(stranger.master()).rejects.toMatchObject({ code: 'AUTH_REFUSED' });
   });
 
-  it.each([['ROLE'], ['ROLE', 'INFO']])('may refuse %s', async (...refused) => {
+  it.each([['ROLE'], ['ROLE', 'INFO']])('works if it denies %s', async (...refused) => {
     await using node = await startFakeNode({ host: loopback });
     for (const command of refused) node.reply(command, refusal(command));
     await using resolver = createResolver({ nodes: [addressOnly(node)] });
     expect(await write(resolver)).toBe(formatAddress(node));
   });
 
-  it('is waited for while it starts', async () => {
+  it('is awaited while it starts', async () => {
     const address = await deadAddress();
     await using resolver = createResolver({ ...quick, nodes: [address] });
     await eventually(() =>
@@ -101,7 +98,7 @@ describe('one plain node', () => {
     expect(await master).toEqual(addressOnly(node));
   });
 
-  it('that is away ends an attempt of a client, and one that loads its data does not', async () => {
+  it('fails a connection attempt if it is down, but not while it loads its dataset', async () => {
     await using node = await startFakeNode({ host: loopback });
     node.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
     await using loading = createResolver({ ...quick, nodes: [addressOnly(node)] });
@@ -112,14 +109,14 @@ describe('one plain node', () => {
     await opening;
   });
 
-  it('that turns out late to be out of reach ends an attempt of a client', async () => {
+  it('fails a connection attempt if it is found to be unreachable only later', async () => {
     await using node = await startFakeNode({ host: loopback });
     const options = { ...quick, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
     await using resolver = createResolver(options);
     await expect(openPatiently(resolver)).rejects.toThrow('leave out `node.tls`');
   });
 
-  it('that is a sentinel ends an attempt of a client', async () => {
+  it('fails a connection attempt if it is a sentinel', async () => {
     await using sentinel = await startFakeSentinel({ master: { host: loopback, port: 1 } });
     await using resolver = createResolver({ ...quick, nodes: [addressOnly(sentinel)] });
     await expect(openPatiently(resolver)).rejects.toThrow('is a sentinel, not a Redis node');
@@ -127,7 +124,7 @@ describe('one plain node', () => {
 });
 
 describe('several nodes', () => {
-  it('are asked which one is the master, and a failover by hand is followed', async () => {
+  it('are queried for the master, and a manual failover is followed', async () => {
     await using a = await startFakeNode({ host: loopback });
     await using b = await startFakeNode({ host: loopback, role: 'replica', master: a });
     await using resolver = createResolver({ ...quick, nodes: [formatAddress(b), formatAddress(a)] });
@@ -146,7 +143,7 @@ describe('several nodes', () => {
     expect(seen.events.switch).toMatchObject([{ reason: 'discovery' }, { from: addressOnly(a) }]);
   });
 
-  it('without a master among them say so', async () => {
+  it('report an error if none is the master', async () => {
     await using a = await startFakeNode({ host: loopback, role: 'replica', master: await deadAddress() });
     a.link = 'connect';
     await using resolver = createResolver({ ...quick, ...fastTimeouts, nodes: [addressOnly(a)] });
@@ -158,11 +155,11 @@ describe('several nodes', () => {
   });
 });
 
-describe('the address of a managed service', () => {
+describe('the endpoint of a managed service', () => {
   it.each<[string, (old: FakeNode, next: FakeNode) => void]>([
     ['is a replica now', (old, next) => old.demote(addressOnly(next))],
-    ['still takes itself for the master', () => {}],
-  ])('leads elsewhere after a failover; the old one %s', async (_, demote) => {
+    ['still reports the role master', () => {}],
+  ])('resolves to a new node after a failover, while the old one %s', async (_, demote) => {
     const hosts = [loopback, loopback.replace(/\d+$/, '2')] as const;
     await using old = await startFakeNode({ host: hosts[0] });
     await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
@@ -177,7 +174,7 @@ describe('the address of a managed service', () => {
     expect(await write(resolver)).toBe(formatAddress(next));
   });
 
-  it('is the name that its certificate is checked against', async () => {
+  it('is used to verify the certificate', async () => {
     const tls = selfSignedCertificate({ hosts: ['cache.test'] });
     await using node = await startFakeNode({ host: loopback, tls });
     const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
@@ -190,7 +187,7 @@ describe('the address of a managed service', () => {
     );
   });
 
-  it('stays, and another node listens there: connections to the old one are ended', async () => {
+  it('closes connections to the old node when another node takes over the same address', async () => {
     await using old = await startFakeNode({ host: loopback });
     await using next = await startFakeNode({ host: loopback });
     await using balancer = await startProxy({ host: loopback, to: addressOnly(old) });
@@ -198,7 +195,7 @@ describe('the address of a managed service', () => {
     const socket = await resolver.connect(within(20_000));
     const ended = once(socket, 'error', within(20_000));
     balancer.to = addressOnly(next);
-    // Servers do not keep their clients in this case, but some load balancers do.
+    // A real server would drop its clients here, but some load balancers keep them connected.
     old.role = 'replica';
     expect(String(await ended)).toContain('leads to another node now');
     await write(resolver);

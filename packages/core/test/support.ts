@@ -28,19 +28,19 @@ import {
 } from '../src/index.ts';
 
 /**
- * A loopback address for this process alone, if there are several. Otherwise a client that still dials a closed
- * server could reach one of another test file, on a port that was free again.
+ * A loopback address used only by this process, if the OS has several. Otherwise a client that is reconnecting to a
+ * closed server could reach another test file's server on a reused port.
  */
 export const loopback: string =
   process.platform === 'linux' ? `127.${1 + ((process.pid >> 8) % 254)}.${process.pid & 255}.1` : '127.0.0.1';
 
-/** Short deadlines, for tests in which a deadline passes. */
+/** Short timeouts, for tests that expect one to expire. */
 export const fastTimeouts: Pick<ResolverOptions, 'connectTimeoutMs' | 'commandTimeoutMs'> = {
   connectTimeoutMs: 500,
   commandTimeoutMs: 500,
 };
 
-/** Every pause shortened. Deadlines are long enough for a busy machine. */
+/** Short intervals and backoff. Timeouts stay long enough for a busy machine. */
 export const quick: Omit<ResolverOptions, 'sentinels'> = {
   connectTimeoutMs: 10_000,
   commandTimeoutMs: 10_000,
@@ -51,39 +51,38 @@ export const quick: Omit<ResolverOptions, 'sentinels'> = {
   backoff: { initialMs: 10, maxMs: 50 },
 };
 
-/** A resolver of `mymaster` with short pauses. */
+/** A resolver for `mymaster` with short intervals. */
 export function fastResolver(options: ResolverOptions): Resolver {
   return createResolver({ name: 'mymaster', ...quick, ...options });
 }
 
-/** A resolver of a real deployment, with the default options. */
+/** A resolver for a real cluster, with default options. */
 export function resolverOf({ sentinels, name }: Cluster): Resolver {
   return createResolver({ name, sentinels });
 }
 
-/** Options of a call that gives up after so many milliseconds. */
+/** Call options with a timeout. */
 export function within(ms: number): { signal: AbortSignal } {
   return { signal: AbortSignal.timeout(ms) };
 }
 
-/** Options of a call whose deadline has passed already. It rejects at once, with the reason why there is no master. */
+/** Call options with an expired timeout. The call rejects immediately with the reason why there is no master. */
 export function expiredSignal(): { signal: AbortSignal } {
   return { signal: AbortSignal.abort(new DOMException('the deadline passed', 'TimeoutError')) };
 }
 
-/** The address of an object that has more members. */
 export function addressOnly({ host, port }: Address): Address {
   return { host, port };
 }
 
-/** A port of this machine without a server. */
+/** A local address where nothing listens. */
 export async function deadAddress(): Promise<Address> {
   const node = await startFakeNode({ host: loopback });
   await node.close();
   return addressOnly(node);
 }
 
-/** A server of any kind: `serve` gets each connection. */
+/** Starts a TCP or TLS server that passes each connection to `serve`. */
 export async function startServer(
   serve: (socket: Socket) => void,
   { host = loopback, tls }: { host?: string; tls?: TlsOptions } = {},
@@ -93,7 +92,7 @@ export async function startServer(
     sockets.add(socket);
     socket.on('error', () => {}).on('close', () => sockets.delete(socket));
     serve(socket);
-    // Only a socket that reads notices the end of its connection.
+    // A paused socket would not notice that the client has closed.
     socket.resume();
   };
   const server = tls ? createTlsServer(tls, accept) : createServer(accept);
@@ -115,17 +114,16 @@ export interface Fakes extends AsyncDisposable {
   readonly nodes: readonly FakeNode[];
   readonly sentinels: readonly FakeSentinel[];
   readonly master: FakeNode;
-  /** The first of the replicas. */
+  /** The first replica. */
   readonly replica: FakeNode;
-  /** All addresses of {@link sentinels}. */
   readonly addresses: readonly Address[];
-  /** The first event of a sentinel that leads a failover to `to`. */
+  /** Publishes `+selected-slave`, the first step of a failover to `to`. */
   select(leader: FakeSentinel, to: FakeNode): void;
-  /** Its next event, and the promotion. */
+  /** Publishes the promotion events and promotes `to`. */
   promote(leader: FakeSentinel, to: FakeNode): void;
-  /** Its event if it gives up. */
+  /** Publishes an abort of the failover. */
   abort(leader: FakeSentinel): void;
-  /** The last event of all sentinels. */
+  /** Publishes `+switch-master`, by default from all sentinels. */
   announce(to: FakeNode, by?: readonly FakeSentinel[]): void;
 }
 
@@ -137,7 +135,7 @@ export interface FakesOptions {
   readonly node?: Omit<FakeNodeOptions, 'role'>;
 }
 
-/** A deployment of fakes: sentinels that know each other, a master and its replicas. */
+/** Starts a fake master, its replicas, and sentinels that know each other. */
 export async function startFakes(options: FakesOptions = {}): Promise<Fakes> {
   const { host: home = loopback, sentinels: sentinelCount = 3, replicas: replicaCount = 1 } = options;
   const master = await startFakeNode({ host: home, ...options.node, role: 'master' });
@@ -197,10 +195,10 @@ export async function startFakes(options: FakesOptions = {}): Promise<Fakes> {
   };
 }
 
-/** A field of the topology that shows the leader's answer, and not only its events. */
+/** A marker that proves that the topology includes the leader's reply, not only its events. */
 export const promotedPriority = 7;
 
-/** Makes a sentinel answer that it leads a failover to `to`, or none. */
+/** Makes a sentinel report that it leads a failover to `to`, or no failover. */
 function leading(sentinel: FakeSentinel, to?: FakeNode, state = 'none'): void {
   const group = sentinel.group('mymaster');
   group.fields = to ? { flags: 'master,failover_in_progress', 'failover-state': state } : {};
@@ -217,7 +215,7 @@ export function at<T>(items: readonly T[], index: number): T {
   return item;
 }
 
-/** Records everything that a resolver tells: its events by name, and the calls of a follower, in words. */
+/** Records a resolver's events by name, and its follower calls as strings. */
 export class Recorder {
   readonly events: { readonly [Name in keyof ResolverEvents]: ResolverEvents[Name][] } = {
     ...{
@@ -235,7 +233,7 @@ export class Recorder {
       error: [],
     },
   };
-  /** `hold failover`, `move 127.0.0.1:6380 promotion`, `release aborted`. */
+  /** Such as `hold failover`, `move 127.0.0.1:6380 promotion` or `release aborted`. */
   readonly calls: string[] = [];
   readonly follower: Follower = {
     hold: (reason) => void this.calls.push(`hold ${reason}`),
@@ -251,7 +249,7 @@ export class Recorder {
   }
 }
 
-/** Fails a cluster over, and waits until the resolver has followed. Returns the new master. */
+/** Triggers a failover and waits until the resolver has followed it. Returns the new master. */
 export async function followFailover(
   cluster: Cluster,
   resolver: Resolver,
@@ -261,7 +259,7 @@ export async function followFailover(
   await resolver.master(within(20_000));
   const master = await eventually(
     async () => {
-      // On a busy machine, a sentinel may call off a failover that it has accepted.
+      // On a busy machine, a sentinel may abort a failover that it has accepted.
       await cluster.failover(cluster.name, options);
       return await cluster.masterAfter(old, { timeoutMs: 10_000 });
     },
@@ -276,14 +274,14 @@ export async function followFailover(
   return master;
 }
 
-/** One command and its reply, over a socket of `connect()`. */
+/** Sends an inline command on a socket from `connect()`, and returns the raw reply. */
 export async function sendCommand(socket: Socket, command: string): Promise<string> {
   const answer = once(socket, 'data', within(20_000));
   socket.write(`${command}\r\n`);
   return String(((await answer) as [Buffer])[0]).trim();
 }
 
-/** The node that a write goes to, if each write takes a new socket. */
+/** Writes a key over a new socket, and returns the node that received it. */
 export async function write(resolver: Resolver, key: string): Promise<string | undefined> {
   const socket = await resolver.connect(within(20_000));
   try {
@@ -295,13 +293,10 @@ export async function write(resolver: Resolver, key: string): Promise<string | u
   }
 }
 
-/**
- * Counts all sockets and timers that core makes, also those that would not keep the process alive. Each test of the
- * file ends only when all of them are gone.
- */
+/** Fails any test of the calling file that leaks a socket or timer created by core, including unref'd ones. */
 export function assertNoLeaks(): void {
   const made = new Map<Resource, Error>();
-  // With a hook for `destroy`, Node would follow each promise to its end.
+  // A `destroy` hook would make Node.js track every promise, which is slow.
   const hook = createHook({
     init(_, type, __, resource: Resource) {
       if (type !== 'Timeout' && type !== 'TCPWRAP') return;
@@ -333,7 +328,9 @@ function isOpen({ _destroyed: isOver, fd = -1 }: Resource): boolean {
   return isOver === false || fd >= 0;
 }
 
-/** Reading a stack takes a hundred times longer than keeping it, and most sockets and timers are gone before. */
+/**
+ * Stacks are formatted lazily, because that is 100 times slower than capturing them and most resources close in time.
+ */
 function createdByCore({ message, stack = '' }: Error): string[] {
   const line = stack.split('\n').find((one) => one.includes('/packages/core/src/'));
   return line === undefined ? [] : [`${message} ${line.trim()}`];

@@ -31,19 +31,19 @@ import {
 
 assertNoLeaks();
 
-/** A cluster of one authority, in which each server may show another certificate. */
-describe('a certificate that is not to be accepted, on real servers', () => {
+/** A cluster with one CA, in which each server can present a different certificate. */
+describe('an invalid certificate on real servers', () => {
   const authority = selfSignedCertificate();
   const good = issueCertificate(authority);
   const certificates: [what: string, tls: ClusterTls, says: RegExp][] = [
     [
-      'of another authority',
+      'from another CA',
       issueCertificate(selfSignedCertificate()),
       /unable to verify the first certificate|certificate signature failure/,
     ],
-    ['of itself alone', selfSignedCertificate(), /self-signed certificate/],
+    ['that is self-signed', selfSignedCertificate(), /self-signed certificate/],
     [
-      'of another name',
+      'for another host',
       issueCertificate(authority, { hosts: ['other.example'] }),
       /does not match certificate/,
     ],
@@ -64,7 +64,7 @@ describe('a certificate that is not to be accepted, on real servers', () => {
     join(cluster.folder, 'tls.crt'),
     join(cluster.folder, 'tls.key'),
   ];
-  /** The certificate that a server shows after its next start or change of configuration. */
+  /** Sets the certificate that a server presents after its next restart or config change. */
   const put = async ({ cert, key }: ClusterTls): Promise<void> => {
     const [certFile, keyFile] = files();
     await writeFile(certFile, cert);
@@ -77,7 +77,7 @@ describe('a certificate that is not to be accepted, on real servers', () => {
     );
 
   it.each(certificates)(
-    'a sentinel with one %s gives one clear error, and the others carry on',
+    '%s on a sentinel causes one clear error, without affecting the others',
     async (_, bad, says) => {
       const sentinel = at(cluster.sentinels, 0);
       await put(bad);
@@ -99,12 +99,12 @@ describe('a certificate that is not to be accepted, on real servers', () => {
           message: expect.stringMatching(shown('sentinel', sentinel, says)) as string,
         },
       ]);
-      // If there is no other sentinel, a waiting call gets this error.
+      // If there is no other sentinel, a pending call gets this error.
       await using alone = fastResolver({ ...options(), sentinels: [sentinel] });
       await eventually(() =>
         expect(alone.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR' }),
       );
-      // The server is still dialled, and accepted as soon as it shows a good certificate.
+      // The resolver keeps reconnecting, and accepts the server once its certificate is valid.
       await cluster.restart(sentinel);
       await eventually(() =>
         expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
@@ -114,7 +114,7 @@ describe('a certificate that is not to be accepted, on real servers', () => {
   );
 
   it.each(certificates)(
-    'a master with one %s gives one clear error, and is found when it has a good one',
+    '%s on the master causes one clear error, until it is replaced',
     async (_, bad, says) => {
       const master = await cluster.master();
       const [certFile] = files();
@@ -134,7 +134,7 @@ describe('a certificate that is not to be accepted, on real servers', () => {
           expect(resolver.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR', message }),
         );
         await eventually(() => expect(events.error).toMatchObject([{ code: 'PROTOCOL_ERROR', message }]));
-        // Open connections stay. New ones are refused with the same words.
+        // Existing connections stay open. New ones fail with the same message.
         expect(onMaster.topology.verified).toBe(true);
         await eventually(() =>
           expect(onMaster.connect(within(300))).rejects.toMatchObject({ code: 'PROTOCOL_ERROR', message }),
@@ -149,11 +149,11 @@ describe('a certificate that is not to be accepted, on real servers', () => {
 });
 
 /*
- * All servers speak TLS among themselves, and have a plain port as well, so a test may use either. With a host for
- * each server, all have the same ports.
+ * The servers use TLS among themselves and also have a plain port. Each has its own IP address, so all use the same
+ * ports.
  */
 describe.runIf(process.platform === 'linux')(
-  'TLS to sentinels and nodes, each for itself, on real servers',
+  'separate TLS settings for sentinels and nodes on real servers',
   () => {
     const authority = selfSignedCertificate();
     const plain = { node: 6379, sentinel: 26379 };
@@ -165,14 +165,14 @@ describe.runIf(process.platform === 'linux')(
         nodeConfig: { port: String(plain.node), ...more.node },
         sentinelConfig: { port: String(plain.sentinel), ...more.sentinel },
       });
-    /** Leads plain connections to the plain port. */
+    /** Maps addresses to the plain port. */
     const plainPort =
       (cluster: Cluster, kind: 'node' | 'sentinel') =>
       ({ host, port }: NodeAddress): NodeAddress => {
         const members = kind === 'node' ? cluster.nodes : cluster.sentinels;
         return { host, port: members.some((one) => one.host === host) ? plain[kind] : port };
       };
-    // The certificate is for other addresses.
+    // The certificate was issued for different addresses.
     const tls = { ca: authority.ca, checkServerIdentity: () => undefined };
     const client = { ...tls, ...issueCertificate(authority) };
 
@@ -190,26 +190,26 @@ describe.runIf(process.platform === 'linux')(
       return socket instanceof TLSSocket;
     };
 
-    it('sentinels alone', async () => {
+    it('TLS for sentinels only', async () => {
       await using cluster = await start();
       const options = { sentinel: { tls }, mapAddress: plainPort(cluster, 'node') };
       expect(await follow(cluster, options)).toBe(false);
     });
 
-    it('nodes alone', async () => {
+    it('TLS for nodes only', async () => {
       await using cluster = await start();
       const options = { node: { tls }, mapAddress: plainPort(cluster, 'sentinel') };
       expect(await follow(cluster, options)).toBe(true);
     });
 
     it.each(['sentinel', 'node'] as const)(
-      'mutual with each %s: without a certificate it says what is wrong, with one a failover is followed',
+      'mutual TLS with each %s: an invalid client certificate is reported, and a valid one follows a failover',
       async (kind) => {
         await using cluster = await start({ [kind]: demand });
         const other = kind === 'sentinel' ? 'node' : 'sentinel';
         const stranger = { ...issueCertificate(selfSignedCertificate()), ca: tls.ca };
         const expired = issueCertificate(authority, { expired: true });
-        // No certificate, one of another authority, and one that has expired.
+        // No certificate, one from another CA, and an expired one.
         const bad = [tls, { ...tls, ...stranger }, { ...tls, ...expired }];
         for (const one of bad) {
           await using resolver = fastResolver({

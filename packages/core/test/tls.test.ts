@@ -24,7 +24,7 @@ import {
 
 assertNoLeaks();
 
-describe('TLS everywhere', () => {
+describe('TLS for all servers', () => {
   let cluster: Cluster;
   let tls: ClusterTls;
   beforeAll(async () => {
@@ -42,7 +42,7 @@ describe('TLS everywhere', () => {
     node: { password: 'node-secret', tls: { ca: tls.ca } },
   });
 
-  it('finds the master, gives TLS sockets, and follows a failover', async () => {
+  it('finds the master, returns TLS sockets, and follows a failover', async () => {
     await using resolver = createResolver({ name: cluster.name, ...options() });
     await followFailover(cluster, resolver);
     const socket = await resolver.connect(within(20_000));
@@ -52,7 +52,7 @@ describe('TLS everywhere', () => {
     socket.destroy();
   });
 
-  it('takes the scheme rediss+sentinel for the sentinels, and options beside it', async () => {
+  it('combines the rediss+sentinel scheme with TLS options', async () => {
     const hosts = cluster.sentinels.map(formatAddress).join(',');
     const url = `rediss+sentinel://:sentinel-secret@${hosts}/mymaster`;
     const { node } = options();
@@ -76,30 +76,30 @@ describe('TLS everywhere', () => {
 
   it.each<[string, Partial<ResolverOptions>, string, string]>([
     [
-      'plain text to sentinels',
+      'plain TCP to sentinels',
       { sentinel: { password: 'sentinel-secret' } },
       'SENTINELS_UNREACHABLE',
       'If it expects TLS, set `sentinel.tls`',
     ],
     [
-      'plain text to nodes',
+      'plain TCP to nodes',
       { node: { password: 'node-secret' } },
       'MASTER_UNREACHABLE',
       'If it expects TLS, set `node.tls`',
     ],
     [
-      'an authority that is not theirs',
+      'the wrong CA',
       { sentinel: { tls: { ca: selfSignedCertificate().ca } } },
       'PROTOCOL_ERROR',
       'check `sentinel.tls`, its `ca` and `servername`',
     ],
     [
-      'another server name',
+      'the wrong server name',
       { node: { tls: { servername: 'other.example' } } },
       'PROTOCOL_ERROR',
       'check `node.tls`, its `ca` and `servername`',
     ],
-  ])('says what is wrong with %s', async (_, wrong, code, message) => {
+  ])('explains the problem with %s', async (_, wrong, code, message) => {
     const right = options();
     const ca = (server: ServerOptions | undefined): ServerOptions | undefined =>
       typeof server?.tls === 'object' ? { ...server, tls: { ca: tls.ca, ...server.tls } } : server;
@@ -120,7 +120,7 @@ describe('TLS everywhere', () => {
   });
 });
 
-describe('TLS to one kind of server only', () => {
+describe('TLS for only one kind of server', () => {
   it('sentinels', async () => {
     const tls = selfSignedCertificate();
     await using fakes = await startFakes({ host: '127.0.0.1', sentinel: { tls } });
@@ -147,7 +147,7 @@ describe('TLS to a plain port', () => {
     ['sentinels', { sentinel: { tls: true } }, 'SENTINELS_UNREACHABLE', 'sentinel'],
     ['nodes', { node: { tls: true } }, 'MASTER_UNREACHABLE', 'node'],
   ])(
-    'of %s: Redis waits for the rest of a command, and we say what may be wrong',
+    'of %s times out with a hint, because Redis waits for the rest of a command',
     async (_, options, code, kind) => {
       await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
       await using resolver = fastResolver({
@@ -166,7 +166,7 @@ describe('TLS to a plain port', () => {
     },
   );
 
-  it('of something that answers', async () => {
+  it('of a server that replies is reported', async () => {
     await using server = await startServer((socket) => socket.write('-ERR what?\r\n'));
     await using resolver = fastResolver({ sentinels: [server], sentinel: { tls: true } });
     await eventually(() =>
@@ -182,19 +182,25 @@ describe('TLS to a plain port', () => {
 
 type Named = TLSSocket & { readonly servername?: string | false };
 
-describe('the server name', () => {
+describe('the TLS server name', () => {
   it.each<[string, string, ServerOptions['tls'], ((host: string) => string) | undefined, string | false]>([
-    ['is the host name that is dialled', 'localhost', true, undefined, 'localhost'],
-    ['is none for an IP address', '127.0.0.1', true, undefined, false],
-    ['is the one given', 'localhost', { servername: 'given.example' }, undefined, 'given.example'],
+    ['is the host name that is connected to', 'localhost', true, undefined, 'localhost'],
+    ['is omitted for an IP address', '127.0.0.1', true, undefined, false],
     [
-      'is the announced one, where an IP address is dialled',
+      'is the configured servername',
+      'localhost',
+      { servername: 'given.example' },
+      undefined,
+      'given.example',
+    ],
+    [
+      'is the announced host name if mapAddress returns an IP address',
       'r1.example',
       true,
       () => '127.0.0.1',
       'r1.example',
     ],
-    ['is that of the door, where a name is dialled', '10.0.0.1', true, () => 'localhost', 'localhost'],
+    ['is the mapped host name if mapAddress returns one', '10.0.0.1', true, () => 'localhost', 'localhost'],
   ])('%s', async (_, host, tls, map, expected) => {
     const { key, cert } = selfSignedCertificate();
     const names: unknown[] = [];
@@ -213,7 +219,7 @@ describe('the server name', () => {
     expect(names[0]).toBe(expected);
   });
 
-  it('has to be in the certificate', async () => {
+  it('must match the certificate', async () => {
     const tls = selfSignedCertificate({ hosts: ['s1.example'] });
     await using fakes = await startFakes({ host: '127.0.0.1', sentinel: { tls } });
     const [address] = fakes.addresses;
@@ -227,7 +233,7 @@ describe('the server name', () => {
     await using byName = fastResolver({
       sentinels: fakes.addresses.map(({ port }) => ({ host: 's1.example', port })),
       sentinel: { tls: { ca: tls.ca } },
-      // As in containers: this machine does not know the name.
+      // As with containers, this machine cannot resolve the name.
       mapAddress: ({ port }) => ({ host: address?.host ?? '', port }),
     });
     expect(await byName.master(within(20_000))).toEqual(addressOnly(fakes.master));
@@ -238,7 +244,7 @@ describe('the server name', () => {
     expect(await byOption.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('of each node is its own', async () => {
+  it('is set separately for each node', async () => {
     const tls = selfSignedCertificate({ hosts: ['localhost'] });
     await using fakes = await startFakes({ host: '127.0.0.1', node: { tls } });
     const announced = { host: 'localhost', port: fakes.master.port };
@@ -255,7 +261,7 @@ describe('a client certificate', () => {
   const demanding = { key, cert, ca, requestCert: true, rejectUnauthorized: true };
 
   it.each(['TLSv1.2', 'TLSv1.3'] as const)(
-    'that is asked for and not given is told (%s)',
+    'that is required but missing is reported (%s)',
     async (maxVersion) => {
       await using server = await startServer(() => {}, {
         host: '127.0.0.1',
@@ -273,7 +279,7 @@ describe('a client certificate', () => {
     },
   );
 
-  it('is given where there is one', async () => {
+  it('is sent if it is configured', async () => {
     const { fakes, authorized } = { fakes: await startFakes(), authorized: [] as boolean[] };
     await using server = await startServer(
       (socket) => {

@@ -8,7 +8,7 @@ import { addressOnly, assertNoLeaks, within } from './support.ts';
 assertNoLeaks();
 
 test.runIf(supportsZones)(
-  'a reader reads in its zone, elsewhere while that is gone, and there again',
+  'a replica client reads in its zone, fails over to another zone, and returns',
   async () => {
     const cluster = await startCluster({ replicas: 2, sentinels: 1 });
     const master = await cluster.settled();

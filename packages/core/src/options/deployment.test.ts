@@ -6,7 +6,7 @@ import { parseResolverOptions, parseSetOptions } from './deployment.ts';
 
 const least = { name: 'mymaster', sentinels: ['s1'] };
 
-/** Takes what the types would refuse: not every caller has types. */
+/** Accepts invalid types, as a JavaScript caller could pass them. */
 const check = (options: object): ReturnType<typeof parseResolverOptions> =>
   parseResolverOptions(options as ResolverOptions);
 const checkSet = (options: object): ReturnType<typeof parseSetOptions> =>
@@ -22,7 +22,7 @@ function refusalOf(run: () => unknown): string {
   return 'none';
 }
 
-it('a name may have the blanks and line ends of the text that it was read from', () => {
+it('whitespace around a name is trimmed', () => {
   expect(check({ ...least, name: ' mymaster\r\n' }).name).toBe('mymaster');
 });
 
@@ -64,7 +64,7 @@ describe('defaults', () => {
     expect(mapAddress({ host: 's1', port: 26379 })).toEqual({ host: 's1', port: 26379 });
   });
 
-  it('are those of an option that is undefined', () => {
+  it('apply to options that are explicitly undefined', () => {
     const names = [
       'sentinel',
       'node',
@@ -79,7 +79,7 @@ describe('defaults', () => {
     expect(JSON.stringify(check({ ...least, ...undefinedOnes }))).toBe(JSON.stringify(check(least)));
   });
 
-  it('let the longest backoff grow with the first one', () => {
+  it('raise backoff.maxMs to at least backoff.initialMs', () => {
     expect(checkSet({ sentinels: ['s1'], backoff: { initialMs: 3000 } }).backoff).toEqual({
       initialMs: 3000,
       maxMs: 3000,
@@ -87,7 +87,7 @@ describe('defaults', () => {
   });
 });
 
-describe('sentinels may be given as', () => {
+describe('sentinels can be passed as', () => {
   const s1 = { host: 's1', port: 26379 };
   const s2 = { host: 's2', port: 5000 };
   it.each<[string, ResolverOptions['sentinels'], object[]]>([
@@ -103,11 +103,11 @@ describe('sentinels may be given as', () => {
         { host: '::1', port: 7 },
       ],
     ],
-    ['one text', 's1:26379, s2:5000', [s1, s2]],
-    ['one text with line breaks', 's1:26379\r\ns2:5000\r\n', [s1, s2]],
-    ['a text that was split at its commas', 's1:26379, s2:5000,'.split(','), [s1, s2]],
+    ['one string', 's1:26379, s2:5000', [s1, s2]],
+    ['one string with line breaks', 's1:26379\r\ns2:5000\r\n', [s1, s2]],
+    ['a string that was split at its commas', 's1:26379, s2:5000,'.split(','), [s1, s2]],
     [
-      'addresses with ports as text',
+      'addresses with string ports',
       [
         { host: ' s1', port: '26379' },
         { host: 's2', port: '5000 ' },
@@ -129,7 +129,7 @@ describe('sentinels may be given as', () => {
     expect(check({ name: 'mymaster', sentinels }).source).toMatchObject({ addresses: expected });
   });
 
-  it('a set that is shared, also one of another copy of this package', async () => {
+  it('a shared set, including one from another copy of this package', async () => {
     await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
     expect(isSentinelSet(set)).toBe(true);
     expect(check({ name: 'mymaster', sentinels: set }).source).toBe(set);
@@ -150,7 +150,7 @@ describe('a deployment without Sentinel', () => {
       'valkeys://:pw@localhost:6379',
       { addresses: local, server: { credentials: { password: 'pw' }, tls: {} } },
     ],
-  ])('is given as %o', (deployment, expected) => {
+  ])('can be passed as %o', (deployment, expected) => {
     expect(check(deployment as object)).toMatchObject({
       name: 'localhost:6379',
       source: { kind: 'node', ...expected },
@@ -182,7 +182,7 @@ describe('a deployment without Sentinel', () => {
       { url: 'redis://h/mymaster' },
       '`url`: expected a URL that ends with a database number (a master name requires redis+sentinel://), got a different path or query',
     ],
-  ])('%o is refused', (options, message) => {
+  ])('%o is rejected', (options, message) => {
     expect(refusalOf(() => check(options))).toBe(message);
   });
 });
@@ -195,9 +195,9 @@ describe('a URL', () => {
     ['redis+sentinel://:secret@s1', { password: 'secret' }],
     ['redis+sentinel://secret@s1', { password: 'secret' }],
     ['redis+sentinel://app:a%3Ab%40c%2Fd@s1', { username: 'app', password: 'a:b@c/d' }],
-    // Those who forget to escape mean the same thing.
+    // Unescaped special characters are accepted too.
     ['redis+sentinel://app:a:b@c/d@s1', { username: 'app', password: 'a:b@c/d' }],
-  ])('%s says how to talk to sentinels', (url, credentials, tls) => {
+  ])('%s sets the sentinel credentials and TLS', (url, credentials, tls) => {
     const shared = Object.keys(credentials).length > 0 ? { ...credentials, isShared: true } : {};
     expect(checkSet({ sentinels: url }).server).toEqual({ credentials: shared, tls });
     expect(check({ sentinels: `${url}/mymaster` }).node).toEqual({ credentials: shared });
@@ -221,15 +221,15 @@ describe('a URL', () => {
     expect(check({ sentinels: url })).toMatchObject({ name: 'mymaster', database: 2 });
   });
 
-  it.each(['redis+sentinel://s1', 'redis+sentinel://s1/'])('%s has none', (url) => {
+  it.each(['redis+sentinel://s1', 'redis+sentinel://s1/'])('%s has no database', (url) => {
     expect(refusalOf(() => check({ sentinels: url }))).toMatch(/^`name`: expected .* got undefined$/);
   });
 
-  it('takes the name beside it, where it has none', () => {
+  it('uses the option name if it contains no name', () => {
     expect(check({ name: 'mymaster', sentinels: 'redis+sentinel://s1' }).name).toBe('mymaster');
   });
 
-  it('gives way to credentials and TLS options beside it', () => {
+  it('is overridden by explicit credentials and TLS options', () => {
     const sentinel = { username: 'other', password: 'better', tls: { servername: 'sentinel' } };
     const { server } = checkSet({ sentinels: 'rediss+sentinel://app:secret@s1', sentinel });
     expect(server).toEqual({
@@ -238,7 +238,7 @@ describe('a URL', () => {
     });
   });
 
-  it('says of TLS whether sentinels speak it, and not whether nodes do', () => {
+  it('turns on TLS for sentinels but not for nodes', () => {
     expect(check({ sentinels: 'rediss+sentinel://s1/mymaster' })).toMatchObject({
       node: { tls: undefined },
       source: { server: { tls: {} } },
@@ -246,17 +246,17 @@ describe('a URL', () => {
   });
 });
 
-describe('a server is talked to', () => {
+describe('server options', () => {
   it.each([
-    ['with nothing', {}, { credentials: {}, tls: undefined }],
+    ['with no credentials', {}, { credentials: {}, tls: undefined }],
     ['with a password', { password: 'x' }, { credentials: { password: 'x' }, tls: undefined }],
     [
-      'as a user',
+      'with a username',
       { username: 'app', password: 'x' },
       { credentials: { username: 'app', password: 'x' }, tls: undefined },
     ],
     ['by TLS', { tls: true }, { credentials: {}, tls: {} }],
-    ['by TLS with options', { tls: { servername: 'r1' } }, { credentials: {}, tls: { servername: 'r1' } }],
+    ['with TLS options', { tls: { servername: 'r1' } }, { credentials: {}, tls: { servername: 'r1' } }],
     ['without TLS', { tls: false }, { credentials: {}, tls: undefined }],
   ])('%s', (_, server, expected) => {
     const checked = check({ ...least, node: server, sentinel: server });
@@ -265,7 +265,7 @@ describe('a server is talked to', () => {
   });
 });
 
-describe('every bad option is refused in one sentence', () => {
+describe('invalid options are rejected with a clear message', () => {
   const urlExpected =
     "`sentinels`: expected one or more sentinel addresses, such as [{ host: 's1', port: 26379 }]";
   const nameExpected = "`name`: expected the master's name from sentinel.conf, such as 'mymaster'";
@@ -413,7 +413,7 @@ describe('every bad option is refused in one sentence', () => {
       ':secret@s1/mymaster',
       "`url`: expected a URL, such as 'redis://localhost:6379', got an invalid string (not shown, as it may contain a password)",
     ],
-  ])('%o in place of options', (options, message) => {
+  ])('%o instead of an options object', (options, message) => {
     expect(refusalOf(() => check(options as unknown as object))).toBe(message);
   });
 
@@ -422,7 +422,7 @@ describe('every bad option is refused in one sentence', () => {
     [{ url: '' }, "`url`: expected a URL, such as 'redis://localhost:6379', got ''"],
     [{ nodes: undefined }, "`nodes`: expected one or more node addresses, such as ['localhost:6379'], got"],
     [{}, '`sentinels`: expected one or more sentinel addresses'],
-  ])('%o, which says nowhere', (options, message) => {
+  ])('%o, which has no address', (options, message) => {
     expect(refusalOf(() => check({ name: 'mymaster', ...options }))).toContain(message);
   });
 
@@ -435,7 +435,7 @@ describe('every bad option is refused in one sentence', () => {
     ['db', 'pass it to the client instead'],
     ['maxRetriesPerRequest', 'pass it to the client instead'],
     ['sentinelRetryStrategy', 'use `backoff`'],
-  ])('%s, which belongs elsewhere', (option, cure) => {
+  ])('%s, which belongs in another option or on the client', (option, cure) => {
     const message = refusalOf(() => check({ ...least, [option]: 'hunter2' }));
     expect(message).toBe(`unknown option \`${option}\` in createResolver(); ${cure}`);
   });
@@ -454,20 +454,20 @@ describe('every bad option is refused in one sentence', () => {
     );
   });
 
-  it('a password for a set', () => {
+  it('a top-level password for a sentinel set', () => {
     expect(refusalOf(() => checkSet({ sentinels: ['s1'], password: 'hunter2' }))).toBe(
       'unknown option `password` in createSentinelSet(); use `sentinel.password`',
     );
   });
 
-  it('a name for a set, which has all of them', () => {
+  it('a name for a sentinel set', () => {
     expect(refusalOf(() => checkSet({ sentinels: ['s1'], name: 'mymaster' }))).toMatch(
       /^unknown option `name` in createSentinelSet\(\); valid options: sentinels, /,
     );
   });
 
   it.each(['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'])(
-    '%s beside a set that was made without it',
+    '%s together with an existing sentinel set',
     async (option) => {
       await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
       expect(refusalOf(() => check({ name: 'm', sentinels: set, [option]: {} }))).toBe(
@@ -477,7 +477,7 @@ describe('every bad option is refused in one sentence', () => {
   );
 });
 
-describe('what mapAddress gives is checked when it is used', () => {
+describe('the result of mapAddress is validated on use', () => {
   const map = (to: unknown): (() => unknown) => {
     const { mapAddress } = check({ ...least, mapAddress: () => to });
     return () => mapAddress({ host: 'r1', port: 6379 });
@@ -492,7 +492,7 @@ describe('what mapAddress gives is checked when it is used', () => {
     expect(refusalOf(map(to))).toBe(message);
   });
 
-  it('and what it throws is the cause', () => {
+  it('an error that it throws becomes the cause', () => {
     const cause = new Error('no such container');
     const mapAddress = (): never => {
       throw cause;
@@ -507,7 +507,7 @@ describe('what mapAddress gives is checked when it is used', () => {
     );
   });
 
-  it('and cannot change what is announced', () => {
+  it('it cannot modify the announced address', () => {
     const announced = Object.freeze({ host: 'r1', port: 6379 });
     const { mapAddress } = check({
       ...least,
@@ -521,7 +521,7 @@ describe('what mapAddress gives is checked when it is used', () => {
 describe('no message shows a secret', () => {
   const secret = 'hunter2';
   it.each<[string, object]>([
-    ['a URL of another kind', { sentinels: `http://app:${secret}@s1:26379` }],
+    ['a URL with another scheme', { sentinels: `http://app:${secret}@s1:26379` }],
     ['a URL with a path', { sentinels: `redis+sentinel://app:${secret}@s1/a/b` }],
     ['a URL with a query', { sentinels: `redis+sentinel://s1/a?password=${secret}` }],
     ['a URL with a bad host', { sentinels: `redis+sentinel://app:${secret}@s1:x/m` }],
@@ -531,13 +531,13 @@ describe('no message shows a secret', () => {
     ['a URL with another name', { sentinels: `redis+sentinel://app:${secret}@s1/other` }],
     ['URLs in a list', { sentinels: ['s1', `redis+sentinel://app:${secret}@s1/mymaster`] }],
     ['a URL without a host in a list', { sentinels: [`redis://:${secret}`] }],
-    ['a password in the place of a server', { node: secret }],
+    ['a password instead of server options', { node: secret }],
     ['a list of passwords', { node: { password: [secret] } }],
-    ['a private key that is none', { sentinel: { tls: { key: secret } } }],
+    ['an invalid private key', { sentinel: { tls: { key: secret } } }],
     ['a passphrase', { sentinel: { tls: { key: 'x', passphrase: secret } } }],
-    ['a password in the place of TLS', { sentinel: { tls: secret } }],
-    ['a user alone', { sentinel: { username: secret } }],
-  ])('of %s', (_, options) => {
+    ['a password instead of TLS options', { sentinel: { tls: secret } }],
+    ['a username without a password', { sentinel: { username: secret } }],
+  ])('for %s', (_, options) => {
     const message = refusalOf(() => check({ ...least, ...options }));
     expect(message).not.toBe('none');
     expect(message).not.toContain(secret);

@@ -32,7 +32,7 @@ describe('optionsFromEnv()', () => {
     });
   });
 
-  it('tells the passwords of nodes and sentinels apart, and takes an empty one for none', () => {
+  it('keeps node and sentinel passwords separate, and treats an empty one as unset', () => {
     const env = {
       REDIS_SENTINELS: 's1',
       REDIS_PASSWORD: 'a',
@@ -51,7 +51,7 @@ describe('optionsFromEnv()', () => {
     { REDIS_HOST: 'localhost', REDIS_PORT: '6379' },
     { REDIS_HOST: 'localhost:6379' },
     { REDIS_HOST: 'localhost', REDIS_PORT: 'tcp://10.0.0.1:6379' },
-  ])('is the plain node of %o, where no sentinels are named', (env) => {
+  ])('uses the standalone node of %o if no sentinels are set', (env) => {
     expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject({
       source: { kind: 'node', addresses: [{ host: 'localhost', port: 6379 }] },
     });
@@ -72,11 +72,11 @@ describe('optionsFromEnv()', () => {
     [{ REDIS_SENTINEL_HOSTS: 's1,s2:x', REDIS_DB: '1' }, '`REDIS_SENTINEL_HOSTS[1]`: expected host'],
     [{ REDIS_URL: 'http://s1' }, '`REDIS_URL`: expected a URL'],
     [{ REDIS_HOST: 'r1', SWITCHMASTER_NODE_CA: '/nowhere' }, '`SWITCHMASTER_NODE_CA`: cannot read the file'],
-  ])('names the variable that it cannot read: %o', (env, message) => {
+  ])('names the invalid variable: %o', (env, message) => {
     expect(() => optionsFromEnv(env)).toThrow(message);
   });
 
-  it('takes the port, the database and TLS that other programs have variables for', () => {
+  it('reads the common variables for port, database and TLS', () => {
     const checked = parseResolverOptions(
       optionsFromEnv({
         REDIS_SENTINEL_HOST: 's1,s2:5000,::1',
@@ -124,7 +124,7 @@ describe('optionsFromEnv()', () => {
     ['SWITCHMASTER_SENTINEL_CERT', JSON.stringify(pem)],
     ['SWITCHMASTER_NODE_CA', btoa(pem)],
     ['SWITCHMASTER_NODE_PASSWORD_FILE', body],
-  ])('does not show a PEM text in %s', async (name, text) => {
+  ])('does not show PEM content from %s', async (name, text) => {
     const printed = await Promise.resolve({ REDIS_HOST: 'r1', [name]: text })
       .then(optionsFromEnv)
       .catch(inspect);
@@ -132,7 +132,7 @@ describe('optionsFromEnv()', () => {
     expect(printed).not.toMatch(/hunter22|LS0t/);
   });
 
-  it('takes what the command line takes', () => {
+  it('reads the same variables as the CLI', () => {
     const options = optionsFromEnv({
       SWITCHMASTER_SENTINEL: 's1',
       SWITCHMASTER_NAME: 'mymaster',
@@ -165,13 +165,13 @@ describe('optionsFromEnv()', () => {
     expect(() => parseResolverOptions(optionsFromEnv(env))).toThrow(message);
   });
 
-  it('says what is missing', () => {
+  it('names the variables to set if there is no address', () => {
     expect(() => optionsFromEnv({ REDIS_PASSWORD: 'secret' })).toThrow(
       'No Redis address was found in the environment. Set REDIS_SENTINELS',
     );
   });
 
-  it('reads what docs/options.md says, and nothing else', async () => {
+  it('reads exactly the variables listed in docs/options.md', async () => {
     const page = await readFile(new URL('../../../../docs/options.md', import.meta.url), 'utf8');
     const [, section = ''] = page.split('### From the environment');
     const named = [...(section.split('```')[0]?.matchAll(/`((?:SWITCHMASTER|REDIS)_\w+)`/g) ?? [])].map(

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { GuardOptions } from '../guard/types.ts';
 import { parseGuard } from './failover.ts';
 
-describe('the options of the guard', () => {
-  it('are none unless it is asked for', () => {
+describe('the guard options', () => {
+  it('are undefined unless the guard is enabled', () => {
     expect(parseGuard(undefined)).toBeUndefined();
     expect(parseGuard(false)).toBeUndefined();
   });
@@ -20,7 +20,7 @@ describe('the options of the guard', () => {
     [{ graceMs: 0 }, '`guard.graceMs`: expected a duration in milliseconds greater than 0, got 0'],
     [{ silentMs: true }, '`guard.silentMs`: expected a duration in milliseconds greater than 0, got true'],
     [{ dryRun: 1 }, '`guard.dryRun`: expected true or false, got 1'],
-  ])('refuse %o in one sentence', (guard, message) => {
+  ])('reject %o with a clear message', (guard, message) => {
     expect(() => parseGuard(guard as GuardOptions)).toThrow(message);
   });
 });

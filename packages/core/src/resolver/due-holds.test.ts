@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
 import { applyDueHolds, scheduleHold } from './due-holds.ts';
 
-test('whoever is about to write begins the holds that are due, each once', () => {
+test('applyDueHolds() starts each due hold once', () => {
   const held: string[] = [];
   const [first, second, later] = ['first', 'second', 'later'].map((name) => () => void held.push(name)) as [
     () => void,
@@ -21,7 +21,7 @@ test('whoever is about to write begins the holds that are due, each once', () =>
   scheduleHold(later, Infinity);
 });
 
-test('one that is no longer planned does not begin', () => {
+test('a canceled hold does not start', () => {
   const held: string[] = [];
   const hold = (): void => void held.push('held');
   scheduleHold(hold, now() - 1);
@@ -30,7 +30,7 @@ test('one that is no longer planned does not begin', () => {
   expect(held).toEqual([]);
 });
 
-test('a hold that one copy of the package has planned begins before a write through another', async () => {
+test('a hold scheduled by one copy of the package is started by another copy', async () => {
   const held: string[] = [];
   scheduleHold(() => void held.push('held'), now() - 1);
   vi.resetModules();

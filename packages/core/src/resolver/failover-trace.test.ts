@@ -12,7 +12,7 @@ const move = { ...common, reason: 'promotion', from: A, to: B, configEpoch: 1, p
 
 const channel = tracingChannel<unknown, FailoverMessage>('switchmaster:failover');
 let calls: [string, object][] = [];
-/** Units share a process: other tests have masters of other names. */
+/** Unit tests share a process, so this ignores the events of other master names. */
 const tell =
   (what: string) =>
   (message: FailoverMessage): void => {
@@ -54,8 +54,8 @@ it.each([
     { hold, release },
   ],
   ['a move without a hold', [{ type: 'switch', event: move }], { switch: move }],
-  ['a hold that the resolver did not outlive', [{ type: 'hold', event: hold }], { hold }],
-] as const)('%s is one failover, told by one object', (_, events, message) => {
+  ['a hold interrupted by close()', [{ type: 'hold', event: hold }], { hold }],
+] as const)('%s is traced as one failover with one message object', (_, events, message) => {
   const trace = new FailoverTrace();
   for (const event of events) trace.record(event);
   trace.close();
@@ -64,7 +64,7 @@ it.each([
   expect(calls[0]?.[1]).toEqual({ name: 'traced', ...message });
 });
 
-it('the first master is none', () => {
+it('discovering the first master is not traced', () => {
   const trace = new FailoverTrace();
   trace.record({ type: 'switch', event: { ...move, from: undefined, reason: 'discovery' } });
   trace.close();

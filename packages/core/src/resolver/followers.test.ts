@@ -10,7 +10,7 @@ interface Stage {
   readonly followers: Followers;
   readonly calls: string[];
   readonly errors: unknown[];
-  /** A follower that notes what it is told, and then does something. */
+  /** Creates a follower that records each call and then runs a callback. */
   readonly follower: (who: string, meanwhile?: (what: string) => void) => Follower;
 }
 
@@ -35,11 +35,11 @@ function stage(): Stage {
   };
 }
 
-/** The end of the caller's turn, after which one that was added follows. */
+/** Waits for the microtask in which added followers join. */
 const turn = (): Promise<void> => Promise.resolve();
 
 describe('followers', () => {
-  it('are told of every call, in order, each of them', async () => {
+  it('each receive every call in order', async () => {
     const { followers, calls, follower } = stage();
     followers.add(follower('a'));
     followers.add(follower('b'));
@@ -55,8 +55,8 @@ describe('followers', () => {
     ['during a hold', [hold], ['late: hold failover']],
     ['after a hold that was released', [hold, release], []],
     ['after a move', [hold, move], []],
-    ['before anything happened', [], []],
-  ] as const)('that join %s are told what holds', async (_, earlier, expected) => {
+    ['before any call', [], []],
+  ] as const)('that join %s receive only a hold that is still active', async (_, earlier, expected) => {
     const { followers, calls, follower } = stage();
     for (const call of earlier) followers.notify(call);
     followers.add(follower('late'));
@@ -65,7 +65,7 @@ describe('followers', () => {
     expect(calls).toEqual(expected);
   });
 
-  it('that join in the turn in which a hold begins are told of it once', async () => {
+  it('that join in the same tick as a hold receive it once', async () => {
     const { followers, calls, follower } = stage();
     followers.add(follower('a'));
     followers.notify(hold);
@@ -73,7 +73,7 @@ describe('followers', () => {
     expect(calls).toEqual(['a: hold failover']);
   });
 
-  it('are told nothing after they stopped, not even in the turn in which they joined', async () => {
+  it('receive nothing after removal, even in the tick in which they joined', async () => {
     const { followers, calls, follower } = stage();
     followers.notify(hold);
     followers.add(follower('a'))();
@@ -82,7 +82,7 @@ describe('followers', () => {
     expect(calls).toEqual([]);
   });
 
-  it('may stop inside a call', async () => {
+  it('can remove themselves during a call', async () => {
     const { followers, calls, follower } = stage();
     const stop = followers.add(follower('a', () => stop()));
     followers.add(follower('b'));
@@ -92,7 +92,7 @@ describe('followers', () => {
     expect(calls).toEqual(['a: hold failover', 'b: hold failover', 'b: move B promotion']);
   });
 
-  it('may stop another one inside a call, which is not told of that call any more', async () => {
+  it('can remove another follower during a call, which then misses that call', async () => {
     const { followers, calls, follower } = stage();
     followers.add(follower('a', () => stopB()));
     const stopB = followers.add(follower('b'));
@@ -102,7 +102,7 @@ describe('followers', () => {
     expect(calls).toEqual(['a: hold failover', 'c: hold failover']);
   });
 
-  it('may bring another one inside a call, which is told what holds then', async () => {
+  it('can add another follower during a call, which then receives the active hold', async () => {
     const { followers, calls, follower } = stage();
     followers.add(follower('a', (what) => what.startsWith('hold') && followers.add(follower('b'))));
     await turn();
@@ -111,7 +111,7 @@ describe('followers', () => {
     expect(calls).toEqual(['a: hold failover', 'b: hold failover']);
   });
 
-  it('that throw are reported and disturb nobody, themselves neither', async () => {
+  it('that throw are reported, and all followers still get later calls', async () => {
     const { followers, calls, errors, follower } = stage();
     const boom = new Error('boom');
     followers.add(
@@ -132,7 +132,7 @@ describe('followers', () => {
     ]);
   });
 
-  it('that follow twice are told twice, and each undo is its own', async () => {
+  it('that are added twice are called twice and removed separately', async () => {
     const { followers, calls, follower } = stage();
     const a = follower('a');
     const stop = followers.add(a);
@@ -145,7 +145,7 @@ describe('followers', () => {
     expect(calls).toEqual(['a: hold failover', 'a: hold failover', 'a: release aborted']);
   });
 
-  it('that can say what waits are asked while traffic is held', async () => {
+  it('report their held commands while traffic is held', async () => {
     const { followers, errors, follower } = stage();
     const boom = new Error('boom');
     followers.add(follower('silent'));
@@ -167,7 +167,7 @@ describe('followers', () => {
     expect(followers.waiting).toBeUndefined();
   });
 
-  it('are called as methods of what was given', async () => {
+  it('are called as methods of the follower object', async () => {
     const { followers } = stage();
     class Client implements Follower {
       held = 0;
@@ -184,7 +184,7 @@ describe('followers', () => {
     expect(client.held).toBe(1);
   });
 
-  it('hear no more after clear(), also those that joined in that turn', async () => {
+  it('receive nothing after clear(), including those added in the same tick', async () => {
     const { followers, calls, follower } = stage();
     followers.add(follower('a'));
     await turn();

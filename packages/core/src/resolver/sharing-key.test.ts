@@ -13,26 +13,26 @@ const check = (): undefined => {};
 const ca = Buffer.from('no certificate, and never looked at');
 
 it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
-  [true, 'nothing but what is needed', {}, {}],
-  [true, 'other sentinels, since it is asked of one set', {}, { sentinels: ['s3'] }],
-  [true, 'what is the default anyway', {}, { switchOn: 'promotion', hold: {}, roleIntervalMs: 1000 }],
+  [true, 'only the required options', {}, {}],
+  [true, 'different sentinels, because the key is used within one source', {}, { sentinels: ['s3'] }],
+  [true, 'explicit default values', {}, { switchOn: 'promotion', hold: {}, roleIntervalMs: 1000 }],
   [false, 'another name', {}, { name: 'other' }],
-  [false, 'another moment to switch', {}, { switchOn: 'announcement' }],
+  [false, 'a different switchOn', {}, { switchOn: 'announcement' }],
   [false, 'no hold', {}, { hold: false }],
-  [false, 'another minority', {}, { onMinority: 'hold' }],
-  [false, 'another pace', {}, { roleIntervalMs: 500 }],
-  [false, 'another patience', {}, { discoveryTimeoutMs: 500 }],
-  [false, 'another deadline', {}, { commandTimeoutMs: 500 }],
-  [true, 'the same map', { mapAddress: map }, { mapAddress: map }],
-  [false, 'another map', { mapAddress: map }, { mapAddress: mapped() }],
-  [false, 'no map', { mapAddress: map }, {}],
+  [false, 'a different onMinority', {}, { onMinority: 'hold' }],
+  [false, 'a different roleIntervalMs', {}, { roleIntervalMs: 500 }],
+  [false, 'a different discoveryTimeoutMs', {}, { discoveryTimeoutMs: 500 }],
+  [false, 'a different commandTimeoutMs', {}, { commandTimeoutMs: 500 }],
+  [true, 'the same mapAddress', { mapAddress: map }, { mapAddress: map }],
+  [false, 'a different mapAddress', { mapAddress: map }, { mapAddress: mapped() }],
+  [false, 'no mapAddress', { mapAddress: map }, {}],
   [true, 'the same password', { node: { password: 'a' } }, { node: { password: 'a' } }],
   [false, 'another password', { node: { password: 'a' } }, { node: { password: 'b' } }],
   [false, 'another user', { node: { username: 'u', password: 'a' } }, { node: { password: 'a' } }],
   [true, 'the same provider', { node: { credentials: given } }, { node: { credentials: given } }],
   [false, 'another provider', { node: { credentials: given } }, { node: { credentials: () => given() } }],
-  [false, 'a password for a provider', { node: { credentials: given } }, { node: { password: 'now' } }],
-  [false, 'a provider for a password', { node: { password: 'now' } }, { node: { credentials: given } }],
+  [false, 'a provider and a password', { node: { credentials: given } }, { node: { password: 'now' } }],
+  [false, 'a password and a provider', { node: { password: 'now' } }, { node: { credentials: given } }],
   [true, 'the same lookup', { node: { lookup } }, { node: { lookup } }],
   [false, 'no lookup', { node: { lookup } }, { node: {} }],
   [
@@ -42,25 +42,30 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
     { node: { tls: { checkServerIdentity: check } } },
   ],
   [true, 'TLS', { node: { tls: true } }, { node: { tls: {} } }],
-  [false, 'TLS and none', { node: { tls: true } }, { node: {} }],
+  [false, 'TLS and plain TCP', { node: { tls: true } }, { node: {} }],
   [
     true,
-    'the same name to ask for',
+    'the same servername',
     { node: { tls: { servername: 'a' } } },
     { node: { tls: { servername: 'a' } } },
   ],
   [
     false,
-    'another name to ask for',
+    'a different servername',
     { node: { tls: { servername: 'a' } } },
     { node: { tls: { servername: 'b' } } },
   ],
-  [false, 'fewer options of TLS', { node: { tls: { servername: 'a' } } }, { node: { tls: {} } }],
+  [false, 'fewer TLS options', { node: { tls: { servername: 'a' } } }, { node: { tls: {} } }],
   [true, 'the same session', { node: { tls: { session: ca } } }, { node: { tls: { session: ca } } }],
-  [true, 'a copy of it', { node: { tls: { session: ca } } }, { node: { tls: { session: Buffer.from(ca) } } }],
+  [
+    true,
+    'a copy of the session',
+    { node: { tls: { session: ca } } },
+    { node: { tls: { session: Buffer.from(ca) } } },
+  ],
   [
     false,
-    'another one',
+    'a different session',
     { node: { tls: { session: ca } } },
     { node: { tls: { session: Buffer.from('another') } } },
   ],
@@ -72,13 +77,13 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   ],
   [
     false,
-    'another check',
+    'a different checkServerIdentity',
     { node: { tls: { checkServerIdentity: () => undefined } } },
     { node: { tls: { checkServerIdentity: () => new Error('refused') } } },
   ],
   [
     false,
-    'bound functions, whose text says nothing',
+    'separately bound functions',
     { node: { tls: { checkServerIdentity: check.bind(undefined) } } },
     { node: { tls: { checkServerIdentity: check.bind(undefined) } } },
   ],
@@ -88,23 +93,33 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
     { node: { tls: { servername: 'a', ciphers: 'HIGH' } } },
     { node: { tls: { ciphers: 'HIGH', servername: 'a' } } },
   ],
-])('the same watch? %s: %s', (same, _, one, other) => {
+])('shares a monitor: %s, with %s', (same, _, one, other) => {
   const [a, b] = [parseResolverOptions({ ...base, ...one }), parseResolverOptions({ ...base, ...other })];
   expect(monitorKey(a) === monitorKey(b)).toBe(same);
 });
 
 it.each<[boolean, string, Partial<SentinelSetOptions>, Partial<SentinelSetOptions>]>([
-  [true, 'nothing but what is needed', {}, {}],
-  [true, 'the same in other words', {}, { sentinels: [{ host: 's1', port: 26379 }, 's2:26379'] }],
-  [false, 'one more', {}, { sentinels: ['s1', 's2', 's3'] }],
-  [false, 'other ones', {}, { sentinels: ['s1', 's3'] }],
+  [true, 'only the required options', {}, {}],
+  [
+    true,
+    'the same addresses in another notation',
+    {},
+    { sentinels: [{ host: 's1', port: 26379 }, 's2:26379'] },
+  ],
+  [false, 'one more sentinel', {}, { sentinels: ['s1', 's2', 's3'] }],
+  [false, 'different sentinels', {}, { sentinels: ['s1', 's3'] }],
   [false, 'a password', {}, { sentinel: { password: 'a' } }],
-  [true, 'the same in a URL', { sentinel: { password: 'a' } }, { sentinels: 'redis+sentinel://:a@s1,s2/m' }],
+  [
+    true,
+    'the same password in a URL',
+    { sentinel: { password: 'a' } },
+    { sentinels: 'redis+sentinel://:a@s1,s2/m' },
+  ],
   [false, 'TLS', {}, { sentinel: { tls: true } }],
-  [false, 'another pace', {}, { pingIntervalMs: 100 }],
+  [false, 'a different pingIntervalMs', {}, { pingIntervalMs: 100 }],
   [false, 'another backoff', {}, { backoff: { maxMs: 5000 } }],
-  [false, 'a map', {}, { mapAddress: map }],
-])('the same set? %s: %s', (same, _, one, other) => {
+  [false, 'a mapAddress', {}, { mapAddress: map }],
+])('shares a source: %s, with %s', (same, _, one, other) => {
   const [a, b] = [parseSetOptions({ sentinels, ...one }), parseSetOptions({ sentinels, ...other })];
   expect(sourceKey(a) === sourceKey(b)).toBe(same);
 });

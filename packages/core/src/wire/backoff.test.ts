@@ -25,7 +25,7 @@ describe('backoff', () => {
     expect(delays(backoff({ initialMs: 100, maxMs: 1000, ...options }), expected.length)).toEqual(expected);
   });
 
-  it('never changes, so that one first delay serves every start', () => {
+  it('is immutable, so the first step can be reused', () => {
     const first = backoff({ initialMs: 100, maxMs: 1000 });
     const { delayMs } = first;
     expect(delays(first, 3)[0]).toBe(delayMs);
@@ -33,13 +33,13 @@ describe('backoff', () => {
     expect(Object.isFrozen(first)).toBe(true);
   });
 
-  it('draws anew for each delay', () => {
+  it('applies new jitter to each delay', () => {
     const draws = [0, 1, 0];
     const first = backoff({ initialMs: 100, maxMs: 100, random: () => draws.shift() ?? Number.NaN });
     expect(delays(first, 3)).toEqual([100, 50, 100]);
   });
 
-  it('stays at the limit after thousands of failures', () => {
+  it('stays at the maximum after thousands of failures', () => {
     expect(delays(backoff({ initialMs: 1, maxMs: 30_000, jitter: 0 }), 5000).at(-1)).toBe(30_000);
   });
 });

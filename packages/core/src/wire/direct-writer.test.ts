@@ -7,7 +7,7 @@ import { DirectWriter } from './direct-writer.ts';
 it.each([
   ['bytes', (part: string) => Buffer.from(part)],
   ['texts', (part: string) => part],
-])('keeps the order of %s when the connection is full, and counts them', async (_, chunkOf) => {
+])('keeps the order of %s when the send buffer is full, and counts the bytes', async (_, chunkOf) => {
   const { near, far } = await connectPair();
   const writer = new DirectWriter(near);
   const sent: Buffer[] = [];
@@ -27,7 +27,7 @@ it.each([
   expect(writer.bytesWritten + near.bytesWritten).toBe(Buffer.concat(sent).length);
 });
 
-it('writes nothing to the connection that has got the descriptor of a closed one', async () => {
+it("does not write to a new connection that reuses a closed socket's descriptor", async () => {
   const old = await connectPair();
   const writers = [new DirectWriter(old.near), new DirectWriter(old.far)];
   await Promise.all([once(old.near.destroy(), 'close'), once(old.far.destroy(), 'close')]);

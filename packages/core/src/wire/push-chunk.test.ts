@@ -21,7 +21,7 @@ async function connectPair(): Promise<{ near: Readable; far: Socket }> {
   return { near, far };
 }
 
-test('what one socket has read is its own, whatever others read', async () => {
+test('chunks of different sockets do not overwrite each other', async () => {
   const [a, b] = await Promise.all([connectPair(), connectPair()]);
   a.far.write('for the first');
   const [first] = (await once(a.near, 'data')) as [Buffer];
@@ -30,7 +30,7 @@ test('what one socket has read is its own, whatever others read', async () => {
   expect([first.toString(), second.toString()]).toEqual(['for the first', 'for the second']);
 });
 
-test('bytes that find no listener are kept, and come before later ones', async () => {
+test('bytes pushed before there is a listener are buffered and delivered first', async () => {
   const stream = new Readable({ read() {} }).resume();
   pushChunk(stream, Buffer.from('first '));
   const heard: string[] = [];
@@ -41,11 +41,11 @@ test('bytes that find no listener are kept, and come before later ones', async (
   expect(heard.join('')).toBe('first second');
 });
 
-test('more than fits into the buffer, for one who reads slowly, comes whole and in order', async () => {
+test('a slow reader receives a large stream complete and in order', async () => {
   const { near, far } = await connectPair();
   const sent = Buffer.from(Uint32Array.from({ length: 1_000_000 }, (_, n) => n).buffer);
   far.end(sent);
-  // Nobody reads: the stream fills up, and the other end has to wait.
+  // Nothing reads yet, so the stream fills up and applies backpressure.
   await once(near, 'readable');
   expect(near.readableLength).toBeLessThan(sent.length);
   expect((await buffer(near)).equals(sent)).toBe(true);

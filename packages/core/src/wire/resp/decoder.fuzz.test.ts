@@ -4,7 +4,7 @@ import { Decoder, type Limits } from './decoder.ts';
 import { ProtocolError, type Push, type Reply, ReplyError } from './reply.ts';
 
 interface Outcome {
-  /** Replies, and pushes, which are plain objects. */
+  /** Replies and push messages. Push messages are the plain objects. */
   readonly got: (Reply | Push)[];
   readonly error: unknown;
 }
@@ -28,7 +28,7 @@ function cut(bytes: Buffer, cuts: readonly number[]): Buffer[] {
   return points.slice(1).map((point, i) => bytes.subarray(points[i], point));
 }
 
-/** A value and one of the ways in which a server may put it on the wire. */
+/** A value and one of its valid encodings. */
 interface Sample<Value = Reply> {
   readonly wire: string;
   readonly value: Value;
@@ -153,11 +153,11 @@ const push = fc
 
 const cuts = fc.array(fc.nat(), { maxLength: 20 });
 
-describe('replies cut anywhere', () => {
+describe('replies split at arbitrary offsets', () => {
   it.each<{ protocol: string; replies: fc.Arbitrary<Sample<Reply | Push>> }>([
     { protocol: 'RESP2', replies: resp2Reply },
     { protocol: 'RESP3', replies: fc.oneof(resp3Reply, push) },
-  ])('come out as they went in, $protocol', ({ replies }) => {
+  ])('decode to the original values, $protocol', ({ replies }) => {
     const stream = fc.array(replies, { minLength: 1, maxLength: 5 });
     fc.assert(
       fc.property(stream, cuts, (samples, points) => {
@@ -181,7 +181,7 @@ const limits: Limits = {
 
 const types = Array.from('+-:,(#_$=!*~%>|');
 
-/** Bytes that get past the first type: pieces of protocol, whole replies, and noise, shuffled. */
+/** A random mix of protocol fragments, complete replies and noise. */
 const garbage = fc
   .array(
     fc.oneof(
@@ -195,7 +195,7 @@ const garbage = fc
   )
   .map((pieces) => Buffer.concat(pieces));
 
-/** A valid stream with one byte replaced, put in or taken out. */
+/** A valid stream with one byte replaced, inserted or removed. */
 const damaged = fc
   .tuple(
     fc.array(fc.oneof(resp3Reply, push), { minLength: 1, maxLength: 4 }),
@@ -238,7 +238,7 @@ describe.each([
   { is: 'garbage', bytes: garbage },
   { is: 'a damaged stream', bytes: damaged },
 ])('$is', ({ bytes }) => {
-  it('makes replies within the limits or a ProtocolError, and nothing else', () => {
+  it('yields only replies within the limits or a ProtocolError', () => {
     fc.assert(
       fc.property(bytes, cuts, (wire, points) => {
         const { got, error: thrown } = decode(cut(wire, points), limits);
@@ -254,7 +254,7 @@ describe.each([
     );
   });
 
-  it('makes the same, however it is cut', () => {
+  it('yields the same result however it is split', () => {
     fc.assert(
       fc.property(bytes, cuts, fc.boolean(), (wire, points, limited) => {
         const whole = decode([wire], limited ? limits : {});

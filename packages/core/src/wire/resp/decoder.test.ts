@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Decoder, type Limits } from './decoder.ts';
 import { ProtocolError, type Push, type Reply, ReplyError } from './reply.ts';
 
-/** What a decoder makes of the chunks; pushes are told from replies by being plain objects. */
+/** Decodes the chunks. Push messages are the plain objects in the result. */
 function decode(chunks: readonly (string | Buffer)[], limits?: Partial<Limits>): (Reply | Push)[] {
   const got: (Reply | Push)[] = [];
   const sink = { reply: (reply: Reply) => got.push(reply), push: (push: Push) => got.push(push) };
@@ -93,15 +93,15 @@ const wires: { is: string; wire: string; value: Reply | Push }[] = [
 describe.each(wires)('$is', ({ wire: text, value }) => {
   const wire = Buffer.from(text);
 
-  it('whole', () => {
+  it('decodes in one chunk', () => {
     expect(decode([wire])).toEqual([value]);
   });
 
-  it('byte by byte', () => {
+  it('decodes byte by byte', () => {
     expect(decode(byteByByte(wire))).toEqual([value]);
   });
 
-  it('cut in two and in three anywhere', () => {
+  it('decodes when split in two or three at any offset', () => {
     for (let i = 0; i <= wire.length; i += 1) {
       for (let j = i; j <= wire.length; j += 1) {
         expect(decode([wire.subarray(0, i), wire.subarray(i, j), wire.subarray(j)])).toEqual([value]);
@@ -109,7 +109,7 @@ describe.each(wires)('$is', ({ wire: text, value }) => {
     }
   });
 
-  it('not before its last byte', () => {
+  it('is not emitted before its last byte', () => {
     expect(decode([wire.subarray(0, -1)])).toEqual([]);
   });
 });
@@ -118,19 +118,19 @@ describe('a stream', () => {
   const wire = Buffer.from(wires.map((each) => each.wire).join(''));
   const values = wires.map(({ value }) => value);
 
-  it('of all types comes out in order, in one chunk as in many', () => {
+  it('of all types decodes in order, in one chunk or many', () => {
     expect(decode([wire])).toEqual(values);
     expect(decode(byteByByte(wire))).toEqual(values);
   });
 
-  it('has its replies delivered at once, also before a chunk turns out bad', () => {
+  it('delivers replies immediately, even if the rest of the chunk is invalid', () => {
     const got: Reply[] = [];
     const decoder = new Decoder({ reply: (reply) => got.push(reply), push: () => {} });
     expect(() => decoder.write(Buffer.from('+a\r\n+b\r\nx'))).toThrow(ProtocolError);
     expect(got).toEqual(['a', 'b']);
   });
 
-  it('does not keep the chunks it came in', () => {
+  it('does not retain its input chunks', () => {
     const chunk = Buffer.from('+a\r\n*1\r\n$3\r\nabc\r\n$5\r\nhe');
     const got: Reply[] = [];
     const decoder = new Decoder({ reply: (reply) => got.push(reply), push: () => {} });
@@ -223,18 +223,18 @@ const bad: { is: string; wire: string; message: string }[] = [
 describe.each(bad)('$is', ({ wire: text, message }) => {
   const wire = Buffer.from(text, 'latin1');
 
-  it('is refused whole', () => {
+  it('is rejected in one chunk', () => {
     expect(() => decode([wire])).toThrow(ProtocolError);
     expect(() => decode([wire])).toThrow(message);
   });
 
-  it('is refused byte by byte', () => {
+  it('is rejected byte by byte', () => {
     expect(() => decode(byteByByte(wire))).toThrow(ProtocolError);
   });
 });
 
-describe('a refusal', () => {
-  it('is the end: further writes are refused with it as their cause', () => {
+describe('a decoding error', () => {
+  it('is final: later writes throw with it as the cause', () => {
     const got: Reply[] = [];
     const decoder = new Decoder({ reply: (reply) => got.push(reply), push: () => {} });
     expect(() => decoder.write(Buffer.from('x'))).toThrow('unknown RESP type');
@@ -246,14 +246,14 @@ describe('a refusal', () => {
     expect(got).toEqual([]);
   });
 
-  it('quotes a little only, and escaped', () => {
+  it('quotes only a short, escaped excerpt', () => {
     const secret = '\x1b[31m\xff\x00secret and much more of it';
     expect(() => decode([Buffer.from(secret, 'latin1')])).toThrow(
       /: "\\u001b\[31m\\xff\\u0000secret an"\.\.\.$/,
     );
   });
 
-  it('comes also of a sink that throws, since the rest of the chunk is lost', () => {
+  it('also results from a sink that throws, because the rest of the chunk is lost', () => {
     const broken = new Error('broken');
     const sink = {
       reply: () => {
@@ -304,23 +304,23 @@ describe('limits', () => {
     }
   });
 
-  it('are of each reply, not of the connection', () => {
+  it('apply to each reply, not to the connection', () => {
     const limits = { maxReplyBytes: 16, maxElements: 2, maxBulkBytes: 3, maxLineBytes: 10 };
     const wire = '*2\r\n:1\r\n:2\r\n>1\r\n$3\r\nabc\r\n';
     expect(decode([wire.repeat(1000)], limits)).toHaveLength(2000);
   });
 
-  it('reserve nothing for what is only announced', () => {
+  it('do not preallocate memory for declared lengths', () => {
     const before = process.memoryUsage();
     const decoders = Array.from({ length: 200 }, () => new Decoder({ reply: () => {}, push: () => {} }));
     for (const decoder of decoders) decoder.write(Buffer.from('*65000\r\n:1\r\n$1048576\r\nabc'));
     const after = process.memoryUsage();
-    // Reserved, it would be 200 MiB and 100 MiB.
+    // Preallocating would take 200 MiB and 100 MiB.
     expect(after.arrayBuffers - before.arrayBuffers).toBeLessThan(10 * 2 ** 20);
     expect(after.heapUsed - before.heapUsed).toBeLessThan(50 * 2 ** 20);
   });
 
-  it('may be raised: nesting does not use the stack', () => {
+  it('can be raised, because nesting does not use the call stack', () => {
     const depth = 100_000;
     const limits = { maxDepth: depth, maxElements: depth };
     const [reply] = decode(['*1\r\n'.repeat(depth), ':1\r\n'], limits);

@@ -12,18 +12,18 @@ describe('encodeCommand', () => {
     expect(encodeCommand(args)).toBe(wire);
   });
 
-  it('announces the bytes that UTF-8 makes of half a surrogate pair', () => {
+  it('declares the UTF-8 length of a lone surrogate correctly', () => {
     const wire = Buffer.from(encodeCommand(['\ud83d']));
     expect(wire.toString('latin1')).toBe('*1\r\n$3\r\n\xef\xbf\xbd\r\n');
   });
 
-  it('refuses a command without a name', () => {
+  it('rejects an empty command', () => {
     expect(() => encodeCommand([])).toThrow(TypeError);
   });
 });
 
 describe('encodePipeline', () => {
-  it('puts commands one after the other', () => {
+  it('concatenates commands', () => {
     expect(encodePipeline([['PING'], ['ROLE']])).toBe('*1\r\n$4\r\nPING\r\n*1\r\n$4\r\nROLE\r\n');
     expect(encodePipeline([])).toBe('');
   });

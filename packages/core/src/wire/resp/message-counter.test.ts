@@ -21,7 +21,7 @@ it.each([
   expect([whole.total, single.total]).toEqual([replies, replies]);
 });
 
-it('finds where a number of commands ends', () => {
+it('finds the offset after a number of commands', () => {
   const commands = [['SET', 'ключ', '\r\n*1\r\n$4\r\nPING\r\n'], ['GET', 'ключ'], ['PING']];
   const bytes = Buffer.from(encodePipeline(commands));
   const counter = new MessageCounter();
@@ -32,7 +32,7 @@ it('finds where a number of commands ends', () => {
   expect(counter.total).toBe(3);
 });
 
-it('stops at pushes, too, where it is asked for one message', () => {
+it('readOne() also stops after a push message', () => {
   const bytes = Buffer.from('>2\r\n+a\r\n*1\r\n:1\r\n*1\r\n$2\r\nok\r\n');
   const counter = new MessageCounter();
   const push = counter.readOne(bytes, 0);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Decoder } from './decoder.ts';
 import { asArray, asMap, type Push, type Reply, ReplyError } from './reply.ts';
 
-/** What Redis 7.0.15 sent, byte for byte: a sentinel first in RESP3, then in RESP2, then nodes. */
+/** Bytes recorded from Redis 7.0.15: a sentinel in RESP3, then in RESP2, then nodes. */
 const recorded = {
   hello3: [
     '%6\r\n$6\r\nserver\r\n$5\r\nredis\r\n$7\r\nversion\r\n$6\r\n7.0.15\r\n$5\r\nproto\r\n:3\r\n',
@@ -97,13 +97,13 @@ function rows(wire: string): Record<string, string>[] {
 }
 
 describe('a recorded sentinel', () => {
-  it('greets in RESP3', () => {
+  it('replies to HELLO 3', () => {
     const [hello] = decode(recorded.hello3) as [Reply];
     const expected = { server: 'redis', version: '7.0.15', proto: '3', id: '4', mode: 'sentinel' };
     expect(Object.fromEntries(asMap(hello))).toEqual(expected);
   });
 
-  it('names the master, or none', () => {
+  it("returns the master's address, or null", () => {
     expect(decode(recorded.masterAddress)).toEqual([['127.0.0.1', '40487']]);
     expect(decode(recorded.noAddress)).toEqual([null]);
     expect(decode(recorded.noAddressResp2)).toEqual([null]);
@@ -132,11 +132,11 @@ describe('a recorded sentinel', () => {
     ]);
   });
 
-  it('tells its role', () => {
+  it('reports its role', () => {
     expect(decode(recorded.role)).toEqual([['sentinel', ['mymaster']]]);
   });
 
-  it('pushes a failover between replies', () => {
+  it('sends failover events between replies', () => {
     const replica = 'slave 127.0.0.1:50355 127.0.0.1 50355 @ mymaster 127.0.0.1 40487';
     expect(decode(recorded.subscribe + recorded.failover)).toEqual([
       { kind: 'subscribe', items: ['+switch-master', 1] },
@@ -149,13 +149,13 @@ describe('a recorded sentinel', () => {
     ]);
   });
 
-  it('refuses a protocol that it does not know', () => {
+  it('rejects an unknown protocol version', () => {
     expect(decode(recorded.noProto)).toMatchObject([{ code: 'NOPROTO' }]);
   });
 });
 
 describe('a recorded node', () => {
-  it('tells its role', () => {
+  it('reports its role', () => {
     expect(decode(recorded.roleOfMaster)).toEqual([['master', 3008, []]]);
   });
 
@@ -163,12 +163,12 @@ describe('a recorded node', () => {
     expect(decode(recorded.infoSentinel)).toEqual(['']);
   });
 
-  it('asks for a password', () => {
+  it('requires a password', () => {
     expect(decode(recorded.noAuth)).toMatchObject([{ name: 'ReplyError', code: 'NOAUTH' }]);
   });
 });
 
-it.each([1, 2, 3, 7, 100, 1448])('all of it is the same in chunks of %d', (size) => {
+it.each([1, 2, 3, 7, 100, 1448])('all recordings decode identically in chunks of %d', (size) => {
   const wire = Object.values(recorded).join('');
   expect(decode(wire, size)).toEqual(decode(wire));
 });

@@ -45,7 +45,7 @@ describe('asMap', () => {
     expect(asMap(reply)).toEqual(expected);
   });
 
-  it('takes the last of two values', () => {
+  it('uses the last value of a duplicate field', () => {
     expect(asMap(['a', '1', 'a', '2'])).toEqual(new Map([['a', '2']]));
   });
 
@@ -55,13 +55,13 @@ describe('asMap', () => {
     ['secret', 'expected a map, or fields and values in the reply, got a string'],
     [[1, '127.0.0.1'], 'expected a string in the reply, got a number'],
     [new Map([[[], '']]), 'expected a string in the reply, got an array of 0'],
-  ])('refuses %j', (reply, message) => {
+  ])('rejects %j', (reply, message) => {
     expect(() => asMap(reply)).toThrow(new ProtocolError(message));
   });
 });
 
 describe('asArray and asString', () => {
-  it('let their own through', () => {
+  it('return a value of the right type', () => {
     const array = ['a'];
     expect(asArray(array)).toBe(array);
     expect(asString('a')).toBe('a');
@@ -73,12 +73,12 @@ describe('asArray and asString', () => {
     [1n, 'a bigint'],
     [true, 'a boolean'],
     [new Map([['a', 1]]), 'a map of 1'],
-  ])('refuse %s', (reply, got) => {
+  ])('reject %s', (reply, got) => {
     expect(() => asArray(reply)).toThrow(new ProtocolError(`expected an array in the reply, got ${got}`));
     expect(() => asString(reply)).toThrow(new ProtocolError(`expected a string in the reply, got ${got}`));
   });
 
-  it('tell the code of an error reply, and keep it as the cause', () => {
+  it('report the code of an error reply, and keep it as the cause', () => {
     const cause = new ReplyError('NOPERM this user has no permissions');
     const expected = new ProtocolError('expected an array in the reply, got the error NOPERM', { cause });
     expect(() => asArray(cause)).toThrow(expected);
