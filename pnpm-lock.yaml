@@ -127,14 +127,84 @@ importers:
         specifier: 4.1.12
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(@vitest/coverage-v8@4.1.12)(vite@8.4.4(@types/node@20.19.43)(esbuild@0.28.2)(terser@5.51.4)(tsx@4.23.16))
 
+  apps/bench:
+    dependencies:
+      '@keyv/redis':
+        specifier: 'catalog:'
+        version: 5.1.6(@opentelemetry/api@1.10.0)(keyv@5.6.0)
+      '@switchmaster/cache-manager':
+        specifier: workspace:^
+        version: link:../../packages/cache-manager
+      '@switchmaster/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@switchmaster/ioredis':
+        specifier: workspace:^
+        version: link:../../packages/ioredis
+      '@switchmaster/node-redis':
+        specifier: workspace:^
+        version: link:../../packages/node-redis
+      '@switchmaster/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      '@switchmaster/valkey-glide':
+        specifier: workspace:^
+        version: link:../../packages/valkey-glide
+      '@valkey/valkey-glide':
+        specifier: 'catalog:'
+        version: 2.5.3
+      cache-manager:
+        specifier: ^7.2.9
+        version: 7.2.9
+      cli-table3:
+        specifier: ^0.6.5
+        version: 0.6.5
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      ioredis:
+        specifier: 'catalog:'
+        version: 6.2.0(supports-color@8.1.1)
+      ioredis5:
+        specifier: npm:ioredis@^5.11.1
+        version: ioredis@5.11.1(supports-color@8.1.1)
+      iovalkey:
+        specifier: 'catalog:'
+        version: 0.4.0(supports-color@8.1.1)
+      keyv:
+        specifier: 'catalog:'
+        version: 5.6.0
+      log-update:
+        specifier: ^7.2.0
+        version: 7.2.0
+      picocolors:
+        specifier: 'catalog:'
+        version: 1.1.1
+      pure-rand:
+        specifier: ^8.4.2
+        version: 8.4.2
+      redis:
+        specifier: 'catalog:'
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+    devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
+
   apps/example:
     dependencies:
+      '@nestjs/bullmq':
+        specifier: ^12.0.0
+        version: 12.0.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/core@12.7.0)(bullmq@6.7.12(ioredis@6.2.0(supports-color@7.2.0))(redis@6.4.0(@opentelemetry/api@1.10.0)))
       '@nestjs/cache-manager':
         specifier: ^12.0.5
         version: 12.0.5(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/core@12.7.0)(cache-manager@7.2.9)(keyv@5.6.0)(rxjs@7.8.2)
       '@nestjs/common':
         specifier: ^12.7.2
         version: 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
+      '@nestjs/config':
+        specifier: ^12.1.1
+        version: 12.1.1(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(rxjs@7.8.2)
       '@nestjs/core':
         specifier: ^12.7.0
         version: 12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)
@@ -171,6 +241,9 @@ importers:
       '@valkey/valkey-glide':
         specifier: 'catalog:'
         version: 2.5.3
+      bullmq:
+        specifier: ^6.7.12
+        version: 6.7.12(ioredis@6.2.0(supports-color@7.2.0))(redis@6.4.0(@opentelemetry/api@1.10.0))
       cache-manager:
         specifier: ^7.2.9
         version: 7.2.9
@@ -238,70 +311,6 @@ importers:
       webpack:
         specifier: ^5.113.0
         version: 5.113.0(esbuild@0.28.2)(lightningcss@1.33.0)(postcss@8.5.35)
-    devDependencies:
-      '@switchmaster/test-support':
-        specifier: workspace:^
-        version: link:../../test
-
-  apps/bench:
-    dependencies:
-      '@keyv/redis':
-        specifier: 'catalog:'
-        version: 5.1.6(@opentelemetry/api@1.10.0)(keyv@5.6.0)
-      '@switchmaster/cache-manager':
-        specifier: workspace:^
-        version: link:../../packages/cache-manager
-      '@switchmaster/core':
-        specifier: workspace:^
-        version: link:../../packages/core
-      '@switchmaster/ioredis':
-        specifier: workspace:^
-        version: link:../../packages/ioredis
-      '@switchmaster/node-redis':
-        specifier: workspace:^
-        version: link:../../packages/node-redis
-      '@switchmaster/testing':
-        specifier: workspace:^
-        version: link:../../packages/testing
-      '@switchmaster/valkey-glide':
-        specifier: workspace:^
-        version: link:../../packages/valkey-glide
-      '@valkey/valkey-glide':
-        specifier: 'catalog:'
-        version: 2.5.3
-      cache-manager:
-        specifier: ^7.2.9
-        version: 7.2.9
-      cli-table3:
-        specifier: ^0.6.5
-        version: 0.6.5
-      commander:
-        specifier: 'catalog:'
-        version: 14.0.3
-      ioredis:
-        specifier: 'catalog:'
-        version: 6.2.0(supports-color@8.1.1)
-      ioredis5:
-        specifier: npm:ioredis@^5.11.1
-        version: ioredis@5.11.1(supports-color@8.1.1)
-      iovalkey:
-        specifier: 'catalog:'
-        version: 0.4.0(supports-color@8.1.1)
-      keyv:
-        specifier: 'catalog:'
-        version: 5.6.0
-      log-update:
-        specifier: ^7.2.0
-        version: 7.2.0
-      picocolors:
-        specifier: 'catalog:'
-        version: 1.1.1
-      pure-rand:
-        specifier: ^8.4.2
-        version: 8.4.2
-      redis:
-        specifier: 'catalog:'
-        version: 6.4.0(@opentelemetry/api@1.10.0)
     devDependencies:
       '@switchmaster/test-support':
         specifier: workspace:^
@@ -1409,6 +1418,12 @@ packages:
         optional: true
       class-validator:
         optional: true
+
+  '@nestjs/config@12.1.1':
+    resolution: {integrity: sha512-e9DrgYbF0NBM6TU9tl6Q645kgzwaJ1fC+M1YYu7KX61+q2nSYm31CqlZmRel5ouhcSa5gaoGO1tMqeelreIBpw==}
+    peerDependencies:
+      '@nestjs/common': ^11.0.0 || ^12.0.0
+      rxjs: ^7.1.0
 
   '@nestjs/core@12.7.0':
     resolution: {integrity: sha512-QTbbA0H6XOUuGMfL/egSbH3na+c7PrwOcfvg4yHftACrjI3n7pirRymblwyS3/XvZuc+dzW/+wTwAAQj9DfbOg==}
@@ -3210,6 +3225,19 @@ packages:
     resolution: {integrity: sha512-WkrWp9GR4KXfKGYzOLmTuGVi1UWFfws377n9cc55/tb6DuqyF6pcQ5AbiHEshaDpY9v6oaSr2XCDidGmMwdzIA==}
     engines: {node: '>=8'}
 
+  dotenv-expand@13.0.0:
+    resolution: {integrity: sha512-aBfBS8eYIeXmpHI9ThIlA7/WLq+SLt18iXUZhb52rW89QLKQFoIpPG1bPeewoPZsTyjSSO3T7234FBVUM1V2rA==}
+    engines: {node: '>=12'}
+
+  dotenv@17.4.2:
+    resolution: {integrity: sha512-nI4U3TottKAcAD9LLud4Cb7b2QztQMUEfHbvhTH09bqXTxnSie8WnjPALV/WMCrJZ6UV/qHJ6L03OqO3LcdYZw==}
+    engines: {node: '>=12'}
+
+  dotenv@18.0.3:
+    resolution: {integrity: sha512-/8CJTyL817qPnfbQrJgOEcrU3fDrJkRIoXBE566wHuvIXKOCHUZhPqGPbCPi9SogjdGnreF0TlvnTgK6J/8zpA==}
+    engines: {node: '>=12'}
+    hasBin: true
+
   dts-resolver@2.1.3:
     resolution: {integrity: sha512-bihc7jPC90VrosXNzK0LTE2cuLP6jr0Ro8jk+kMugHReJVLIpHz/xadeq3MhuwyO4TD4OA3L1Q8pBBFRc08Tsw==}
     engines: {node: '>=20.19.0'}
@@ -3286,6 +3314,9 @@ packages:
   es-object-atoms@1.1.2:
     resolution: {integrity: sha512-HWcBoN6NileqtSydK2FqHbS/LoDd2pqrnQHLyJzBj4kOp/ky2MWMN694xOfkK8/SnUsW2DH7EfyVlydKCsm1Zw==}
     engines: {node: '>= 0.4'}
+
+  es-toolkit@1.53.1:
+    resolution: {integrity: sha512-VhMc6IXmexu8iYFfL2aaAww6IvJTdHlqBLruLoEUs33YD4IcP5DdZcLOybMsMmmLsiy1c8PsiLsrM0DdIuuRUA==}
 
   esbuild@0.28.2:
     resolution: {integrity: sha512-HKVLS8dvII+xoKW9kmqxbRKrnWEXfJJr/FZhhJmiqIB0e053QNYFqOBouTMO/k5sID4MvCiUCvv8b9M4h32wIA==}
@@ -5945,6 +5976,15 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
+  '@nestjs/config@12.1.1(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(rxjs@7.8.2)':
+    dependencies:
+      '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
+      '@standard-schema/spec': 1.1.0
+      dotenv: 18.0.3
+      dotenv-expand: 13.0.0
+      es-toolkit: 1.53.1
+      rxjs: 7.8.2
+
   '@nestjs/core@12.7.0(@nestjs/common@12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0))(@nestjs/microservices@12.6.3)(@nestjs/platform-express@12.6.3)(reflect-metadata@0.2.2)(rxjs@7.8.2)':
     dependencies:
       '@nestjs/common': 12.7.2(reflect-metadata@0.2.2)(rxjs@7.8.2)(supports-color@7.2.0)
@@ -7329,6 +7369,14 @@ snapshots:
     dependencies:
       path-type: 4.0.0
 
+  dotenv-expand@13.0.0:
+    dependencies:
+      dotenv: 17.4.2
+
+  dotenv@17.4.2: {}
+
+  dotenv@18.0.3: {}
+
   dts-resolver@2.1.3: {}
 
   dunder-proto@1.0.1:
@@ -7387,6 +7435,8 @@ snapshots:
   es-object-atoms@1.1.2:
     dependencies:
       es-errors: 1.3.0
+
+  es-toolkit@1.53.1: {}
 
   esbuild@0.28.2:
     optionalDependencies:

@@ -12,7 +12,7 @@ import { expect, test } from 'vitest';
 import { applyMessage, createModel, latestFailover, limits } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
 import { holds, throughput, within } from '../client/plot-data.ts';
-import { describeVerdict } from '../client/verdict.ts';
+import { describeVerdict } from '../client/verdict-text.ts';
 
 const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
 const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unverified: 0, longestGapMs: 0 };
@@ -33,7 +33,49 @@ test('the verdict is final once the cluster has settled and all earlier writes a
   expect(model.verdict.state).toBe('final');
   expect(describeVerdict(model.verdict)).toMatchObject({
     tone: 'bad',
-    headline: 'Planned failover: 1 write lost, the master is :2',
+    headline: 'Planned failover: 1 of 1 switchmaster lanes lost writes. The new master is :2.',
+  });
+});
+
+test('the verdict compares each baseline with the switchmaster lane of the same library, never with a sum', () => {
+  const result = (overrides: Partial<LaneState>, totals: Partial<Totals>): LaneState => ({
+    ...lane(),
+    ...overrides,
+    sinceFault: { ...none, ...totals },
+  });
+  const lanes = [
+    result({ name: 'ioredis' }, { lost: 2, longestGapMs: 1400 }),
+    result({ name: 'node-redis' }, { lost: 3, failed: 1, longestGapMs: 1500 }),
+    result({ name: 'nestjs' }, { lost: 4, longestGapMs: 1400 }),
+    result({ name: 'cache-manager' }, {}),
+    result({ name: 'bullmq' }, {}),
+    result(
+      { name: 'ioredis-sentinel', title: 'ioredis alone', ours: false, baselineFor: 'ioredis' },
+      { lost: 5, hung: 7, longestGapMs: 3900 },
+    ),
+    result(
+      {
+        name: 'node-redis-sentinel',
+        title: 'node-redis alone',
+        ours: false,
+        baselineFor: 'node-redis',
+        ratePerSecond: 200,
+      },
+      { lost: 6, longestGapMs: 4100 },
+    ),
+  ];
+  const fault = { report: report('done'), begunAt: 0, title: 'Kill', moves: true, repaired: false };
+  expect(describeVerdict({ state: 'final', fault, to: b, lanes })).toEqual({
+    tone: 'bad',
+    headline: 'Kill: 3 of 5 switchmaster lanes lost writes. The new master is :2.',
+    details: [
+      'ioredis with switchmaster: 2 lost, 0 failed, downtime 1,400 ms.',
+      'ioredis alone: 5 lost, 0 failed, 7 hung, downtime 3,900 ms.',
+      'node-redis with switchmaster at 100/s: 3 lost, 1 failed, downtime 1,500 ms.',
+      'node-redis alone at 200/s: 6 lost, 0 failed, downtime 4,100 ms.',
+      'nestjs: 4 lost, 0 failed, downtime 1,400 ms.',
+      'cache-manager, bullmq: 0 lost, 0 failed.',
+    ],
   });
 });
 

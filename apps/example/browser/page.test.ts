@@ -53,7 +53,7 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     expect(new Set(await dashboard.ours('lost'))).toEqual(allZero);
     expect(new Set(await dashboard.ours('failed'))).toEqual(allZero);
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
-    expect(await dashboard.verdict()).toContain('no write lost');
+    expect(await dashboard.verdict()).toContain('no writes lost');
     await screenshot(session.page, 'light');
   }));
 

@@ -27,8 +27,3 @@ export function formatTime(at: number): string {
 export function shortAddress(address: string): string {
   return address.replace(/^(127\.0\.0\.1|localhost|\[?::1\]?)(?=:\d+$)/, '');
 }
-
-/** `1 write`, `2 writes`. */
-export function plural(value: number, singular: string, pluralForm: string = `${singular}s`): string {
-  return `${formatCount(value)} ${value === 1 ? singular : pluralForm}`;
-}

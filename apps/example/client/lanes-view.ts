@@ -45,7 +45,7 @@ const columns: readonly {
   },
   {
     key: 'longestGapMs',
-    heading: 'Longest gap',
+    heading: 'Downtime',
     format: (totals) => formatDuration(totals.longestGapMs),
     bad: () => false,
   },

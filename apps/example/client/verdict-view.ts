@@ -2,7 +2,7 @@ import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { html } from './dom.ts';
 import { formatDuration, shortAddress } from './format.ts';
 import { latestFailover, type Model } from './model.ts';
-import { describeVerdict } from './verdict.ts';
+import { describeVerdict } from './verdict-text.ts';
 
 const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved', 'announced', 'demoted'];
 

@@ -6,7 +6,6 @@ import type {
   PhaseMessage,
   Topology,
 } from '../src/page/messages.ts';
-import { formatCount, formatDuration, plural, formatSeconds, shortAddress } from './format.ts';
 
 /**
  * The result of the last fault.
@@ -102,70 +101,4 @@ function isVerified(until: ReadonlyMap<LaneName, number>, lanes: readonly LaneSt
 
 function enabledLanes(lanes: readonly LaneState[]): readonly LaneState[] {
   return lanes.filter(({ enabled }) => enabled);
-}
-
-/** The text of a verdict. It changes only when the verdict does, so that screen readers can announce it. */
-export interface VerdictText {
-  readonly tone: 'calm' | 'busy' | 'good' | 'bad';
-  readonly headline: string;
-  readonly details: readonly string[];
-}
-
-export function describeVerdict(verdict: Verdict): VerdictText {
-  switch (verdict.state) {
-    case 'idle':
-      return {
-        tone: 'calm',
-        headline: 'The cluster is healthy. Choose a fault to inject.',
-        details: ['Afterwards, every acknowledged write is verified on the master.'],
-      };
-    case 'failing-over':
-    case 'checking':
-      return pendingText(verdict.fault);
-    case 'refused':
-      return { tone: 'bad', headline: `${verdict.fault.title}: not possible`, details: [verdict.reason] };
-    case 'final':
-      return finalText(verdict);
-  }
-}
-
-/** The text while there are no results yet. They need a settled cluster, which takes ten seconds or more. */
-function pendingText({ title, moves, movedMs }: Fault): VerdictText {
-  const details = [`${title}: results follow once all nodes replicate from the master.`];
-  if (!moves) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
-  if (movedMs === undefined) {
-    return {
-      tone: 'busy',
-      headline: `${title}: in progress`,
-      details: ['Clients are waiting for the new master.'],
-    };
-  }
-  return {
-    tone: 'busy',
-    headline: `Clients moved after ${formatSeconds(movedMs)}. Verifying writes…`,
-    details,
-  };
-}
-
-function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): VerdictText {
-  const ours = lanes.filter((lane) => lane.ours);
-  const lost = sum(ours, 'lost');
-  const gap = Math.max(0, ...ours.map(({ sinceFault }) => sinceFault.longestGapMs));
-  const where = fault.moves && to ? `, the master is ${shortAddress(to)}` : '';
-  return {
-    tone: lost + sum(ours, 'hung') === 0 ? 'good' : 'bad',
-    headline: `${fault.title}: ${lost === 0 ? 'no write lost' : `${plural(lost, 'write')} lost`}${where}`,
-    details: [
-      `With switchmaster: ${formatCount(lost)} lost, ${formatCount(sum(ours, 'failed'))} failed, longest gap ${formatDuration(gap)}.`,
-      ...lanes.filter((lane) => !lane.ours).map(contrastWords),
-    ],
-  };
-}
-
-function contrastWords({ title, sinceFault: { lost, failed, longestGapMs } }: LaneState): string {
-  return `${title}: ${formatCount(lost)} lost, ${formatCount(failed)} failed, longest gap ${formatDuration(longestGapMs)}.`;
-}
-
-function sum(lanes: readonly LaneState[], what: 'lost' | 'failed' | 'hung'): number {
-  return lanes.reduce((total, { sinceFault }) => total + sinceFault[what], 0);
 }

@@ -65,7 +65,7 @@ export async function startExample(options: ExampleOptions): Promise<Example> {
 }
 
 async function createApp(cluster: Cluster): Promise<NestExpressApplication> {
-  const app = await NestFactory.create<NestExpressApplication>(AppModule.on(cluster), {
+  const app = await NestFactory.create<NestExpressApplication>(AppModule.forCluster(cluster), {
     // The page shows the failovers, so keep the terminal quiet.
     logger: new ConsoleLogger({ logLevels: ['fatal'] }),
     forceCloseConnections: true,

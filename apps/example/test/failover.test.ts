@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { eventually, until, retryOnStall } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { EmailsProcessor } from '../src/features/emails/emails.processor.ts';
 import type { LaneState, Snapshot } from '../src/page/messages.ts';
 import {
   waitForProgress,
@@ -82,6 +84,8 @@ test('a planned failover loses no write in the switchmaster lanes, but some in t
       const { lanes } = await page.state();
       const baseline = lanes.find(({ name }) => name === 'ioredis-sentinel');
       expect(baseline?.sinceFault.lost).toBeGreaterThan(0);
+      // The worker still processes jobs.
+      await once(running.example.app.get(EmailsProcessor).worker, 'completed');
     },
     { shouldRetry: (error) => error instanceof StallError },
   ));

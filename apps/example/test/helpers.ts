@@ -10,6 +10,7 @@ export const switchmasterLaneNames: readonly LaneName[] = [
   'valkey-glide',
   'nestjs',
   'cache-manager',
+  'bullmq',
 ];
 
 /** Operations per second in each lane. A busy machine cannot sustain more. */

@@ -11,6 +11,6 @@ export interface WriteClient {
 export type OpenClient = () => Promise<WriteClient>;
 
 /** The constant part of a lane's state. */
-export interface LaneInfo extends Pick<LaneState, 'title' | 'description' | 'ours'> {
+export interface LaneInfo extends Pick<LaneState, 'title' | 'description' | 'ours' | 'baselineFor'> {
   readonly name: LaneName;
 }

@@ -1,4 +1,4 @@
-import type { Quote } from '../lanes/quotes.ts';
+import type { Quote } from '../features/quotes/quotes.service.ts';
 import type { WorkloadContext, Workload } from './workload.ts';
 
 /** One cached resource. Operations on it never overlap, so its expected version is always known. */

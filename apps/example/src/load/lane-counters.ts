@@ -21,6 +21,8 @@ export class LaneCounters {
   #sinceFault = zeroCounts();
   #faultAt = 0;
   #acknowledgedAtMs = 0;
+  /** Unix time of the last write that passed verification, or of the lane's start if that is later. */
+  #survivedAt = 0;
 
   count(counter: CounterName): void {
     for (const counts of this.#both) counts[counter] += 1;
@@ -29,7 +31,7 @@ export class LaneCounters {
   acknowledge(): void {
     this.count('acknowledged');
     this.updateGap();
-    this.startGap();
+    this.#acknowledgedAtMs = performance.now();
   }
 
   fail(error: unknown): void {
@@ -38,10 +40,18 @@ export class LaneCounters {
     for (const counts of this.#both) counts.lastFailure = lastFailure;
   }
 
-  /** Records acknowledged writes that are missing on the master. */
-  recordLost(acknowledgedAt: readonly number[]): void {
-    this.#total.lost += acknowledgedAt.length;
-    this.#sinceFault.lost += acknowledgedAt.filter((at) => at > this.#faultAt - replicationMs).length;
+  /**
+   * Records the verification of a write acknowledged at `at`. A lost write does not end a gap: otherwise a
+   * client that keeps writing to a replaced master would appear to have no downtime.
+   */
+  recordVerified(at: number, isLost: boolean): void {
+    if (isLost) {
+      this.#total.lost += 1;
+      if (at > this.#faultAt - replicationMs) this.#sinceFault.lost += 1;
+    }
+    for (const counts of at > this.#faultAt ? this.#both : [this.#total])
+      counts.longestGapMs = Math.max(counts.longestGapMs, at - this.#survivedAt);
+    if (!isLost) this.#survivedAt = Math.max(this.#survivedAt, at);
   }
 
   /** Starts a new `sinceFault` period. */
@@ -50,8 +60,9 @@ export class LaneCounters {
     this.#sinceFault = zeroCounts();
   }
 
-  /** Starts measuring the time until the next acknowledgement. */
-  startGap(): void {
+  /** The time during which the lane was disabled is not a gap. */
+  recordStart(): void {
+    this.#survivedAt = Date.now();
     this.#acknowledgedAtMs = performance.now();
   }
 

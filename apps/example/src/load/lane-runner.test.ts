@@ -78,12 +78,32 @@ test('stop() during connection closes the client once it has connected', async (
   expect(runner.enabled).toBe(false);
 });
 
-test('a lost write counts for the last fault only if it was acknowledged around or after that fault', async () => {
-  const runner = lane(() => Promise.resolve());
+/** Verifies writes given as `[milliseconds from now, survived]`, after a fault that happens now. */
+async function afterVerifying(writes: readonly (readonly [number, boolean])[]): Promise<LaneRunner> {
+  const start = async (): Promise<RunningWorkload> => ({ operate: async () => {}, close: () => {} });
+  const verify = async (): Promise<boolean[]> => writes.map(([, survived]) => survived);
+  const runner = new LaneRunner(
+    title,
+    { kind: 'writes', ratePerSecond: 10, maxPending: 60, start, verify },
+    recorder,
+  );
+  await runner.start();
+  runner.stop();
   runner.recordFault();
-  const now = performance.timeOrigin + performance.now();
-  runner.recordLost([now - 5000, now - 10, now + 10]);
-  expect(runner.state()).toMatchObject({ totals: { lost: 3 }, sinceFault: { lost: 2 } });
+  for (const [ms] of writes)
+    runner.writeLog.add({ key: '', value: '', acknowledged: true, at: Date.now() + ms });
+  await runner.verify(Infinity, { command: async () => null }, new AbortController().signal);
+  return runner;
+}
+
+test('a lost write counts for the last fault only if it was acknowledged around or after that fault', async () => {
+  const runner = await afterVerifying([-5000, -10, 10].map((ms) => [ms, false]));
+  expect(runner.state()).toMatchObject({ totals: { lost: 3, unverified: 0 }, sinceFault: { lost: 2 } });
+});
+
+test('writes that are acknowledged but lost count as downtime', async () => {
+  const runner = await afterVerifying([100, 200, 300, 400, 500].map((ms) => [ms, ms < 200 || ms > 300]));
+  expect(runner.state().sinceFault).toMatchObject({ lost: 2, longestGapMs: 300 });
 });
 
 test('a cache lane counts hits, misses and outdated reads', async () => {

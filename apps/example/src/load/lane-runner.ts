@@ -4,12 +4,13 @@ import { summarizeLatencies } from './latencies.ts';
 import { WriteLog } from './write-log.ts';
 import { Pacer } from './pacer.ts';
 import { type CounterName, LaneCounters, type LaneTotals } from './lane-counters.ts';
-import type { RunningWorkload, Workload } from './workload.ts';
+import type { MasterConnection, RunningWorkload, Workload } from './workload.ts';
 
 /** An operation without a reply for this long counts as hung. */
 const hungAfterMs = 5000;
 /** The lane pauses at this many unverified writes, which bounds memory use while the cluster is unsettled. */
 const maxUnverified = 200_000;
+const verifyBatchSize = 500;
 
 /** One run of a lane, from its start to its stop. */
 interface Run {
@@ -60,7 +61,7 @@ export class LaneRunner {
     if (this.#run) return;
     const run: Run = {};
     this.#run = run;
-    this.#counters.startGap();
+    this.#counters.recordStart();
     try {
       const work = await this.#workload.start({
         writeLog: this.writeLog,
@@ -88,10 +89,19 @@ export class LaneRunner {
     this.#counters.recordFault();
   }
 
-  /** Records acknowledged writes that are missing on the master. */
-  recordLost(acknowledgedAt: readonly number[]): void {
-    this.#counters.recordLost(acknowledgedAt);
-    this.#recorder.lost(this.info.name, acknowledgedAt.length);
+  /** Verifies the writes that completed by `upTo`, oldest first, and removes them from the log. */
+  async verify(upTo: number, master: MasterConnection, signal: AbortSignal): Promise<void> {
+    while (this.#workload.verify && !signal.aborted) {
+      const writes = this.writeLog.oldest(verifyBatchSize, upTo);
+      if (writes.length === 0) return;
+      const survived = await this.#workload.verify(writes, master);
+      this.writeLog.drop(writes.length);
+      const results = writes.flatMap(({ at, acknowledged }, i) =>
+        acknowledged ? [{ at, isLost: !survived[i] }] : [],
+      );
+      for (const { at, isLost } of results) this.#counters.recordVerified(at, isLost);
+      this.#recorder.lost(this.info.name, results.filter(({ isLost }) => isLost).length);
+    }
   }
 
   state(): LaneState {

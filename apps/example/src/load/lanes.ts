@@ -1,5 +1,8 @@
 import type { Resolver } from '@switchmaster/core';
 import type { Cluster } from '@switchmaster/testing';
+import type { EmailsProcessor } from '../features/emails/emails.processor.ts';
+import type { EmailsService } from '../features/emails/emails.service.ts';
+import type { SettingsService } from '../features/settings/settings.service.ts';
 import { openIoredisSentinel } from '../lanes/ioredis-sentinel.ts';
 import { openIoredis } from '../lanes/ioredis.ts';
 import type { LaneInfo, WriteClient } from '../lanes/lane.ts';
@@ -7,25 +10,23 @@ import { openNodeRedisSentinel } from '../lanes/node-redis-sentinel.ts';
 import { openNodeRedis } from '../lanes/node-redis.ts';
 import type { LaneName } from '../page/messages.ts';
 import { cacheWorkload } from './cache-workload.ts';
+import { queueWorkload } from './queue-workload.ts';
 import type { Workload } from './workload.ts';
 import { writeWorkload } from './write-workload.ts';
 
 export interface LaneDependencies {
   readonly resolver: Resolver;
-  readonly injected: WriteClient;
+  readonly settings: SettingsService;
+  readonly emails: EmailsService;
+  readonly emailsProcessor: EmailsProcessor;
   readonly cluster: Cluster;
   /** The URL of the application itself. */
   readonly baseUrl: () => string;
 }
 
 /** All lanes, in display order. */
-export function createLanes({
-  resolver,
-  injected,
-  cluster,
-  baseUrl,
-}: LaneDependencies): [LaneInfo, Workload][] {
-  const { name } = cluster;
+export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload][] {
+  const { resolver, settings, emails, emailsProcessor, cluster, baseUrl } = dependencies;
   const sentinels = (): { host: string; port: number }[] =>
     cluster.sentinels.map((sentinel) => ({ ...sentinel }));
   return [
@@ -39,42 +40,45 @@ export function createLanes({
     ],
     [
       ours('valkey-glide', '@switchmaster/valkey-glide', 'A GLIDE client from createGlideClient(resolver).'),
-      // Imported on demand: GLIDE has no binary for some platforms, and the other lanes should still run
-      // there.
-      writeWorkload('valkey-glide', async () => {
-        // On load, GLIDE generates a diagnostic report, whose reverse DNS lookups for open sockets take
-        // seconds.
-        Object.assign(process.report, { excludeNetwork: true });
-        return await (await import('../lanes/valkey-glide.ts')).openGlide(resolver);
-      }),
+      writeWorkload('valkey-glide', () => loadGlide(resolver)),
     ],
     [
       ours('nestjs', '@switchmaster/nestjs', 'The ioredis client injected by SwitchmasterModule.'),
-      writeWorkload('nestjs', async () => injected),
+      // The module owns the client and closes it.
+      writeWorkload('nestjs', async () => ({ set: (key, value) => settings.set(key, value), close() {} })),
     ],
     [
-      ours(
-        'cache-manager',
-        '@switchmaster/cache-manager',
-        'HTTP requests to an endpoint with CacheInterceptor.',
-      ),
+      ours('cache-manager', '@switchmaster/cache-manager', 'HTTP requests to a cached endpoint.'),
       cacheWorkload(baseUrl),
     ],
     [
-      baseline('ioredis-sentinel', 'ioredis alone', 'Built-in Sentinel support: new Redis({ sentinels }).'),
-      writeWorkload('ioredis-sentinel', () => openIoredisSentinel(name, sentinels())),
+      ours('bullmq', 'BullMQ', 'A queue and its worker, on an injected client.'),
+      queueWorkload(emails, emailsProcessor),
     ],
     [
-      baseline('node-redis-sentinel', 'node-redis alone', 'Built-in Sentinel support: createSentinel().'),
-      writeWorkload('node-redis-sentinel', () => openNodeRedisSentinel(name, sentinels())),
+      baselineFor('ioredis', 'Built-in Sentinel support: new Redis({ sentinels }).'),
+      writeWorkload('ioredis-sentinel', () => openIoredisSentinel(cluster.name, sentinels())),
+    ],
+    [
+      baselineFor('node-redis', 'Built-in Sentinel support: createSentinel().'),
+      writeWorkload('node-redis-sentinel', () => openNodeRedisSentinel(cluster.name, sentinels())),
     ],
   ];
+}
+
+/** GLIDE has no binary for some platforms. Importing it on demand lets the other lanes run there. */
+async function loadGlide(resolver: Resolver): Promise<WriteClient> {
+  // On load, GLIDE generates a diagnostic report. Its reverse DNS lookups would take seconds.
+  Object.assign(process.report, { excludeNetwork: true });
+  const { openGlide } = await import('../lanes/valkey-glide.ts');
+  return await openGlide(resolver);
 }
 
 function ours(name: LaneName, title: string, description: string): LaneInfo {
   return { name, title, description, ours: true };
 }
 
-function baseline(name: LaneName, title: string, description: string): LaneInfo {
-  return { name, title, description, ours: false };
+function baselineFor(library: 'ioredis' | 'node-redis', description: string): LaneInfo {
+  const title = `${library} alone`;
+  return { name: `${library}-sentinel`, title, description, ours: false, baselineFor: library };
 }

@@ -3,7 +3,9 @@ import { ConflictException, Inject, Injectable, type OnModuleDestroy } from '@ne
 import type { Resolver } from '@switchmaster/core';
 import { InjectResolver } from '@switchmaster/nestjs';
 import { TestCluster } from '../cluster/test-cluster.ts';
-import { NestLane } from '../lanes/nestjs.ts';
+import { EmailsProcessor } from '../features/emails/emails.processor.ts';
+import { EmailsService } from '../features/emails/emails.service.ts';
+import { SettingsService } from '../features/settings/settings.service.ts';
 import { LaneMetrics } from '../metrics/lane-metrics.ts';
 import type { LaneRequest, LaneState } from '../page/messages.ts';
 import { PageEvents } from '../page/page-events.ts';
@@ -34,15 +36,22 @@ export class LoadGenerator implements OnModuleDestroy {
   constructor(
     @Inject(TestCluster) { cluster }: TestCluster,
     @InjectResolver() resolver: Resolver,
-    @Inject(NestLane) injected: NestLane,
+    @Inject(SettingsService) settings: SettingsService,
+    @Inject(EmailsService) emails: EmailsService,
+    @Inject(EmailsProcessor) emailsProcessor: EmailsProcessor,
     @Inject(LaneMetrics) metrics: LaneMetrics,
     @Inject(PageEvents) events: PageEvents,
   ) {
     this.#resolver = resolver;
     this.#events = events;
-    this.runners = createLanes({ resolver, injected, cluster, baseUrl: () => this.#url }).map(
-      ([info, workload]) => new LaneRunner(info, workload, metrics),
-    );
+    this.runners = createLanes({
+      resolver,
+      settings,
+      emails,
+      emailsProcessor,
+      cluster,
+      baseUrl: () => this.#url,
+    }).map(([info, workload]) => new LaneRunner(info, workload, metrics));
   }
 
   get lanes(): LaneState[] {

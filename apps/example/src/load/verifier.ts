@@ -1,9 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Inject, Injectable, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
-import type { RedisClient } from '@switchmaster/testing';
 import { TestCluster } from '../cluster/test-cluster.ts';
 import { TopologyMonitor } from '../cluster/topology-monitor.ts';
-import type { LaneRunner } from './lane-runner.ts';
 import { LoadGenerator } from './load-generator.ts';
 
 const intervalMs = 2000;
@@ -12,7 +10,6 @@ const intervalMs = 2000;
  */
 const minAgeMs = 3000;
 const commandTimeoutMs = 5000;
-const batchSize = 500;
 
 /** Checks that acknowledged writes exist on the master, whenever the cluster is settled. */
 @Injectable()
@@ -45,8 +42,7 @@ export class Verifier implements OnModuleInit, OnModuleDestroy {
   async #run(): Promise<void> {
     const { signal } = this.#abort;
     while (!signal.aborted) {
-      // A fault may interrupt the check. The remaining writes are verified once the cluster has settled
-      // again.
+      // If a fault interrupts this, the remaining writes are verified in a later round.
       if (this.#topology.topology.settled) await this.#verifyAll(Date.now() - minAgeMs).catch(() => {});
       await sleep(intervalMs, undefined, { signal }).catch(() => {});
     }
@@ -55,22 +51,6 @@ export class Verifier implements OnModuleInit, OnModuleDestroy {
   async #verifyAll(upTo: number): Promise<void> {
     const master = await this.#testCluster.cluster.master(undefined, { timeoutMs: commandTimeoutMs });
     using client = await master.client({ timeoutMs: commandTimeoutMs });
-    for (const runner of this.#load.runners) await this.#verify(runner, upTo, client);
-  }
-
-  /** Verifies a lane's writes, oldest first, and removes them from its log. */
-  async #verify(runner: LaneRunner, upTo: number, master: RedisClient): Promise<void> {
-    while (!this.#abort.signal.aborted) {
-      const { writeLog } = runner;
-      const entries = writeLog.oldest(batchSize, upTo);
-      if (entries.length === 0) return;
-      const keys = entries.map(({ key }) => key);
-      const values = (await master.command('MGET', ...keys)) as readonly unknown[];
-      // Drop the entries before deleting their keys: a repeated check would count them as lost.
-      writeLog.drop(entries.length);
-      await master.command('UNLINK', ...keys).catch(() => {});
-      const lost = entries.filter(({ acknowledged, value }, i) => acknowledged && values[i] !== value);
-      runner.recordLost(lost.map(({ at }) => at));
-    }
+    for (const runner of this.#load.runners) await runner.verify(upTo, client, this.#abort.signal);
   }
 }

@@ -1,4 +1,5 @@
-import type { WriteLog } from './write-log.ts';
+import type { RedisClient } from '@switchmaster/testing';
+import type { LoggedWrite, WriteLog } from './write-log.ts';
 
 /** A workload whose client is connected. */
 export interface RunningWorkload {
@@ -13,7 +14,12 @@ export interface Workload {
   readonly ratePerSecond: number;
   readonly maxPending: number;
   readonly start: (context: WorkloadContext) => Promise<RunningWorkload>;
+  /** Checks which of the logged writes survived. Not needed if the workload logs none. */
+  readonly verify?: (writes: readonly LoggedWrite[], master: MasterConnection) => Promise<boolean[]>;
 }
+
+/** A direct connection to the current master. */
+export type MasterConnection = Pick<RedisClient, 'command'>;
 
 /** Lets a workload record results other than acknowledgements. */
 export interface WorkloadContext {

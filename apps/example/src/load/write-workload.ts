@@ -27,5 +27,12 @@ export function writeWorkload(lane: LaneName, open: OpenClient): Workload {
       };
       return { operate, close: () => client.close() };
     },
+    verify: async (logged, master) => {
+      const keys = logged.map(({ key }) => key);
+      const values = (await master.command('MGET', ...keys)) as readonly unknown[];
+      // Verified keys are deleted to keep memory use constant. A failure here must not discard the result.
+      await master.command('UNLINK', ...keys).catch(() => {});
+      return logged.map(({ value }, i) => values[i] === value);
+    },
   };
 }

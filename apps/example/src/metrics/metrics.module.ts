@@ -4,7 +4,7 @@ import type { Resolver } from '@switchmaster/core';
 import { getResolverToken } from '@switchmaster/nestjs';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import { collectDefaultMetrics, Registry } from 'prom-client';
-import { QuotesModule } from '../lanes/cache-manager.ts';
+import { QuotesModule } from '../features/quotes/quotes.module.ts';
 import { addCacheMetrics } from './cache-metrics.ts';
 import { LaneMetrics } from './lane-metrics.ts';
 import { MetricsController } from './metrics.controller.ts';
@@ -29,5 +29,4 @@ import { MetricsController } from './metrics.controller.ts';
   ],
   exports: [LaneMetrics],
 })
-// oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class MetricsModule {}

@@ -41,6 +41,7 @@ export type LaneName =
   | 'valkey-glide'
   | 'nestjs'
   | 'cache-manager'
+  | 'bullmq'
   | 'ioredis-sentinel'
   | 'node-redis-sentinel';
 
@@ -53,6 +54,8 @@ export interface LaneState {
   readonly description: string;
   /** `false` for a baseline, which uses a library's built-in Sentinel support. */
   readonly ours: boolean;
+  /** For a baseline: the switchmaster lane that uses the same library. */
+  readonly baselineFor?: LaneName;
   /** `writes`: each operation stores something new. `cache`: each reads or updates a cached endpoint. */
   readonly kind: 'writes' | 'cache';
   readonly enabled: boolean;
@@ -81,7 +84,10 @@ export interface Totals {
   readonly lost: number;
   /** Acknowledged but not yet verified. Always 0 for the cache lane, where each read is its own check. */
   readonly unverified: number;
-  /** The longest time without an acknowledgement, including the current gap. */
+  /**
+   * Write downtime: the longest time without an acknowledged write, including the current gap. Writes that
+   * verification finds to be lost do not end a gap.
+   */
   readonly longestGapMs: number;
   /** The error of the latest failure, if there was one. */
   readonly lastFailure?: string;

@@ -1,0 +1,6 @@
+import { Module } from '@nestjs/common';
+import { SwitchmasterHealthModule } from '@switchmaster/nestjs/terminus';
+import { HealthController } from './health.controller.js';
+
+@Module({ imports: [SwitchmasterHealthModule], controllers: [HealthController] })
+export class HealthModule {}
