@@ -102,7 +102,7 @@ describe('exit codes', () => {
     [
       'no sentinel answers',
       ['-s', '127.0.0.1:1', '-n', 'mymaster'],
-      /sentinel 127\.0\.0\.1:1 cannot be reached/,
+      /Sentinel 127\.0\.0\.1:1 cannot be reached/,
     ],
     ['none knows the name', [], /monitors a master named 'other'/],
     ['none lets us in', [], /rejected the connection|NOAUTH/],
@@ -148,6 +148,6 @@ describe('an error', () => {
   it('names the variable that is at fault, after dialling as well', async () => {
     const given = { SWITCHMASTER_SENTINEL_TLS: '1', SWITCHMASTER_TIMEOUT_MS: '200' };
     const { stderr } = await runProgram(flags, { env: given });
-    expect(stderr).toMatch(/no TLS handshake .*leave out SWITCHMASTER_SENTINEL_TLS\)$/m);
+    expect(stderr).toMatch(/no TLS handshake .*remove SWITCHMASTER_SENTINEL_TLS\.$/m);
   });
 });

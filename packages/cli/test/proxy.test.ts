@@ -37,7 +37,7 @@ describe('proxy', () => {
         onOutput: (text) => text.includes('NAME_UNKNOWN') && end.abort(),
       },
     );
-    expect([exitCode, stdout]).toEqual([0, expect.stringContaining("no master named 'typo'")]);
+    expect([exitCode, stdout]).toEqual([0, expect.stringContaining("No master named 'typo'")]);
     expect(stdout).toContain('check --name against');
   });
 

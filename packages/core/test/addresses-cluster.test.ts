@@ -249,7 +249,7 @@ describe.runIf(process.platform === 'linux')('changing DNS records', () => {
       },
       /the resolver is broken/,
     ],
-    ['never calls back', () => {}, /no connection within 100 ms/],
+    ['never calls back', () => {}, /DNS lookup of s1\.example timed out/],
     [
       'returns an invalid result',
       (_, options, callback) =>

@@ -82,7 +82,7 @@ describe('mapAddress', () => {
     });
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toThrow(
-        'node 10.0.0.1:6379 (dialled at 127.0.0.1:1) cannot be reached',
+        'Node 10.0.0.1:6379 (mapped to 127.0.0.1:1) cannot be reached',
       ),
     );
   });

@@ -138,7 +138,7 @@ describe('calls through a client factory', () => {
       throw new Trouble('lost');
     };
     await using scene = await settle({ masterTimeoutMs: 300, create });
-    await expect(scene.clients.run(portOf)).rejects.toThrow(/lost|no verified master/);
+    await expect(scene.clients.run(portOf)).rejects.toThrow(/lost|The sentinels report/i);
   });
 
   const cases: [trouble: CallFailure, repeat: RunOptions['repeat'], outcome: string, times: number][] = [

@@ -153,7 +153,7 @@ describe('master() explains why there is no master', () => {
     const asked = fakes.addresses.map(({ port }) => `${loopback}:${port}`).join(', ');
     expect(await refusal(fakes.addresses, 'at once', 'other')).toEqual({
       code: 'NAME_UNKNOWN',
-      message: `no master named 'other' is known to ${asked}; check \`name\` against \`sentinel monitor\` there`,
+      message: `No master named 'other' is monitored by ${asked}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`,
       early: true,
     });
   });
@@ -180,7 +180,7 @@ describe('master() explains why there is no master', () => {
     const { host, port } = await deadAddress();
     expect(await refusal([{ host, port }], /ECONNREFUSED/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
-      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${port}): sentinel ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. The call timed out.`,
+      message: `No sentinel replied for master 'mymaster' (tried ${loopback}:${port}). Sentinel ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. The call timed out.`,
       early: false,
     });
   });
@@ -190,7 +190,7 @@ describe('master() explains why there is no master', () => {
     fake.hang();
     expect(await refusal([fake], /did not reply to HELLO/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
-      message: `no sentinel answers for 'mymaster' (asked ${loopback}:${fake.port}): Sentinel ${loopback}:${fake.port} did not reply to HELLO within 500 ms. The call timed out.`,
+      message: `No sentinel replied for master 'mymaster' (tried ${loopback}:${fake.port}). Sentinel ${loopback}:${fake.port} did not reply to HELLO within 500 ms. The call timed out.`,
       early: false,
     });
   });
@@ -199,14 +199,14 @@ describe('master() explains why there is no master', () => {
     await using node = await startFakeNode({ host: loopback });
     expect(await refusal([node], 'at once')).toEqual({
       code: 'PROTOCOL_ERROR',
-      message: `sentinel ${loopback}:${node.port} is a Redis node and no sentinel; name the sentinels' port (26379 by default)`,
+      message: `Sentinel ${loopback}:${node.port} is a Redis node, not a sentinel. Use the Sentinel port (26379 by default).`,
       early: true,
     });
   });
 
   it('but keeps waiting if another sentinel may come back', async () => {
     await using node = await startFakeNode({ host: loopback });
-    expect(await refusal([node, await deadAddress()], /no sentinel; name/)).toMatchObject({ early: false });
+    expect(await refusal([node, await deadAddress()], /not a sentinel/)).toMatchObject({ early: false });
   });
 
   it('but keeps waiting with waitForName', async () => {
@@ -233,7 +233,7 @@ describe('master() explains why there is no master', () => {
     const { port } = fakes.master;
     expect(await refusal(fakes.addresses, /ECONNREFUSED/)).toEqual({
       code: 'MASTER_UNREACHABLE',
-      message: `${loopback}:${port}, which the sentinels name as the master 'mymaster', gives no answer: node ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}; if it is reached under another address from here (containers, NAT), say so with \`mapAddress\`. The call timed out.`,
+      message: `The sentinels report ${loopback}:${port} as master 'mymaster', but it is unavailable. Node ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. If it has a different address from here (containers, NAT), set \`mapAddress\`. The call timed out.`,
       early: false,
     });
   });
@@ -241,9 +241,9 @@ describe('master() explains why there is no master', () => {
   it('at the timeout if the master is a replica', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
-    expect(await refusal(fakes.addresses, /says that it is a replica/)).toEqual({
+    expect(await refusal(fakes.addresses, /but it is a replica/)).toEqual({
       code: 'ROLE_MISMATCH',
-      message: `${loopback}:${fakes.master.port}, which the sentinels name as the master 'mymaster', says that it is a replica. The call timed out.`,
+      message: `The sentinels report ${loopback}:${fakes.master.port} as master 'mymaster', but it is a replica. The call timed out.`,
       early: false,
     });
   });

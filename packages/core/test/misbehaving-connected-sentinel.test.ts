@@ -64,7 +64,7 @@ describe('a connected sentinel that', () => {
           bad.publish('+reboot', 'master mymaster 10.0.0.1 6379');
       },
       'PROTOCOL_ERROR',
-      'sent more than 500 events about `mymaster` within a second',
+      "sent more than 500 events for master 'mymaster' in one second",
     ],
     [
       'floods events for another master',

@@ -180,25 +180,25 @@ describe('a sentinel that', () => {
       'replies with the wrong type',
       'sentinel master',
       '+OK\r\n',
-      /gave no usable answer about `mymaster`: expected/,
+      /sent an invalid reply for master 'mymaster': expected/,
     ],
     [
       'replies with numbers',
       'sentinel replicas',
       '*1\r\n:5\r\n',
-      /gave no usable answer about `mymaster`: expected/,
+      /sent an invalid reply for master 'mymaster': expected/,
     ],
     [
       'replies with an odd number of fields',
       'sentinel sentinels',
       '*1\r\n*1\r\n+name\r\n',
-      /gave no usable answer/,
+      /sent an invalid reply/,
     ],
     [
       'replies with an error',
       'sentinel get-master-addr-by-name',
       '-ERR boom\r\n',
-      /gave no usable answer about `mymaster`: ERR boom/,
+      /sent an invalid reply for master 'mymaster': ERR boom/,
     ],
     [
       'replies to HELLO with an error',
@@ -273,23 +273,21 @@ describe('events', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
 
-  it('that announce a switch to a nonexistent node cause only a bounded hold', () =>
+  it('that announce a switch to an unreachable node hold traffic until there is a usable master', () =>
     retryOnStall(async () => {
       await using fakes = await startFakes();
       const nothing = await deadAddress();
       await using resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 200 } });
-      const { calls } = new Recorder(resolver);
+      const { calls, events } = new Recorder(resolver);
       await resolver.master(within(20_000));
       for (const fake of fakes.sentinels) fake.switchMaster(nothing);
-      await eventually(() => expect(calls).toEqual(['hold announced', 'release deadline']));
+      await eventually(() => expect(calls).toEqual(['hold announced']));
+      await eventually(() => expect(events.error.at(-1)?.code).toBe('MASTER_UNREACHABLE'));
       // The sentinels return to valid replies.
       fakes.replica.promote();
       for (const fake of fakes.sentinels) fake.switchMaster(addressOnly(fakes.replica));
       await eventually(() =>
-        expect(calls.slice(2)).toEqual([
-          'hold announced',
-          `move ${formatAddress(fakes.replica)} announcement`,
-        ]),
+        expect(calls).toEqual(['hold announced', `move ${formatAddress(fakes.replica)} announcement`]),
       );
     }));
 });
@@ -297,8 +295,8 @@ describe('events', () => {
 describe('a node that', () => {
   it.each<[string, string, RegExp]>([
     ['declares a huge bulk string', '$999999999999\r\n', noRedis('a bulk string is longer')],
-    ['replies with the wrong type', '+master\r\n', /has no answer to ROLE: /],
-    ['replies with an error', '-LOADING Redis is loading\r\n', /has no answer to ROLE: LOADING/],
+    ['replies with the wrong type', '+master\r\n', /ROLE failed on node \S+: /],
+    ['replies with an error', '-LOADING Redis is loading\r\n', /ROLE failed on node \S+: LOADING/],
   ])('%s is not accepted as the master', async (_, reply, says) => {
     await using fakes = await startFakes();
     fakes.master.reply('role', reply);

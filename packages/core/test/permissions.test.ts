@@ -167,7 +167,7 @@ it('an unusable reply is reported once, even if it recurs with different text', 
   expect(events.error.map(({ code, message }) => [code, message])).toEqual([
     [
       'PROTOCOL_ERROR',
-      `sentinel ${formatAddress(fake)} gave no usable answer about \`mymaster\`: ERR no luck 1`,
+      `Sentinel ${formatAddress(fake)} sent an invalid reply for master 'mymaster': ERR no luck 1.`,
     ],
   ]);
   expect(at(events.sentinel, -1).state).toBe('connected');

@@ -66,6 +66,6 @@ it('an error in a replica selector is reported and leaks no connection', async (
   const reading = resolver.connect({ role: 'replica', prefer, attempt: {}, ...within(20_000) });
   await expect(reading).rejects.toMatchObject({
     code: 'INVALID_OPTION',
-    message: expect.stringContaining('`prefer` threw: no such zone') as string,
+    message: expect.stringContaining('`prefer` function threw: no such zone') as string,
   });
 });

@@ -200,7 +200,7 @@ describe('a shared sentinel set', () => {
     expect(() => quickResolverOf('mymaster', sentinels)).toThrow(
       expect.objectContaining({
         code: 'CLOSED',
-        message: 'the sentinel set given in `sentinels` was closed',
+        message: 'The sentinel set passed as `sentinels` is closed. Create a new one.',
       }) as Error,
     );
   });
@@ -399,11 +399,13 @@ describe('a disconnected sentinel', () => {
     expect(calls).toEqual([]);
     await Promise.all(fakes.sentinels.map((fake) => fake.accept()));
     await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(fakes.replica)} announcement`));
-    expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual([
-      'connected',
-      'connected',
-      'connected',
-    ]);
+    await eventually(() =>
+      expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual([
+        'connected',
+        'connected',
+        'connected',
+      ]),
+    );
   });
 
   it('is detected if it hangs', async () => {

@@ -113,7 +113,7 @@ describe('a standalone node', () => {
     await using node = await startFakeNode({ host: loopback });
     const options = { ...quick, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
     await using resolver = createResolver(options);
-    await expect(openPatiently(resolver)).rejects.toThrow('leave out `node.tls`');
+    await expect(openPatiently(resolver)).rejects.toThrow('remove `node.tls`');
   });
 
   it('fails a connection attempt if it is a sentinel', async () => {
@@ -149,7 +149,7 @@ describe('several nodes', () => {
     await using resolver = createResolver({ ...quick, ...fastTimeouts, nodes: [addressOnly(a)] });
     await eventually(() =>
       expect(resolver.master(within(300))).rejects.toThrow(
-        `no master among the nodes: ${formatAddress(a)} is a replica`,
+        `None of the nodes is a master: ${formatAddress(a)} is a replica`,
       ),
     );
   });
@@ -197,7 +197,7 @@ describe('the endpoint of a managed service', () => {
     balancer.to = addressOnly(next);
     // A real server would drop its clients here, but some load balancers keep them connected.
     old.role = 'replica';
-    expect(String(await ended)).toContain('leads to another node now');
+    expect(String(await ended)).toContain('belongs to a different server now');
     await write(resolver);
     expect(next.data.get('key')).toBe('value');
   });

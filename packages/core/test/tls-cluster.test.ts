@@ -72,8 +72,9 @@ describe('an invalid certificate on real servers', () => {
   };
   const shown = (kind: 'sentinel' | 'node', address: NodeAddress, says: RegExp): RegExp =>
     new RegExp(
-      `^${kind} ${formatAddress(address)} shows a certificate that is not accepted: .*(${says.source}).*; ` +
-        `check \`${kind}.tls\`, its \`ca\` and \`servername\``,
+      `^${kind} ${formatAddress(address)} failed certificate verification: .*(${says.source}).*\\. ` +
+        `Check \`ca\` and \`servername\` in \`${kind}.tls\``,
+      'i',
     );
 
   it.each(certificates)(
@@ -221,7 +222,8 @@ describe.runIf(process.platform === 'linux')(
               code: 'PROTOCOL_ERROR',
               message: expect.stringMatching(
                 new RegExp(
-                  `^${kind} \\S+ refuses our TLS: .*; check \`${kind}.tls\`, its \`cert\` and \`key\``,
+                  `^${kind} \\S+ rejected the TLS handshake: .*. Check \`cert\` and \`key\` in \`${kind}.tls\``,
+                  'i',
                 ),
               ) as string,
             }),

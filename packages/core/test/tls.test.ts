@@ -68,7 +68,7 @@ describe('TLS for all servers', () => {
       expect(untrusting.master(expiredSignal())).rejects.toMatchObject({
         code: 'PROTOCOL_ERROR',
         message: expect.stringContaining(
-          'shows a certificate that is not accepted: self-signed certificate',
+          'failed certificate verification: self-signed certificate',
         ) as string,
       }),
     );
@@ -91,13 +91,13 @@ describe('TLS for all servers', () => {
       'the wrong CA',
       { sentinel: { tls: { ca: selfSignedCertificate().ca } } },
       'PROTOCOL_ERROR',
-      'check `sentinel.tls`, its `ca` and `servername`',
+      'Check `ca` and `servername` in `sentinel.tls`',
     ],
     [
       'the wrong server name',
       { node: { tls: { servername: 'other.example' } } },
       'PROTOCOL_ERROR',
-      'check `node.tls`, its `ca` and `servername`',
+      'Check `ca` and `servername` in `node.tls`',
     ],
   ])('explains the problem with %s', async (_, wrong, code, message) => {
     const right = options();
@@ -159,7 +159,7 @@ describe('TLS to a plain port', () => {
         expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code,
           message: expect.stringContaining(
-            `no TLS handshake within 200 ms (if its port is a plain one, leave out \`${kind}.tls\`)`,
+            `no TLS handshake within 200 ms. If the port does not use TLS, remove \`${kind}.tls\``,
           ) as string,
         }),
       );
@@ -173,7 +173,7 @@ describe('TLS to a plain port', () => {
       expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'PROTOCOL_ERROR',
         message: expect.stringContaining(
-          'does not speak TLS; leave out `sentinel.tls` or name its TLS port',
+          'does not use TLS on this port. Use its TLS port, or remove `sentinel.tls`',
         ) as string,
       }),
     );
@@ -272,7 +272,7 @@ describe('a client certificate', () => {
         expect(resolver.master(expiredSignal())).rejects.toMatchObject({
           code: 'PROTOCOL_ERROR',
           message: expect.stringMatching(
-            /refuses our TLS: .*; check `sentinel.tls`, its `cert` and `key`/,
+            /rejected the TLS handshake: .*. Check `cert` and `key` in `sentinel.tls`/,
           ) as string,
         }),
       );

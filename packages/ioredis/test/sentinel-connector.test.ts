@@ -69,6 +69,6 @@ test("an error names ioredis' own options", async () => {
   const redis = new Redis({ ...options, Connector: SentinelConnector as never });
   const told = new Promise<Error>((resolve) => void redis.once('error', resolve));
   redis.connect().catch(() => {});
-  expect((await told).message).toMatch(/\(containers, NAT\), say so with `natMap`/);
+  expect((await told).message).toMatch(/\(containers, NAT\), set `natMap`/);
   redis.disconnect();
 });

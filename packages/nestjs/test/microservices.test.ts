@@ -109,7 +109,7 @@ test('a name that no sentinel knows is what requests and listen() fail with', as
     logger: false,
   });
   const proxy = ClientProxyFactory.create(transport);
-  const message = "no master named 'mymastr' is known";
+  const message = "No master named 'mymastr' is monitored";
   await expect(server.listen()).rejects.toThrow(message);
   await expect(double(proxy, 1)).rejects.toThrow(message);
   // Nest is reconnecting now.

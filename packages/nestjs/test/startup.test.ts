@@ -160,7 +160,7 @@ describe('what no server mends stops the application, and the first words say wh
     [
       'name',
       { name: 'mymastr', startupTimeoutMs: 300 },
-      /^no master named 'mymastr' is known to .* check `name`/,
+      /^No master named 'mymastr' is monitored by .* Check that `name`/,
     ],
     ['password of the sentinels', { sentinel: wrong }, /^sentinel .* WRONGPASS: check .*`sentinel.password`/],
     ['password of the nodes', { node: wrong }, /^node .* WRONGPASS: check .*`node.password`/],

@@ -79,7 +79,10 @@ test('a connection without a master says why there is none', async () => {
   await eventually(async () => {
     const { redis } = await indicator(started).pingCheck('redis', { timeoutMs: 10 });
     expect(redis.status).toBe('down');
-    expect(redis).toHaveProperty('message', expect.stringContaining("no master named 'mymastr' is known"));
+    expect(redis).toHaveProperty(
+      'message',
+      expect.stringContaining("No master named 'mymastr' is monitored"),
+    );
   });
 });
 

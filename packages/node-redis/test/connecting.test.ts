@@ -15,7 +15,7 @@ const patient = { connectTimeout: 600_000 };
 
 describe.each(libraries)('%s: connect() that nobody listens to', (_, library) => {
   const reasons: [reason: string, name: string, nodePassword: string | undefined, message: RegExp][] = [
-    ['the name is wrong', 'other', undefined, /^no master named 'other'/],
+    ['the name is wrong', 'other', undefined, /^No master named 'other'/],
     ['the password is refused', 'mymaster', 'wrong', /^Node \S+ rejected the connection: WRONGPASS/],
   ];
 
@@ -29,7 +29,7 @@ describe.each(libraries)('%s: connect() that nobody listens to', (_, library) =>
   test('rejects with the cause: the port is one of a node', async () => {
     await using node = await startFakeNode();
     for (const cause of await causes(library, { name: 'mymaster', sentinels: [node] }, patient))
-      expect(cause).toMatch(/is a Redis node and no sentinel/);
+      expect(cause).toMatch(/is a Redis node, not a sentinel/);
   });
 
   test('rejects with the cause: no sentinel is reachable', async () => {
@@ -37,7 +37,7 @@ describe.each(libraries)('%s: connect() that nobody listens to', (_, library) =>
     const { host, port } = sentinel;
     await sentinel[Symbol.asyncDispose]();
     for (const cause of await causes(library, { name: 'mymaster', sentinels: [{ host, port }] }, hasty))
-      expect(cause).toMatch(/^no sentinel answers/);
+      expect(cause).toMatch(/^No sentinel replied/);
   });
 });
 

@@ -17,7 +17,7 @@ export function list(items: readonly string[]): string {
 /** Why a server does not answer, without its address, for a sentence that has it already. */
 export function failureReason(failure: { readonly message: string } | undefined): string {
   return (failure?.message ?? '')
-    .replace(/^(sentinel|node) \S+ cannot be reached: /, '')
+    .replace(/^(sentinel|node) \S+ cannot be reached: (.*?)\.?$/is, '$2')
     .replace(/ \S+:\d+$/, '');
 }
 

@@ -63,11 +63,11 @@ export class ClientSockets {
 }
 
 function deadConnectionError(address: NodeAddress): SwitchmasterError {
-  const message = `the connection to ${formatAddress(address)} is dead: the node answers others, and nothing came here`;
+  const message = `Closed a dead connection to ${formatAddress(address)}: it received no data, although the node replies on new connections.`;
   return new SwitchmasterError('MASTER_UNREACHABLE', message);
 }
 
 function addressReusedError(address: NodeAddress): SwitchmasterError {
-  const message = `${formatAddress(address)} leads to another node now; this connection is with one that is a replica`;
+  const message = `Closed the connection to ${formatAddress(address)}, because that address belongs to a different server now.`;
   return new SwitchmasterError('ROLE_MISMATCH', message);
 }

@@ -65,7 +65,8 @@ async function attempt(
   userSignal: AbortSignal,
 ): Promise<DialSuccess> {
   const timeout = new AbortController();
-  const onTimeout = (): void => timeout.abort(new DOMException('it gave no answer in time', 'TimeoutError'));
+  const onTimeout = (): void =>
+    timeout.abort(new DOMException('The node did not reply in time.', 'TimeoutError'));
   const { signal, unlink } = linkSignals(userSignal, timeout.signal);
   let cancelTimeout: (() => void) | undefined;
   let lastMessage: string | undefined;

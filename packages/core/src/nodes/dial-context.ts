@@ -86,5 +86,5 @@ export async function dialMaster(
 }
 
 function roleMismatchError(address: NodeAddress): SwitchmasterError {
-  return new SwitchmasterError('ROLE_MISMATCH', `${formatAddress(address)} is no master but a replica`);
+  return new SwitchmasterError('ROLE_MISMATCH', `Node ${formatAddress(address)} is a replica, not a master.`);
 }

@@ -1,4 +1,4 @@
-import { after, afterIo } from '../clock.ts';
+import { after, afterIo, now } from '../clock.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import { nextPollDelay, type PollRate } from '../topology/poll-interval.ts';
 import { nodeInfoQueries } from '../topology/queries.ts';
@@ -18,11 +18,18 @@ import { openNode } from './node.ts';
  */
 export type StaleSocketReason = 'dead' | 'address-reused';
 
+/** The result of one poll. */
+export interface PollResult {
+  readonly role: NodeRole | Unreachable;
+  readonly peer: string | undefined;
+  readonly roundTripMs: number;
+}
+
 /** Asks one node for its role, again and again, over a connection of its own. */
 export class NodeMonitor {
   readonly #endpoint: Endpoint;
   readonly #idleMs: number;
-  readonly #report: (role: NodeRole | Unreachable, peer: string | undefined) => void;
+  readonly #report: (result: PollResult) => void;
   readonly #onStaleSockets: (why: StaleSocketReason) => void;
   #rate: PollRate;
   #wantsInfo: boolean;
@@ -37,7 +44,7 @@ export class NodeMonitor {
   constructor(
     endpoint: Endpoint,
     { rate, wantsInfo, idleMs }: { rate: PollRate; wantsInfo: boolean; idleMs: number },
-    report: (role: NodeRole | Unreachable, peer: string | undefined) => void,
+    report: (result: PollResult) => void,
     onStaleSockets: (why: StaleSocketReason) => void,
   ) {
     this.#endpoint = endpoint;
@@ -69,11 +76,14 @@ export class NodeMonitor {
     if (this.#isPolling || this.#closing.signal.aborted) return;
     this.#isPolling = true;
     this.#pollCount += 1;
+    const isConnected = this.#connection !== undefined;
+    const startedAt = now();
     const role = await this.#queryRole();
+    const roundTripMs = isConnected && role.kind !== 'unreachable' ? now() - startedAt : Infinity;
     this.#isPolling = false;
     if (this.#closing.signal.aborted) return;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
-    this.#report(role, this.#connection?.peer);
+    this.#report({ role, peer: this.#connection?.peer, roundTripMs });
     // The report may have changed the rate, or closed this watch.
     if (this.#closing.signal.aborted || this.#isPolling) return;
     const wait = this.#rate === 'idle' ? afterIo : after;

@@ -1,23 +1,21 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import type { PollTarget } from '../topology/poll-targets.ts';
 import type { PollRate } from '../topology/poll-interval.ts';
-import type { NodeRole } from '../topology/node-role.ts';
-import type { Unreachable } from '../topology/topology.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { NodeMonitor, type StaleSocketReason } from './node-monitor.ts';
+import { NodeMonitor, type PollResult, type StaleSocketReason } from './node-monitor.ts';
 
 /** Watches exactly the nodes of the watch list. */
 export class NodeMonitors {
   readonly #monitors = new Map<string, NodeMonitor>();
   readonly #endpoint: (address: NodeAddress) => Endpoint;
   readonly #idleMs: number;
-  readonly #report: (address: NodeAddress, role: NodeRole | Unreachable, peer: string | undefined) => void;
+  readonly #report: (address: NodeAddress, result: PollResult) => void;
   readonly #onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void;
 
   constructor(
     endpoint: (address: NodeAddress) => Endpoint,
     idleMs: number,
-    report: (address: NodeAddress, role: NodeRole | Unreachable, peer: string | undefined) => void,
+    report: (address: NodeAddress, result: PollResult) => void,
     onStaleSockets: (address: NodeAddress, why: StaleSocketReason) => void,
   ) {
     this.#endpoint = endpoint;
@@ -46,7 +44,7 @@ export class NodeMonitors {
     return new NodeMonitor(
       this.#endpoint(address),
       { rate, wantsInfo, idleMs: this.#idleMs },
-      (role, peer) => this.#report(address, role, peer),
+      (result) => this.#report(address, result),
       (why) => this.#onStaleSockets(address, why),
     );
   }

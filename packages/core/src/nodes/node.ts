@@ -1,10 +1,11 @@
-import { markTransient, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
-import { parseHello, parseRole, type NodeRole } from '../topology/node-role.ts';
-import { nodePingQuery, nodeRoleQuery, nodeHelloQuery } from '../topology/queries.ts';
+import { now } from '../clock.ts';
+import { markTransient, isSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
+import { parseInstance } from '../topology/node-identity.ts';
+import { parseHello, parseRole, type Instance, type NodeRole } from '../topology/node-role.ts';
+import { nodeHelloQuery, nodeInstanceQuery, nodePingQuery, nodeRoleQuery } from '../topology/queries.ts';
 import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
-
 import { ReplyError } from '../wire/resp/reply.ts';
 
 /** Dials a Redis node and authenticates; `signal` ends the connection at any time. */
@@ -19,34 +20,54 @@ export async function openNode(endpoint: Endpoint, signal: AbortSignal): Promise
   }
 }
 
-/** Connections to nodes that have loaded their data: a second command was answered, or refused. */
-const loadedConnections = new WeakSet<Connection>();
+/** An endpoint whose server can be checked against what the sentinels report. */
+export interface NodeEndpoint extends Endpoint {
+  /** Throws if the role comes from the wrong server. */
+  readonly verify?: (role: NodeRole) => void;
+}
 
-/** Asks a node for its role. A loading node answers only `ROLE`. So a fresh connection also sends another command. */
-export async function queryRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
+/** The server process of each connection whose node has finished loading its data. */
+const instances = new WeakMap<Connection, Instance>();
+
+/** Queries a node's role. On a new connection, it also reads the run ID and checks that the node is not loading. */
+export async function queryRole(connection: Connection, endpoint: NodeEndpoint): Promise<NodeRole> {
   try {
-    const queries = loadedConnections.has(connection) ? [nodeRoleQuery] : [nodeRoleQuery, nodePingQuery];
-    const [reply, pingReply] = await endpoint.fallbacks.run(connection, queries);
+    const { fallbacks, verify } = endpoint;
+    const known = instances.get(connection);
+    const handshake = verify ? [nodePingQuery, nodeInstanceQuery] : [nodePingQuery];
+    const [reply, pong, info] = await fallbacks.run(connection, [nodeRoleQuery, ...(known ? [] : handshake)]);
     if (reply instanceof ReplyError) throw reply;
     const role = reply === undefined ? await queryRoleByHello(connection, endpoint) : parseRole(reply);
-    if (pingReply instanceof ReplyError && pingReply.code === 'LOADING')
-      throw markTransient(
-        new SwitchmasterError('MASTER_UNREACHABLE', `${describeEndpoint(endpoint)} is loading its data`),
-      );
-    loadedConnections.add(connection);
-    if (role !== undefined) return role;
-    throw new SwitchmasterError(
-      'ROLE_MISMATCH',
-      `${describeEndpoint(endpoint)} is a sentinel, not a Redis node`,
-    );
+    if (pong instanceof ReplyError && pong.code === 'LOADING') throw loadingError(endpoint);
+    if (role === undefined) throw notANodeError(endpoint);
+    const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
+    instances.set(connection, instance);
+    if (verify === undefined) return role;
+    verify({ ...role, instance });
+    return { ...role, instance };
   } catch (error) {
     if (isSwitchmasterError(error)) throw error;
     if (isAuthError(error)) throw connection.rejectionError(error, ['ROLE']);
-    // An error reply may be temporary, such as `-LOADING`. Any other answer does not come from a Redis node.
+    // An error reply such as `-BUSY` may be transient. A malformed reply does not come from Redis.
     const code = error instanceof ReplyError ? 'MASTER_UNREACHABLE' : 'PROTOCOL_ERROR';
-    const message = `${describeEndpoint(endpoint)} has no answer to ROLE: ${connection.redact(error as Error)}`;
+    const message = `ROLE failed on ${describeEndpoint(endpoint)}: ${connection.redact(error as Error)}`;
     throw new SwitchmasterError(code, message);
   }
+}
+
+export function foreignNodeError(endpoint: Endpoint): SwitchmasterError {
+  const message = `The connection to ${describeEndpoint(endpoint)} reached the wrong server: its run ID is not the one that the sentinels report. Check for stale DNS records, a reused IP address, or a wrong \`mapAddress\`.`;
+  return markTransient(new SwitchmasterError('MASTER_UNREACHABLE', message));
+}
+
+function loadingError(endpoint: Endpoint): SwitchmasterError {
+  const message = toSentence(`${describeEndpoint(endpoint)} is loading its data`);
+  return markTransient(new SwitchmasterError('MASTER_UNREACHABLE', message));
+}
+
+function notANodeError(endpoint: Endpoint): SwitchmasterError {
+  const message = toSentence(`${describeEndpoint(endpoint)} is a sentinel, not a Redis node`);
+  return new SwitchmasterError('ROLE_MISMATCH', message);
 }
 
 async function queryRoleByHello(

@@ -28,7 +28,7 @@ describe('weighted()', () => {
 
   it.each([
     [{ 'r1:x': 1 }, 'got'],
-    [{ r1: -1 }, 'weights from 0 on, got -1'],
-    [{ r1: '3' as unknown as number }, "weights from 0 on, got '3'"],
+    [{ r1: -1 }, 'non-negative weights, got -1'],
+    [{ r1: '3' as unknown as number }, "non-negative weights, got '3'"],
   ])('refuses %j', (weights, message) => expect(() => weighted(weights)).toThrow(message));
 });

@@ -49,7 +49,7 @@ export function weighted(weights: Readonly<Record<string, number>>): ReplicaSele
 
 function parseWeight(address: string, weight: unknown): [string, number] {
   if (typeof weight !== 'number' || !(weight >= 0 && weight < Infinity))
-    throw invalid('weighted()', 'weights from 0 on', show(weight));
+    throw invalid('weighted()', 'non-negative weights', show(weight));
   try {
     return [addressKey(parseAddress(address, 6379)), weight];
   } catch (error) {

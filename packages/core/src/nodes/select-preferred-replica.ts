@@ -30,7 +30,7 @@ export async function selectPreferredReplica(
     chosen = sortReplicas(readable, prefer)[0]?.dialed;
     return chosen ?? {};
   } catch (cause) {
-    const message = `\`prefer\` threw: ${cause instanceof Error ? cause.message : String(cause)}`;
+    const message = `The \`prefer\` function threw: ${cause instanceof Error ? cause.message : String(cause)}`;
     return { error: new SwitchmasterError('INVALID_OPTION', message, { cause }) };
   } finally {
     for (const { dialed } of probed) if (dialed !== chosen) dialed.connection.destroy();

@@ -11,6 +11,10 @@ import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type ChangeEvents, type ResolverEvents, type SwitchEvent } from '../topology/events.ts';
 import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
 import type { FollowerCall } from '../topology/follower.ts';
+import { isForeignNode, isNewInstance } from '../topology/node-identity.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import { isMaster } from '../topology/selectors.ts';
+import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
 import { nextHoldAt } from '../topology/holding.ts';
 import { isSameTopology, hasSameInputs, snapshot, type TopologySnapshot } from '../topology/snapshot.ts';
 import { emptyTopology, type Change, type Observation, type Topology } from '../topology/topology.ts';
@@ -94,10 +98,10 @@ export class MasterMonitor {
     this.#nodeMonitors = new NodeMonitors(
       (address) => this.endpoint(address),
       options.roleIntervalMs,
-      (address, role, peer) => {
+      (address, { role, ...rest }) => {
         if (role.kind === 'unreachable')
           this.#forEach((subscriber) => subscriber.onNodeUnreachable(role.error));
-        this.observe({ type: 'role', address, role, peer });
+        this.observe({ type: 'role', address, role, ...rest });
       },
       (address, why) => this.#forEach((subscriber) => subscriber.onStaleSockets(address, why)),
     );
@@ -179,13 +183,43 @@ export class MasterMonitor {
   }
 
   /** Each member dials with its own options, since members may check certificates differently. */
-  endpoint(address: NodeAddress, { node }: Pick<ParsedResolverOptions, 'node'> = this.#options): Endpoint {
+  endpoint(
+    address: NodeAddress,
+    { node }: Pick<ParsedResolverOptions, 'node'> = this.#options,
+  ): NodeEndpoint {
     const endpoint = endpointAt(address, 'node', node, this.#options, this.#fallbacks);
-    return this.#source.adaptEndpoint?.(endpoint) ?? endpoint;
+    if (this.#source.adaptEndpoint) return this.#source.adaptEndpoint(endpoint);
+    return { ...endpoint, verify: (role) => this.#verify(endpoint, role) };
   }
 
   diagnose(): SwitchmasterError {
     return diagnose(this.#options.name, this.#topology);
+  }
+
+  /** Runs on every `ROLE` reply, before a client gets the socket. */
+  #verify(endpoint: Endpoint, role: NodeRole): void {
+    const { address } = endpoint;
+    const t = this.#topology;
+    const instance = isMaster(t, address) ? role.instance : undefined;
+    if (isForeignNode(t, address, role)) {
+      // The server was accepted earlier, when it looked like a restart of the master.
+      if (instance && !isNewInstance(t, instance)) this.#destroySockets(address);
+      throw foreignNodeError(endpoint);
+    }
+    if (instance && role.kind === 'master' && isNewInstance(t, instance))
+      this.observe({ type: 'role', address, role });
+  }
+
+  #reconnect({ master, hasMoved }: Extract<Change, { type: 'reconnect' }>): void {
+    const hold = this.#hold;
+    // Some followers resolve the host name themselves, so closing our sockets is not enough.
+    if (hasMoved) this.#notifyFollowers({ type: 'move', to: master, reason: 'announcement' });
+    if (hasMoved && hold) this.#notifyFollowers(hold);
+    this.#destroySockets(master);
+  }
+
+  #destroySockets(address: NodeAddress): void {
+    this.#forEach((subscriber) => subscriber.onStaleSockets(address, 'address-reused'));
   }
 
   #process(observation: Observation): void {
@@ -207,6 +241,7 @@ export class MasterMonitor {
   #apply(change: Change, at: number): void {
     if (change.type === 'ask') return this.#source.ask(this.#options.name, change.sentinel);
     if (change.type === 'fault') return this.#fail(this.diagnose());
+    if (change.type === 'reconnect') return this.#reconnect(change);
     if (change.type === 'hold' || change.type === 'release') this.#notifyFollowers(change);
     // Followers have nothing to leave when the first master is found.
     if (change.type === 'move' && change.from) this.#notifyFollowers(change);

@@ -1,5 +1,5 @@
 import { after, afterIo, now } from '../clock.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { SwitchmasterError, toSentence } from '../errors.ts';
 import { masterQueries, sentinelPingQuery } from '../topology/queries.ts';
 import { parseReport, type Report } from '../topology/sentinel-messages.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
@@ -71,7 +71,9 @@ export class Link {
     } catch (error) {
       const refused = isAuthError(error) && queries[replies.indexOf(error)];
       if (refused) throw connection.rejectionError(error, refused.variants[0]);
-      const message = `${describeEndpoint(this.endpoint)} gave no usable answer about \`${name}\`: ${connection.redact(error as Error)}`;
+      const message = toSentence(
+        `${describeEndpoint(this.endpoint)} sent an invalid reply for master '${name}': ${connection.redact(error as Error)}`,
+      );
       throw new SwitchmasterError('PROTOCOL_ERROR', message);
     }
   }
@@ -99,7 +101,7 @@ export class Link {
   #notConnected(): SwitchmasterError {
     return new SwitchmasterError(
       'SENTINELS_UNREACHABLE',
-      `${describeEndpoint(this.endpoint)} is not connected`,
+      toSentence(`${describeEndpoint(this.endpoint)} is not connected`),
     );
   }
 

@@ -1,5 +1,14 @@
 import { afterIo } from '../clock.ts';
-import { noMembers, type Membership } from '../topology/membership.ts';
+import {
+  admit,
+  identityOf,
+  knowsId,
+  noMembers,
+  removeSentinel,
+  type Membership,
+} from '../topology/membership.ts';
+import type { Report } from '../topology/sentinel-messages.ts';
+import type { SentinelEntry } from './sentinel-entry.ts';
 import type { SourceListener } from './types.ts';
 
 /**
@@ -8,15 +17,46 @@ import type { SourceListener } from './types.ts';
  */
 export class MonitoredName {
   readonly listeners: Set<SourceListener> = new Set();
-  membership: Membership = noMembers;
   /** The keys of the sentinels that were accepted on their current connection. */
   readonly accepted: Set<string> = new Set();
+  #membership: Membership = noMembers;
   readonly #refresh: () => void;
   #intervalMs: number | undefined;
   #cancel: () => void = () => {};
 
   constructor(refresh: () => void) {
     this.#refresh = refresh;
+  }
+
+  /** Whether a sentinel is known to belong to this master's deployment. */
+  trusts({ key, id = '' }: SentinelEntry): boolean {
+    return this.accepted.has(key) || knowsId(this.#membership, id);
+  }
+
+  /** Checks a sentinel's report. `displaced` has the keys of previously accepted sentinels that are foreign now. */
+  admit(
+    { key, id, origin }: SentinelEntry,
+    report: Report,
+    addressCount: number,
+  ): { isAccepted: boolean; displaced: string[] } {
+    const isMasterUp = [...this.listeners].some((listener) => listener.isMasterUp?.());
+    const identity = identityOf(id, report, origin === 'configured');
+    const [membership, verdict] = admit(this.#membership, key, identity, {
+      connected: this.accepted,
+      isMasterUp,
+      addressCount,
+    });
+    this.#membership = membership;
+    const displaced = verdict === 'replacement' ? [...this.accepted] : [];
+    for (const one of displaced) this.accepted.delete(one);
+    if (verdict !== 'foreign') this.accepted.add(key);
+    return { isAccepted: verdict !== 'foreign', displaced };
+  }
+
+  remove(key: string): void {
+    this.accepted.delete(key);
+    // The last member is the only record of which deployment is ours.
+    if (this.#membership.members.size > 1) this.#membership = removeSentinel(this.#membership, key);
   }
 
   /** Sets how often the sentinels are asked. The timer runs on if nothing changes, so that frequent news cannot put it off. */

@@ -30,12 +30,12 @@ export interface SentinelEntry {
 }
 
 export function newEntry(
-  known: Pick<SentinelEntry, 'key' | 'address' | 'origin' | 'link' | 'id'>,
+  known: Pick<SentinelEntry, 'key' | 'address' | 'origin' | 'link' | 'id'> & { readonly lastSeenAt?: number },
 ): SentinelEntry {
   return {
+    lastSeenAt: now(),
     ...known,
     state: 'connecting',
-    lastSeenAt: now(),
     error: undefined,
     peers: new Map(),
     pendingQueries: new Map(),
@@ -62,7 +62,7 @@ export function countNotice(
   const limiter = notices.get(name) ?? new RateLimiter(maxNoticesPerSecond);
   notices.set(name, limiter);
   if (limiter.take(now())) return undefined;
-  const message = `sentinel ${formatAddress(address)} sent more than ${maxNoticesPerSecond} events about \`${name}\` within a second`;
+  const message = `Sentinel ${formatAddress(address)} sent more than ${maxNoticesPerSecond} events for master '${name}' in one second. Reconnecting.`;
   return new SwitchmasterError('PROTOCOL_ERROR', message);
 }
 
@@ -91,7 +91,7 @@ export function isSameSentinel(entry: SentinelEntry, id: string, address: NodeAd
 }
 
 export function foreignSentinelError({ address }: SentinelEntry, name: string): SwitchmasterError {
-  const message = `Sentinel ${formatAddress(address)} belongs to another deployment that also uses the master name '${name}', so it is ignored. Check for stale DNS records or a reused IP address.`;
+  const message = `Sentinel ${formatAddress(address)} belongs to another deployment and is ignored for master '${name}'. Check for stale DNS records or a reused IP address.`;
   return new SwitchmasterError('SENTINELS_UNREACHABLE', message);
 }
 
@@ -103,10 +103,23 @@ export function isExpired(entry: SentinelEntry, all: ReadonlyMap<string, Sentine
 
 /** Whether a connected sentinel lists this one as a peer. */
 export function isListed(entry: SentinelEntry, all: ReadonlyMap<string, SentinelEntry>): boolean {
-  const named = [...all.values()].flatMap((one) =>
-    one.state === 'connected' ? [...one.peers.values()].flat() : [],
+  return listedPeers(all).some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
+}
+
+/** Whether the other sentinels expect a sentinel with a different ID at this address. */
+export function isMisplaced(
+  { id, address }: SentinelEntry,
+  all: ReadonlyMap<string, SentinelEntry>,
+): boolean {
+  const expected = listedPeers(all).filter((peer) => peer.id !== '' && sameAddress(peer.address, address));
+  return id !== undefined && expected.length > 0 && expected.every((peer) => peer.id !== id);
+}
+
+/** The peers that the connected sentinels list. */
+export function listedPeers(all: ReadonlyMap<string, SentinelEntry>): Peer[] {
+  return [...all.values()].flatMap(({ state, peers }) =>
+    state === 'connected' ? [...peers.values()].flat() : [],
   );
-  return named.some(({ id, address }) => id === entry.id || sameAddress(address, entry.address));
 }
 
 export function viewOf(entry: SentinelEntry): Observation {

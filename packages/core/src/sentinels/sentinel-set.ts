@@ -4,7 +4,6 @@ import { now } from '../clock.ts';
 import { publish, Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/events.ts';
-import { admit, identityOf, knowsId, removeSentinel } from '../topology/membership.ts';
 import { parseNotice, unknownName, type Report } from '../topology/sentinel-messages.ts';
 import type { Observation } from '../topology/topology.ts';
 import { CommandFallbacks } from '../wire/permissions.ts';
@@ -18,6 +17,8 @@ import {
   foreignSentinelError,
   isExpired,
   isListed,
+  isMisplaced,
+  listedPeers,
   shouldReport,
   isSameSentinel,
   newEntry,
@@ -63,7 +64,10 @@ export class SentinelLinks implements SentinelSet {
 
   assertOpen(): void {
     if (this.#closed)
-      throw new SwitchmasterError('CLOSED', 'the sentinel set given in `sentinels` was closed');
+      throw new SwitchmasterError(
+        'CLOSED',
+        'The sentinel set passed as `sentinels` is closed. Create a new one.',
+      );
   }
 
   /** Tells the watcher everything that is known, and from then on all news. */
@@ -114,7 +118,12 @@ export class SentinelLinks implements SentinelSet {
     return this.close();
   }
 
-  #add(address: NodeAddress, origin: SentinelEntry['origin'], id: string | undefined): void {
+  #add(
+    address: NodeAddress,
+    origin: SentinelEntry['origin'],
+    id: string | undefined,
+    lastSeenAt = now(),
+  ): void {
     const key = addressKey(address);
     if (this.#entries.has(key)) return;
     const fallbacks = new CommandFallbacks((restriction) =>
@@ -123,10 +132,10 @@ export class SentinelLinks implements SentinelSet {
     const endpoint = endpointAt(address, 'sentinel', this.#options.server, this.#options, fallbacks);
     const link = new Link(endpoint, this.#options, {
       connected: (linkId) => this.#onConnected(entry, linkId),
-      lost: (error, lastSeenAt) => this.#onLost(entry, error, lastSeenAt),
+      lost: (error, lastByteAt) => this.#onLost(entry, error, lastByteAt),
       message: (channel, payload) => this.#onMessage(entry, channel, payload),
     });
-    const entry: SentinelEntry = newEntry({ key, address, origin, link, id });
+    const entry: SentinelEntry = newEntry({ key, address, origin, link, id, lastSeenAt });
     this.#entries.set(key, entry);
     this.#broadcast(viewOf(entry));
     if (origin === 'learnt') this.#emit(entry, 'learnt');
@@ -168,6 +177,10 @@ export class SentinelLinks implements SentinelSet {
     for (const address of this.#duplicateAddresses.get(entry.id ?? '') ?? [])
       this.#add(address, 'configured', undefined);
     this.#duplicateAddresses.delete(entry.id ?? '');
+    // A Service address may lead to another sentinel next time, so the lost one is tracked under its own address.
+    const peer = listedPeers(this.#entries).find(({ id }) => id === entry.id);
+    if (isNewlyLost && peer && entry.origin === 'configured')
+      this.#add(peer.address, 'learnt', peer.id, lastSeenAt);
   }
 
   #onMessage(entry: SentinelEntry, channel: string, payload: string): void {
@@ -177,8 +190,7 @@ export class SentinelLinks implements SentinelSet {
     if (name === undefined || notice === undefined || monitored === undefined) return;
     const tooMany = countNotice(entry, name);
     if (tooMany) return entry.link.drop(tooMany);
-    const isTrusted = monitored.accepted.has(entry.key) || knowsId(monitored.membership, entry.id ?? '');
-    if (!isTrusted) return this.#refresh(entry, name);
+    if (!monitored.trusts(entry)) return this.#refresh(entry, name);
     for (const listener of this.#listenersOf(name))
       listener.observe({ type: 'notice', sentinel: entry.key, notice });
   }
@@ -223,22 +235,13 @@ export class SentinelLinks implements SentinelSet {
   /** Whether the report may be used: it must not come from another deployment. */
   #admit(entry: SentinelEntry, name: string, report: Report): boolean {
     const monitored = this.#names.get(name);
-    if (monitored === undefined || report.master === undefined) return true;
-    const identity = identityOf(entry.id, report, entry.origin === 'configured');
-    const [membership, verdict] = admit(monitored.membership, entry.key, identity, {
-      connected: monitored.accepted,
-      isMasterUp: [...monitored.listeners].some((listener) => listener.isMasterUp?.()),
-      addressCount: this.#options.addresses.length,
-    });
-    monitored.membership = membership;
-    if (verdict === 'replacement') {
-      const previous = [...this.#entries.values()].filter(({ key }) => monitored.accepted.has(key));
-      monitored.accepted.clear();
-      for (const one of previous) one.peers.delete(name);
-      for (const one of previous) this.#reject(one, name);
-    }
-    if (verdict !== 'foreign') monitored.accepted.add(entry.key);
-    return verdict !== 'foreign';
+    if (monitored === undefined) return true;
+    if (report.master === undefined) return monitored.trusts(entry) || !isMisplaced(entry, this.#entries);
+    const { isAccepted, displaced } = monitored.admit(entry, report, this.#options.addresses.length);
+    const previous = displaced.flatMap((key) => this.#entries.get(key) ?? []);
+    for (const one of previous) one.peers.delete(name);
+    for (const one of previous) this.#reject(one, name);
+    return isAccepted;
   }
 
   /** Drops the connection to a foreign sentinel, so that its host name is resolved again. */
@@ -273,12 +276,7 @@ export class SentinelLinks implements SentinelSet {
   #forget(entry: SentinelEntry): void {
     entry.link.close();
     this.#entries.delete(entry.key);
-    for (const monitored of this.#names.values()) {
-      monitored.accepted.delete(entry.key);
-      // The last member is kept, because it is the only record of which deployment is ours.
-      if (monitored.membership.members.size > 1)
-        monitored.membership = removeSentinel(monitored.membership, entry.key);
-    }
+    for (const monitored of this.#names.values()) monitored.remove(entry.key);
     this.#broadcast({ type: 'forgotten', sentinel: entry.key });
     this.#emit(entry, 'forgotten');
   }

@@ -1,4 +1,4 @@
-import { markPermanent, SwitchmasterError } from '../errors.ts';
+import { markPermanent, SwitchmasterError, toSentence } from '../errors.ts';
 import { sentinelEventsQuery, sentinelIdQuery } from '../topology/queries.ts';
 import { CHANNELS, maxIdLength } from '../topology/sentinel-messages.ts';
 import { isUnsupportedOrDenied } from '../wire/command.ts';
@@ -101,6 +101,8 @@ async function isNode(connection: Connection): Promise<boolean> {
 }
 
 function notASentinelError(endpoint: Endpoint): SwitchmasterError {
-  const message = `${describeEndpoint(endpoint)} is a Redis node and no sentinel; name the sentinels' port (26379 by default)`;
+  const message = toSentence(
+    `${describeEndpoint(endpoint)} is a Redis node, not a sentinel. Use the Sentinel port (26379 by default)`,
+  );
   return new SwitchmasterError('PROTOCOL_ERROR', message);
 }

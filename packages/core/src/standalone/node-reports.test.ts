@@ -37,11 +37,11 @@ describe('the master among nodes', () => {
 
 it.each<[string, NodeReport[], string]>([
   ['a node that is away', [away(a)], 'connect ECONNREFUSED'],
-  ['several', [away(a), away(b)], 'no node answers: connect ECONNREFUSED; connect ECONNREFUSED'],
+  ['several', [away(a), away(b)], 'No node replied. connect ECONNREFUSED. connect ECONNREFUSED.'],
   [
     'replicas only',
     [replica(a), away(b)],
-    'no master among the nodes: a:6379 is a replica; connect ECONNREFUSED',
+    'None of the nodes is a master: a:6379 is a replica. connect ECONNREFUSED.',
   ],
   [
     'what can be mended, first of all',

@@ -1,5 +1,5 @@
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
-import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
+import { asSwitchmasterError, SwitchmasterError, toSentence } from '../errors.ts';
 import type { Replica } from '../topology/sentinel-messages.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import type { Unreachable } from '../topology/topology.ts';
@@ -60,11 +60,14 @@ export function noMasterError(reports: readonly NodeReport[]): SwitchmasterError
   const replicas = reports.filter(({ role }) => role.kind === 'replica');
   if (replicas.length > 0) {
     const who = replicas.map(({ address }) => formatAddress(address)).join(', ');
-    const message = `no master among the nodes: ${who} ${replicas.length > 1 ? 'are replicas' : 'is a replica'}`;
-    return new SwitchmasterError('ROLE_MISMATCH', [message, ...errors.map((one) => one.message)].join('; '));
+    const message = `None of the nodes is a master: ${who} ${replicas.length > 1 ? 'are replicas' : 'is a replica'}.`;
+    return new SwitchmasterError(
+      'ROLE_MISMATCH',
+      [message, ...errors.map((one) => toSentence(one.message))].join(' '),
+    );
   }
   const [only, ...others] = errors;
   if (only && others.length === 0) return only;
-  const message = `no node answers: ${errors.map((one) => one.message).join('; ')}`;
+  const message = `No node replied. ${errors.map((one) => toSentence(one.message)).join(' ')}`;
   return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause: only });
 }

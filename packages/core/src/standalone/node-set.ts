@@ -170,9 +170,8 @@ export class NodeSet {
   }
 
   async #resolveHost(node: NodeAddress, onReport: (report: NodeReport) => void): Promise<NodeAddress[]> {
-    const { server, connectTimeoutMs } = this.#options;
     try {
-      const addresses = await resolveHost(node, server.lookup, connectTimeoutMs);
+      const addresses = await resolveHost(node, this.#options.server.lookup, this.#closing.signal);
       if (!isIP(node.host)) for (const one of addresses) this.#hostNames.set(addressKey(one), node.host);
       return addresses;
     } catch (error) {

@@ -1,37 +1,30 @@
-import { lookup as lookupInSystem, type LookupAddress } from 'node:dns';
 import { isIP, type LookupFunction } from 'node:net';
 import { formatAddress, type NodeAddress } from '../address.ts';
-import { deadline } from '../clock.ts';
-import { SwitchmasterError } from '../errors.ts';
+import { SwitchmasterError, toSentence } from '../errors.ts';
+import { lookupHost } from '../wire/lookup.ts';
 
-/** The address of a host name now. After a failover, a managed service changes it. */
-export async function resolveHost(
+/** The current IP addresses of a host name. Managed services change the DNS record at a failover. */
+export function resolveHost(
   node: NodeAddress,
   lookup: LookupFunction | undefined,
-  timeoutMs: number,
+  signal: AbortSignal,
 ): Promise<NodeAddress[]> {
-  if (isIP(node.host)) return [node];
-  const found = await new Promise<string | readonly LookupAddress[]>((resolve, reject) => {
-    const fail = (why: string, cause?: unknown): void => {
-      const message = `node ${formatAddress(node)} cannot be reached: ${why}`;
-      reject(new SwitchmasterError('MASTER_UNREACHABLE', message, { cause }));
+  if (isIP(node.host)) return Promise.resolve([node]);
+  return new Promise((resolve, reject) => {
+    const onAbort = (): void => {
+      stopWaiting();
+      resolve([]);
     };
-    const cancelDeadline = deadline(timeoutMs, () =>
-      fail(`its name was not looked up within ${timeoutMs} ms`),
-    );
-    const done: Parameters<LookupFunction>[2] = (error, addresses) => {
-      cancelDeadline();
-      if (error) fail(error.message, error);
-      else if (addresses.length === 0) fail('its name leads nowhere');
-      else resolve(addresses);
-    };
-    try {
-      (lookup ?? lookupInSystem)(node.host, { all: true }, done);
-    } catch (error) {
-      done(error as NodeJS.ErrnoException, []);
-    }
+    const stopWaiting = lookupHost(node.host, {}, lookup, (result) => {
+      signal.removeEventListener('abort', onAbort);
+      if ('addresses' in result) {
+        return resolve(
+          result.addresses.map(({ address }) => Object.freeze({ host: address, port: node.port })),
+        );
+      }
+      const message = toSentence(`node ${formatAddress(node)} cannot be reached: ${result.error.message}`);
+      reject(new SwitchmasterError('MASTER_UNREACHABLE', message, { cause: result.error }));
+    });
+    signal.addEventListener('abort', onAbort);
   });
-  // The user's own function may return one address instead of a list.
-  const hosts = typeof found === 'string' ? [found] : found.map(({ address }) => address);
-  return hosts.map((host) => Object.freeze({ host, port: node.port }));
 }

@@ -32,13 +32,14 @@ export function resolveAliases<Some extends Report>(aliases: Topology['aliases']
     const { host, port } = aliases.get(addressKey(node)) ?? node;
     return { ...node, host, port };
   };
-  const { master, failover, replicas, undemoted } = report;
+  const { master, failover, replicas, undemoted, runIds = [] } = report;
   return {
     ...report,
     master: master && known(master),
     failover: failover && { ...failover, candidate: known(failover.candidate) },
     replicas: replicas.map(known),
     undemoted: undemoted.map(known),
+    runIds: runIds.map(known),
   };
 }
 

@@ -53,13 +53,18 @@ export const voters: (sentinels: SentinelViews) => readonly SentinelView[] = mem
   const views = [...sentinels.values()];
   const peers = views.flatMap((view) => (view.state === 'connected' && view.report ? view.report.peers : []));
   const named = new Set(peers.flatMap((peer) => [peer.id, addressKey(peer.address)]));
-  return views.filter((view) =>
+  const counted = views.filter((view) =>
     view.state === 'connected'
       ? view.report === undefined || view.report.master !== undefined
       : named.size === 0 ||
         named.has(addressKey(view.address)) ||
         (view.id !== undefined && named.has(view.id)),
   );
+  // A sentinel can have two entries: its own address, and a Service address that led to it.
+  const bestFor = (id: string): SentinelView | undefined =>
+    counted.find((view) => view.id === id && view.state === 'connected') ??
+    counted.find((view) => view.id === id);
+  return counted.filter((view) => view.id === undefined || bestFor(view.id) === view);
 });
 
 type ReportingSentinel = readonly [key: string, report: Report & { readonly askedAt: number }];

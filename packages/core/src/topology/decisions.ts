@@ -18,6 +18,7 @@ import {
 } from './selectors.ts';
 import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
+import { recordMasterInstance } from './node-identity.ts';
 import { lossOf } from './loss.ts';
 import { holdOrRelease, nextHoldAt } from './holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
@@ -111,10 +112,19 @@ const expireFailover: Rule = (t, now) => {
   return { ...t, failover: undefined, cancelReason: 'confirmed' };
 };
 
+/** A leader selects the candidate within two ticks of winning the election. */
+const selectionTimeoutMs = 1000;
+
+const expireFailoverStart: Rule = (t, now) =>
+  t.failoverStart && now >= t.failoverStart.at + selectionTimeoutMs
+    ? { ...t, failoverStart: undefined, cancelReason: 'confirmed' }
+    : t;
+
 const updateMinority: Rule = (t, now, emit) => {
   const all = voters(t.sentinels);
   const reachable = all.filter(isReachable).length;
-  const minority = minoritySince(t) <= now;
+  // Sentinels that are discovered during a partition get a grace period, which must not end the minority state.
+  const minority = t.minority ? reachable < majorityOf(all.length) : minoritySince(t) <= now;
   if (minority !== t.minority) emit({ type: 'minority', minority, reachable, known: all.length });
   return { ...t, minority };
 };
@@ -160,6 +170,7 @@ const rules: readonly Rule[] = [
   followAnnouncement,
   followDemotion,
   expireFailover,
+  expireFailoverStart,
   updateMinority,
   updateLacksReplicas,
   updatePromotableReplicas,
@@ -180,9 +191,11 @@ function move(
   const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
   emit({ type: 'move', from: t.master, to, reason, phases });
   const retired = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
-  return {
+  const moved: Topology = {
     ...t,
     master: to,
+    masterInstance: undefined,
+    failoverStart: undefined,
     verified: true,
     provisional,
     failover: undefined,
@@ -193,6 +206,8 @@ function move(
     abandoned: reason === 'undone' || reason === 'demotion' ? t.master : undefined,
     phases,
   };
+  const role = t.roles.get(addressKey(to));
+  return role?.kind === 'master' ? recordMasterInstance(moved, to, role, now, emit) : moved;
 }
 
 function masterChangeOf(t: Topology, from: NodeAddress, to: NodeAddress, now: number): MasterChange {
@@ -213,6 +228,7 @@ export function nextDeadline(t: Topology, now: number): number {
     t.provisional ? provisionalSince(t, t.provisional) + announcementTimeoutMs : Infinity,
     t.failover ? t.failover.since + announcementTimeoutMs : Infinity,
     t.failover ? promotionDueAt(t, t.failover) : Infinity,
+    t.failoverStart ? t.failoverStart.at + selectionTimeoutMs : Infinity,
     nextHoldAt(t),
     t.lacksReplicas && t.masterChange ? t.masterChange.since + fewReplicasMs : Infinity,
     t.minority ? Infinity : minoritySince(t),

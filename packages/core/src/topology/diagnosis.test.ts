@@ -66,20 +66,20 @@ const authRefused = new SwitchmasterError(
   'Sentinel s2:26379 rejected the connection: WRONGPASS',
 );
 const noRedis = new SwitchmasterError('PROTOCOL_ERROR', 'sentinel s2:26379 does not speak TLS');
-const named = "r1:6379, which the sentinels name as the master 'mymaster'";
+const named = "The sentinels report r1:6379 as master 'mymaster'";
 
 const cases: readonly (Known & { title: string; code: string; message: string; hopeless?: boolean })[] = [
   {
     title: 'nobody has answered yet',
     sentinels: [connecting('s1'), waits('s2')],
     code: 'SENTINELS_UNREACHABLE',
-    message: "no sentinel answers for 'mymaster' (asked s1:26379, s2:26379)",
+    message: "No sentinel replied for master 'mymaster' (tried s1:26379, s2:26379).",
   },
   {
     title: 'nobody can be reached: all reasons are given',
     sentinels: [lost('s1', unreachable('s1 is away')), lost('s2', unreachable('s2 is too'))],
     code: 'SENTINELS_UNREACHABLE',
-    message: "no sentinel answers for 'mymaster' (asked s1:26379, s2:26379): s1 is away; s2 is too",
+    message: "No sentinel replied for master 'mymaster' (tried s1:26379, s2:26379). s1 is away. s2 is too.",
   },
   {
     title: 'a refusal tells more than a sentinel that is away',
@@ -111,21 +111,22 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
     title: 'an error that is none of ours',
     sentinels: [lost('s1', new Error('boom'))],
     code: 'SENTINELS_UNREACHABLE',
-    message: "no sentinel answers for 'mymaster' (asked s1:26379): boom",
+    message: "No sentinel replied for master 'mymaster' (tried s1:26379). boom.",
   },
   {
     title: 'the name is known to nobody who answers',
     sentinels: [says('s1', undefined), says('s2', undefined), lost('s3', unreachable('away'))],
     code: 'NAME_UNKNOWN',
     message:
-      "no master named 'mymaster' is known to s1:26379, s2:26379; check `name` against `sentinel monitor` there",
+      "No master named 'mymaster' is monitored by s1:26379, s2:26379. Check that `name` matches `sentinel monitor` in sentinel.conf.",
     hopeless: true,
   },
   {
     title: 'the name is unknown to one, and another has yet to answer',
     sentinels: [says('s1', undefined), connecting('s2')],
     code: 'NAME_UNKNOWN',
-    message: "no master named 'mymaster' is known to s1:26379; check `name` against `sentinel monitor` there",
+    message:
+      "No master named 'mymaster' is monitored by s1:26379. Check that `name` matches `sentinel monitor` in sentinel.conf.",
   },
   {
     title: 'the name was known once',
@@ -133,13 +134,13 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
     master: A,
     role: { kind: 'master', offset: 0 },
     code: 'TIMED_OUT',
-    message: `no verified master 'mymaster' yet: ${named}: it has not confirmed it yet`,
+    message: `${named}, but it has not replied to ROLE yet.`,
   },
   {
     title: 'the master has not been asked yet',
     sentinels: [says('s1', A)],
     code: 'TIMED_OUT',
-    message: `no verified master 'mymaster' yet: ${named}: it has not confirmed it yet`,
+    message: `${named}, but it has not replied to ROLE yet.`,
   },
   {
     title: 'traffic is held',
@@ -148,14 +149,14 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
     role: { kind: 'master', offset: 0 },
     heldFor: 'failover',
     code: 'TIMED_OUT',
-    message: `no verified master 'mymaster' yet: ${named}: traffic is held (failover)`,
+    message: `${named}, but traffic is held (failover).`,
   },
   {
     title: 'the master cannot be reached',
     sentinels: [says('s1', A)],
     role: { kind: 'unreachable', error: new Error('connect ECONNREFUSED') },
     code: 'MASTER_UNREACHABLE',
-    message: `${named}, gives no answer: connect ECONNREFUSED; if it is reached under another address from here (containers, NAT), say so with \`mapAddress\``,
+    message: `${named}, but it is unavailable. connect ECONNREFUSED. If it has a different address from here (containers, NAT), set \`mapAddress\`.`,
   },
   {
     title: 'the master cannot be reached, and could be before',
@@ -163,14 +164,14 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
     master: A,
     role: { kind: 'unreachable', error: new Error('connect ECONNREFUSED') },
     code: 'MASTER_UNREACHABLE',
-    message: `${named}, gives no answer: connect ECONNREFUSED`,
+    message: `${named}, but it is unavailable. connect ECONNREFUSED.`,
   },
   {
     title: 'the master is a replica',
     sentinels: [says('s1', A)],
     role: { kind: 'replica', of: undefined, linkUp: false, offset: 0 },
     code: 'ROLE_MISMATCH',
-    message: `${named}, says that it is a replica`,
+    message: `${named}, but it is a replica.`,
   },
   {
     title: 'the master refuses us',

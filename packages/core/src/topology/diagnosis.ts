@@ -3,6 +3,7 @@ import {
   asSwitchmasterError,
   isPermanent,
   SwitchmasterError,
+  toSentence,
   type SwitchmasterErrorCode,
 } from '../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
@@ -18,7 +19,7 @@ export function diagnose(name: string, t: Topology): SwitchmasterError {
   const named = best?.address ?? t.master;
   if (named === undefined) {
     const asked = list(answering.map((view) => view.address));
-    const message = `no master named '${name}' is known to ${asked}; check \`name\` against \`sentinel monitor\` there`;
+    const message = `No master named '${name}' is monitored by ${asked}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
     return new SwitchmasterError('NAME_UNKNOWN', message);
   }
   return diagnoseNode(name, t, named);
@@ -41,9 +42,12 @@ function diagnoseStandalone(name: string, t: Topology): SwitchmasterError {
   const role = address && t.roles.get(addressKey(address));
   if (role?.kind === 'unreachable') return asSwitchmasterError(role.error, 'MASTER_UNREACHABLE');
   if (address && role?.kind === 'replica')
-    return new SwitchmasterError('ROLE_MISMATCH', `${formatAddress(address)} says that it is a replica`);
-  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'no node has said yet that it is the master';
-  return new SwitchmasterError('TIMED_OUT', `no verified master '${name}' yet: ${state}`);
+    return new SwitchmasterError(
+      'ROLE_MISMATCH',
+      `Node ${formatAddress(address)} is a replica, not a master.`,
+    );
+  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'no node has reported the role master';
+  return new SwitchmasterError('TIMED_OUT', `Master '${name}' is not available yet: ${state}.`);
 }
 
 const configErrorCodes: ReadonlySet<SwitchmasterErrorCode> = new Set([
@@ -61,9 +65,9 @@ function diagnoseSentinels(name: string, t: Topology): SwitchmasterError {
   const best = errors.find(({ code }) => configErrorCodes.has(code));
   if (best) return best;
   const asked = list([...t.sentinels.values()].map((view) => view.address));
-  const why = errors.length > 0 ? `: ${errors.map(({ message }) => message).join('; ')}` : '';
-  const message = `no sentinel answers for '${name}' (asked ${asked})${why}`;
-  return new SwitchmasterError('SENTINELS_UNREACHABLE', message, { cause: errors[0] });
+  const summary = `No sentinel replied for master '${name}' (tried ${asked}).`;
+  const text = [summary, ...errors.map(({ message }) => toSentence(message))].join(' ');
+  return new SwitchmasterError('SENTINELS_UNREACHABLE', text, { cause: errors[0] });
 }
 
 /** The error that says why the node that the sentinels name cannot be used, and what to do about it. */
@@ -75,13 +79,13 @@ export function explain(name: string, t: Topology, address: NodeAddress, error: 
   const hint =
     t.master && sameAddress(t.master, address)
       ? ''
-      : '; if it is reached under another address from here (containers, NAT), say so with `mapAddress`';
-  const message = `${describeMaster(name, address)}, gives no answer: ${cause.message}${hint}`;
+      : ' If it has a different address from here (containers, NAT), set `mapAddress`.';
+  const message = `${describeMaster(name, address)}, but it is unavailable. ${toSentence(cause.message)}${hint}`;
   return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause });
 }
 
 function describeMaster(name: string, address: NodeAddress): string {
-  return `${formatAddress(address)}, which the sentinels name as the master '${name}'`;
+  return `The sentinels report ${formatAddress(address)} as master '${name}'`;
 }
 
 function diagnoseNode(name: string, t: Topology, address: NodeAddress): SwitchmasterError {
@@ -89,10 +93,10 @@ function diagnoseNode(name: string, t: Topology, address: NodeAddress): Switchma
   const who = describeMaster(name, address);
   if (role?.kind === 'unreachable') return explain(name, t, address, role.error);
   if (role?.kind === 'replica') {
-    return new SwitchmasterError('ROLE_MISMATCH', `${who}, says that it is a replica`);
+    return new SwitchmasterError('ROLE_MISMATCH', `${who}, but it is a replica.`);
   }
-  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'it has not confirmed it yet';
-  return new SwitchmasterError('TIMED_OUT', `no verified master '${name}' yet: ${who}: ${state}`);
+  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'it has not replied to ROLE yet';
+  return new SwitchmasterError('TIMED_OUT', `${who}, but ${state}.`);
 }
 
 function list(addresses: readonly NodeAddress[]): string {

@@ -2,6 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
 import { diagnose } from './diagnosis.ts';
+import { replacedId } from './holding.ts';
 import { announced } from './selectors.ts';
 import type { Topology } from './topology.ts';
 
@@ -10,7 +11,7 @@ import type { Topology } from './topology.ts';
  * answer. `undefined` before any master is named, and while traffic is held.
  */
 export function dialTarget(t: Topology, now: number): NodeAddress | undefined {
-  if (t.hold) return undefined;
+  if (t.hold) return t.hold.id === replacedId ? announced(t, now)?.address : undefined;
   // Sentinels that were not asked since the move may still name the old master.
   if (t.verified && t.master) return t.master;
   return announced(t, now)?.address ?? t.master ?? standaloneNode(t);

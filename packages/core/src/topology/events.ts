@@ -129,7 +129,7 @@ type ChangeEvent = {
 }[keyof ChangeEvents];
 
 /** The changes that have an event. */
-type EmittedChange = Exclude<Change, { type: 'ask' | 'fault' }>;
+type EmittedChange = Exclude<Change, { type: 'ask' | 'fault' | 'reconnect' }>;
 
 /** The event is frozen, since all listeners get the same object. */
 export function toEvent(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {

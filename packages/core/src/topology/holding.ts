@@ -1,119 +1,136 @@
-import { addressKey, type NodeAddress } from '../address.ts';
-import {
-  announced,
-  activeFailover,
-  isDemoted,
-  isReachable,
-  isPromotionSent,
-  currentPhases,
-  promotionDueAt,
-  provisionalSince,
-} from './selectors.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { majorityOf, reportedMasters, voters, type ReportedMaster } from './consensus.ts';
 import { fewReplicasMs } from './few-replicas.ts';
 import type { HoldReason, ReleaseReason } from './follower.ts';
+import { earlyHoldDueAt, holdDueAt } from './hold-timing.ts';
+import {
+  activeFailover,
+  announced,
+  currentPhases,
+  isDemoted,
+  isMaster,
+  isPromotionSent,
+  isReachable,
+  namedByMajority,
+  provisionalSince,
+} from './selectors.ts';
 import type { Change, Failover, HoldCause, Topology } from './topology.ts';
 
-/** Holds traffic while there is a cause, and for each cause no longer than allowed. */
+/** Holds traffic while there is a cause whose timeout has not expired, and releases it otherwise. */
 export function holdOrRelease(t: Topology, now: number, emit: (change: Change) => void): Topology {
   const { hold, master } = t;
   if (master === undefined) return t;
   const causes = currentHoldCauses(t, master, now);
   const cause = causes.find(({ until }) => until > now);
-  const known = { ...t, holdCauses: [...causes, ...retainedCauses(t, causes)] };
-  // This is asked even while traffic is held for something else.
-  if (t.failover && needsCandidateReports(t, t.failover) && wasHeldFor(known, t.failover)) {
+  const next = { ...t, holdCauses: [...causes, ...retainedCauses(t, causes)] };
+  if (t.failover && needsCandidateReports(t, t.failover) && wasHeldFor(next, t.failover)) {
     emit({ type: 'ask', sentinel: undefined });
   }
-  if (cause && hold) return { ...known, hold: { ...cause, heldSince: hold.heldSince } };
+  // This hold has no timeout, so the application needs an error that explains the wait.
+  if (cause?.id === replacedId && hold?.id !== replacedId) emit({ type: 'fault' });
+  if (cause && hold) return { ...next, hold: { ...cause, heldSince: hold.heldSince } };
   if (cause) {
     emit({ type: 'hold', reason: cause.reason, master, candidate: t.failover?.candidate });
-    // A master that has just taken over is no new fault.
+    // Waiting for replicas belongs to the failover that has just ended.
     const phases = cause.reason === 'few-replicas' ? t.phases : { ...currentPhases(t), heldAt: now };
-    return { ...known, hold: { ...cause, heldSince: now }, phases };
+    return { ...next, hold: { ...cause, heldSince: now }, phases };
   }
   if (hold) {
-    emit({
-      type: 'release',
-      reason: releaseReason(t, now >= hold.until),
-      master,
-      heldMs: now - hold.heldSince,
-    });
+    const reason = releaseReason(t, now >= hold.until);
+    emit({ type: 'release', reason, master, heldMs: now - hold.heldSince });
   }
-  return { ...known, hold: undefined };
+  return { ...next, hold: undefined };
 }
 
-/** Whether the sentinels have yet to say what they think of the candidate, and there is time to ask. */
-function needsCandidateReports(t: Topology, failover: Failover): boolean {
-  return failover.inSyncAt === undefined && !isPromotionSent(failover) && !wasHeldFor(t, failover);
-}
-
-/** A cause that is reported again, by a sentinel or master that was briefly away, is not a new one. */
-function retainedCauses(t: Topology, causes: readonly HoldCause[]): HoldCause[] {
-  return t.holdCauses.filter(({ id, reason }) => mayRecur(t, reason) && causes.every((one) => one.id !== id));
-}
-
-function mayRecur(t: Topology, reason: HoldReason): boolean {
-  if (reason === 'failover') return t.failover !== undefined;
-  return reason === 'announced' || reason === 'few-replicas' || (reason === 'demoted' && !t.verified);
-}
-
-/** The causes for a hold, the most serious first, each with the moment when it began. */
-function currentHoldCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] {
-  const { provisional, settings } = t;
+/** When the next hold for a failover is due; `Infinity` if there is none. */
+export function nextHoldAt(t: Topology): number {
+  if (t.hold || t.master === undefined || t.settings.holdTimeoutMs === undefined) return Infinity;
   const failover = activeFailover(t);
+  if (failover) return wasHeldFor(t, failover) ? Infinity : holdDueAt(t, failover);
+  return t.holdCauses.some(({ reason }) => reason === 'failover') ? Infinity : earlyHoldDueAt(t);
+}
+
+/** The id of the hold cause for a master that the sentinels have replaced. */
+export const replacedId = 'announced replaced';
+
+/** The causes for a hold, in order of precedence. */
+function currentHoldCauses(t: Topology, master: NodeAddress, now: number): HoldCause[] {
+  const { holdTimeoutMs, onMinority } = t.settings;
   const causes: HoldCause[] = [];
   const add = (reason: HoldReason, key: string, limitMs: number, from = now): void => {
     const id = `${reason} ${key}`;
     const since = t.holdCauses.find((one) => one.id === id)?.since ?? from;
     causes.push({ reason, id, since, until: since + limitMs });
   };
-  if (t.minority && settings.onMinority === 'hold') add('minority', '', Infinity);
-  const { holdTimeoutMs } = settings;
-  if (holdTimeoutMs === undefined) return causes;
-  if (provisional?.leaderLost) {
-    // With no sentinel in reach, nobody can confirm or undo the move. So the hold gets a limit.
-    const isSettled = [...t.sentinels.values()].some(isReachable);
-    const key = `${addressKey(master)} ${provisionalSince(t, provisional)}`;
-    add('leader-lost', key, isSettled ? Infinity : holdTimeoutMs);
+  const successor = announced(t, now);
+  if (t.minority && onMinority === 'hold') add('minority', '', Infinity);
+  if (holdTimeoutMs !== undefined) {
+    if (t.provisional?.leaderLost) {
+      // Only a sentinel can confirm or undo the move, so the hold needs a timeout if none is reachable.
+      const limitMs = [...t.sentinels.values()].some(isReachable) ? Infinity : holdTimeoutMs;
+      add('leader-lost', `${addressKey(master)} ${provisionalSince(t, t.provisional)}`, limitMs);
+    }
+    const failoverKey = dueFailoverKey(t, now);
+    if (failoverKey !== undefined) add('failover', failoverKey, holdTimeoutMs);
+    if (successor && successor.configEpoch > t.configEpoch) {
+      add('announced', `${addressKey(successor.address)} ${successor.configEpoch}`, holdTimeoutMs);
+    }
+    if (isDemoted(t)) add('demoted', addressKey(master), holdTimeoutMs);
+    // This hold outlasts `hold.timeoutMs`, because the master would reject the writes.
+    if (t.lacksReplicas) add('few-replicas', addressKey(master), fewReplicasMs, t.masterChange?.since);
   }
-  if (failover && now >= holdDueAt(t, failover)) add('failover', failoverKey(failover), holdTimeoutMs);
-  const announcedMaster = announced(t, now);
-  if (announcedMaster && announcedMaster.configEpoch > t.configEpoch) {
-    add('announced', `${addressKey(announcedMaster.address)} ${announcedMaster.configEpoch}`, holdTimeoutMs);
-  }
-  if (isDemoted(t)) add('demoted', addressKey(master), holdTimeoutMs);
-  // This hold outlasts `hold.timeoutMs`, since the master would refuse the writes.
-  if (t.lacksReplicas) add('few-replicas', addressKey(master), fewReplicasMs, t.masterChange?.since);
+  if (isReplaced(t, successor)) add('announced', 'replaced', Infinity);
   return causes;
 }
 
-function failoverKey({ candidate, since }: Failover): string {
+/** Whether a majority has replaced our master, so that writes to it would be lost. */
+function isReplaced(t: Topology, successor: ReportedMaster | undefined): boolean {
+  if (t.settings.standalone) return false;
+  const isOutvoted = reportedMasters(t.sentinels).some(
+    ({ address, configEpoch }) =>
+      configEpoch > t.configEpoch && !isMaster(t, address) && namedByMajority(t, address),
+  );
+  if (isOutvoted && t.settings.holdTimeoutMs !== undefined) return true;
+  if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(t, successor))) return false;
+  // Here a hold begins only once the new master has failed its check. Usually, a move follows within a round trip.
+  const role = t.roles.get(addressKey(successor.address));
+  return (role !== undefined && role.kind !== 'master') || t.hold !== undefined;
+}
+
+/** Config epochs do not rise if `SENTINEL MASTER` is denied, or after the sentinels were set up again. */
+function hasMajorityWithoutEpoch(t: Topology, { address, supporters }: ReportedMaster): boolean {
+  // Sentinels keep reporting a master that was demoted manually.
+  if (t.abandoned && sameAddress(t.abandoned, address)) return false;
+  return supporters.length >= majorityOf(voters(t.sentinels).length);
+}
+
+function dueFailoverKey(t: Topology, now: number): string | undefined {
+  const failover = activeFailover(t);
+  if (failover) return wasHeldFor(t, failover) || now >= holdDueAt(t, failover) ? keyOf(failover) : undefined;
+  return now >= earlyHoldDueAt(t) ? `start ${t.failoverStart?.at ?? ''}` : undefined;
+}
+
+function keyOf({ candidate, since }: Failover): string {
   return `${addressKey(candidate)} ${since}`;
 }
 
-/**
- * When the hold for a failover begins. With a healthy master, the hold begins before the promotion by the time that the
- * candidate needed to catch up, plus `hold.leadMs`. If the candidate has not caught up, the hold begins halfway to the
- * promotion.
- */
-function holdDueAt(t: Topology, failover: Failover): number {
-  const { since, inSyncAt } = failover;
-  const isHealthy = t.verified && currentPhases(t).downAt === undefined;
-  if (!isHealthy || wasHeldFor(t, failover)) return since;
-  const latest = promotionDueAt(t, failover) - t.settings.holdLeadMs;
-  return Math.max(since, inSyncAt === undefined ? (since + latest) / 2 : latest - (inSyncAt - since));
-}
-
 function wasHeldFor(t: Topology, failover: Failover): boolean {
-  return t.holdCauses.some(({ id }) => id === `failover ${failoverKey(failover)}`);
+  return t.holdCauses.some(({ id }) => id === `failover ${keyOf(failover)}`);
 }
 
-/** When the hold for the current failover is due; `Infinity` if no hold is still to begin. */
-export function nextHoldAt(t: Topology): number {
-  const failover = activeFailover(t);
-  if (failover === undefined || t.master === undefined || t.settings.holdTimeoutMs === undefined)
-    return Infinity;
-  return t.hold || wasHeldFor(t, failover) ? Infinity : holdDueAt(t, failover);
+/** Whether the sentinels still have to be queried about the candidate; see `mayBeDemotedAgain()`. */
+function needsCandidateReports(t: Topology, failover: Failover): boolean {
+  return failover.inSyncAt === undefined && !isPromotionSent(failover) && !wasHeldFor(t, failover);
+}
+
+/** Keeps causes that can reappear after a reconnect, so that their timeout does not start again. */
+function retainedCauses(t: Topology, causes: readonly HoldCause[]): HoldCause[] {
+  return t.holdCauses.filter(({ id, reason }) => mayRecur(t, reason) && causes.every((one) => one.id !== id));
+}
+
+function mayRecur(t: Topology, reason: HoldReason): boolean {
+  if (reason === 'failover') return t.failover !== undefined || t.failoverStart !== undefined;
+  return reason === 'announced' || reason === 'few-replicas' || (reason === 'demoted' && !t.verified);
 }
 
 function releaseReason(t: Topology, expired: boolean): ReleaseReason {

@@ -3,6 +3,16 @@ import { parseInfo, toAddress, toNumber } from '../wire/resp/fields.ts';
 import { asArray, asMap, type Reply } from '../wire/resp/reply.ts';
 import type { Replication } from './replication.ts';
 
+/** The server process at the other end of a connection. */
+export interface Instance {
+  /** The remote IP address and port. */
+  readonly peer: string | undefined;
+  /** `undefined` if the user may not run `INFO`. */
+  readonly runId: string | undefined;
+  /** The latest possible start time of the process. */
+  readonly startedBy: number;
+}
+
 /** A node's own report of its role. A replica that is up to date has the master's `offset`. */
 export type NodeRole =
   | ({
@@ -11,6 +21,7 @@ export type NodeRole =
       /** How many replicas are in step with this master. */
       readonly replicas?: number;
       readonly detail?: RoleDetail;
+      readonly instance?: Instance;
     } & Replication)
   | {
       readonly kind: 'replica';
@@ -18,6 +29,7 @@ export type NodeRole =
       readonly linkUp: boolean;
       readonly offset: number;
       readonly detail?: RoleDetail;
+      readonly instance?: Instance;
     };
 
 /**

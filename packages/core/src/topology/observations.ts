@@ -2,7 +2,8 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Restriction } from '../wire/permissions.ts';
 import type { SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
-import { isMaster, currentPhases } from './selectors.ts';
+import { recordMasterInstance } from './node-identity.ts';
+import { isMaster, currentPhases, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
 import type { Change, Failover, Observation, RoleReport, Topology, Unreachable } from './topology.ts';
@@ -70,7 +71,8 @@ function recordSentinel(t: Topology, key: string, view: SentinelView): Topology 
   const known = t.sentinels.get(key);
   const report = view.state === 'connected' ? (view.report ?? known?.report) : undefined;
   // A sentinel that reconnects counts as in sight once it has reported.
-  const lastSeenAt = known && known.report === undefined ? known.lastSeenAt : view.lastSeenAt;
+  const isReconnect = known && known.report === undefined && (known.id ?? view.id) === view.id;
+  const lastSeenAt = isReconnect ? known.lastSeenAt : view.lastSeenAt;
   const sentinels = new Map(t.sentinels).set(key, { ...view, report, lastSeenAt });
   return view.state === 'connected' ? { ...t, sentinels } : loseLeader({ ...t, sentinels }, key);
 }
@@ -123,8 +125,9 @@ function recordNotice(t: Topology, key: string, notice: Notice, now: number, lat
       return {
         ...t,
         abort: { leader: key, at: now },
+        failoverStart: t.failoverStart?.leader === key ? undefined : t.failoverStart,
         failover: t.failover?.leader === key ? undefined : t.failover,
-        cancelReason: t.failover?.leader === key ? 'aborted' : t.cancelReason,
+        cancelReason: (t.failover ?? t.failoverStart)?.leader === key ? 'aborted' : t.cancelReason,
         provisional: t.provisional?.leader === key ? { ...t.provisional, aborted: true } : t.provisional,
       };
     case 'switched':
@@ -132,6 +135,7 @@ function recordNotice(t: Topology, key: string, notice: Notice, now: number, lat
     case 'down':
       return { ...t, phases: { downAt: now, ...currentPhases(t) } };
     case 'begun':
+      return { ...t, failoverStart: { leader: key, at: now - lateMs - oneWayLatencyMs(t, key) } };
     case 'changed':
       return t;
   }
@@ -162,26 +166,23 @@ function recordFailover(
   };
   const phases = same ? t.phases : { ...currentPhases(t), selectedAt: now };
   const abandoned = t.abandoned && sameAddress(t.abandoned, candidate) ? undefined : t.abandoned;
-  return { ...t, failover, phases, abandoned };
-}
-
-/** A sentinel's messages take half of its shortest round trip to arrive. */
-function oneWayLatencyMs(t: Topology, sentinel: string): number {
-  return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
+  return { ...t, failover, failoverStart: undefined, phases, abandoned };
 }
 
 function recordRole(
   before: Topology,
-  { address, role, peer }: Observation & { readonly type: 'role' },
+  { address, role, peer, roundTripMs = Infinity }: Observation & { readonly type: 'role' },
   now: number,
   emit: (change: Change) => void,
 ): Topology {
   const last = before.roles.get(addressKey(address));
   const since = last && isSameRole(last, role) ? last.since : now;
+  const shortestMs = Math.min(roundTripMs, last?.roundTripMs ?? Infinity);
   const roles = new Map(before.roles).set(addressKey(address), {
     ...role,
     address,
     peer: peer ?? last?.peer,
+    roundTripMs: shortestMs === Infinity ? undefined : shortestMs,
     at: now,
     since,
     lastWriteOffset: lastWriteOffset(last, role),
@@ -200,8 +201,8 @@ function recordRole(
     emit({ type: 'ask', sentinel: undefined });
     emit({ type: 'fault' });
   }
-  const phases = role.kind === 'unreachable' ? { downAt: now, ...currentPhases(t) } : t.phases;
-  return { ...t, verified, phases };
+  if (role.kind === 'unreachable') return { ...t, verified, phases: { downAt: now, ...currentPhases(t) } };
+  return recordMasterInstance({ ...t, verified }, address, role, now, emit);
 }
 
 function lastWriteOffset(before: RoleReport | undefined, role: NodeRole | Unreachable): number | undefined {

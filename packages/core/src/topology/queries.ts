@@ -7,7 +7,8 @@ export function masterQueries(name: string): readonly Query[] {
     { variants: [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]] },
     {
       variants: [['SENTINEL', 'MASTER', name]],
-      degradation: 'a new master counts only once most of the sentinels name it',
+      degradation:
+        'a new master is used only once a majority of the sentinels reports it, and its run ID is not checked',
     },
     {
       // Servers before Redis 5 know only `SLAVES`.
@@ -15,11 +16,11 @@ export function masterQueries(name: string): readonly Query[] {
         ['SENTINEL', 'REPLICAS', name],
         ['SENTINEL', 'SLAVES', name],
       ],
-      degradation: 'clients that want a replica read from the master',
+      degradation: 'replica reads go to the master',
     },
     {
       variants: [['SENTINEL', 'SENTINELS', name]],
-      degradation: 'only the sentinels that the options name are asked',
+      degradation: 'other sentinels are not discovered',
     },
     { variants: [['INFO', 'server']], degradation: 'a planned failover pauses for 50 to 100 ms longer' },
   ];
@@ -27,19 +28,19 @@ export function masterQueries(name: string): readonly Query[] {
 
 export const sentinelIdQuery: Query = {
   variants: [['SENTINEL', 'MYID']],
-  degradation: 'a sentinel that has two addresses counts as two',
+  degradation: 'a sentinel with two addresses is counted twice',
 };
 
 export const eventsCommand = 'SUBSCRIBE';
 
 export const sentinelEventsQuery: Query = {
   variants: [[eventsCommand]],
-  degradation: 'a failover is noticed late, and what is written meanwhile may be lost',
+  degradation: 'failovers are detected late, and writes in that window may be lost',
 };
 
 export const sentinelPingQuery: Query = {
   variants: [['PING'], ['SENTINEL', 'MYID']],
-  degradation: 'a sentinel that hangs is noticed later',
+  degradation: 'an unresponsive sentinel is detected later',
 };
 
 export const nodeRoleQuery: Query = {
@@ -50,17 +51,21 @@ export const nodeRoleQuery: Query = {
 /** Every user may run `HELLO`, which tells the role and no more. */
 export const nodeHelloQuery: Query = {
   variants: [['HELLO', 2]],
-  degradation: 'a node counts as the master for as long as the sentinels name it',
+  degradation: 'the master reported by the sentinels is used without a role check',
 };
 
 export const nodePingQuery: Query = {
   variants: [['PING']],
-  degradation: 'a restarted master is used while it still loads its data',
+  degradation: 'a restarted master is used while it is still loading its data',
 };
+
+const withoutNodeInfo =
+  'run IDs are not checked, lost writes are not measured, and writes fail while a new master lacks required replicas';
+
+export const nodeInstanceQuery: Query = { variants: [['INFO', 'server']], degradation: withoutNodeInfo };
 
 /** Asks how much was written to a master, and whether the master needs replicas. */
 export const nodeInfoQueries: readonly Query[] = ['replication', 'persistence'].map((section) => ({
   variants: [['INFO', section]],
-  degradation:
-    'nobody can say what a failover has lost, and writes are refused while a new master lacks replicas that it needs',
+  degradation: withoutNodeInfo,
 }));

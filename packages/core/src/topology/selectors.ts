@@ -35,7 +35,11 @@ export function isPromotionSent({ stage }: Failover): boolean {
 }
 
 /** The shortest time between two ticks of a sentinel. */
-const minTickMs = 52;
+export const minTickMs = 52;
+
+export function oneWayLatencyMs(t: Topology, sentinel: string): number {
+  return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;
+}
 
 /**
  * The earliest moment of the promotion. The leader chooses the candidate at one tick and promotes it at the next. The
@@ -153,9 +157,19 @@ export function discoveryDueAt(t: Topology, now: number): number {
  */
 function preferred(t: Topology): ReportedMaster | undefined {
   const named = reportedMasters(settledViews(t));
-  const unconfirmed = unconfirmedReportedMaster(t);
+  const [best] = named;
+  if (best === undefined || named.length === 1) return best;
   const majority = majorityOf(voters(t.sentinels).length);
-  return (unconfirmed && named.find(({ supporters }) => supporters.length >= majority)) ?? named[0];
+  const agreed = named.find(({ supporters }) => supporters.length >= majority);
+  return agreed && (unconfirmedReportedMaster(t) || isUnrelated(t, best, agreed)) ? agreed : best;
+}
+
+/** Whether two groups of sentinels both list replicas, but have no node in common. No failover leads to that. */
+function isUnrelated(t: Topology, a: ReportedMaster, b: ReportedMaster): boolean {
+  const nodesOf = ({ address, supporters }: ReportedMaster): string[] =>
+    [address, ...supporters.flatMap((key) => t.sentinels.get(key)?.report?.replicas ?? [])].map(addressKey);
+  const [first, second] = [nodesOf(a), new Set(nodesOf(b))];
+  return first.length > 1 && second.size > 1 && !first.some((key) => second.has(key));
 }
 
 /** The node that the highest config epoch names, if it says itself that it is no master. */

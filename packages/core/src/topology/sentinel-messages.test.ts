@@ -162,6 +162,7 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
 
   it('reads the master, its config epoch, replicas and sentinels', () => {
     expect(report({}, [replica(B.host)], [peer()])).toEqual({
+      runIds: [{ ...B, runId: 'b'.repeat(40), infoAgeMs: 0 }],
       master: A,
       configEpoch: 7,
       isComplete: true,

@@ -44,6 +44,12 @@ export interface ReportedReplica extends Replica {
   readonly isExcluded?: true;
 }
 
+/** The run ID that a sentinel read from a node's `INFO`, `infoAgeMs` ago. */
+export interface ReportedRunId extends NodeAddress {
+  readonly runId: string;
+  readonly infoAgeMs: number;
+}
+
 /** A sentinel in another sentinel's report. */
 export interface Peer {
   readonly id: string;
@@ -64,6 +70,7 @@ export interface Report {
   /** Replicas that this sentinel takes for old masters. It is about to ask for their roles, and may demote them. */
   readonly undemoted: readonly NodeAddress[];
   readonly peers: readonly Peer[];
+  readonly runIds?: readonly ReportedRunId[];
   /** How long it is from this sentinel's last tick to its next one, if it says so. */
   readonly tickMs: number | undefined;
   /** The server answers as Redis Sentinel does. An imitation that answers only some questions publishes no events. */
@@ -171,6 +178,7 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
     replicas: toReplicas(replicaRows),
     undemoted: replicaRows.filter(isUndemoted).flatMap((one) => addressIn(one) ?? []),
     peers: toRows(peers).flatMap(toPeer),
+    runIds: [row, ...replicaRows].flatMap(toRunId),
     tickMs: tickIn(info),
     isComplete: row.has('config-epoch'),
   };
@@ -257,6 +265,13 @@ function replicaHealth(
     lagBytes: maxOffset - offset,
     priority: toNumber(row.get('slave-priority')),
   };
+}
+
+function toRunId(row: Map<string, string>): ReportedRunId[] {
+  const address = addressIn(row);
+  const runId = row.get('runid');
+  if (!address || !runId || runId.length > maxIdLength) return [];
+  return [{ ...address, runId, infoAgeMs: toNumber(row.get('info-refresh')) }];
 }
 
 function toPeer(row: Map<string, string>): Peer[] {

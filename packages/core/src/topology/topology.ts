@@ -4,7 +4,7 @@ import type { SentinelViews, SentinelView } from './consensus.ts';
 import type { Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
-import type { NodeRole } from './node-role.ts';
+import type { Instance, NodeRole } from './node-role.ts';
 
 /** What the user chose; see {@link ResolverOptions}. All durations are in milliseconds. */
 export interface Settings {
@@ -37,6 +37,7 @@ export type Observation =
       readonly role: NodeRole | Unreachable;
       /** The IP address and port to which the connection led. */
       readonly peer?: string | undefined;
+      readonly roundTripMs?: number | undefined;
     }
   | { readonly type: 'suspect'; readonly address: NodeAddress }
   /** The master refused a write for lack of replicas. */
@@ -93,6 +94,8 @@ export type Change =
       readonly master: NodeAddress;
       readonly heldMs: number;
     }
+  /** Another process is the master at the same address. `hasMoved`: it also has another IP address. */
+  | { readonly type: 'reconnect'; readonly master: NodeAddress; readonly hasMoved: boolean }
   /** The master did not confirm that it is one; a suspicion alone is no fault. */
   | { readonly type: 'fault' }
   /** Ask this sentinel, or all of them, again now. */
@@ -157,6 +160,8 @@ export interface HoldCause {
 export type RoleReport = (NodeRole | Unreachable) & {
   readonly address: NodeAddress;
   readonly peer: string | undefined;
+  /** The shortest round trip to the node. */
+  readonly roundTripMs?: number | undefined;
   readonly at: number;
   readonly since: number;
   /** The master's data has not changed after this offset. */
@@ -189,6 +194,14 @@ export interface FormerMaster {
   readonly since: number;
 }
 
+/** The process that clients are connected to as the master. */
+export interface MasterInstance extends Instance {
+  /** When it first replied. */
+  readonly since: number;
+  /** Recent run IDs at the master's address: those we connected to, and those the sentinels reported then. */
+  readonly knownRunIds: readonly string[];
+}
+
 /** Everything that decisions are made from: a value, replaced and never changed. */
 export interface Topology {
   readonly settings: Settings;
@@ -206,6 +219,9 @@ export interface Topology {
   readonly roles: ReadonlyMap<string, RoleReport>;
   /** Other addresses of nodes, and the address that each node is known by. */
   readonly aliases: ReadonlyMap<string, NodeAddress>;
+  readonly masterInstance: MasterInstance | undefined;
+  /** A failover whose leader has not selected a candidate yet. `at` is when the leader published `+try-failover`. */
+  readonly failoverStart: { readonly leader: string; readonly at: number } | undefined;
   readonly failover: Failover | undefined;
   readonly provisional: Provisional | undefined;
   readonly hold: (HoldCause & { readonly heldSince: number }) | undefined;
@@ -243,6 +259,8 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     configEpoch: 0,
     roles: new Map(),
     aliases: new Map(),
+    masterInstance: undefined,
+    failoverStart: undefined,
     failover: undefined,
     provisional: undefined,
     hold: undefined,

@@ -2,7 +2,8 @@ import { connect as connectTcp, isIP, type LookupFunction, type Socket } from 'n
 import { connect as connectTls, TLSSocket, type ConnectionOptions } from 'node:tls';
 import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { deadline } from '../clock.ts';
-import { markTransient, SwitchmasterError } from '../errors.ts';
+import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
+import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from './permissions.ts';
 import type { CredentialsSource } from './credentials.ts';
 
@@ -50,7 +51,7 @@ export function endpointAt(
 export function describeEndpoint(endpoint: Endpoint): string {
   const announced = formatAddress(endpoint.address);
   const dialed = formatAddress(targetOf(endpoint) ?? endpoint.address);
-  return `${endpoint.kind} ${announced}${dialed === announced ? '' : ` (dialled at ${dialed})`}`;
+  return `${endpoint.kind} ${announced}${dialed === announced ? '' : ` (mapped to ${dialed})`}`;
 }
 
 function targetOf({ address, mapAddress }: Endpoint): NodeAddress | undefined {
@@ -61,56 +62,60 @@ function targetOf({ address, mapAddress }: Endpoint): NodeAddress | undefined {
   }
 }
 
-/** Opens a TCP or TLS socket within the connect timeout, unless `signal` fires. It does not keep the process alive. */
-export async function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
-  const socket = open(endpoint, endpoint.mapAddress(endpoint.address));
-  socket.unref().setNoDelay(true).setKeepAlive(true, 5000);
+/** Opens a TCP or TLS socket that does not keep the process alive. The connect timeout starts after the DNS lookup. */
+export function dial(endpoint: Endpoint, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const cancelDeadline = deadline(endpoint.connectTimeoutMs, () =>
-      fail(new Error(timeoutMessage(endpoint, socket)), markTransient),
-    );
-    const aborted = (): void => fail(new Error('no longer needed'));
-    const settle = (): void => {
-      cancelDeadline();
-      signal.removeEventListener('abort', aborted);
+    const target = endpoint.mapAddress(endpoint.address);
+    let stopLookup = ignore;
+    const startTimeout = (): (() => void) =>
+      deadline(endpoint.connectTimeoutMs, () => fail(new Error(timeoutMessage(endpoint, socket)), true));
+    const lookup: LookupFunction = (host, options, callback) => {
+      cancelTimeout();
+      stopLookup = lookupHost(host, options, endpoint.tls?.lookup ?? endpoint.lookup, (result) => {
+        if ('error' in result) return fail(result.error, result.error instanceof LookupTimeoutError);
+        cancelTimeout = startTimeout();
+        const [first] = result.addresses;
+        if (options.all) callback(null, [...result.addresses]);
+        else callback(null, first?.address ?? '', first?.family);
+      });
     };
-    const fail = (cause: Error, mark = (error: SwitchmasterError): Error => error): void => {
+    const settle = (): void => {
+      cancelTimeout();
+      stopLookup();
+      signal.removeEventListener('abort', onAbort);
+    };
+    const fail = (cause: Error, isTimeout = false): void => {
       settle();
       socket.destroy();
-      reject(mark(dialError(endpoint, socket, cause)));
+      const error = dialError(endpoint, socket, cause);
+      reject(isTimeout ? markTransient(error) : error);
     };
-    const failed = (cause: Error): void => fail(cause);
-    const closed = (): void => fail(new Error('connection closed before it was ready'));
-    if (signal.aborted) return aborted();
-    signal.addEventListener('abort', aborted);
-    socket.once('error', failed).once('close', closed);
+    const onAbort = (): void => fail(new Error('the attempt was cancelled'));
+    const onError = (cause: Error): void => fail(cause);
+    const onClose = (): void => fail(new Error('the connection closed before it was ready'));
+    let cancelTimeout = ignore;
+    const socket = open(endpoint, target, lookup);
+    if (stopLookup === ignore) cancelTimeout = startTimeout();
+    socket.unref().setNoDelay(true).setKeepAlive(true, 5000);
+    socket.once('error', onError).once('close', onClose);
+    if (signal.aborted) return onAbort();
+    signal.addEventListener('abort', onAbort);
     socket.once(endpoint.tls ? 'secureConnect' : 'connect', () => {
       settle();
-      socket.off('error', failed).off('close', closed);
+      socket.off('error', onError).off('close', onClose);
+      // An `error` event without a listener would crash the process.
       socket.on('error', ignore);
       resolve(socket);
     });
   });
 }
 
-/** An `error` event without a listener would end the process. */
 function ignore(): void {}
 
-function open(endpoint: Endpoint, { host, port }: NodeAddress): Socket {
-  const { address, tls, lookup } = endpoint;
-  const target = { host, port, ...(lookup && { lookup: safeLookup(lookup) }) };
-  return tls ? connectTls({ ...target, ...serverName(host, address.host), ...tls }) : connectTcp(target);
-}
-
-/** If `lookup` throws, `connect()` throws, and no listener hears of it. So its error goes to the callback. */
-function safeLookup(lookup: LookupFunction): LookupFunction {
-  return (host, options, callback) => {
-    try {
-      lookup(host, options, callback);
-    } catch (error) {
-      process.nextTick(callback, error, []);
-    }
-  };
+function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFunction): Socket {
+  const { address, tls } = endpoint;
+  if (!tls) return connectTcp({ host, port, lookup });
+  return connectTls({ host, port, ...serverName(host, address.host), ...tls, lookup });
 }
 
 /** The first host that is a name: TLS allows no IP address as a server name. */
@@ -119,27 +124,22 @@ function serverName(...hosts: readonly string[]): { servername?: string } {
   return servername === undefined ? {} : { servername };
 }
 
-/** A plain server takes the first bytes of TLS for the start of a command, and waits for the rest. */
+/** A plaintext server treats the TLS handshake as an incomplete command and never replies. */
 function timeoutMessage({ kind, tls, connectTimeoutMs }: Endpoint, socket: Socket): string {
   if (!tls || socket.connecting) return `no connection within ${connectTimeoutMs} ms`;
-  return `no TLS handshake within ${connectTimeoutMs} ms (if its port is a plain one, leave out \`${kind}.tls\`)`;
+  return `no TLS handshake within ${connectTimeoutMs} ms. If the port does not use TLS, remove \`${kind}.tls\``;
 }
 
 function dialError(endpoint: Endpoint, socket: Socket, cause: Error): SwitchmasterError {
   const { kind } = endpoint;
-  const why = describeCertificateError(kind, socket, cause) ?? describeTlsError(kind, cause);
-  if (why !== undefined) {
-    return new SwitchmasterError('PROTOCOL_ERROR', `${describeEndpoint(endpoint)} ${why}`, { cause });
-  }
-  const code = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
-  return new SwitchmasterError(
-    code,
-    `${describeEndpoint(endpoint)} cannot be reached: ${causeMessage(cause)}`,
-    { cause },
-  );
+  const tlsProblem = describeCertificateError(kind, socket, cause) ?? describeTlsError(kind, cause);
+  const unreachable = kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
+  const problem = tlsProblem ?? `cannot be reached: ${causeMessage(cause)}`;
+  const message = toSentence(`${describeEndpoint(endpoint)} ${problem}`);
+  return new SwitchmasterError(tlsProblem ? 'PROTOCOL_ERROR' : unreachable, message, { cause });
 }
 
-/** If a name has several addresses, the error has no message, but an error for each of them. */
+/** If a host name has several addresses, Node.js reports an `AggregateError` without a message. */
 function causeMessage(cause: Error): string {
   if (!(cause instanceof AggregateError)) return cause.message;
   return cause.errors.map((error: unknown) => (error as Error).message).join(', ');
@@ -147,14 +147,14 @@ function causeMessage(cause: Error): string {
 
 function describeCertificateError(kind: ServerKind, socket: Socket, cause: Error): string | undefined {
   if (!(socket instanceof TLSSocket && (socket.authorizationError as unknown))) return undefined;
-  return `shows a certificate that is not accepted: ${cause.message}; check \`${kind}.tls\`, its \`ca\` and \`servername\``;
+  return `failed certificate verification: ${cause.message}. Check \`ca\` and \`servername\` in \`${kind}.tls\``;
 }
 
-/** The problem with TLS, if any. With TLS 1.3, a server refuses a client's certificate after the handshake. */
+/** Describes a TLS error; `undefined` for other errors. With TLS 1.3, a client certificate is rejected after the handshake. */
 export function describeTlsError(kind: ServerKind, cause: Error): string | undefined {
   const { code = '', reason = cause.message } = cause as NodeJS.ErrnoException & { readonly reason?: string };
   if (code !== 'EPROTO' && !code.startsWith('ERR_SSL')) return undefined;
   if (code.includes('_ALERT_'))
-    return `refuses our TLS: ${reason}; check \`${kind}.tls\`, its \`cert\` and \`key\``;
-  return `does not speak TLS; leave out \`${kind}.tls\` or name its TLS port`;
+    return `rejected the TLS handshake: ${reason}. Check \`cert\` and \`key\` in \`${kind}.tls\``;
+  return `does not use TLS on this port. Use its TLS port, or remove \`${kind}.tls\``;
 }

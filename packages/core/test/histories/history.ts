@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
 import type { SentinelView } from '../../src/topology/consensus.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
-import type { FailoverStage, Notice, Peer, ReportedReplica } from '../../src/topology/sentinel-messages.ts';
+import type {
+  FailoverStage,
+  Notice,
+  Peer,
+  ReportedReplica,
+  ReportedRunId,
+} from '../../src/topology/sentinel-messages.ts';
 import {
   emptyTopology,
   type Change,
@@ -57,6 +63,7 @@ interface ReportFields {
   readonly of?: readonly string[];
   readonly undemoted?: readonly NodeAddress[];
   readonly tickMs?: number;
+  readonly runIds?: readonly ReportedRunId[];
   readonly replicas?: readonly ReportedReplica[];
   /** How long ago the question was sent. The answer is at least as old. */
   readonly askedMsAgo?: number;
@@ -83,6 +90,7 @@ export const reports =
       replicas: fields.replicas ?? [],
       undemoted: fields.undemoted ?? [],
       peers: peersOf(sentinel, fields.of ?? threeSentinels),
+      runIds: fields.runIds ?? [],
       tickMs: fields.tickMs,
     },
   });
@@ -241,6 +249,8 @@ function formatChange(change: Change): string {
       return change.minority ? 'minority' : 'majority back';
     case 'restricted':
       return `restricted ${change.restriction.command}`;
+    case 'reconnect':
+      return change.hasMoved ? 'reconnect, moved' : 'reconnect';
     case 'ask':
     case 'fault':
       return change.type;

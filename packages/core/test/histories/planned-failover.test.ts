@@ -80,7 +80,7 @@ cases('rules 2 and 3: hold, move, release', [
   {
     title: 'the choice was made before the news of it came from a leader that is far away',
     history: [...tickingFarAway, [100, stage('s1', 'selected', B)], [130]],
-    actions: ['1 start A', '111 hold failover'],
+    actions: ['1 start A', '102 hold failover'],
   },
   {
     title: 'and before a process that was busy has read it',

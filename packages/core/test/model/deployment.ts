@@ -1,5 +1,6 @@
 import assert from 'node:assert';
 import { Random } from './random.ts';
+import { ClientProcess } from './client-process.ts';
 import { VirtualClock } from './clock.ts';
 import type { Failover } from './failover.ts';
 import { Network } from './network.ts';
@@ -28,6 +29,9 @@ export interface TriggeredFault {
 /** A small world: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, … that watch them. */
 export class Deployment {
   readonly clock: VirtualClock = new VirtualClock();
+  readonly client: ClientProcess = new ClientProcess(this.clock);
+  /** The servers whose address leads the client's new connections to the foreign deployment. */
+  readonly misrouted: Set<string> = new Set<string>();
   readonly random: Random;
   readonly network: Network;
   readonly nodes: readonly RedisNode[];
@@ -90,6 +94,7 @@ export class Deployment {
     this.#calm = true;
     this.#triggeredFaults.length = 0;
     this.network.heal();
+    this.misrouted.clear();
     for (const server of [...this.nodes, ...this.sentinels]) server.revive();
     this.trace?.log('-', 'the faults stop');
   }

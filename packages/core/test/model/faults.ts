@@ -21,6 +21,8 @@ const nodeFaults = [
   'crash',
   'restart',
   'restart as master',
+  'restart with a new IP address',
+  'stale name',
   'freeze',
   'thaw',
   'kill clients',
@@ -29,10 +31,10 @@ const nodeFaults = [
 ] as const;
 const sentinelFaults = [
   ...['crash', 'restart', 'restart with an old file', 'freeze', 'thaw', 'failover', 'reset', 'monitor anew'],
-  ...['break its connection', 'cut off from the client'],
+  ...['break its connection', 'cut off from the client', 'reuse its address'],
 ] as const;
 const networkFaults = ['partition', 'heal', 'lossy', 'slow'] as const;
-const clientFaults = ['join', 'leave', 'throw', 'suspect'] as const;
+const clientFaults = ['join', 'leave', 'throw', 'suspect', 'stop', 'stop'] as const;
 
 export type Fault =
   | { readonly at: 'node'; readonly which: number; readonly what: string }
@@ -64,12 +66,12 @@ const anyFault: fc.Arbitrary<Fault> = fc.oneof(
     island: fc.array(fc.boolean(), { minLength: 10, maxLength: 10 }),
     what: fc.constantFrom(...networkFaults),
   }),
-  weighted(2, 'client', { which: ordinal, what: fc.constantFrom(...clientFaults) }),
+  weighted(3, 'client', { which: ordinal, what: fc.constantFrom(...clientFaults) }),
   weighted(5, 'step', {
     // The steps around the promotion are the most fragile.
     step: fc.constantFrom(...steps, ...steps.slice(4, 8)),
     whom: fc.constantFrom('leader', 'candidate', 'master'),
-    what: fc.constantFrom('crash', 'freeze', 'cut off', 'reset'),
+    what: fc.constantFrom('crash', 'freeze', 'cut off', 'reset', 'stop the client', 'stale name'),
   }),
 );
 
@@ -132,7 +134,18 @@ function injectNodeFault(world: Deployment, name: string, what: string): void {
   else if (what === 'kill clients') node.killClients();
   else if (what === 'promote') node.replicate(undefined);
   else if (what === 'demote') node.replicate(world.random.pick(world.nodes)?.name);
+  else if (what === 'stale name') misrouteNode(world, name);
+  else if (what === 'restart with a new IP address') node.relocate();
   else node.restart(what === 'restart as master');
+}
+
+function misrouteNode(world: Deployment, name: string): void {
+  world.misrouted.add(name);
+  world.node(name).killClients();
+}
+
+function stopClient({ client: process, random }: Deployment): void {
+  process.stop(random.oneIn(2) ? random.between(20, 300) : random.between(300, 5000));
 }
 
 function injectSentinelFault(world: Deployment, clients: Clients, nth: number, what: string): void {
@@ -147,7 +160,11 @@ function injectSentinelFault(world: Deployment, clients: Clients, nth: number, w
   else if (what === 'monitor anew') sentinel.reset(sentinel.master);
   else if (what === 'break its connection') clients.breakLink(which);
   else if (what === 'cut off from the client') world.network.cut(client, sentinel.name);
-  else sentinel.restart(what === 'restart' ? 0 : world.random.between(1, 6));
+  else if (what === 'reuse its address') {
+    // Most configured addresses leading elsewhere would mean that the deployment was set up again.
+    if (world.sentinels.every(({ name }) => !world.misrouted.has(name))) world.misrouted.add(sentinel.name);
+    clients.breakLink(which);
+  } else sentinel.restart(what === 'restart' ? 0 : world.random.between(1, 6));
 }
 
 function injectNetworkFault(world: Deployment, island: readonly boolean[], what: string): void {
@@ -161,6 +178,7 @@ function injectClientFault(world: Deployment, clients: Clients, nth: number, wha
   if (what === 'join') clients.join();
   else if (what === 'leave') clients.leave(nth);
   else if (what === 'throw') clients.throw();
+  else if (what === 'stop') stopClient(world);
   else clients.suspect(nameOfNode(world, nth));
 }
 
@@ -177,6 +195,8 @@ function injectAtStep(
   if (what === 'crash') target.crash();
   else if (what === 'freeze') target.freeze();
   else if (what === 'cut off') world.network.partition([struck]);
+  else if (what === 'stop the client') stopClient(world);
+  else if (what === 'stale name') misrouteNode(world, whom === 'leader' ? leader.master : struck);
   else leader.reset(undefined);
 }
 

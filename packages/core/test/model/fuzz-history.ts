@@ -34,7 +34,7 @@ const notice: fc.Arbitrary<Notice> = fc.oneof(
   fc.record({ kind: only('failover'), stage, candidate: address }),
   fc.record({ kind: only('failover'), stage, candidate: address }),
   fc.record({ kind: only('switched'), from: address, to: address }),
-  fc.constantFrom<Notice>({ kind: 'aborted' }, { kind: 'down' }, { kind: 'changed' }),
+  fc.constantFrom<Notice>({ kind: 'begun' }, { kind: 'aborted' }, { kind: 'down' }, { kind: 'changed' }),
 );
 
 const replica = fc

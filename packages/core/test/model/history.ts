@@ -53,7 +53,7 @@ export async function runHistory(
   withTrace = false,
 ): Promise<string[]> {
   const world = new Deployment(history.setup, shortTimings, history.seed, withTrace);
-  const checker = new InvariantChecker(world.trace);
+  const checker = new InvariantChecker(world.trace, () => world.client.resumesAt);
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
   const fixed = { discoveryTimeoutMs: 300, holdLeadMs: 10, minorityAfterMs };
@@ -83,6 +83,7 @@ export async function runHistory(
 /** The faults are over: the sentinels come to agree, and soon after them the resolver and its followers. */
 function settle(world: Deployment, resolver: ModelResolver, checker: InvariantChecker): void {
   world.clearFaults();
+  world.clock.advance(Math.max(0, world.client.resumesAt - world.clock.now));
   let agreed: { readonly master: string; readonly since: number } | undefined;
   let restingSince: number | undefined;
   const begun = world.clock.now;
@@ -132,7 +133,8 @@ function clientsOf(
     },
     leave: (which) => joined[which % joined.length]?.leave(),
     throw: () => checker.letThrow(),
-    suspect: (node) => resolver.observe({ type: 'suspect', address: world.node(node).address }),
+    suspect: (node) =>
+      world.client.read(() => resolver.observe({ type: 'suspect', address: world.node(node).address })),
     breakLink: (which) => resolver.links[which]?.break(),
     arrive: () => {
       for (const { arrive } of joined) arrive();

@@ -1,11 +1,14 @@
 import { addressKey, formatAddress, type NodeAddress } from '../../src/address.ts';
 import { majorityOf, voters, reportingSentinels } from '../../src/topology/consensus.ts';
 import type { PollTarget } from '../../src/topology/poll-targets.ts';
+import { replacedId } from '../../src/topology/holding.ts';
 import { fewReplicasMs } from '../../src/topology/few-replicas.ts';
 import { recreatedAfterMs } from '../../src/topology/selectors.ts';
 import type { Follower, HoldReason } from '../../src/topology/follower.ts';
+import type { Report } from '../../src/topology/sentinel-messages.ts';
 import type { NodeRole } from '../../src/topology/node-role.ts';
 import type { Change, Observation, Settings, Topology, Unreachable } from '../../src/topology/topology.ts';
+import { foreignId, foreignMaster } from './foreign-deployment.ts';
 import type { Trace } from './trace.ts';
 
 /** What must hold at all times. */
@@ -19,6 +22,7 @@ export const invariants = [
   'ends on the master',
   'readers stay',
   'one last word',
+  'writes reach our master',
 ] as const;
 export type Invariant = (typeof invariants)[number];
 
@@ -65,6 +69,7 @@ interface Client {
 /** Watches everything that the resolver decides and tells, and says which promise is broken. */
 export class InvariantChecker {
   readonly #trace: Trace | undefined;
+  readonly #resumedAt: () => number;
   readonly #clients: Client[] = [];
   readonly #answers = new Map<
     string,
@@ -74,7 +79,9 @@ export class InvariantChecker {
   readonly #heldSince = new Map<string, number>();
   #violation: Violation | undefined;
 
-  constructor(trace: Trace | undefined) {
+  /** `resumedAt`: the end of the client's last stop, before which no timer could fire. */
+  constructor(trace: Trace | undefined, resumedAt: () => number = () => 0) {
+    this.#resumedAt = resumedAt;
     this.#trace = trace;
   }
 
@@ -101,6 +108,7 @@ export class InvariantChecker {
     this.#checkHold(transition);
     this.#checkReaders(transition);
     this.#checkLoss(transition);
+    this.#checkWriteTarget(transition);
     for (const client of this.#clients)
       if (client.state === 'following') this.#checkClient(client, transition);
   }
@@ -221,7 +229,7 @@ export class InvariantChecker {
   /** Each occasion is held for once, and no longer than allowed. */
   #checkHold({ before, after, changes, now }: Transition): void {
     const { hold, settings } = after;
-    const dueAt = this.#dueAt(before);
+    const dueAt = Math.max(this.#dueAt(before), this.#resumedAt());
     if (now > dueAt + 1)
       this.fail('holds end', `'${before.hold?.id ?? ''}' was not looked at for ${now - dueAt} ms`);
     const isOver = changes.some(
@@ -232,6 +240,10 @@ export class InvariantChecker {
     // A master that says master again may be demoted again: that is another occasion.
     if (after.verified) this.#heldSince.delete(`demoted ${after.master ? addressKey(after.master) : ''}`);
     if (hold === undefined) return;
+    if (hold.id === replacedId) {
+      if (otherReports(after).length === 0) this.fail('holds end', `'${hold.id}' without its cause`);
+      return;
+    }
     if (unlimited.has(hold.reason)) {
       const stands = hold.reason === 'minority' ? after.minority : after.provisional?.leaderLost === true;
       if (!stands) this.fail('holds end', `'${hold.reason}' without its cause`);
@@ -251,6 +263,23 @@ export class InvariantChecker {
       if (!isMaster && this.#answers.get(addressKey(address))?.linkUp)
         this.fail('readers stay', `${formatAddress(address)} is to be left`);
     }
+  }
+
+  /** Traffic goes neither to another deployment nor to a master that a majority has replaced. */
+  #checkWriteTarget({ after }: Transition): void {
+    const { master, masterInstance, sentinels, configEpoch, hold, settings } = after;
+    const isMisled = reportingSentinels(sentinels).some(
+      ([, report]) => report.master?.host === foreignMaster,
+    );
+    if (isMisled || masterInstance?.runId === foreignId)
+      return this.fail('writes reach our master', 'a server of another deployment was accepted');
+    if (master === undefined || hold || settings.holdTimeoutMs === undefined) return;
+    const newer = otherReports(after).filter((report) => report.configEpoch > configEpoch);
+    const votes = newer.map(
+      (report) => newer.filter((one) => one.master?.host === report.master?.host).length,
+    );
+    if (Math.max(0, ...votes) >= majorityOf(voters(sentinels).length))
+      this.fail('writes reach our master', `a majority has replaced ${formatAddress(master)}`);
   }
 
   /** No `loss` follows the final one. */
@@ -278,6 +307,13 @@ export class InvariantChecker {
       this.fail('calls in order', `${client.name} is ${client.held ? '' : 'not '}held`);
     }
   }
+}
+
+/** The reports that name another master than the one in use. */
+function otherReports({ sentinels, master }: Topology): Report[] {
+  return reportingSentinels(sentinels)
+    .map(([, report]) => report)
+    .filter((report) => report.master?.host !== master?.host);
 }
 
 function isLinked(role: NodeRole | Unreachable): boolean {
@@ -334,6 +370,7 @@ function formatChange(change: Change): string {
       return change.minority ? 'minority' : 'majority back';
     case 'restricted':
       return `${change.restriction.command} is refused`;
+    case 'reconnect':
     case 'ask':
     case 'fault':
       return change.type;

@@ -1,4 +1,5 @@
 import type { ListedReplica } from '../../src/guard/queries.ts';
+import type { ReportedRunId } from '../../src/topology/sentinel-messages.ts';
 import type { RedisNode } from './redis-node.ts';
 import type { Sentinel } from './sentinel.ts';
 
@@ -15,11 +16,13 @@ export class MonitoredNode {
   #askedAt: number;
   #info: Pick<RedisNode, 'of' | 'offset' | 'hasLink'> & { readonly at: number };
   #roleSince: number;
+  #runId: string;
 
   constructor(sentinel: Sentinel, node: RedisNode) {
     const { now, world, master } = sentinel;
     this.#sentinel = sentinel;
     this.node = node;
+    this.#runId = node.instance.runId;
     this.hasLink = node.state !== 'down';
     this.lastOkAt = this.#dialledAt = this.#roleSince = now;
     this.#askedAt = now - world.random.between(0, world.timings.infoMs);
@@ -38,6 +41,10 @@ export class MonitoredNode {
     const { at, offset, hasLink } = this.#info;
     const isUp = this.hasLink && !this.isDown && now - this.lastOkAt < 5000;
     return { address, runId, priority, offset, infoAgeMs: now - at, linkDownMs: hasLink ? 0 : 1000, isUp };
+  }
+
+  get runId(): ReportedRunId {
+    return { ...this.node.address, runId: this.#runId, infoAgeMs: this.#sentinel.now - this.#info.at };
   }
 
   loseLink(): void {
@@ -82,6 +89,7 @@ export class MonitoredNode {
     const { name, of, offset, hasLink } = this.node;
     // A reset or a switch has closed the connection.
     if (nodes.get(name) !== this) return;
+    this.#runId = this.node.instance.runId;
     if (of !== this.#info.of) this.#roleSince = now;
     this.#info = { ...(of === undefined ? this.#info : { offset, hasLink }), at: now, of };
     if (name === master) {

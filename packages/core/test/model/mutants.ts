@@ -2,6 +2,7 @@ import { sameAddress, type NodeAddress } from '../../src/address.ts';
 import type { Follower } from '../../src/topology/follower.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import { step } from '../../src/topology/decisions.ts';
+import { replacedId } from '../../src/topology/holding.ts';
 import type { Change, Observation, Topology } from '../../src/topology/topology.ts';
 import type { Invariant } from './invariants.ts';
 import { realSubject, type Subject } from './resolver.ts';
@@ -150,6 +151,24 @@ export const mutants: readonly Mutant[] = [
         after,
         [...changes, { type: 'loss', from: masterChange.from, to: master, loss: masterChange.loss }],
       ];
+    }),
+  },
+  {
+    what: 'any sentinel at a known address is accepted',
+    breaks: 'writes reach our master',
+    subject: { ...realSubject, admit: (membership) => [membership, 'member'] },
+  },
+  {
+    what: 'run IDs are not compared',
+    breaks: 'writes reach our master',
+    subject: { ...realSubject, isForeignNode: () => false },
+  },
+  {
+    what: 'traffic returns to a replaced master',
+    breaks: 'writes reach our master',
+    subject: withStep((before, seen, now) => {
+      const [after, changes] = step(before, seen, now);
+      return [after.hold?.id === replacedId ? { ...after, hold: undefined } : after, changes];
     }),
   },
 ];

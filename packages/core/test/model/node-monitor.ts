@@ -2,6 +2,7 @@ import { nextPollDelay, type PollRate } from '../../src/topology/poll-interval.t
 import type { NodeRole } from '../../src/topology/node-role.ts';
 import type { Unreachable } from '../../src/topology/topology.ts';
 import type { Deployment } from './deployment.ts';
+import { foreignRole } from './foreign-deployment.ts';
 import { client } from './network.ts';
 import type { RedisNode } from './redis-node.ts';
 
@@ -11,6 +12,13 @@ const idleMs = 1000;
 const answerTimeoutMs = 1000;
 
 const unreachable: Unreachable = { kind: 'unreachable', error: new Error('unreachable') };
+
+export interface MonitorOwner {
+  report(role: NodeRole | Unreachable): void;
+  isForeign(role: NodeRole): boolean;
+  /** Whether the resolver has a run ID to compare with. Without one, it cannot recognize a foreign node. */
+  knowsRunId(): boolean;
+}
 
 interface Poll {
   readonly since: number;
@@ -22,7 +30,7 @@ interface Poll {
 export class ModelNodeMonitor {
   readonly #world: Deployment;
   readonly #node: RedisNode;
-  readonly #report: (role: NodeRole | Unreachable) => void;
+  readonly #owner: MonitorOwner;
   #rate: PollRate;
   #pending: Poll | undefined;
   #times = 0;
@@ -31,16 +39,11 @@ export class ModelNodeMonitor {
   #cancel: () => void = () => {};
   readonly #disconnect: () => void;
 
-  constructor(
-    world: Deployment,
-    node: RedisNode,
-    rate: PollRate,
-    report: (role: NodeRole | Unreachable) => void,
-  ) {
+  constructor(world: Deployment, node: RedisNode, rate: PollRate, owner: MonitorOwner) {
     this.#world = world;
     this.#node = node;
     this.#rate = rate;
-    this.#report = report;
+    this.#owner = owner;
     this.#disconnect = node.connect(() => this.#broken());
     this.#poll();
   }
@@ -70,13 +73,15 @@ export class ModelNodeMonitor {
       if (this.#pending !== pending) return;
       const isOpen = network.isOpen(client, this.#node.name);
       const late = clock.now - pending.since >= answerTimeoutMs;
-      const role =
-        isOpen && this.#node.state === 'up'
+      const role = this.#world.misrouted.has(this.#node.name)
+        ? foreignRole
+        : isOpen && this.#node.state === 'up'
           ? this.#node.role
           : late || (isOpen && this.#node.state === 'down')
             ? unreachable
             : undefined;
-      if (role) clock.after(network.latencyMs(), () => this.#answered(pending, role));
+      if (role)
+        network.later(() => this.#world.client.read(() => this.#answered(pending, this.#verify(role))));
       else clock.after(50, attempt);
     };
     clock.after(network.latencyMs(), attempt);
@@ -85,7 +90,7 @@ export class ModelNodeMonitor {
   /** An unanswered question is repeated once, on a fresh connection. */
   #broken(): void {
     const pending = this.#pending;
-    this.#world.clock.after(1, () => {
+    this.#world.client.after(1, () => {
       if (pending?.isSecond) return this.#answered(pending, unreachable);
       if (this.#pending === pending) this.#pending = undefined;
       this.#poll(pending !== undefined);
@@ -96,9 +101,15 @@ export class ModelNodeMonitor {
     if (this.#pending !== pending || this.#closed) return;
     this.#pending = undefined;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
-    this.#report(role);
+    this.#owner.report(role);
     // The report may have changed the pace, or closed this watch.
-    if (this.#isIdle()) this.#cancel = this.#world.clock.after(this.#delayMs(), () => this.#poll());
+    if (this.#isIdle()) this.#cancel = this.#world.client.after(this.#delayMs(), () => this.#poll());
+  }
+
+  #verify(role: NodeRole | Unreachable): NodeRole | Unreachable {
+    if (role.kind === 'unreachable' || (role === foreignRole && !this.#owner.knowsRunId()))
+      return unreachable;
+    return this.#owner.isForeign(role) ? unreachable : role;
   }
 
   #isIdle(): boolean {

@@ -1,4 +1,4 @@
-import type { NodeRole } from '../../src/topology/node-role.ts';
+import type { Instance, NodeRole } from '../../src/topology/node-role.ts';
 import type { Deployment } from './deployment.ts';
 import { Server } from './server.ts';
 
@@ -9,7 +9,9 @@ const unseenMs = 80;
 
 export class RedisNode extends Server {
   readonly priority: number;
+  /** Breaks ties between replicas. The run ID that changes at each restart is in `instance`. */
   readonly runId: string;
+  instance: Instance & { readonly runId: string };
   /** The master of a replica; `undefined` for a master. */
   of: string | undefined;
   offset = 1000;
@@ -24,6 +26,7 @@ export class RedisNode extends Server {
     this.of = of;
     this.priority = priority;
     this.runId = `${world.random.between(0, 99)}${name}`;
+    this.instance = { runId: this.runId, peer: name, startedBy: -60_000 };
   }
 
   get isMaster(): boolean {
@@ -37,10 +40,11 @@ export class RedisNode extends Server {
   }
 
   get role(): NodeRole {
-    const { of, offset, world } = this;
-    if (of !== undefined) return { kind: 'replica', of: world.node(of).address, linkUp: true, offset };
+    const { of, offset, world, instance } = this;
+    if (of !== undefined)
+      return { kind: 'replica', of: world.node(of).address, linkUp: true, offset, instance };
     const replicas = world.nodes.filter((one) => one.state === 'up' && one.of === this.name).length;
-    return { kind: 'master', offset, replicas, wantsReplicas: world.setup.wantsReplicas };
+    return { kind: 'master', offset, replicas, wantsReplicas: world.setup.wantsReplicas, instance };
   }
 
   /** A write that is on its way to a replica arrives even if the master dies. */
@@ -101,6 +105,14 @@ export class RedisNode extends Server {
     if (downtime?.to !== Infinity) return;
     downtime.to = this.now;
     this.enter('up');
+    this.instance = { ...this.instance, runId: `${this.instance.runId}+`, startedBy: this.now + 1000 };
     if (asMaster) this.of = undefined;
+  }
+
+  /** The pod is replaced, and comes back under its name with a new IP address. */
+  relocate(): void {
+    this.crash();
+    this.instance = { ...this.instance, peer: `${this.name} ${this.now}` };
+    this.restart();
   }
 }

@@ -1,5 +1,9 @@
-import { addressKey } from '../../src/address.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../../src/address.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
+import { admit, identityOf, noMembers } from '../../src/topology/membership.ts';
+import { isForeignNode } from '../../src/topology/node-identity.ts';
+import { isMaster } from '../../src/topology/selectors.ts';
+import type { Report } from '../../src/topology/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/poll-targets.ts';
 import { Followers } from '../../src/resolver/followers.ts';
 import {
@@ -10,20 +14,25 @@ import {
   type Topology,
 } from '../../src/topology/topology.ts';
 import type { Deployment } from './deployment.ts';
-import { ModelNodeMonitor } from './node-monitor.ts';
+import { foreignMaster } from './foreign-deployment.ts';
+import { ModelNodeMonitor, type MonitorOwner } from './node-monitor.ts';
 import type { InvariantChecker } from './invariants.ts';
-import { linkTimings, SentinelLink } from './sentinel-link.ts';
+import { linkTimings, SentinelLink, type LinkOwner } from './sentinel-link.ts';
 
 /** The code under test, or a broken copy of it that the model has to notice. */
 export interface Subject {
   readonly step: typeof step;
   readonly nextDeadline: typeof nextDeadline;
+  readonly admit: typeof admit;
+  readonly isForeignNode: typeof isForeignNode;
   readonly followers: (onError: (error: unknown) => void) => Followers;
 }
 
 export const realSubject: Subject = {
   step,
   nextDeadline,
+  admit,
+  isForeignNode,
   followers: (onError) => new Followers(onError),
 };
 
@@ -37,6 +46,8 @@ export class ModelResolver {
   readonly #checker: InvariantChecker;
   readonly #watches = new Map<string, ModelNodeMonitor>();
   readonly #inbox: Observation[] = [];
+  readonly #accepted = new Set<string>();
+  #membership = noMembers;
   #cancelDeadline: () => void = () => {};
 
   constructor(
@@ -51,9 +62,13 @@ export class ModelResolver {
     this.#checker = checker;
     this.topology = emptyTopology(settings, world.clock.now);
     this.followers = subject.followers((error) => checker.followerThrew(error));
-    this.links = world.sentinels.map(
-      (sentinel) => new SentinelLink(world, sentinel, resp3, (seen) => this.observe(seen)),
-    );
+    const owner: LinkOwner = {
+      observe: (observation) => this.observe(observation),
+      admit: (key, id, report) => this.#admit(key, id, report),
+      onLost: (key) => void this.#accepted.delete(key),
+      hasMember: () => this.#accepted.size > 0,
+    };
+    this.links = world.sentinels.map((sentinel) => new SentinelLink(world, sentinel, resp3, owner));
     this.#refreshLater();
   }
 
@@ -66,10 +81,26 @@ export class ModelResolver {
     }
   }
 
-  /** What `watched-name.ts` does. */
+  #admit(key: string, id: string, report: Report): boolean {
+    const circumstances = {
+      connected: this.#accepted,
+      isMasterUp: this.topology.verified,
+      addressCount: this.links.length,
+    };
+    const [membership, verdict] = this.#subject.admit(
+      this.#membership,
+      key,
+      identityOf(id, report, true),
+      circumstances,
+    );
+    this.#membership = membership;
+    if (verdict !== 'foreign') this.#accepted.add(key);
+    return verdict !== 'foreign';
+  }
+
   #refreshLater(): void {
-    const { clock, random } = this.#world;
-    clock.after(linkTimings.refreshIntervalMs * (0.8 + random.fraction() * 0.4), () => {
+    const { client, random } = this.#world;
+    client.after(linkTimings.refreshIntervalMs * (0.8 + random.fraction() * 0.4), () => {
       for (const link of this.links) link.ask();
       this.#refreshLater();
     });
@@ -105,19 +136,32 @@ export class ModelResolver {
     }
     for (const { address, rate } of wanted) {
       const known = this.#watches.get(address.host);
-      const node = this.#world.node(address.host);
       if (known) known.setRate(rate);
-      else {
-        const report = (role: Parameters<ConstructorParameters<typeof ModelNodeMonitor>[3]>[0]): void =>
-          this.observe({ type: 'role', address: node.address, role });
-        this.#watches.set(address.host, new ModelNodeMonitor(this.#world, node, rate, report));
+      else if (address.host !== foreignMaster) {
+        const node = this.#world.node(address.host);
+        this.#watches.set(
+          address.host,
+          new ModelNodeMonitor(this.#world, node, rate, this.#ownerFor(address)),
+        );
       }
     }
+  }
+
+  #ownerFor(address: NodeAddress): MonitorOwner {
+    return {
+      report: (role) => this.observe({ type: 'role', address, role }),
+      isForeign: (role) => this.#subject.isForeignNode(this.topology, address, role),
+      knowsRunId: () =>
+        isMaster(this.topology, address) ||
+        [...this.topology.sentinels.values()].some(({ report }) =>
+          report?.runIds?.some((one) => sameAddress(one, address)),
+        ),
+    };
   }
 
   #scheduleTick(deadline: number, now: number): void {
     this.#cancelDeadline();
     if (deadline === Infinity) return;
-    this.#cancelDeadline = this.#world.clock.after(deadline - now, () => this.observe({ type: 'tick' }));
+    this.#cancelDeadline = this.#world.client.after(deadline - now, () => this.observe({ type: 'tick' }));
   }
 }

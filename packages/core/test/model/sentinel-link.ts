@@ -3,6 +3,7 @@ import { parseNotice, type Report } from '../../src/topology/sentinel-messages.t
 import type { Observation } from '../../src/topology/topology.ts';
 import { backoff } from '../../src/wire/backoff.ts';
 import type { Deployment } from './deployment.ts';
+import { foreignId, foreignReport } from './foreign-deployment.ts';
 import { client, type Stream } from './network.ts';
 import { masterName, type Sentinel, type Subscriber } from './sentinel.ts';
 
@@ -24,29 +25,33 @@ interface LinkState {
   lastByteAt: number;
 }
 
+export interface LinkOwner {
+  observe(observation: Observation): void;
+  /** Whether the report of the sentinel with this ID may be used. */
+  admit(key: string, id: string, report: Report): boolean;
+  onLost(key: string): void;
+  /** Whether one of our own sentinels is connected. Otherwise a foreign one can pass for a new deployment. */
+  hasMember(): boolean;
+}
+
 /** What `link.ts` and `sentinel-set.ts` do for one sentinel, without the sockets. */
 export class SentinelLink {
   readonly sentinel: Sentinel;
   readonly #key: string;
   readonly #world: Deployment;
   readonly #resp3: boolean;
-  readonly #observe: (observation: Observation) => void;
+  readonly #owner: LinkOwner;
   #session: LinkState | undefined;
   #asking: 'no' | 'once' | 'again' = 'no';
   #backoff = backoff(linkTimings.backoff);
   #lastSeenAt: number;
 
-  constructor(
-    world: Deployment,
-    sentinel: Sentinel,
-    resp3: boolean,
-    observe: (observation: Observation) => void,
-  ) {
+  constructor(world: Deployment, sentinel: Sentinel, resp3: boolean, owner: LinkOwner) {
     this.#world = world;
     this.sentinel = sentinel;
     this.#key = addressKey(sentinel.address);
     this.#resp3 = resp3;
-    this.#observe = observe;
+    this.#owner = owner;
     this.#lastSeenAt = world.clock.now;
     this.#emitState('connecting');
     this.#startOver();
@@ -60,31 +65,49 @@ export class SentinelLink {
     if (this.#asking !== 'no') return void (this.#asking = 'again');
     this.#asking = 'once';
     const askedAt = this.#world.clock.now;
-    const cancelDeadline = this.#world.clock.after(linkTimings.commandTimeoutMs, () => this.#lose(session));
+    const cancelDeadline = this.#world.client.after(linkTimings.commandTimeoutMs, () => this.#lose(session));
     session.requests.push(() => {
       const report = reportOf(this.sentinel);
-      session.answers.push(() => {
-        cancelDeadline();
-        this.#answered(session, report, askedAt);
-      });
+      session.answers.push(() =>
+        this.#world.client.read(() => {
+          cancelDeadline();
+          this.#answered(session, report, askedAt);
+        }),
+      );
     });
   }
 
   /** The connection is reset. */
   break(): void {
-    if (this.#session) this.#lose(this.#session);
+    const session = this.#session;
+    if (session) this.#world.client.read(() => this.#lose(session));
   }
 
   #dial(): void {
     const { clock, network } = this.#world;
     const until = clock.now + linkTimings.connectTimeoutMs;
     const attempt = (): void => {
+      if (this.#world.misrouted.has(this.sentinel.name)) return this.#reachForeign();
       const isOpen = network.isOpen(client, this.sentinel.name);
       if (isOpen && this.sentinel.state === 'up') return this.#connected();
       if ((isOpen && this.sentinel.state === 'down') || clock.now >= until) return this.#retry();
-      clock.after(100, attempt);
+      this.#world.client.after(100, attempt);
     };
-    clock.after(network.latencyMs(), attempt);
+    this.#world.client.after(network.latencyMs(), attempt);
+  }
+
+  #reachForeign(): void {
+    if (this.#owner.hasMember()) {
+      this.#emitState('connected', foreignId);
+      const seen = {
+        type: 'report',
+        sentinel: this.#key,
+        report: foreignReport,
+        askedAt: this.#world.clock.now,
+      } as const;
+      if (this.#owner.admit(this.#key, foreignId, foreignReport)) return this.#owner.observe(seen);
+    }
+    this.#retry();
   }
 
   #connected(): void {
@@ -95,7 +118,8 @@ export class SentinelLink {
     const events = this.#resp3 ? answers : network.stream(isBlocked);
     const session: LinkState = {
       ...{ process: this.sentinel.process, requests: network.stream(isBlocked), answers, events },
-      subscriber: (channel, payload) => events.push(() => this.#notice(session, channel, payload)),
+      subscriber: (channel, payload) =>
+        events.push(() => this.#world.client.read(() => this.#notice(session, channel, payload))),
       lastByteAt: clock.now,
     };
     this.#session = session;
@@ -104,7 +128,7 @@ export class SentinelLink {
     this.#lastSeenAt = clock.now;
     this.#emitState('connected');
     this.ask();
-    clock.after(linkTimings.pingIntervalMs, () => this.#ping(session));
+    this.#world.client.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
   #startOver(): void {
@@ -122,20 +146,21 @@ export class SentinelLink {
     if (isReset || silentMs >= linkTimings.pingIntervalMs + linkTimings.commandTimeoutMs) {
       return this.#lose(session);
     }
-    clock.after(linkTimings.pingIntervalMs, () => this.#ping(session));
+    this.#world.client.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
   #notice(session: LinkState, channel: string, payload: string): void {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
     const [name, notice] = parseNotice(channel, payload) ?? [];
-    if (notice && name === masterName) this.#observe({ type: 'notice', sentinel: this.#key, notice });
+    if (notice && name === masterName) this.#owner.observe({ type: 'notice', sentinel: this.#key, notice });
   }
 
   #answered(session: LinkState, report: Report, askedAt: number): void {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
-    this.#observe({ type: 'report', sentinel: this.#key, report, askedAt });
+    if (!this.#owner.admit(this.#key, this.sentinel.name, report)) return this.#lose(session);
+    this.#owner.observe({ type: 'report', sentinel: this.#key, report, askedAt });
     const again = this.#asking === 'again';
     this.#asking = 'no';
     if (again) this.ask();
@@ -152,22 +177,23 @@ export class SentinelLink {
   }
 
   #retry(): void {
+    this.#owner.onLost(this.#key);
     this.#emitState('lost');
-    this.#world.clock.after(this.#backoff.delayMs, () => this.#dial());
+    this.#world.client.after(this.#backoff.delayMs, () => this.#dial());
     this.#backoff = this.#backoff.next();
   }
 
-  #emitState(state: 'connecting' | 'connected' | 'lost'): void {
-    const { address, id } = { address: this.sentinel.address, id: this.sentinel.name };
+  #emitState(state: 'connecting' | 'connected' | 'lost', id = this.sentinel.name): void {
+    const { address } = this.sentinel;
     const error = state === 'lost' ? gone : undefined;
     const view = { address, id, configured: true, state, lastSeenAt: this.#lastSeenAt, error };
-    this.#observe({ type: 'sentinel', sentinel: this.#key, view: { ...view, report: undefined } });
+    this.#owner.observe({ type: 'sentinel', sentinel: this.#key, view: { ...view, report: undefined } });
   }
 }
 
 const gone = new Error('gone');
 
-function reportOf({ world, namedMaster, configEpoch, failover, peers }: Sentinel): Report {
+function reportOf({ world, namedMaster, configEpoch, failover, peers, nodes }: Sentinel): Report {
   return {
     master: world.node(namedMaster).address,
     configEpoch,
@@ -175,6 +201,7 @@ function reportOf({ world, namedMaster, configEpoch, failover, peers }: Sentinel
     failover: failover?.stage && { stage: failover.stage, candidate: world.node(failover.candidate).address },
     replicas: [],
     undemoted: [],
+    runIds: [...nodes.values()].map(({ runId }) => runId),
     peers: [...peers.keys()].map((id) => ({ id, address: world.sentinel(id).address })),
     tickMs: world.timings.tickMs,
   };

@@ -257,7 +257,8 @@ const groupSubcommands: Readonly<Record<string, (group: FakeGroup) => FakeReply>
 function masterRow(group: FakeGroup): FakeReply {
   const { name, master, configEpoch, quorum, replicas: all, others, fields } = group;
   return row(name, master, {
-    runid: runId(master),
+    // Empty, as before a sentinel's first `INFO`: a made-up run ID would contradict a real node at this address.
+    runid: '',
     flags: 'master',
     ...pingFields,
     'info-refresh': 1000,
@@ -275,7 +276,7 @@ function masterRow(group: FakeGroup): FakeReply {
 
 function replicaRow(replica: FakeReplica, { master }: FakeGroup): FakeReply {
   return row(`${replica.host}:${replica.port}`, replica, {
-    runid: runId(replica),
+    runid: '',
     flags: 'slave',
     ...pingFields,
     'info-refresh': 1000,

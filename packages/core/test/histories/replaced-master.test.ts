@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '../../src/topology/diagnosis.ts';
+import { SwitchmasterError } from '../../src/errors.ts';
+import {
+  A,
+  B,
+  C,
+  cases,
+  isDown,
+  isMaster,
+  isReplicaOf,
+  lost,
+  reports,
+  runHistory,
+  settled,
+  stage,
+  start,
+  threeSentinels,
+  tick,
+  type History,
+} from './history.ts';
+
+const allReportB = threeSentinels.map((sentinel) => reports(sentinel, B, 2));
+const replaced: History = [
+  ...settled,
+  [100, stage('s1', 'selected', B)],
+  [1100, isDown(B)],
+  [1200, ...allReportB],
+];
+
+cases('a master that a majority has replaced', [
+  {
+    title: 'gets no more traffic while the new master is unreachable',
+    history: [...replaced, [9000, isDown(B), isMaster(A)], [30_000, isMaster(B)]],
+    actions: [start, '100 hold failover', '30000 move A→B announcement'],
+  },
+  {
+    title: 'gets no more traffic while the new master reports the role replica',
+    history: [...settled, [100, ...allReportB], [110, isReplicaOf(B, A)], [9000, tick]],
+    actions: [start, '100 hold announced'],
+  },
+  {
+    title: 'gets no more traffic if only one sentinel is reachable',
+    history: [...settled, [100, lost('s2'), lost('s3'), reports('s1', B, 2)], [9000, isDown(B)]],
+    actions: [start, '100 hold announced', '1100 minority'],
+  },
+  {
+    title: 'gets no more traffic with `hold: false` either',
+    settings: { holdTimeoutMs: undefined },
+    history: [...settled, [100, ...allReportB], [1100, isDown(B)], [9000, isMaster(B)]],
+    actions: [start, '1100 hold announced', '9000 move A→B announcement'],
+  },
+  {
+    title: 'gets no more traffic if the sentinels reveal no config epoch',
+    history: [
+      ...settled,
+      [100, ...threeSentinels.map((s) => reports(s, B, 1))],
+      [1100, isDown(B)],
+      [9000, tick],
+    ],
+    actions: [start, '1100 hold announced'],
+  },
+  {
+    title: 'gets traffic again if the sentinels fail back to it',
+    history: [...replaced, [9000, isMaster(A), ...threeSentinels.map((s) => reports(s, A, 3))]],
+    actions: [start, '100 hold failover', '9000 release confirmed'],
+  },
+  {
+    title: 'is left for a third node if the sentinels fail over again',
+    history: [...replaced, [9000, ...threeSentinels.map((s) => reports(s, C, 3))], [9005, isMaster(C)]],
+    actions: [start, '100 hold failover', '9005 move A→C announcement'],
+  },
+]);
+
+test('the diagnosis is the error of the new master', () => {
+  const error = new SwitchmasterError('AUTH_REFUSED', 'WRONGPASS');
+  const { end } = runHistory([
+    ...replaced,
+    [9000, () => ({ type: 'role', address: B, role: { kind: 'unreachable', error } })],
+  ]);
+  expect(end.hold?.reason).toBe('announced');
+  expect(diagnose('mymaster', end)).toBe(error);
+});

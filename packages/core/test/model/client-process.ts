@@ -1,0 +1,40 @@
+import type { VirtualClock } from './clock.ts';
+
+/** The process that the resolver runs in. It can be stopped, as by a CPU limit or a frozen container. */
+export class ClientProcess {
+  /** When the last stop ended, or will end. */
+  resumesAt = 0;
+  readonly #clock: VirtualClock;
+  readonly #reads: (() => void)[] = [];
+  readonly #timers: (() => void)[] = [];
+  #isStopped = false;
+
+  constructor(clock: VirtualClock) {
+    this.#clock = clock;
+  }
+
+  stop(durationMs: number): void {
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    this.resumesAt = this.#clock.now + durationMs;
+    this.#clock.after(durationMs, () => {
+      this.#isStopped = false;
+      // As with `deadline()` in `clock.ts`, sockets are read before timeouts expire.
+      for (const run of [...this.#reads.splice(0), ...this.#timers.splice(0)]) run();
+    });
+  }
+
+  /** Handles data from a socket now, or when the process resumes. */
+  read(handle: () => void): void {
+    if (this.#isStopped) this.#reads.push(handle);
+    else handle();
+  }
+
+  /** A timer of this process. Returns a function that cancels it. */
+  after(delayMs: number, run: () => void): () => void {
+    let isCancelled = false;
+    const fire = (): void => (isCancelled ? undefined : run());
+    this.#clock.after(delayMs, () => (this.#isStopped ? void this.#timers.push(fire) : fire()));
+    return () => void (isCancelled = true);
+  }
+}
