@@ -187,6 +187,9 @@ importers:
         specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.10.0)
     devDependencies:
+      '@switchmaster/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
       '@switchmaster/test-support':
         specifier: workspace:^
         version: link:../../test

@@ -1,19 +1,17 @@
-// pnpm matrix [--node 20,22] [--server redis-8.0,valkey-9.1,/path/to/redis-server] [files…]
-//
-// Runs all tests with each version of Node, and the tests that need a server with each server. Prints which passed.
-// Without `--node` or `--server`, it uses what the machine has.
+// pnpm matrix: runs the tests on other versions of Node.js, on other servers, and on Bun and Deno. See --help.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Command } from 'commander';
 import { ensureRedis } from './ensure-redis.mjs';
-import { findNode } from './matrix/nodes.mjs';
-import { findServer, servers, serversHere } from './matrix/servers.mjs';
+import { removeGlideLeftovers } from './glide-leftovers.mjs';
+import { findNode, findRuntime, runtimes } from './matrix/runtimes.mjs';
+import { availableServers, findServer, servers } from './matrix/servers.mjs';
 
-/** The tests in which a server's version can matter. */
-const ON_SERVERS = [
+/** The tests whose result can depend on the server's version. */
+const SERVER_TESTS = [
   'packages/core/test',
   'packages/testing',
   'conformance',
@@ -21,6 +19,17 @@ const ON_SERVERS = [
   'packages/cli/test/doctor',
   'packages/cli/test/switchover',
 ];
+const FAILOVER_TESTS = [
+  'packages/core/test/failover',
+  'packages/ioredis/test/conformance.test.ts',
+  'packages/node-redis/test/conformance-6-ports.test.ts',
+  'packages/valkey-glide/test/conformance',
+  'packages/proxy/test/conformance',
+  'packages/proxy/test/failover',
+  'packages/cli/test/switchover.test.ts',
+  'packages/cli/test/switchover-coordinated',
+];
+const RUNTIME_TESTS = ['apps/bench/test/runtime.test.ts'];
 
 const list = (text) =>
   text
@@ -28,67 +37,90 @@ const list = (text) =>
     .map((one) => one.trim())
     .filter(Boolean);
 const command = new Command('matrix')
-  .description('Plays the tests with other versions of Node, and with other servers.')
-  .argument('[files...]', 'some of the tests only')
-  .option('--node <majors>', 'versions of Node', list, ['20', '22', '24', '26'])
-  .option(
-    '--server <servers>',
-    `${servers.join(', ')}, or paths; none: ''; default: what can be had here`,
-    list,
+  .description(
+    'Runs all tests on each version of Node.js, the server tests on each server, and a smoke test on each other runtime. Without options, it uses everything that this machine can download.',
   )
+  .argument('[files...]', 'run only these test files')
+  .option('--node <majors>', 'major versions of Node.js, such as 22,24', list)
+  .option('--server <servers>', `${servers.join(', ')}, valkey-9 (any 9.x), or paths`, list)
+  .option('--runtime <runtimes>', `${runtimes.join(', ')}, or paths`, list)
+  .option('--failovers', 'run only the failover tests, on each pair of --node and --server')
+  .configureHelp({ helpWidth: 80 })
   .parse();
-const named = command.args;
-const values = command.opts();
 
-const own = await ensureRedis();
-const cells = [
-  ...values.node.map((major) => ({ node: major, server: own, files: named })),
-  ...(values.server ?? serversHere()).map((server) => ({
-    node: process.versions.node.split('.')[0],
-    server,
-    files: named.length > 0 ? named : ON_SERVERS,
-  })),
-];
-let failed = 0;
-for (const cell of cells) {
-  const line = play(cell);
-  failed += line.ok ? 0 : 1;
-  process.stdout.write(
-    `${line.ok ? 'ok    ' : 'FAILED'}  Node ${line.node}  ${line.server}  ${line.tests}\n`,
-  );
+process.on('exit', removeGlideLeftovers);
+const defaults = { node: process.versions.node.split('.')[0], server: await ensureRedis(), level: 'all' };
+for (const cell of planCells(command.opts(), command.args)) {
+  const { ok, summary } = runCell({ ...defaults, ...cell });
+  process.stdout.write(`${ok ? 'ok    ' : 'FAILED'}  ${summary}\n`);
+  if (!ok) process.exitCode = 1;
 }
-process.exitCode = failed > 0 ? 1 : 0;
 
-/** One version of Node and one server. */
-function play({ node, server, files }) {
+function planCells({ failovers, ...selected }, files) {
+  const filesOr = (usual) => (files.length > 0 ? files : usual);
+  if (failovers) {
+    const { node: nodes = [defaults.node], server: names = [defaults.server] } = selected;
+    return nodes.flatMap((node) =>
+      names.map((server) => ({ node, server, level: '', files: filesOr(FAILOVER_TESTS) })),
+    );
+  }
+  const everything = () => ({
+    node: ['20', '22', '24', '26'],
+    server: availableServers(),
+    runtime: runtimes,
+  });
+  const axes = Object.keys(selected).length > 0 ? selected : everything();
+  return [
+    ...(axes.node ?? []).map((node) => ({ node, files })),
+    ...(axes.server ?? []).map((server) => ({ server, files: filesOr(SERVER_TESTS) })),
+    ...(axes.runtime ?? []).map((runtime) => ({ runtime, files: RUNTIME_TESTS })),
+  ];
+}
+
+/** Runs Vitest on one version of Node.js with one server. With `runtime`, the tests start their program on that. */
+function runCell({ node, server, runtime, level, files }) {
   const work = mkdtempSync(join(tmpdir(), 'switchmaster-matrix-'));
   const report = join(work, 'report.json');
   try {
-    const program = findNode(node);
-    const path = server.includes('/') ? server : findServer(server);
+    const nodePath = findNode(node);
+    const serverPath = server.includes('/') ? server : findServer(server);
+    const runtimePath = runtime && (runtime.includes('/') ? runtime : findRuntime(runtime));
     const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${report}`];
-    const { status } = spawnSync(program, ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...files], {
-      env: { ...process.env, REDIS_SERVER: path, SWITCHMASTER_TESTS: 'all', CI: 'true' },
-      stdio: ['ignore', process.stderr.fd, process.stderr.fd],
-      timeout: 45 * 60_000,
-    });
+    const { status } = spawnSync(
+      nodePath,
+      ['node_modules/vitest/vitest.mjs', 'run', ...reporters, ...files],
+      {
+        env: {
+          ...process.env,
+          REDIS_SERVER: serverPath,
+          SWITCHMASTER_TESTS: level,
+          SWITCHMASTER_RUNTIME: runtimePath,
+          CI: 'true',
+        },
+        stdio: ['ignore', process.stderr.fd, process.stderr.fd],
+        timeout: 45 * 60_000,
+      },
+    );
     const { numPassedTests, numTotalTests, numPendingTests } = JSON.parse(readFileSync(report, 'utf8'));
     const skipped = numPendingTests > 0 ? `, ${numPendingTests} skipped` : '';
     const tests = `${numPassedTests} of ${numTotalTests} tests${skipped}`;
     return {
       ok: status === 0,
-      node: versionOf(program, ['--version']),
-      server: versionOf(path, ['--version']),
-      tests,
+      summary: `${versionOf(runtimePath ?? nodePath)}  ${versionOf(serverPath)}  ${tests}`,
     };
   } catch (error) {
-    return { ok: false, node, server, tests: error.message.split('\n', 1)[0] };
+    return {
+      ok: false,
+      summary: `${runtime ?? `node ${node}`}  ${server}  ${error.message.split('\n', 1)[0]}`,
+    };
   } finally {
     rmSync(work, { recursive: true, force: true });
   }
 }
 
-function versionOf(program, args) {
-  const { stdout } = spawnSync(program, args, { encoding: 'utf8' });
-  return /(?:Redis|Valkey) server v=\S+|v[\d.]+/.exec(stdout)?.[0].replace(' server v=', ' ') ?? program;
+/** The program's name and version, such as `Valkey 9.0.1`. */
+function versionOf(program) {
+  const { stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  const name = /^(Redis|Valkey) server/.exec(stdout)?.[1] ?? basename(program);
+  return `${name} ${/\d+\.\d+\.\d+/.exec(stdout)?.[0] ?? '(unknown version)'}`;
 }

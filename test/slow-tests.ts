@@ -8,6 +8,7 @@ export const slowTests: readonly string[] = [
   'apps/bench/test/clients.test.ts',
   'apps/bench/test/demo.test.ts',
   'apps/bench/test/durable.test.ts',
+  'apps/bench/test/runtime.test.ts',
   'packages/cli/test/advice/advice.test.ts',
   'packages/cli/test/advice/fixes.test.ts',
   'packages/cli/test/completion.test.ts',

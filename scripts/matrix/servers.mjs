@@ -21,7 +21,7 @@ const sources = [
 export const servers = sources.flatMap(({ names }) => names).toSorted();
 
 /** The servers that this machine can download. Prints to stderr what the others would need. */
-export function serversHere() {
+export function availableServers() {
   return sources.flatMap(({ names, has, needs }) => {
     if (has()) return names;
     process.stderr.write(`matrix: skipping ${names.join(', ')}, which need ${needs}\n`);
@@ -31,6 +31,7 @@ export function serversHere() {
 
 /** Returns the path of a server, downloading it if necessary. */
 export function findServer(name) {
+  if (name === 'valkey-9') return findServer(onPath('micromamba') ? 'valkey-9.0' : 'valkey-9.1');
   const source = sources.find(({ names }) => names.includes(name));
   if (!source) throw new Error(`Unknown server ${name}. Use one of ${servers.join(', ')}, or a path.`);
   if (!source.has())
