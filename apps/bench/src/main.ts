@@ -6,6 +6,8 @@ const commands: Readonly<Record<string, () => Promise<unknown>>> = {
   'bench proxy': () => import('./benchmark/proxy.ts'),
   chaos: () => import('./chaos/main.ts'),
   'chaos busy': () => import('./chaos/busy.ts'),
+  'chaos stalls': () => import('./chaos/stalls.ts'),
+  'chaos kubernetes': () => import('./chaos/kubernetes.ts'),
   'chaos partition': () => import('./chaos/partition.ts'),
   'chaos durable': () => import('./chaos/durable.ts'),
   'chaos guard': () => import('./chaos/guard.ts'),

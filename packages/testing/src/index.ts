@@ -39,6 +39,7 @@ export type { ProcessState } from './process/redis-process.ts';
 export { type Reply, ReplyError } from './wire/resp.ts';
 export type { MemberName } from './cluster/member-registry.ts';
 export { serverBinary } from './process/server-binary.ts';
+export { blockEventLoop, randomStall, type Stall } from './stalls/stall.ts';
 export { startCluster } from './cluster/start-cluster.ts';
 export {
   type ProxyMode,

@@ -3,7 +3,6 @@ import type { DurableOptions, ResolverOptions } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { type Cluster, type ClusterNode, startCluster, Writer } from '@switchmaster/testing';
-import { valuesOn } from './episode.ts';
 
 /** A client that is writing when its master is killed. */
 interface CrashClient {
@@ -108,7 +107,9 @@ export async function crashWhileWriting(
     await cluster.kill(old);
     const master = await cluster.masterAfter(old);
     await stopped;
-    const { acked, lost, failed } = await writer.check((keys) => valuesOn(master, keys));
+    const { acked, lost, failed } = await writer.check(
+      async (keys) => (await master.command('MGET', ...keys)) as (string | null)[],
+    );
     return { setup, acked, lost, failed };
   } finally {
     client.close();

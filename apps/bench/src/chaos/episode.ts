@@ -1,10 +1,11 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ClusterNode, type Observer, Writer } from '@switchmaster/testing';
-import type { Client } from '../clients/types.ts';
+import type { Observer } from '@switchmaster/testing';
+import type { ClientStats } from './client-host.ts';
+import type { ClientProcess } from './client-process.ts';
 import type { Plan } from './plan.ts';
 import type { Servers } from './servers.ts';
-import { type ClientStats, violations } from './invariants.ts';
+import { violations } from './invariants.ts';
 
 export interface EpisodeResult {
   readonly number: number;
@@ -20,7 +21,7 @@ export interface EpisodeResult {
 
 export interface EpisodeContext {
   readonly servers: Servers;
-  readonly clients: Readonly<Record<string, Client>>;
+  readonly clients: ClientProcess;
   readonly perSecond: number;
 }
 
@@ -35,38 +36,22 @@ export async function runEpisode(
   const delay = monitorEventLoopDelay({ resolution: 5 });
   delay.enable();
   await using observer = await servers.cluster.observe();
-  const writers = Object.entries(clients).map(([name, client]) => {
-    const set = (key: string, value: string): Promise<unknown> => client.set(key, value);
-    return { name, client, writer: new Writer({ set, prefix: `chaos:${number}:${name}:`, perSecond }) };
-  });
-  const forEachWriter = (action: (writer: Writer) => Promise<void>): Promise<unknown> =>
-    Promise.all(writers.map(({ writer }) => action(writer)));
   const clientStats: ClientStats[] = [];
   const problems: string[] = [];
   const refused: string[] = [];
   let firstFaultMs = beganMs;
   try {
-    for (const { writer } of writers) writer.start();
-    await forEachWriter((writer) => writer.more(20));
+    await clients.call('start', `chaos:${number}`, perSecond);
+    await clients.call('more', 20);
     firstFaultMs = performance.now();
-    for (const { fault, afterMs, random } of plan.steps) {
-      await sleep(afterMs);
-      await fault
-        .inject(servers, random)
-        .catch((error: unknown) => refused.push(`${fault.name}: ${messageOf(error)}`));
-    }
+    refused.push(...(await injectFaults(context, plan)));
     const master = await servers.restore();
-    await forEachWriter((writer) => writer.more(50, { timeoutMs: 30_000 }));
-    await forEachWriter((writer) => writer.stop({ timeoutMs: 30_000 }));
-    for (const { name, client, writer } of writers) {
-      const { acks: _, ...stats } = await writer.check(client.readBack ?? ((keys) => valuesOn(master, keys)));
-      clientStats.push({ client: name, stats });
-    }
+    await clients.call('more', 50);
+    await clients.call('stop', 30_000);
+    clientStats.push(...(await clients.verify(master.addresses.listen)));
     await master.command('FLUSHALL');
   } catch (error) {
     problems.push(messageOf(error));
-  } finally {
-    await forEachWriter((writer) => writer.stop({ timeoutMs: 0 }));
   }
   delay.disable();
   const maxStallMs = Math.round(delay.max / 1e6);
@@ -76,8 +61,24 @@ export async function runEpisode(
   return { number, plan, clientStats, refused, violations: problems, maxStallMs, tookMs };
 }
 
-export async function valuesOn(master: ClusterNode, keys: readonly string[]): Promise<(string | null)[]> {
-  return (await master.command('MGET', ...keys)) as (string | null)[];
+/** Resolves when the faults are injected and the stalls are over. Returns the faults that could not be injected. */
+async function injectFaults({ servers, clients }: EpisodeContext, { steps }: Plan): Promise<string[]> {
+  const refused: string[] = [];
+  let stalls: Promise<unknown> = Promise.resolve();
+  for (const { fault, afterMs, random, stall } of steps) {
+    // A stall continues during the following faults. Stalls are chained, because the first SIGCONT would end them all.
+    if (stall) {
+      const due = sleep(Math.max(0, afterMs + stall.startMs));
+      // If the client process has died, the next call reports it.
+      stalls = Promise.all([stalls, due]).then(() => clients.stall(stall).catch(() => {}));
+    }
+    await sleep(afterMs);
+    await fault
+      .inject(servers, random)
+      .catch((error: unknown) => refused.push(`${fault.name}: ${messageOf(error)}`));
+  }
+  await stalls;
+  return refused;
 }
 
 function messageOf(error: unknown): string {

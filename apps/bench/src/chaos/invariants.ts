@@ -1,11 +1,6 @@
-import type { LostRun, WriterStats } from '@switchmaster/testing';
+import type { LostRun } from '@switchmaster/testing';
+import type { ClientStats } from './client-host.ts';
 import type { Plan } from './plan.ts';
-
-/** A client's write statistics for one episode. */
-export interface ClientStats {
-  readonly client: string;
-  readonly stats: Omit<WriterStats, 'acks'>;
-}
 
 /** Everything observed in an episode that the invariant checks need. */
 export interface EpisodeRecord {
@@ -14,8 +9,8 @@ export interface EpisodeRecord {
   readonly beganMs: number;
   /** When a node was selected for promotion, became master, or stopped being master. */
   readonly masterChangesMs: readonly number[];
-  readonly clientStats: readonly ClientStats[];
-  /** The longest event-loop stall of this process, which proxies the replication. */
+  readonly clientStats: readonly Pick<ClientStats, 'client' | 'stats'>[];
+  /** The longest event-loop stall of this process, which proxies the replication. The clients run in another one. */
   readonly maxStallMs: number;
 }
 

@@ -1,3 +1,4 @@
+import type { Stall } from '@switchmaster/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { type LossRisk, type Fault, faults } from './faults.ts';
@@ -8,6 +9,8 @@ export interface Step {
   readonly afterMs: number;
   /** Seeded random number for the choices that the fault makes. */
   readonly random: number;
+  /** A stall of the client process that accompanies the fault. */
+  readonly stall?: Stall | undefined;
 }
 
 /** The faults of one episode. */
@@ -27,7 +30,8 @@ export function planOf(seed: number, episode: number): Plan {
   const randomInt = (from: number, to: number): number => uniformInt(generator, from, to);
   const steps = Array.from({ length: randomInt(1, maxSteps) }, (): Step[] => {
     const fault = weightedFaults[randomInt(0, weightedFaults.length - 1)];
-    return fault ? [{ fault, afterMs: randomInt(0, maxDelayMs), random: randomInt(0, 1_000_000) }] : [];
+    const [afterMs, random] = [randomInt(0, maxDelayMs), randomInt(0, 1_000_000)];
+    return fault ? [{ fault, afterMs, random }] : [];
   }).flat();
   return { steps, mayLose: mayLose(steps.map(({ fault }) => fault.risk)) };
 }

@@ -1,6 +1,4 @@
-import type { Client, Deployment } from '../clients/types.ts';
-import { clientSpec } from '../clients/index.ts';
-import { heapUsed } from '../util/heap.ts';
+import { ClientProcess } from './client-process.ts';
 import { type EpisodeResult, runEpisode } from './episode.ts';
 import { planOf } from './plan.ts';
 import { Servers } from './servers.ts';
@@ -21,8 +19,8 @@ const adapterClients = {
   'node-redis': 'switchmaster-node-redis6',
   'cache-manager': 'switchmaster-cache-deletes',
 };
-/** Heap growth beyond this counts as a leak. */
-const maxGrowthMiB = 12;
+/** Heap growth of a client process beyond this counts as a leak. */
+const maxGrowthMiB = 6;
 
 /**
  * Runs episodes on several deployments in parallel. Each stops at the time limit or at its first violation.
@@ -34,45 +32,50 @@ export async function runChaos(
   const { seed, first, episodes, seconds, clusters, rate: perSecond } = options;
   const endMs = performance.now() + seconds * 1000;
   const outcomes: EpisodeResult[] = [];
-  const heapSamples: number[] = [];
+  const problems: string[] = [];
   let next = first;
 
-  const runOnOneCluster = async (): Promise<void> => {
+  /** Resolves with the heap trend of its client process. */
+  const runOnOneCluster = async (): Promise<HeapTrend | undefined> => {
     await using servers = await Servers.start();
-    const clients = await connectAll(servers);
-    try {
-      while (next < first + episodes && performance.now() < endMs) {
-        const number = next++;
-        const outcome = await runEpisode({ servers, clients, perSecond }, number, planOf(seed, number));
-        outcomes.push(outcome);
-        heapSamples.push(heapUsed() / 2 ** 20);
-        onOutcome(outcome);
-        // After a violation the servers can be in any state.
-        if (outcome.violations.length > 0) return;
-      }
-    } finally {
-      await Promise.allSettled(Object.values(clients).map((client) => client.close()));
+    await using clients = new ClientProcess();
+    const { name, sentinels } = servers.cluster;
+    await clients.connect(adapterClients, { name, sentinels, address: await servers.cluster.master() });
+    const heapSamples: number[] = [];
+    while (next < first + episodes && performance.now() < endMs) {
+      const number = next++;
+      const outcome = await runEpisode({ servers, clients, perSecond }, number, planOf(seed, number));
+      outcomes.push(outcome);
+      onOutcome(outcome);
+      // After a violation the servers and the clients can be in any state.
+      if (outcome.violations.length > 0) return undefined;
+      heapSamples.push(await clients.call('heapMiB'));
     }
+    problems.push(...(await clients.call('close')));
+    return heapTrend(heapSamples);
   };
-  await Promise.all(Array.from({ length: Math.min(clusters, episodes) }, runOnOneCluster));
+  const trends = await Promise.all(Array.from({ length: Math.min(clusters, episodes) }, runOnOneCluster));
+  const [memory] = trends
+    .filter((trend) => trend !== undefined)
+    .toSorted((a, b) => growthOf(b) - growthOf(a));
+  if (memory && growthOf(memory) > maxGrowthMiB) {
+    problems.push(`memory grew from ${memory.firstMiB} to ${memory.lastMiB} MiB`);
+  }
   const summary = summarize(seed, outcomes);
-  const memory = heapTrend(heapSamples);
-  if (!memory || memory.lastMiB <= memory.firstMiB + maxGrowthMiB) return { ...summary, memory };
-  const growth = `memory grew from ${memory.firstMiB} to ${memory.lastMiB} MiB`;
-  return { ...summary, memory, violations: [...summary.violations, growth] };
+  return { ...summary, memory, violations: [...summary.violations, ...problems] };
 }
 
-async function connectAll({ cluster }: Servers): Promise<Record<string, Client>> {
-  const { name, sentinels } = cluster;
-  const deployment: Deployment = { name, sentinels, address: await cluster.master() };
-  const clients: Record<string, Client> = {};
-  for (const [label, clientName] of Object.entries(adapterClients))
-    clients[label] = await clientSpec(clientName).connect(deployment);
-  return clients;
+interface HeapTrend {
+  readonly firstMiB: number;
+  readonly lastMiB: number;
+}
+
+function growthOf({ firstMiB, lastMiB }: HeapTrend): number {
+  return lastMiB - firstMiB;
 }
 
 /** The minimum heap size in the first and in the last third of a run. `undefined` if the run is too short. */
-function heapTrend(heapSamples: readonly number[]): { firstMiB: number; lastMiB: number } | undefined {
+function heapTrend(heapSamples: readonly number[]): HeapTrend | undefined {
   const third = Math.floor(heapSamples.length / 3);
   if (third < 3) return undefined;
   const lowest = (samples: readonly number[]): number => Math.round(Math.min(...samples) * 10) / 10;

@@ -67,7 +67,12 @@ export function formatEpisode({
   violations,
   tookMs,
 }: EpisodeResult): string {
-  const steps = plan.steps.map(({ fault, afterMs }) => `${fault.name} +${afterMs}`).join(', ');
+  const steps = plan.steps
+    .map(
+      ({ fault, afterMs, stall }) =>
+        `${fault.name} +${afterMs}${stall ? ` (client ${stall.kind} ${stall.durationMs} ms)` : ''}`,
+    )
+    .join(', ');
   const losses = clientStats.map(({ client, stats: { acked, lost, failed, longestGapMs } }) =>
     [`${client} ${acked}`, lost && `${lost} lost`, failed && `${failed} failed`, `gap ${longestGapMs}`]
       .filter(Boolean)

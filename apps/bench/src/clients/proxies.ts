@@ -13,7 +13,10 @@ export interface StartedProxy extends AsyncDisposable {
 }
 
 /** Starts `switchmaster proxy` in a child process. */
-export async function startOurProxy({ name, sentinels }: Cluster): Promise<StartedProxy> {
+export async function startOurProxy({
+  name,
+  sentinels,
+}: Pick<Cluster, 'name' | 'sentinels'>): Promise<StartedProxy> {
   const sentinelFlags = sentinels.flatMap(({ host, port }) => ['--sentinel', `${host}:${port}`]);
   const proxy = await startSwitchmaster([
     'proxy',

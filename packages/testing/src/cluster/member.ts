@@ -54,6 +54,11 @@ export abstract class Member {
     return this.process.state;
   }
 
+  /** @internal The server's own address, credentials and certificate. */
+  get connectOptions(): RedisClientOptions {
+    return { ...this.addresses.listen, ...this.#credentials, ...this.#tls };
+  }
+
   /**
    * Connects directly to the server, bypassing its proxy, so this also works during a partition. Close the client when
    * done.
@@ -68,8 +73,7 @@ export abstract class Member {
     options: Pick<RedisClientOptions, 'timeoutMs' | 'onMessage' | 'onClose'> = {},
   ): Promise<RedisClient> {
     // Accept any certificate, because a test may have configured a bad one on purpose.
-    const tls = { ...this.#tls, anyCertificate: true };
-    return connectRedis({ ...this.addresses.listen, ...this.#credentials, ...tls, ...options });
+    return connectRedis({ ...this.connectOptions, anyCertificate: true, ...options });
   }
 
   /**

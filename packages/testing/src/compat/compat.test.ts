@@ -17,9 +17,10 @@ test('the entry points export these values', async () => {
   }
   expect(lists).toMatchInlineSnapshot(`
     {
-      ".": "Cluster FakeNode FakeSentinel FakeServer Observer RedisClient ReplyError TcpProxy Writer connectRedis eventually expectNoLeaks issueCertificate retryOnStall selfSignedCertificate serverBinary snapshotHandles startCluster startFakeNode startFakeSentinel startProxy until whileAwake",
+      ".": "Cluster FakeNode FakeSentinel FakeServer Observer RedisClient ReplyError TcpProxy Writer blockEventLoop connectRedis eventually expectNoLeaks issueCertificate randomStall retryOnStall selfSignedCertificate serverBinary snapshotHandles startCluster startFakeNode startFakeSentinel startProxy until whileAwake",
       "./conformance": "adapterConformance",
       "./differential": "differentialSuite formatReport ofAddress ofGlide ofIoredis ofNodeRedis runDifferential",
+      "./kubernetes": "Pod PodNetwork RedisStatefulSet enterSandbox",
       "./likeness": "adapterLikeness compareOptions",
       "./parity": "compareOptions optionParitySuite",
       "./twins": "adapterTwins ofAddress ofGlide ofIoredis ofNodeRedis playTwins reportOf",

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { eventually } from '../eventually.ts';
+import { blockEventLoop } from '../stalls/stall.ts';
 import type { Scenario } from './scenario.ts';
 
 /** Planned failovers: the old master stays alive, so no write may be lost. */
@@ -144,9 +145,3 @@ export const planned: readonly Scenario[] = [
 
 /** The longest time from replica selection to promotion. Sentinel's timer runs at least ten times a second. */
 const maxPromotionDelayMs = 150;
-
-/** Blocks this process, as garbage collection or the lack of a free core does. */
-function blockEventLoop(ms: number): void {
-  const end = performance.now() + ms;
-  while (performance.now() < end);
-}

@@ -1,9 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { retryOnStall } from './retry.ts';
-
-const blockFor = (ms: number): void => {
-  for (const until = performance.now() + ms; performance.now() < until;);
-};
+import { blockEventLoop } from './stall.ts';
 
 // These tests fail on purpose, so keep them out of the retry report.
 afterEach(({ task }) => {
@@ -15,7 +12,7 @@ function flakyTest(failures: number): { run: () => Promise<number>; attempts: ()
   let attempts = 0;
   const run = async (): Promise<number> => {
     attempts += 1;
-    blockFor(60);
+    blockEventLoop(60);
     if (attempts <= failures) throw new Error(`failure ${attempts}`);
     return attempts;
   };
