@@ -13,6 +13,7 @@ setMaxListeners(0, interrupt.signal, stdoutClosed.signal);
 const context = processContext(interrupt.signal, stdoutClosed.signal);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
+    if (signal === 'SIGHUP' && context.ignoresHangup === true) return;
     // Ctrl-C reaches the process twice where a package manager has started it.
     if (interrupt.signal.aborted && !context.mustFinish) process.exit(128 + constants.signals[signal]);
     interrupt.abort();

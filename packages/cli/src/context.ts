@@ -23,6 +23,8 @@ export interface Context {
   exitCode: ExitCode;
   /** Set by a command while it changes a deployment: no second signal ends the process then. */
   mustFinish: boolean;
+  /** Set by a command that keeps running when its terminal closes. */
+  ignoresHangup?: boolean;
   /** Set when the connection options are read: one password is for all, and some servers may ask for none. */
   hasSharedPassword: boolean;
   /** Set when the connection options are read: names flags, variables and keys where core names its options. */

@@ -17,7 +17,7 @@ describe('a drill', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster();
-    // An old master is demoted after four periods of publishing, which are eight seconds by default.
+    // Sentinel demotes an old master after four publish periods, eight seconds by default.
     await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
     const master = await cluster.master();
     await master.command('SET', 'theirs', 'value');
@@ -27,13 +27,13 @@ describe('a drill', () => {
   const drill = (...flags: readonly string[]): ReturnType<typeof cli> =>
     cli(['drill', '--yes', '--json', ...flagsOf(cluster), ...flags]);
 
-  /** What was there before is still there, and nothing else. */
+  /** Only the key that existed before the drill is left. */
   async function expectClean(): Promise<void> {
     const master = await cluster.master();
     expect(await master.command('KEYS', '*')).toEqual(['theirs']);
   }
 
-  test('is refused without --yes where there is no terminal, before anything is dialled', async () => {
+  test('requires --yes without a terminal, before it connects', async () => {
     const { exitCode, stderr } = await cli(['drill', '--name', 'm', '--sentinel', '127.0.0.1:1']);
     expect(exitCode).toBe(2);
     expect(stderr).toContain('expected --yes');
@@ -42,17 +42,17 @@ describe('a drill', () => {
   test.each([
     [['--fault', 'fire'], 'Allowed choices are failover, kill-connection, pause'],
     [['--client', 'jedis'], 'Allowed choices are core, ioredis, node-redis'],
-    [['--client-options', '[1]'], 'Expected an object in JSON'],
+    [['--client-options', '[1]'], 'Expected a JSON object'],
     [['--rate', '0'], 'Expected a whole number from 1 to 5000'],
     [['--prefix', 'a*'], 'Expected letters, digits'],
     [['--pause-ms', '60000'], 'Expected a whole number from 1 to 10000'],
-  ])('says at once what is wrong with %s', async (flags, message) => {
+  ])('rejects %s', async (flags, message) => {
     const { exitCode, stderr } = await drill(...flags);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(message);
   });
 
-  test('kills connections of its own only, with every client, and cleans up', async () => {
+  test('kills only its own connections, with every client, and cleans up', async () => {
     const master = await cluster.master();
     using theirs = await master.client();
     const clients = ['core', 'ioredis', 'node-redis', 'switchmaster-ioredis', 'switchmaster-node-redis'];
@@ -62,13 +62,13 @@ describe('a drill', () => {
         ...{ fault: 'kill-connection', client: clients[i], lost: 0, hung: 0 },
       });
       expect(exitCode).toBe(0);
-      expect(stderr).toMatch(/deleted all keys that begin with switchmaster:drill:[0-9a-f]{12}: \(\d+\)/);
+      expect(stderr).toMatch(/deleted all keys with the prefix switchmaster:drill:[0-9a-f]{12}: \(\d+\)/);
     }
     expect(await theirs.command('PING')).toBe('PONG');
     await expectClean();
   });
 
-  test('pauses for no longer than the sentinels bear', async () => {
+  test('refuses a pause that would cause a failover', async () => {
     const { exitCode, stderr } = await drill('--fault', 'pause', '--pause-ms', '1000');
     expect(exitCode).toBe(2);
     expect(stderr).toContain('--pause-ms: expected less than down-after-milliseconds (1000)');
@@ -97,7 +97,7 @@ describe('a drill', () => {
     await expectClean();
   });
 
-  test('says what a failover costs: nothing with core, lost writes with ioredis, and exits accordingly', async () => {
+  test('reports no loss in a failover with core, and lost writes and exit code 1 with ioredis', async () => {
     const ours = await drill('--rate', '500');
     expect(JSON.parse(ours.stdout)).toMatchObject({
       fault: 'failover',
@@ -111,7 +111,7 @@ describe('a drill', () => {
     await cluster.settled();
 
     const theirs = await cli(['drill', '--yes', '--client', 'ioredis', ...flagsOf(cluster)]);
-    expect(theirs.stdout).toMatch(/lost +[\d,]*[1-9][\d,]* {2}acknowledged, and not on the master/);
+    expect(theirs.stdout).toMatch(/lost +[\d,]*[1-9][\d,]* {2}acknowledged, but missing on the master/);
     expect(theirs.exitCode).toBe(1);
     await expectClean();
   });
@@ -120,11 +120,11 @@ describe('a drill', () => {
 test('a key outside the prefix is not written', () => {
   const keys = new DrillKeys('ours:1:');
   keys.track('ours:1:7');
-  expect(() => keys.track('ours:7')).toThrow('ours:7 does not begin with ours:1:');
+  expect(() => keys.track('ours:7')).toThrow('ours:7 does not start with ours:1:');
   expect(keys.count).toBe(1);
 });
 
-test('a client whose package is not installed says which one, and how to get it', async () => {
+test('a missing client package is reported with the command that installs it', async () => {
   const missing = (): Promise<never> =>
     Promise.reject(Object.assign(new Error('Cannot find package'), { code: 'ERR_MODULE_NOT_FOUND' }));
   await expect(loadOptional('no-such-redis', missing, '/somewhere')).rejects.toThrow(

@@ -1,5 +1,5 @@
 /**
- * How many failovers one crash becomes, and how many acknowledged writes of ioredis are lost, with and without the guard.
+ * Measures the failovers per crash and the acknowledged writes that ioredis loses, with and without the guard.
  *
  * node scripts/source.mjs packages/cli/test/guard-benchmark.ts [crashes] [down-after-milliseconds…]
  */
@@ -9,7 +9,7 @@ import { createResolver } from '@switchmaster/core';
 import { startCluster } from '@switchmaster/testing';
 import { Load } from './switchover-support.ts';
 
-/** By then every sentinel that takes the new master for dead has replaced it. */
+/** Long enough for any follow-up failover to happen. */
 const aftermathMs = 6000;
 
 interface Outcome {

@@ -1,6 +1,12 @@
-import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
+import {
+  type Cluster,
+  eventually,
+  expectNoLeaks,
+  snapshotHandles,
+  startCluster,
+} from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { cli, flagsOf } from './switchover-support.ts';
+import { cli, flagsOf, sentinelField } from './switchover-support.ts';
 
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
@@ -20,7 +26,7 @@ describe('guard', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('only says what it would do with --dry-run', async () => {
+  test('only logs its decisions with --dry-run', async () => {
     const abort = new AbortController();
     const master = await cluster.master();
     let killed: Promise<void> | undefined;
@@ -33,17 +39,41 @@ describe('guard', () => {
     });
     await killed;
     expect(exitCode).toBe(0);
-    expect(stdout).toContain(`mymaster: ${master.address} was lost`);
+    expect(stdout).toContain(`mymaster: Master ${master.address} unreachable`);
     await cluster.restart(master);
     await cluster.settled();
   });
 
-  test('has a master that is gone replaced, on lines of JSON that nobody reads, until it is ended', async () => {
+  test.each(['--grace-ms', '--grace'])('waits for a restart as long as %s says', async (flag) => {
+    const abort = new AbortController();
+    const master = await cluster.master();
+    let restarted: Promise<void> | undefined;
+    const restartSlowly = async (): Promise<void> => {
+      await cluster.kill(master);
+      await eventually(async () =>
+        expect(Math.min(...(await sentinelField(cluster, 'last-ping-sent')))).toBeGreaterThan(500),
+      );
+      await cluster.restart(master);
+    };
+    const { stdout } = await cli(['guard', '--dry-run', flag, '60000', ...flagsOf(cluster)], {
+      signal: abort.signal,
+      onOutput: (text) => {
+        if (text.includes('the master is')) restarted ??= restartSlowly();
+        if (text.includes('ended after')) abort.abort();
+      },
+    });
+    await restarted;
+    expect(stdout).toContain('may be restarting');
+    expect(stdout).not.toContain('without --dry-run');
+    await cluster.settled();
+  });
+
+  test('fails over a crashed master, logs JSON, serves metrics, and survives a closed stdout', async () => {
     const abort = new AbortController();
     const old = await cluster.master();
     let killed: Promise<void> | undefined;
-    let asked: Promise<string[]> | undefined;
-    const ask = async (port = ''): Promise<string[]> => {
+    let fetched: Promise<string[]> | undefined;
+    const fetchStatus = async (port = ''): Promise<string[]> => {
       const pages = ['readyz', 'metrics'].map((page) => fetch(`http://127.0.0.1:${port}/${page}`));
       const texts = (await Promise.all(pages)).map((page) => page.text());
       return await Promise.all(texts).finally(() => abort.abort());
@@ -55,12 +85,12 @@ describe('guard', () => {
         if (text.includes('"type":"switch"') && text.includes('"type":"listening"'))
           killed ??= cluster.kill(old);
         if (text.includes('"reason":"promotion"'))
-          asked ??= ask(/"listening".*?"port":(\d+)/.exec(text)?.[1]);
+          fetched ??= fetchStatus(/"listening".*?"port":(\d+)/.exec(text)?.[1]);
       },
     });
     await killed;
     expect(exitCode).toBe(0);
-    const [readiness, metrics] = (await asked) ?? [];
+    const [readiness, metrics] = (await fetched) ?? [];
     expect(readiness).toBe('ok\n');
     expect(metrics).toContain('switchmaster_guard_orders_total{master_name="mymaster"} 1');
     expect(metrics).toContain('switchmaster_quorum{master_name="mymaster"} 2');
@@ -73,10 +103,10 @@ describe('guard', () => {
     expect(lines).toContainEqual(expect.objectContaining({ type: 'switch', reason: 'promotion' }));
   });
 
-  test('needs rights that the doctor checks when asked', async () => {
+  test('needs ACL permissions, which doctor --guard checks', async () => {
     const [sentinel] = cluster.sentinelHandles;
-    const rights = ['+@all', '-sentinel', '+sentinel|master', '+sentinel|is-master-down-by-addr'];
-    await sentinel?.command('ACL', 'SETUSER', 'app', 'on', '>secret', '&*', ...rights);
+    const rules = ['+@all', '-sentinel', '+sentinel|master', '+sentinel|is-master-down-by-addr'];
+    await sentinel?.command('ACL', 'SETUSER', 'app', 'on', '>secret', '&*', ...rules);
     const env = { SWITCHMASTER_SENTINEL_USERNAME: 'app', SWITCHMASTER_SENTINEL_PASSWORD: 'secret' };
     const flags = ['doctor', '--rule', 'tilt', '--name', 'mymaster', '--sentinel', `${sentinel?.address}`];
     const { stdout } = await cli([...flags, '--guard'], { env });
@@ -85,10 +115,13 @@ describe('guard', () => {
   });
 
   test.each([
+    [['--grace-ms', '0'], 'Expected a number of milliseconds'],
+    [['--silent-ms', 'never'], 'Expected a number of milliseconds'],
+    [['--grace', '5', '--grace-ms', '6'], 'cannot be used with'],
     [['--grace', '0'], 'Expected a number of milliseconds'],
     [['--silence', 'never'], 'Expected a number of milliseconds'],
     [['--status', 'here:there'], '--status'],
-  ])('says what is wrong with %j', async (flags, message) => {
+  ])('rejects %j', async (flags, message) => {
     const { exitCode, stderr } = await cli(['guard', ...flags, ...flagsOf(cluster)]);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(message);

@@ -14,27 +14,27 @@ describe('proxy', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('leads clients to the master until it is told to end', async () => {
-    const end = new AbortController();
-    let answer: Promise<unknown> | undefined;
+  test('routes clients to the master until it is stopped', async () => {
+    const stop = new AbortController();
+    let role: Promise<unknown> | undefined;
     const onOutput = (text: string): void => {
-      answer ??= ask(JSON.parse(text.split('\n')[0] ?? '') as Listening).finally(() => end.abort());
+      role ??= queryRole(JSON.parse(text.split('\n')[0] ?? '') as Listening).finally(() => stop.abort());
     };
-    const ran = await cli(['proxy', '--listen', '0', '--json', ...flagsOf(cluster)], {
-      signal: end.signal,
+    const result = await cli(['proxy', '--listen', '0', '--json', ...flagsOf(cluster)], {
+      signal: stop.signal,
       onOutput,
     });
-    expect(await answer).toBe('master');
-    expect(ran).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(await role).toBe('master');
+    expect(result).toMatchObject({ exitCode: 0, stderr: '' });
   });
 
-  test('says that no sentinel knows the name, and waits for it', async () => {
-    const end = new AbortController();
+  test('logs an unknown master name, and keeps running', async () => {
+    const stop = new AbortController();
     const { exitCode, stdout } = await cli(
       ['proxy', '--listen', '0', ...flagsOf(cluster), '--name', 'typo'],
       {
-        signal: end.signal,
-        onOutput: (text) => text.includes('NAME_UNKNOWN') && end.abort(),
+        signal: stop.signal,
+        onOutput: (text) => text.includes('NAME_UNKNOWN') && stop.abort(),
       },
     );
     expect([exitCode, stdout]).toEqual([0, expect.stringContaining("No master named 'typo'")]);
@@ -45,13 +45,13 @@ describe('proxy', () => {
     [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a unix socket'],
     [['--listen-cert', 'cert.pem'], 'expected --listen-cert and --listen-key together'],
     [['--max-clients', '0'], 'Expected a whole number greater than 0.'],
-  ])('says what is wrong with %j', async (flags, message) => {
+  ])('rejects %j', async (flags, message) => {
     const { exitCode, stderr } = await cli(['proxy', ...flags, ...flagsOf(cluster)]);
     expect([exitCode, stderr]).toEqual([2, expect.stringContaining(message)]);
   });
 });
 
-async function ask({ address }: Listening): Promise<unknown> {
+async function queryRole({ address }: Listening): Promise<unknown> {
   using client = await connectRedis(address);
   const [role] = (await client.command('ROLE')) as readonly unknown[];
   return role;

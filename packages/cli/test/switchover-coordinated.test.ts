@@ -15,14 +15,14 @@ import { pollOften, cli, flagsOf, Load, priorities, switchover } from './switcho
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 
-describe('a sentinel is asked', () => {
+describe('the failover command', () => {
   const master = { host: '127.0.0.1', port: 1 };
-  const limits = { maxPauseMs: 1500, preferMs: 0, momentMs: 0, announcementMs: 0, verifyMs: 0 };
+  const limits = { maxPauseMs: 1500, prioritiesMs: 0, timingMs: 0, announcementMs: 0, verifyMs: 0 };
 
   test.each([
     [false, 'SENTINEL FAILOVER mymaster'],
     [true, 'SENTINEL FAILOVER mymaster COORDINATED'],
-  ])('with coordinated %s for %s', async (coordinated, expected) => {
+  ])('with coordinated %s is %s', async (coordinated, expected) => {
     await using sentinel = await startFakeSentinel({ master });
     const { host, port } = sentinel;
     const servers = createServers({ name: 'mymaster', sentinels: [{ host, port }] });
@@ -42,9 +42,9 @@ describe('a sentinel is asked', () => {
     await requestFailover(scene.leader, scene);
     sentinel.reply('sentinel failover', () => '-NOGOODPRIMARY Primary does not support it\r\n');
     await expect(requestFailover(scene.leader, scene)).rejects.toThrow('NOGOODPRIMARY');
-    const asked = sentinel.received.filter(({ text }) => text.startsWith('SENTINEL FAILOVER'));
-    expect(asked.map(({ text }) => text)).toEqual([expected, expected]);
-    // Where it was refused there is nothing to call off.
+    const received = sentinel.received.filter(({ text }) => text.startsWith('SENTINEL FAILOVER'));
+    expect(received.map(({ text }) => text)).toEqual([expected, expected]);
+    // A sentinel that rejected the command has no failover to abort.
     expect(scene.progress.leaders).toEqual([scene.leader]);
   });
 });
@@ -57,7 +57,7 @@ describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which n
   });
   afterAll(() => cluster.stop());
 
-  test('is refused where the sentinels may not have the master hand over', async () => {
+  test('is refused if the Sentinel user may not run FAILOVER', async () => {
     const master = await cluster.master();
     const setUser = ['ACL', 'SETUSER', 'operator', 'on', '>secret', '~*', '&*', '+@all'] as const;
     await Promise.all(cluster.nodes.map((node) => node.command(...setUser)));
@@ -66,11 +66,13 @@ describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which n
     const { exitCode, stdout } = await cli(argv, { env: { SWITCHMASTER_NODE_PASSWORD: 'secret' } });
     await master.command('ACL', 'SETUSER', 'default', '+failover');
     expect(exitCode).toBe(1);
-    expect(stdout).toContain(`FAILOVER at ${master.address} to the sentinels' user default`);
+    expect(stdout).toContain(
+      `the sentinels' user default lacks the ACL permission for FAILOVER on ${master.address}`,
+    );
     expect(await master.role()).toBe('master');
   });
 
-  test('has the master hand over, and loses no write', async () => {
+  test('runs FAILOVER on the master, and loses no write', async () => {
     const old = await cluster.master();
     using load = await Load.start(cluster, 'ioredis');
     using worker = await old.client({ timeoutMs: 0 });
@@ -84,13 +86,13 @@ describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which n
     await load.writer.more(200);
     const { lost, hung, errors } = await load.finish(master);
     expect({ lost, hung }).toEqual({ lost: 0, hung: 0 });
-    // Between the hand-over and the news the old master refuses writes, and ends what waits there.
+    // Until the sentinels announce the switch, the old master rejects writes and unblocks waiting clients.
     expect(errors.filter((message) => !message.startsWith('READONLY'))).toEqual([]);
     expect(await popped).toContain('UNBLOCKED');
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
   });
 
-  test('is called off when the replica dies in the middle, and the master does not hand over any more', async () => {
+  test('is aborted on the master too when the replica dies midway', async () => {
     const master = await cluster.master();
     const replica = cluster.nodes.find((node) => node !== master);
     using load = await Load.start(cluster, 'ioredis');
@@ -104,7 +106,7 @@ describe.skipIf(!supportsCoordinatedFailover)('a coordinated switchover, which n
     });
     await killed;
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/✗ promote[^]*✓ call off[^]*✓ resume/);
+    expect(stdout).toMatch(/✗ promote[^]*✓ abort failover[^]*✓ resume/);
     expect(await master.command('INFO', 'replication')).toContain('master_failover_state:no-failover');
     await load.writer.more(200);
     expect(await load.finish(master)).toMatchObject({ lost: 0, failed: 0, hung: 0 });

@@ -14,21 +14,20 @@ const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 
 async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<Cluster> {
-  // With the default a busy machine has too little time for the pause, which is called off then.
+  // With the default, the write pause can time out on a busy machine.
   const cluster = await startCluster({ downAfterMs: 3000, ...options });
   await pollOften(cluster);
   return cluster;
 }
 
-/** The one replica of a cluster that has no more. */
 function onlyReplica({ nodes }: Cluster): ClusterNode {
   const [, replica] = nodes;
   if (!replica) throw new Error('the cluster has no replica');
   return replica;
 }
 
-describe.concurrent('a switchover in trouble', () => {
-  test('is called off when the replica dies in the middle, and loses nothing', async () => {
+describe.concurrent('a switchover with failures', () => {
+  test('is rolled back without loss when the replica dies midway', async () => {
     await using cluster = await start({ replicas: 1 });
     using load = await Load.start(cluster, 'ioredis');
     const master = await cluster.master();
@@ -39,8 +38,8 @@ describe.concurrent('a switchover in trouble', () => {
       ['switchover', '--yes', '--max-pause-ms', '3000', ...flagsOf(cluster)],
       {
         onOutput: (text) => {
-          // On a busy machine it would be promoted before it is dead.
-          if (text.includes('✓ choose'))
+          // Prevents the promotion, which could otherwise happen before the kill.
+          if (text.includes('✓ set priorities'))
             refuses ??= replica.command('ACL', 'SETUSER', 'default', '-replicaof', '-slaveof');
           if (text.includes('✓ fail over')) killed ??= cluster.kill(replica);
         },
@@ -48,7 +47,7 @@ describe.concurrent('a switchover in trouble', () => {
     );
     await Promise.all([refuses, killed]);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/✗ promote[^\n]+did not come in time[^]*✓ call off[^]*✓ resume[^]*Rolled back/);
+    expect(stdout).toMatch(/✗ promote[^\n]+timed out[^]*✓ abort failover[^]*✓ resume[^]*Rolled back/);
     await load.writer.more(200);
     expect(await load.finish(master)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
     for (const { host, port } of cluster.sentinels) {
@@ -58,13 +57,13 @@ describe.concurrent('a switchover in trouble', () => {
     }
   });
 
-  test('goes back to the old master once every sentinel knows that it is a replica', async () => {
-    // At their usual pace sentinels learn it up to ten seconds later, and demote whoever they take for an old master.
+  test('switches back to a former master only after every sentinel has seen it as a replica', async () => {
+    // Sentinels notice a new role up to ten seconds late, and until then would demote the node again.
     await using cluster = await startCluster({ downAfterMs: 3000, replicas: 1 });
     const old = await cluster.master();
     const rolesOfOld = async (): Promise<unknown[]> => {
-      const ask = cluster.sentinelHandles.map((one) => one.command('SENTINEL', 'REPLICAS', cluster.name));
-      const lists = (await Promise.all(ask)) as string[][][];
+      const queries = cluster.sentinelHandles.map((one) => one.command('SENTINEL', 'REPLICAS', cluster.name));
+      const lists = (await Promise.all(queries)) as string[][][];
       return lists.map(([row = []]) => row[row.indexOf('role-reported') + 1]);
     };
     await cluster.failover();
@@ -75,7 +74,7 @@ describe.concurrent('a switchover in trouble', () => {
     let roles: Promise<unknown[]> | undefined;
     const { exitCode, stdout } = await cli(['switchover', '--yes', ...flagsOf(cluster)], {
       onOutput: (text) => {
-        if (text.includes('✓ wait for the moment')) roles ??= rolesOfOld();
+        if (text.includes('✓ wait for poll')) roles ??= rolesOfOld();
       },
     });
     expect(stdout).toContain('Switched');
@@ -84,7 +83,7 @@ describe.concurrent('a switchover in trouble', () => {
     expect(await old.role()).toBe('master');
   });
 
-  test('is finished by another sentinel when its leader dies after the promotion; with one left it is refused', async () => {
+  test('is completed by another sentinel if the leader dies after the promotion, and refused with one sentinel left', async () => {
     await using cluster = await start();
     using load = await Load.start(cluster, 'ioredis');
     await cluster.sentinelCommand(0, 'SENTINEL', 'SIMULATE-FAILURE', 'crash-after-promotion');
@@ -94,10 +93,10 @@ describe.concurrent('a switchover in trouble', () => {
     expect(exitCode).toBe(0);
     await load.writer.more(100);
 
-    // The next one dies before it promotes anybody.
+    // The next leader dies before the promotion.
     await cluster.sentinelCommand(1, 'SENTINEL', 'SIMULATE-FAILURE', 'crash-after-election');
     const dead = await switchover(cluster, '--max-pause-ms', '3000');
-    // It may be dead before it has answered.
+    // It may crash before it replies to SENTINEL FAILOVER.
     expect(stepsOf(dead.report, 'failed')).toEqual([
       expect.stringMatching(/^(fail-over|await-promotion)$/),
       'call-off',
@@ -108,21 +107,21 @@ describe.concurrent('a switchover in trouble', () => {
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
 
     const { report: refused } = await switchover(cluster);
-    expect(refused.reasons).toEqual(['only 1 of 3 sentinels answer, which is no majority']);
+    expect(refused.reasons).toEqual(['only 1 of 3 sentinels are reachable, and a majority is needed']);
     const master = cluster.node(report.to ?? '');
     expect(await master.role()).toBe('master');
     expect(await load.finish(master)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
   });
 
-  test('is refused, or undone, where an ACL forbids to pause writes, and needs no more rights than the manual says', async () => {
-    const rights = 'on >secret ~* &* +@all -client +client|unpause +client|kill';
-    const enough =
+  test('is refused or rolled back if the ACL forbids CLIENT PAUSE, and works with the documented permissions', async () => {
+    const rules = 'on >secret ~* &* +@all -client +client|unpause +client|kill';
+    const documented =
       '+role +info +multi +exec +replicaof +client +config|get +config|set +config|rewrite +acl|whoami +acl|dryrun';
     await using cluster = await start({
       nodeUsers: [
-        `user open ${rights}`,
-        `user closed ${rights} -acl`,
-        `user operator on >secret resetchannels ${enough}`,
+        `user open ${rules}`,
+        `user closed ${rules} -acl`,
+        `user operator on >secret resetchannels ${documented}`,
       ],
     });
     const as = (user: string): Promise<Awaited<ReturnType<typeof cli>>> =>
@@ -130,15 +129,15 @@ describe.concurrent('a switchover in trouble', () => {
         env: { SWITCHMASTER_NODE_PASSWORD: 'secret' },
       });
     const master = await cluster.master();
-    const told = await as('open');
-    expect(told.exitCode).toBe(1);
-    const foreseen = `the ACL forbids CLIENT PAUSE at ${master.address} to the user open`;
-    expect(told.stdout).toContain(isRedis7OrLater ? foreseen : 'Rolled back');
+    const refused = await as('open');
+    expect(refused.exitCode).toBe(1);
+    const preflightError = `the user open lacks the ACL permission for CLIENT PAUSE on ${master.address}`;
+    expect(refused.stdout).toContain(isRedis7OrLater ? preflightError : 'Rolled back');
 
-    const met = await as('closed');
-    expect(met.exitCode).toBe(1);
-    expect(met.stdout).toMatch(/✗ pause writes[^\n]+NOPERM[^]*Rolled back/);
-    expect(met.stdout).not.toContain('secret');
+    const rolledBack = await as('closed');
+    expect(rolledBack.exitCode).toBe(1);
+    expect(rolledBack.stdout).toMatch(/✗ pause writes[^\n]+NOPERM[^]*Rolled back/);
+    expect(rolledBack.stdout).not.toContain('secret');
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
     expect(await master.role()).toBe('master');
 

@@ -11,15 +11,24 @@ import {
   until,
 } from '@switchmaster/testing';
 import { afterAll, describe, expect, test } from 'vitest';
-import { pollOften, cli, flagsOf, Load, priorities, setInfoPeriod } from './switchover-support.ts';
+import {
+  pollOften,
+  cli,
+  flagsOf,
+  Load,
+  priorities,
+  sentinelField,
+  setInfoPeriod,
+} from './switchover-support.ts';
 
 const bin = await bundleProgram('packages/cli/src/bin.ts');
 const before = snapshotHandles();
 afterAll(() => expectNoLeaks(before));
 
 const steps = [
-  'choose',
-  'wait for the moment',
+  'lock',
+  'set priorities',
+  'wait for poll',
   'pause writes',
   'catch up',
   'fail over',
@@ -27,28 +36,35 @@ const steps = [
   'announce',
   'demote',
   'resume',
-  'restore priorities',
+  'restore settings',
 ] as const;
 const endings = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL', 'closed pipe'] as const;
 
 type Ending = (typeof endings)[number];
 type Case = readonly [after: (typeof steps)[number], ending: Ending];
 
-/** One deployment for each `down-after-milliseconds`. Each step and each ending is among them once at least. */
-const usual: readonly (readonly [downAfterMs: number, cases: readonly Case[]])[] = [
+/**
+ * One cluster per `down-after-milliseconds`. Every step gets a `SIGKILL`, and every other ending appears once or
+ * more.
+ */
+const defaultCases: readonly (readonly [downAfterMs: number, cases: readonly Case[]])[] = [
   [
     1000,
     [
-      ['choose', 'SIGINT'],
+      ['lock', 'SIGKILL'],
+      ['set priorities', 'SIGINT'],
       ['pause writes', 'SIGKILL'],
       ['fail over', 'closed pipe'],
       ['promote', 'SIGKILL'],
+      ['demote', 'SIGKILL'],
     ],
   ],
   [
     8000,
     [
-      ['wait for the moment', 'closed pipe'],
+      ['set priorities', 'SIGKILL'],
+      ['wait for poll', 'closed pipe'],
+      ['catch up', 'SIGKILL'],
       ['fail over', 'SIGKILL'],
       ['announce', 'SIGTERM'],
       ['resume', 'SIGKILL'],
@@ -57,41 +73,49 @@ const usual: readonly (readonly [downAfterMs: number, cases: readonly Case[]])[]
   [
     30_000,
     [
+      ['wait for poll', 'SIGKILL'],
       ['catch up', 'SIGHUP'],
       ['announce', 'SIGKILL'],
       ['demote', 'SIGHUP'],
-      ['restore priorities', 'SIGKILL'],
+      ['restore settings', 'SIGKILL'],
     ],
   ],
 ];
-/** Each ending after each step, dealt out to the deployments. */
+/** Every combination of step and ending, distributed over the clusters. */
 const pairs = steps.flatMap((step) => endings.map((ending): Case => [step, ending]));
-const whole = usual.map(([downAfterMs], i) => {
-  return [downAfterMs, pairs.filter((_, number) => number % usual.length === i)] as const;
+const allCases = defaultCases.map(([downAfterMs], i) => {
+  return [downAfterMs, pairs.filter((_, number) => number % defaultCases.length === i)] as const;
 });
 
-describe.concurrent('a switchover that is ended, under writes', () => {
-  test.each(isFullRun ? whole : usual)(
+describe.concurrent('a switchover that is interrupted under load', () => {
+  test.each(isFullRun ? allCases : defaultCases)(
     'with down-after-milliseconds %d',
     { timeout: 600_000 },
     async (downAfterMs, cases) => {
       await using cluster = await startCluster({ downAfterMs });
       await pollOften(cluster);
+      // The sentinels differ, so repair cannot copy the original value from another one.
+      const original = [downAfterMs, downAfterMs + 100, downAfterMs + 200];
+      for (const [i, ms] of original.entries())
+        await cluster.sentinelCommand(i, 'SENTINEL', 'SET', cluster.name, 'down-after-milliseconds', ms);
+      const parallelSyncs = await sentinelField(cluster, 'parallel-syncs');
       using load = await Load.start(cluster, 'ioredis', { perSecond: 300 });
       for (const [step, ending] of cases) {
-        const ended = await endAfter(cluster, step, ending);
+        const ended = await interruptAfter(cluster, step, ending);
         const repaired = ending === 'SIGKILL' ? await repair(cluster) : 'not needed';
         const master = await cluster.settled();
         expect({
           ...{ step, ending, ended, repaired },
           priorities: await priorities(cluster),
-          patience: await patience(cluster),
+          downAfter: await sentinelField(cluster, 'down-after-milliseconds'),
+          parallelSyncs: await sentinelField(cluster, 'parallel-syncs'),
         }).toEqual({
-          ...{ step, ending, ended: 'well', repaired: ending === 'SIGKILL' ? 'well' : 'not needed' },
+          ...{ step, ending, ended: 'ok', repaired: ending === 'SIGKILL' ? 'ok' : 'not needed' },
           priorities: [100, 100, 100],
-          patience: [downAfterMs, downAfterMs, downAfterMs],
+          downAfter: original,
+          parallelSyncs,
         });
-        // Nobody waits any longer, at no node.
+        // Hangs if writes are still paused.
         await master.command('SET', 'key', step);
         await load.writer.more(50);
       }
@@ -99,17 +123,17 @@ describe.concurrent('a switchover that is ended, under writes', () => {
     },
   );
 
-  // The old master is demoted when its pause of 25 s is over.
+  // The old master is demoted when its 25 s write pause expires.
   test(
-    'and killed during the failover loses nothing where nobody repairs it',
+    'loses no writes if it is killed during the failover and never repaired',
     { timeout: 120_000 },
     async () => {
-      // Sentinels that demote an old master by themselves do so before, or never.
+      // With this value, the sentinels demote the old master only thanks to the switchover's temporary setting.
       await using cluster = await startCluster({ downAfterMs: 8000 });
       await pollOften(cluster);
       using load = await Load.start(cluster, 'ioredis', { perSecond: 300 });
       const old = await cluster.master();
-      await endAfter(cluster, 'fail over', 'SIGKILL');
+      await interruptAfter(cluster, 'fail over', 'SIGKILL');
       await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 10_000);
       const master: ClusterNode = await cluster.masterAfter(old);
       await until(async () => (await old.role()) === 'replica', { timeoutMs: 45_000 });
@@ -119,29 +143,21 @@ describe.concurrent('a switchover that is ended, under writes', () => {
   );
 });
 
-/** `well`, or what it said. */
+/** Returns `ok`, or the output of a failed run. */
 async function repair(cluster: Cluster): Promise<string> {
   const { exitCode, stdout, stderr } = await cli(['repair', '--yes', ...flagsOf(cluster)]);
-  return exitCode === 0 ? 'well' : `${stdout}${stderr}`;
-}
-
-/** `down-after-milliseconds` of each sentinel. */
-async function patience({ name, sentinelHandles }: Cluster): Promise<number[]> {
-  const replies = await Promise.all(sentinelHandles.map((one) => one.command('SENTINEL', 'MASTER', name)));
-  return (replies as string[][]).map((row) => Number(row[row.indexOf('down-after-milliseconds') + 1]));
+  return exitCode === 0 ? 'ok' : `${stdout}${stderr}`;
 }
 
 /**
- * Runs the program, and ends it when it says that it has done `step`. It sends the signal to itself: nobody else would be
- * quick enough.
- *
- * @returns `well`, or what it said
+ * Runs a switchover and interrupts it as soon as it prints that `step` is done. The process signals itself,
+ * because a signal from outside would arrive too late. Returns `ok`, or the output of a failed run.
  */
-async function endAfter(cluster: Cluster, step: string, ending: Ending): Promise<string> {
-  const said = JSON.stringify(`✓ ${step}`);
+async function interruptAfter(cluster: Cluster, step: string, ending: Ending): Promise<string> {
+  const marker = JSON.stringify(`✓ ${step}`);
   const script = `const write = process.stdout.write.bind(process.stdout);
   process.stdout.write = (text) => {
-    if (text.includes(${said})) process.kill(process.pid, ${JSON.stringify(ending)});
+    if (text.includes(${marker})) process.kill(process.pid, ${JSON.stringify(ending)});
     return write(text);
   };`;
   const preload =
@@ -150,12 +166,12 @@ async function endAfter(cluster: Cluster, step: string, ending: Ending): Promise
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'pipe'] });
   let stdout = '';
   let stderr = '';
-  child.stderr.on('data', (piece: Buffer) => (stderr += piece.toString()));
-  child.stdout.on('data', (piece: Buffer) => {
-    stdout += piece.toString();
+  child.stderr.on('data', (chunk: Buffer) => (stderr += chunk.toString()));
+  child.stdout.on('data', (chunk: Buffer) => {
+    stdout += chunk.toString();
     if (ending === 'closed pipe' && stdout.includes(`✓ ${step}`)) child.stdout.destroy();
   });
   const [code, signal] = (await once(child, 'close')) as [number | null, string | null];
   const hasEnded = ending === 'SIGKILL' ? signal === 'SIGKILL' : code === 0 || code === 130;
-  return hasEnded ? 'well' : `${code} ${signal} ${stdout}${stderr}`;
+  return hasEnded ? 'ok' : `${code} ${signal} ${stdout}${stderr}`;
 }

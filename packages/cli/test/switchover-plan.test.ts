@@ -4,7 +4,7 @@ import { effectiveMaxPause } from '../src/switchover/pause.ts';
 import { decide, type Plan, type SwitchoverOptions } from '../src/switchover/plan.ts';
 import { aNode, aSentinel, healthySnapshot, masterRow, replicaRow, row } from './healthy-snapshot.ts';
 
-const wish: SwitchoverOptions = { to: undefined, maxLagBytes: 1000, coordinated: false };
+const options: SwitchoverOptions = { to: undefined, maxLagBytes: 1000, coordinated: false };
 const master = { host: '10.0.0.1', port: 6379 };
 const first = { host: '10.0.0.2', port: 6379 };
 const second = { host: '10.0.0.3', port: 6379 };
@@ -14,8 +14,8 @@ function aReplica(
   info: Readonly<Record<string, string | number>> = {},
   more: Partial<NodeSnapshot> = {},
 ): NodeSnapshot {
-  const usual = { master_link_status: 'up', slave_priority: 100, slave_repl_offset: 5000 };
-  return aNode(host, { info: row({ ...usual, ...info }), ...more });
+  const defaults = { master_link_status: 'up', slave_priority: 100, slave_repl_offset: 5000 };
+  return aNode(host, { info: row({ ...defaults, ...info }), ...more });
 }
 
 const healthy: readonly NodeSnapshot[] = [aNode('10.0.0.1'), aReplica('10.0.0.2'), aReplica('10.0.0.3')];
@@ -38,102 +38,108 @@ function all(more: Partial<SentinelSnapshot>): SentinelSnapshot[] {
 const down = { reason: 'unreachable', message: 'no connection' } as const;
 
 describe('a plan', () => {
-  const rows: readonly [what: string, snapshot: Snapshot, wish: SwitchoverOptions, plan: Partial<Plan>][] = [
+  const rows: readonly [what: string, snapshot: Snapshot, options: SwitchoverOptions, plan: Partial<Plan>][] =
     [
-      'puts the candidate before a rival of the same priority',
-      surveyWith(),
-      wish,
-      {
-        master,
-        candidate: first,
-        preferences: [{ address: second, priority: 1_000_100, before: 100 }],
-      },
-    ],
-    ['promotes the replica that was asked for', surveyWith(), { ...wish, to: second }, { candidate: second }],
-    [
-      'prefers the lowest priority',
-      withFirst({ slave_priority: 101 }),
-      wish,
-      { candidate: second, preferences: [] },
-    ],
-    ['prefers who is further', withFirst({ slave_repl_offset: 4999 }), wish, { candidate: second }],
-    ['leaves out who is too far behind', withFirst({ slave_repl_offset: 3999 }), wish, { candidate: second }],
-    [
-      'leaves out who is never promoted',
-      withFirst({ slave_priority: 0 }),
-      wish,
-      { candidate: second, preferences: [] },
-    ],
-    [
-      'leaves out who is down',
-      withFirst({}, { failure: down }),
-      wish,
-      { candidate: second, preferences: [] },
-    ],
-    [
-      'skips a replica that is older than the master, and keeps Sentinel from choosing it',
-      surveyWith([
-        aNode('10.0.0.1'),
-        aReplica('10.0.0.2', { redis_version: '6.2.14', slave_priority: 1 }),
-        aReplica('10.0.0.3', { redis_version: '7.0.2' }),
-      ]),
-      wish,
-      { candidate: second, preferences: [{ address: first, priority: 1_000_001, before: 1 }] },
-    ],
-    [
-      'promotes a newer replica',
-      withFirst({ redis_version: '7.2.4', valkey_version: '9.1.2' }),
-      wish,
-      { candidate: first },
-    ],
-    [
-      'moves a rival away from the best priority',
-      withFirst({ slave_priority: 1 }),
-      { ...wish, to: second },
-      {
-        preferences: [{ address: first, priority: 1_000_001, before: 1 }],
-      },
-    ],
-    [
-      'has a sentinel lead that can',
-      surveyWith(healthy, [aSentinel(1, { info: row({ sentinel_tilt: 1 }) }), aSentinel(2), aSentinel(3)]),
-      wish,
-      { sentinels: ['10.0.1.2', '10.0.1.3', '10.0.1.1'].map((host) => ({ host, port: 26_379 })) },
-    ],
-    [
-      'has a sentinel lead a coordinated failover that knows how',
-      surveyWith(healthy, [
-        aSentinel(1),
-        aSentinel(2, { info: row({ valkey_version: '8.1.1' }) }),
-        aSentinel(3, { info: row({ valkey_version: '9.1.2' }) }),
-      ]),
-      { ...wish, coordinated: true },
-      {
-        coordinated: true,
-        sentinels: ['10.0.1.3', '10.0.1.1', '10.0.1.2'].map((host) => ({ host, port: 26_379 })),
-      },
-    ],
-    [
-      'has one sentinel be patient where none would demote the old master if the process died',
-      surveyWith(healthy, all({ master: masterRow({ 'down-after-milliseconds': 8000 }) })),
-      wish,
-      {
-        downAfterMs: 8000,
-        patience: { sentinel: { host: '10.0.1.2', port: 26_379 }, downAfterMs: 20_001, before: 8000 },
-      },
-    ],
-    ['tells who forgets its role', withFirst({ config_file: '' }), wish, { forgetful: [first] }],
-    [
-      'knows the shortest down-after-milliseconds',
-      surveyWith(healthy, [
-        aSentinel(1),
-        aSentinel(2),
-        aSentinel(3, { master: masterRow({ 'down-after-milliseconds': 900 }) }),
-      ]),
-      wish,
-      { downAfterMs: 900, patience: undefined },
-    ],
-  ];
+      [
+        'deprioritizes a replica with the same priority as the candidate',
+        surveyWith(),
+        options,
+        {
+          master,
+          candidate: first,
+          preferences: [{ address: second, priority: 1_000_100, before: 100 }],
+        },
+      ],
+      ['promotes the replica given by --to', surveyWith(), { ...options, to: second }, { candidate: second }],
+      [
+        'prefers the lowest priority',
+        withFirst({ slave_priority: 101 }),
+        options,
+        { candidate: second, preferences: [] },
+      ],
+      ['prefers the highest offset', withFirst({ slave_repl_offset: 4999 }), options, { candidate: second }],
+      [
+        'skips a replica that lags too much',
+        withFirst({ slave_repl_offset: 3999 }),
+        options,
+        { candidate: second },
+      ],
+      [
+        'skips a replica with priority 0',
+        withFirst({ slave_priority: 0 }),
+        options,
+        { candidate: second, preferences: [] },
+      ],
+      [
+        'skips a replica that is down',
+        withFirst({}, { failure: down }),
+        options,
+        { candidate: second, preferences: [] },
+      ],
+      [
+        'skips a replica that is older than the master, and keeps Sentinel from choosing it',
+        surveyWith([
+          aNode('10.0.0.1'),
+          aReplica('10.0.0.2', { redis_version: '6.2.14', slave_priority: 1 }),
+          aReplica('10.0.0.3', { redis_version: '7.0.2' }),
+        ]),
+        options,
+        { candidate: second, preferences: [{ address: first, priority: 1_000_001, before: 1 }] },
+      ],
+      [
+        'promotes a newer replica',
+        withFirst({ redis_version: '7.2.4', valkey_version: '9.1.2' }),
+        options,
+        { candidate: first },
+      ],
+      [
+        'deprioritizes a replica with a better priority than the candidate',
+        withFirst({ slave_priority: 1 }),
+        { ...options, to: second },
+        {
+          preferences: [{ address: first, priority: 1_000_001, before: 1 }],
+        },
+      ],
+      [
+        'does not choose a leader in TILT mode',
+        surveyWith(healthy, [aSentinel(1, { info: row({ sentinel_tilt: 1 }) }), aSentinel(2), aSentinel(3)]),
+        options,
+        { sentinels: ['10.0.1.2', '10.0.1.3', '10.0.1.1'].map((host) => ({ host, port: 26_379 })) },
+      ],
+      [
+        'chooses a Valkey 9 leader for a coordinated failover',
+        surveyWith(healthy, [
+          aSentinel(1),
+          aSentinel(2, { info: row({ valkey_version: '8.1.1' }) }),
+          aSentinel(3, { info: row({ valkey_version: '9.1.2' }) }),
+        ]),
+        { ...options, coordinated: true },
+        {
+          coordinated: true,
+          sentinels: ['10.0.1.3', '10.0.1.1', '10.0.1.2'].map((host) => ({ host, port: 26_379 })),
+        },
+      ],
+      [
+        'overrides down-after-milliseconds on one sentinel if none would demote the old master after a kill',
+        surveyWith(healthy, all({ master: masterRow({ 'down-after-milliseconds': 8000 }) })),
+        options,
+        {
+          downAfterMs: 8000,
+          patience: { sentinel: { host: '10.0.1.2', port: 26_379 }, downAfterMs: 20_001, before: 8000 },
+        },
+      ],
+      ['lists nodes without a config file', withFirst({ config_file: '' }), options, { forgetful: [first] }],
+      [
+        'records the shortest down-after-milliseconds',
+        surveyWith(healthy, [
+          aSentinel(1),
+          aSentinel(2),
+          aSentinel(3, { master: masterRow({ 'down-after-milliseconds': 900 }) }),
+        ]),
+        options,
+        { downAfterMs: 900, patience: undefined },
+      ],
+    ];
 
   test.each(rows)('%s', (_, snapshot, wanted, plan) => {
     expect(decide(snapshot, wanted)).toMatchObject({ kind: 'go', plan });
@@ -144,26 +150,26 @@ describe('a switchover is not safe', () => {
   const rows: readonly [
     when: string,
     snapshot: Snapshot,
-    wish: SwitchoverOptions,
+    options: SwitchoverOptions,
     reasons: readonly string[],
   ][] = [
-    ['to the master', surveyWith(), { ...wish, to: master }, ['10.0.0.1:6379 is the master already']],
+    ['to the master', surveyWith(), { ...options, to: master }, ['10.0.0.1:6379 is already the master']],
     [
-      'to a stranger',
+      'to an unknown address',
       surveyWith(),
-      { ...wish, to: { host: '10.9.9.9', port: 1 } },
-      ['10.9.9.9:1 is no replica of mymaster; its replicas: 10.0.0.2:6379, 10.0.0.3:6379'],
+      { ...options, to: { host: '10.9.9.9', port: 1 } },
+      ['10.9.9.9:1 is not a replica of mymaster; its replicas are: 10.0.0.2:6379, 10.0.0.3:6379'],
     ],
     [
       'to a replica without a link',
       withFirst({ master_link_status: 'down' }),
-      { ...wish, to: first },
-      ['10.0.0.2:6379 has no link to the master'],
+      { ...options, to: first },
+      ['10.0.0.2:6379 is disconnected from the master'],
     ],
     [
       'to a replica that is older than the master',
       withFirst({ redis_version: '6.2.14' }),
-      { ...wish, to: first },
+      { ...options, to: first },
       [
         '10.0.0.2:6379 runs 6.2.14 and may have dropped writes of the master, which runs 7.0.15: upgrade it and let it resynchronize in full',
       ],
@@ -174,7 +180,7 @@ describe('a switchover is not safe', () => {
         aNode('10.0.0.1', { info: row({ redis_version: '7.2.4', valkey_version: '9.1.2' }) }),
         aReplica('10.0.0.2', { redis_version: '7.0.15' }),
       ]),
-      wish,
+      options,
       [
         '10.0.0.2:6379 runs 7.0.15 and may have dropped writes of the master, which runs Valkey 9.1.2: upgrade it and let it resynchronize in full',
       ],
@@ -182,35 +188,30 @@ describe('a switchover is not safe', () => {
     [
       'to the replica of another master',
       withFirst({}, { replicates: second }),
-      { ...wish, to: first },
-      ['10.0.0.2:6379 replicates 10.0.0.3:6379 and not the master'],
+      { ...options, to: first },
+      ['10.0.0.2:6379 replicates 10.0.0.3:6379 instead of the master'],
     ],
     [
-      'to a replica that the sentinels see down',
+      'to a replica that the sentinels have marked as down',
       surveyWith(
         healthy,
         all({ replicas: [replicaRow('10.0.0.2', { flags: 'slave,s_down' }), replicaRow('10.0.0.3')] }),
       ),
-      { ...wish, to: first },
-      ['10.0.0.2:6379 is down or disconnected in the eyes of the sentinels'],
+      { ...options, to: first },
+      ['10.0.0.2:6379 is not eligible for promotion according to the sentinels; see SENTINEL REPLICAS'],
     ],
+    ['without replicas', surveyWith([aNode('10.0.0.1')]), options, ['mymaster has no replica to promote']],
     [
-      'where there is no replica',
-      surveyWith([aNode('10.0.0.1')]),
-      wish,
-      ['mymaster has no replica: there is nobody to promote'],
-    ],
-    [
-      'where no replica is fit',
+      'without an eligible replica',
       surveyWith([aNode('10.0.0.1'), aReplica('10.0.0.2', { slave_priority: 0 })]),
-      wish,
-      ['10.0.0.2:6379 has replica-priority 0: it is never promoted'],
+      options,
+      ['10.0.0.2:6379 has replica-priority 0, so Sentinel never promotes it'],
     ],
     [
-      'where sentinels disagree',
+      'when the sentinels disagree',
       surveyWith(healthy, [aSentinel(1), aSentinel(2), aSentinel(3, { masterAddress: first })]),
-      wish,
-      ['sentinel 10.0.1.3:26379 names 10.0.0.2:6379 as the master, and others 10.0.0.1:6379'],
+      options,
+      ['sentinel 10.0.1.3:26379 reports 10.0.0.2:6379 as the master, but others report 10.0.0.1:6379'],
     ],
     [
       'during a failover',
@@ -218,19 +219,19 @@ describe('a switchover is not safe', () => {
         aSentinel(1, { master: masterRow({ flags: 'master,failover_in_progress' }) }),
         aSentinel(2),
       ]),
-      wish,
-      ['sentinel 10.0.1.1:26379 is failing over already'],
+      options,
+      ['sentinel 10.0.1.1:26379 is already running a failover'],
     ],
     [
-      'while there is another one',
+      'during another switchover',
       withFirst({}, { config: row({ 'replica-priority': 1_000_100 }) }),
-      wish,
+      options,
       [
-        'another switchover is under way, or was killed, by the settings of 10.0.0.2:6379: "switchmaster repair" puts them right',
+        'another switchover is in progress or was killed, and has temporary settings on 10.0.0.2:6379. If none is running, run "switchmaster repair"',
       ],
     ],
     [
-      'while the sentinels know the master under another name, too',
+      'when the master is monitored under a second name',
       surveyWith(healthy, [
         aSentinel(1),
         aSentinel(2, {
@@ -241,9 +242,9 @@ describe('a switchover is not safe', () => {
           }),
         }),
       ]),
-      wish,
+      options,
       [
-        `the sentinels watch 10.0.0.1:6379 under the name 'old name' as well, and would fail it over by that name, too: when no application uses the name, run SENTINEL REMOVE "old name" at each sentinel`,
+        `the sentinels also monitor 10.0.0.1:6379 under the name 'old name' and would start a second failover for it. If no application uses that name, run SENTINEL REMOVE "old name" on each sentinel`,
       ],
     ],
     [
@@ -252,38 +253,38 @@ describe('a switchover is not safe', () => {
         aSentinel(1),
         ...[2, 3].map((n) => aSentinel(n, { failure: down, masterAddress: undefined })),
       ]),
-      wish,
-      ['only 1 of 3 sentinels answer, which is no majority'],
+      options,
+      ['only 1 of 3 sentinels are reachable, and a majority is needed'],
     ],
     [
       'without a quorum',
       surveyWith(healthy, all({ quorumError: 'NOQUORUM 1 usable Sentinels' })),
-      wish,
+      options,
       ['no sentinel can lead a failover: NOQUORUM 1 usable Sentinels'],
     ],
     [
       'while all sentinels are in TILT mode',
       surveyWith(healthy, all({ info: row({ sentinel_tilt: 1 }) })),
-      wish,
+      options,
       ['no sentinel can lead a failover: all of them are in TILT mode'],
     ],
     [
-      'if it is to be coordinated, and no sentinel knows how',
+      'with --coordinated and no Valkey 9 sentinel',
       surveyWith(healthy, [aSentinel(1), aSentinel(2, { info: row({ valkey_version: '8.1.1' }) })]),
-      { ...wish, coordinated: true },
-      ['no sentinel that can lead knows SENTINEL FAILOVER … COORDINATED, which came with Valkey 9.0'],
+      { ...options, coordinated: true },
+      ['--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover'],
     ],
     [
-      'if it is to be coordinated, and whoever knows how cannot lead',
+      'with --coordinated when the only Valkey 9 sentinel cannot lead',
       surveyWith(healthy, [
         aSentinel(1),
         aSentinel(2, { info: row({ valkey_version: '9.0.0', sentinel_tilt: 1 }) }),
       ]),
-      { ...wish, coordinated: true },
-      ['no sentinel that can lead knows SENTINEL FAILOVER … COORDINATED, which came with Valkey 9.0'],
+      { ...options, coordinated: true },
+      ['--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover'],
     ],
     [
-      'if it is to be coordinated, and the sentinels are too quick to take a master for dead',
+      'with --coordinated and a short down-after-milliseconds',
       surveyWith(
         healthy,
         all({
@@ -291,20 +292,20 @@ describe('a switchover is not safe', () => {
           master: masterRow({ 'down-after-milliseconds': 2999 }),
         }),
       ),
-      { ...wish, coordinated: true },
-      ['down-after-milliseconds is 2999, and less than 3000 is too short for a coordinated failover'],
+      { ...options, coordinated: true },
+      ['--coordinated needs a down-after-milliseconds of at least 3000, but it is 2999'],
     ],
     [
       'with a master that cannot pause writes',
       surveyWith([aNode('10.0.0.1', { info: row({ redis_version: '6.0.16' }) }), ...healthy.slice(1)]),
-      wish,
-      ['the master 10.0.0.1:6379 is version 6.0.16; CLIENT PAUSE … WRITE came with 6.2'],
+      options,
+      ['the master 10.0.0.1:6379 runs version 6.0.16, but CLIENT PAUSE WRITE needs 6.2 or later'],
     ],
     [
-      'with a master that is none',
+      'when the reported master is a replica',
       surveyWith([aNode('10.0.0.1', { role: 'replica' }), ...healthy.slice(1)]),
-      wish,
-      ['10.0.0.1:6379 is named as the master and says that it is none'],
+      options,
+      ['the sentinels report 10.0.0.1:6379 as the master, but it is a replica'],
     ],
   ];
 
@@ -318,7 +319,7 @@ test.each([
   [5000, 3000, 3000],
   [5000, 1000, 1500],
 ])(
-  'of %d ms for the pause, with down-after-milliseconds %d, %d are used',
+  '--max-pause-ms %d with down-after-milliseconds %d allows a pause of %d ms',
   (wantedMs, downAfterMs, expected) => {
     expect(effectiveMaxPause(wantedMs, downAfterMs)).toBe(expected);
   },

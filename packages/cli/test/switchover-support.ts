@@ -8,22 +8,21 @@ import type { ExitCode } from '../src/exit-code.ts';
 import { run } from '../src/main.ts';
 import { aContext } from './program.ts';
 
-/** What a run of the program left. */
 export interface CliResult {
   readonly exitCode: ExitCode;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** The program in this process, without a terminal. */
+/** Runs the CLI in this process, without a terminal. */
 export async function cli(
   argv: readonly string[],
   options: {
     readonly signal?: AbortSignal;
-    /** Fires when nobody reads stdout any more. */
+    /** Simulates a closed stdout. */
     readonly stdoutClosed?: AbortSignal;
     readonly env?: Context['env'];
-    /** Hears all of stdout so far, at each piece. */
+    /** Called after each write, with all of stdout so far. */
     readonly onOutput?: (soFar: string) => void;
   } = {},
 ): Promise<CliResult> {
@@ -33,8 +32,8 @@ export async function cli(
     ...(options.stdoutClosed && { stdoutClosed: options.stdoutClosed }),
   });
   const stdout = {
-    write: (piece: string): void => {
-      context.stdout.write(piece);
+    write: (chunk: string): void => {
+      context.stdout.write(chunk);
       options.onOutput?.(written.stdout);
     },
   };
@@ -42,7 +41,7 @@ export async function cli(
   return { exitCode, ...written };
 }
 
-/** The flags that say which cluster is meant. */
+/** The connection flags for a cluster. */
 export function flagsOf({ sentinels, name }: Cluster): string[] {
   return ['--name', name, ...sentinels.flatMap(({ host, port }) => ['--sentinel', `${host}:${port}`])];
 }
@@ -54,7 +53,7 @@ interface Connected {
   readonly close: () => void;
 }
 
-/** All with nothing but what their documentation shows for Sentinel. */
+/** Each client is configured as its own documentation shows for Sentinel. */
 const connect: Readonly<Record<ClientName, (cluster: Cluster) => Promise<Connected>>> = {
   ioredis: ({ name, sentinels }) => {
     const redis = new Redis({ name, sentinels: [...sentinels] });
@@ -74,7 +73,7 @@ const connect: Readonly<Record<ClientName, (cluster: Cluster) => Promise<Connect
   },
 };
 
-/** A client that writes key after key, until it is disposed of. */
+/** A client that keeps writing new keys until it is disposed of. */
 export class Load implements Disposable {
   readonly writer: Writer;
   readonly #close: () => void;
@@ -95,7 +94,7 @@ export class Load implements Disposable {
     return load;
   }
 
-  /** Ends the writing, and looks every acknowledged key up. */
+  /** Stops writing, and checks every acknowledged key. */
   async finish(master: ClusterNode): Promise<WriterStats> {
     await this.writer.stop();
     using client = await master.client();
@@ -110,12 +109,11 @@ export class Load implements Disposable {
   }
 }
 
-/** A node or a sentinel, to be sent commands. */
 export interface Server {
   command(...command: readonly [string, ...(string | number)[]]): Promise<unknown>;
 }
 
-/** Changes how often sentinels do something, such as `INFO-PERIOD 500`. Before Redis 7.0 they keep their own pace. */
+/** Sets Sentinel's internal timings, such as `INFO-PERIOD 500`. Has no effect before Redis 7.0. */
 export async function setInfoPeriod(
   sentinels: readonly Server[],
   ...settings: readonly (string | number)[]
@@ -124,13 +122,13 @@ export async function setInfoPeriod(
   await Promise.all(sentinels.map((sentinel) => sentinel.command('SENTINEL', 'DEBUG', ...settings)));
 }
 
-/** Replicas are asked for `INFO` often, so that a new priority is seen at once. */
+/** Makes the sentinels poll `INFO` often, so that they see new priorities quickly. */
 export async function pollOften(cluster: Cluster): Promise<void> {
   await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500);
 }
 
 /** What `--json` prints. */
-export interface Printed {
+export interface JsonReport {
   readonly verdict: string;
   readonly to?: string;
   readonly reasons?: readonly string[];
@@ -141,7 +139,7 @@ export interface Printed {
 export async function switchover(
   cluster: Cluster,
   ...flags: readonly string[]
-): Promise<{ readonly exitCode: ExitCode; readonly report: Printed }> {
+): Promise<{ readonly exitCode: ExitCode; readonly report: JsonReport }> {
   const { exitCode, stdout, stderr } = await cli([
     'switchover',
     '--yes',
@@ -150,12 +148,18 @@ export async function switchover(
     ...flags,
   ]);
   if (stdout === '') throw new Error(stderr);
-  return { exitCode, report: JSON.parse(stdout) as Printed };
+  return { exitCode, report: JSON.parse(stdout) as JsonReport };
 }
 
-/** The actions that ended so. */
-export function stepsOf({ steps = [] }: Printed, wanted: string): string[] {
+/** The actions that had the given outcome. */
+export function stepsOf({ steps = [] }: JsonReport, wanted: string): string[] {
   return steps.filter(({ outcome }) => outcome === wanted).map(({ action }) => action);
+}
+
+/** A numeric field of `SENTINEL MASTER`, from each sentinel. */
+export async function sentinelField({ name, sentinelHandles }: Cluster, field: string): Promise<number[]> {
+  const replies = await Promise.all(sentinelHandles.map((one) => one.command('SENTINEL', 'MASTER', name)));
+  return (replies as string[][]).map((row) => Number(row[row.indexOf(field) + 1]));
 }
 
 /** `replica-priority` of each node. */

@@ -13,7 +13,7 @@ describe('a switchover', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('is refused without --yes where there is no terminal, before anything is dialled', async () => {
+  test('requires --yes without a terminal, before it connects', async () => {
     const { exitCode, stderr } = await cli(['switchover', '--name', 'm', '--sentinel', '127.0.0.1:1']);
     expect(exitCode).toBe(2);
     expect(stderr).toContain('expected --yes');
@@ -23,53 +23,53 @@ describe('a switchover', () => {
     [['--to', 'nowhere:port'], "option '-t, --to <host:port>' argument 'nowhere:port' is invalid"],
     [['--max-pause-ms', '100'], 'Expected 1500 to 20000 milliseconds'],
     [['--max-lag-bytes', '-1'], 'Expected a number of bytes'],
-  ])('says at once what is wrong with %s', async (flags, message) => {
+  ])('rejects %s', async (flags, message) => {
     const { exitCode, stderr } = await cli(['switchover', '--yes', ...flagsOf(cluster), ...flags]);
     expect(exitCode).toBe(2);
     expect(stderr).toContain(message);
   });
 
-  test('is not done to a replica that there is none of, nor to the master', async () => {
+  test('refuses --to with an unknown replica or the master', async () => {
     const master = await cluster.master();
     const wrong = await switchover(cluster, '--to', '127.0.0.1:1');
     expect(wrong).toMatchObject({ exitCode: 1, report: { verdict: 'unsafe' } });
     expect(wrong.report.reasons).toEqual([
-      expect.stringMatching(/^127\.0\.0\.1:1 is no replica of mymaster; its replicas: 127.*, 127/),
+      expect.stringMatching(/^127\.0\.0\.1:1 is not a replica of mymaster; its replicas are: 127.*, 127/),
     ]);
     const same = await switchover(cluster, '--to', master.address);
-    expect(same.report.reasons).toEqual([`${master.address} is the master already`]);
+    expect(same.report.reasons).toEqual([`${master.address} is already the master`]);
   });
 
-  test('is refused while the doctor finds a problem that a failover would feel, unless it is forced', async () => {
+  test('is refused without --force if the doctor finds a problem that affects failovers', async () => {
     const [, replica] = cluster.nodes;
     await replica?.command('CONFIG', 'SET', 'min-replicas-to-write', 9);
     const { exitCode, stdout } = await cli(['switchover', '--yes', ...flagsOf(cluster)]);
     expect(exitCode).toBe(1);
     expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-      /Not safe[^]*min-replicas-to-write asks for more[^]*CONFIG SET min-replicas-to-write 1[^]*--force goes on/,
+      /Not safe[^]*min-replicas-to-write[^]*CONFIG SET min-replicas-to-write 1[^]*Pass --force/,
     );
     const forced = await cli(['switchover', '--dry-run', '--force', ...flagsOf(cluster)]);
     await replica?.command('CONFIG', 'SET', 'min-replicas-to-write', 0);
     expect(forced.exitCode).toBe(0);
-    expect(forced.stderr).toContain('asks for more');
+    expect(forced.stderr).toContain('min-replicas-to-write');
   });
 
-  test('with --dry-run says what it would do, and does nothing', async () => {
+  test('with --dry-run prints the plan and changes nothing', async () => {
     const master = await cluster.master();
     const { exitCode, stdout } = await cli(['switchover', '--dry-run', ...flagsOf(cluster)]);
     expect(exitCode).toBe(0);
-    expect(stdout).toContain(`becomes the master in place of ${master.address}`);
+    expect(stdout).toContain(`replaces ${master.address} as the master`);
     expect(await master.role()).toBe('master');
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
   });
 
-  test('is undone by Ctrl-C before writes are paused', async () => {
+  test('is rolled back by Ctrl-C before writes are paused', async () => {
     const master = await cluster.master();
     const abort = new AbortController();
     const { exitCode, stdout } = await cli(['switchover', '--yes', ...flagsOf(cluster)], {
       signal: abort.signal,
       onOutput: (text) => {
-        if (text.includes('choose')) abort.abort();
+        if (text.includes('✓ set priorities')) abort.abort();
       },
     });
     expect(exitCode).toBe(130);
@@ -78,7 +78,7 @@ describe('a switchover', () => {
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
   });
 
-  test('loses and fails no write of ioredis and node-redis, and promotes the replica that was asked for', async () => {
+  test('loses and fails no write of ioredis and node-redis, and promotes the replica given by --to', async () => {
     const old = await cluster.master();
     const wanted = cluster.nodes.findLast((node) => node !== old);
     using ioredis = await Load.start(cluster, 'ioredis');
@@ -86,12 +86,12 @@ describe('a switchover', () => {
     using worker = await old.client({ timeoutMs: 0 });
     const popped = worker.command('BLPOP', 'queue', 0).catch(String);
 
-    // Two people on call start it at the same moment.
+    // Two operators start it at the same time.
     const runs = [1, 2].map(() => switchover(cluster, '--to', String(wanted?.address)));
     const [done, refused] = (await Promise.all(runs)).toSorted((a, b) => a.exitCode - b.exitCode);
     expect(done?.report).toMatchObject({ verdict: 'switched', from: old.address, to: wanted?.address });
     expect([done?.exitCode, refused?.exitCode]).toEqual([0, 1]);
-    expect(JSON.stringify(refused?.report)).toContain('another switchover is under way');
+    expect(JSON.stringify(refused?.report)).toContain('another switchover is in progress');
     const master = await cluster.masterAfter(old);
     expect(master).toBe(wanted);
     expect(await old.role()).toBe('replica');
@@ -101,9 +101,9 @@ describe('a switchover', () => {
       expect(await load.finish(master)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
     }
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
-    // Who waits for a job is cut off, and sees no `-UNBLOCKED`.
+    // A blocked client is disconnected instead of getting `-UNBLOCKED`.
     expect(await popped).toBe(`Error: ${old.address} closed the connection`);
-    // Nobody waits at the old master.
+    // The old master is no longer paused.
     await expect(old.command('SET', 'key', 'value')).rejects.toThrow('READONLY');
   });
 });
@@ -111,7 +111,7 @@ describe('a switchover', () => {
 describe('a switchover to a replica that does not catch up', () => {
   let cluster: Cluster;
   beforeAll(async () => {
-    // Sentinels greet the replica by PUBLISH, which waits there as well, and take it for down after this time.
+    // The test pauses the replica, which also blocks the sentinels' PUBLISH. They must not mark it as down.
     cluster = await startCluster({ replicas: 1, downAfterMs: 30_000 });
     await pollOften(cluster);
   });
@@ -119,7 +119,7 @@ describe('a switchover to a replica that does not catch up', () => {
 
   test('is refused while it is too far behind', async () => {
     const [master, replica] = cluster.nodes;
-    // The replica does not apply what it is sent.
+    // Stops the replica from applying the replication stream.
     await replica?.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
     await master?.command('SET', 'large', 'x'.repeat(10_000));
     const { exitCode, report } = await switchover(cluster, '--max-lag-bytes', '5000');
@@ -129,9 +129,12 @@ describe('a switchover to a replica that does not catch up', () => {
     ]);
   });
 
-  test('is undone when it has not every byte in time, and writes go on', async () => {
+  test('is rolled back when the replica does not catch up in time, and writes resume', async () => {
     const [master, replica] = cluster.nodes;
     using load = await Load.start(cluster, 'ioredis');
+    // Lets the sentinels' pings through once: a replica that has been silent for 5 s is refused up front.
+    await replica?.command('CLIENT', 'UNPAUSE');
+    await replica?.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
     const { exitCode, report } = await switchover(cluster, '--max-pause-ms', '1500');
     expect(report).toMatchObject({ verdict: 'rolled-back' });
     expect(exitCode).toBe(1);

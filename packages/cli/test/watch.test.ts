@@ -16,7 +16,7 @@ describe('watch', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster();
-    // An old master is demoted after four periods of publishing, which are eight seconds by default.
+    // Sentinel demotes an old master after four publish periods, eight seconds by default.
     await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
   });
   afterAll(() => cluster.stop());
@@ -26,14 +26,14 @@ describe('watch', () => {
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
     expect(exitCode).toBe(0);
     expect(stdout).toMatch(/^mymaster: Writes go on at \S+\.\n\nmymaster {2}following {2}config epoch 0/);
-    expect(stdout).toContain(`master    ${master.address.padEnd(22)} says master`);
+    expect(stdout).toContain(`master    ${master.address.padEnd(22)} role verified`);
     expect(stdout.match(/^replica .* healthy /gm)).toHaveLength(2);
     expect(stdout.match(/^sentinel .* connected {2}epoch 0$/gm)).toHaveLength(3);
-    // No colour where there is no terminal.
+    // No colors without a terminal.
     expect(stdout).not.toContain('\u001B');
   });
 
-  test('shows who is there when the master is not', async () => {
+  test('lists the other servers when the master is down', async () => {
     const master = await cluster.master();
     await cluster.kill(master);
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
@@ -45,25 +45,25 @@ describe('watch', () => {
     await cluster.settled();
   });
 
-  test('ends by itself after --for', async () => {
+  test('exits after --for', async () => {
     const { exitCode, stdout } = await cli(['watch', '--for', '2', ...flagsOf(cluster)]);
     expect(exitCode).toBe(0);
     expect(stdout).toMatch(/^[-\d]+T[:.\d]+Z topology /);
   });
 
-  test('ends when nobody reads it any more, as with | head -1', async () => {
+  test('exits when stdout is closed, as with | head -1', async () => {
     const child = spawn(process.execPath, [bin, 'watch', '--json', ...flagsOf(cluster)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     child.stdout.once('data', () => {
       child.stdout.destroy();
-      // The next thing that it has to say finds the pipe closed.
+      // Triggers an event, so that watch writes to the closed pipe.
       void cluster.sentinelCommand(0, 'SENTINEL', 'SET', cluster.name, 'parallel-syncs', 1);
     });
     expect(await once(child, 'exit')).toEqual([0, null]);
   });
 
-  test('ends at once where no sentinel knows the name', async () => {
+  test('fails immediately if no sentinel knows the name', async () => {
     const [sentinel] = cluster.sentinels;
     const where = `${sentinel?.host}:${sentinel?.port}`;
     const { exitCode, stderr } = await cli(['watch', '--name', 'mistake', '--sentinel', where]);
@@ -71,13 +71,13 @@ describe('watch', () => {
     expect(stderr).toContain("'mistake'");
   });
 
-  test('says what is wrong with --for', async () => {
+  test('rejects an invalid --for', async () => {
     const { exitCode, stderr } = await cli(['watch', '--for', 'ever', ...flagsOf(cluster)]);
     expect(exitCode).toBe(2);
     expect(stderr).toContain('Expected a number of seconds');
   });
 
-  test('times each phase of a failover, on lines of JSON and of text, until Ctrl-C', async () => {
+  test('times each phase of a failover, in JSON and text, until Ctrl-C', async () => {
     const old = await cluster.master();
     const abort = new AbortController();
     let started: Promise<unknown> | undefined;
@@ -104,14 +104,29 @@ describe('watch', () => {
       expect.arrayContaining(['demoted', 'event', 'failover', 'hold', 'loss', 'switch', 'topology']),
     );
 
-    const ran = await text;
-    expect(ran.exitCode).toBe(130);
-    expect(ran.stdout).toMatch(/failover \S+ → \S+ \(done\): elected \+0, .*announced \+\d+ ms/);
+    const result = await text;
+    expect(result.exitCode).toBe(130);
+    expect(result.stdout).toMatch(/failover \S+ → \S+ \(done\): elected \+0, .*announced \+\d+ ms/);
     expect((await json).exitCode).toBe(130);
+  });
+
+  test('withdraws its status line when no sentinel is reachable', async () => {
+    const abort = new AbortController();
+    let killed: Promise<unknown> | undefined;
+    const { stdout } = await cli(['watch', '--json', ...flagsOf(cluster)], {
+      signal: abort.signal,
+      onOutput: (text) => {
+        if (text.includes('"type":"headline"'))
+          killed ??= Promise.all(cluster.sentinelHandles.map((one) => cluster.kill(one)));
+        if (text.includes('Status unknown')) abort.abort();
+      },
+    });
+    await killed;
+    expect(stdout).toContain('Status unknown');
   });
 });
 
-describe('the picture', () => {
+describe('the live view', () => {
   const master = { host: '10.0.0.1', port: 6379 };
   const topology = {
     ...({ name: 'mymaster', phase: 'following', master, verified: true, candidate: undefined } as const),
@@ -151,15 +166,15 @@ describe('the picture', () => {
     [40, 12],
     [20, 5],
     [10, 1],
-  ])('fits into %d columns and %d rows, with colours or without', (width, height) => {
+  ])('fits into %d columns and %d rows, with or without colors', (width, height) => {
     const plain = render(state, 0, { width, height, colors: createColors(false) }).split('\n');
     expect(plain.length).toBeLessThanOrEqual(height);
     expect(Math.max(...plain.map(({ length }) => length))).toBeLessThanOrEqual(width);
-    const coloured = render(state, 0, { width, height, colors: createColors(true) });
-    expect(stripVTControlCharacters(coloured).split('\n')).toEqual(plain);
+    const colored = render(state, 0, { width, height, colors: createColors(true) });
+    expect(stripVTControlCharacters(colored).split('\n')).toEqual(plain);
   });
 
-  test('shows who is unwell, and the latest events', () => {
+  test('shows unhealthy servers and the latest events', () => {
     const text = render(state, 0, { width: 100, height: 20, colors: createColors(false) });
     expect(text).toContain(
       'replica   10.0.0.2:6379          unhealthy  lag 9 B  priority 100  link down for 4 s',

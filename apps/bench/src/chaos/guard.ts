@@ -105,7 +105,7 @@ async function runUntilFailover(
   const master = await cluster.master();
   await using proxy = await startProxy({ to: master });
   const mapped = `${master.host}:${master.port}=${proxy.host}:${proxy.port}`;
-  const flags = ['--map-address', mapped, '--timeout-ms', '500', '--grace', `${graceMs}`];
+  const flags = ['--map-address', mapped, '--timeout-ms', '500', '--grace-ms', `${graceMs}`];
   await using guard = await startGuard(cluster, flags);
   while (counts.triggered < each && counts.excluded <= each) {
     const downMs = (await trigger({ cluster, master, guard, proxy })) ?? 0;

@@ -5,11 +5,11 @@ import type { Fault } from './faults.ts';
 import { type DrillKeys, readMany, ttlSeconds } from './keys.ts';
 import type { DrillTarget } from './target.ts';
 
-/** Writing goes on for this long before the fault, and after all is over. */
+/** How long the client writes before the fault, and again after the recovery. */
 const steadyMs = 1000;
-/** The deadline for a fault and its consequences. */
+/** How long the recovery from a fault may take. */
 const faultTimeoutMs = 60_000;
-/** The deadline for the last answers. */
+/** How long to wait for the last replies. */
 const drainTimeoutMs = 5000;
 
 export interface DrillOptions {
@@ -22,7 +22,7 @@ export interface DrillOptions {
   readonly log: (line: string) => void;
 }
 
-/** Writes, causes the fault, and looks up every acknowledged key on the final master. */
+/** Writes keys, injects the fault, and checks that the final master has every acknowledged key. */
 export async function drill(options: DrillOptions): Promise<WriterStats> {
   const { target, fault, log } = options;
   const writer = createWriter(options);
@@ -37,7 +37,7 @@ export async function drill(options: DrillOptions): Promise<WriterStats> {
   } finally {
     await writer.stop({ timeoutMs: options.signal.aborted ? 0 : drainTimeoutMs });
   }
-  log(`looking ${writer.acked} acknowledged keys up`);
+  log(`verifying ${writer.acked} acknowledged keys`);
   const address = await target.resolver.master({ signal: AbortSignal.timeout(faultTimeoutMs) });
   using master = await target.servers.connect('node', address);
   return await writer.check((keys) => readMany(master, keys));
@@ -54,22 +54,22 @@ function createWriter({ client, keys, perSecond }: DrillOptions): Writer {
   });
 }
 
-/** Waits until some writes are acknowledged, or until the deadline. */
+/** Waits until the client's writes are being acknowledged, or until the timeout. */
 async function awaitSteadyWrites(writer: Writer, { perSecond, signal, log }: DrillOptions): Promise<void> {
   const acked = writer.acked;
   const enough = acked + Math.max(1, Math.round((perSecond * steadyMs) / 2000));
   await sleep(steadyMs, undefined, { signal });
   for (const deadline = performance.now() + faultTimeoutMs; writer.acked < enough;) {
-    if (performance.now() > deadline) return log('writes are not answered any more');
+    if (performance.now() > deadline) return log('timed out waiting for writes to be acknowledged');
     await sleep(50, undefined, { signal });
   }
 }
 
 async function awaitRecovery({ target, fault, signal, log }: DrillOptions): Promise<void> {
   const deadline = performance.now() + faultTimeoutMs;
-  // A node that is being demoted refuses connections for a moment.
+  // A node closes its connections while it is being demoted.
   while (!(await fault.isOver(target).catch(() => false))) {
-    if (performance.now() > deadline) return log('the old master was not demoted in time');
+    if (performance.now() > deadline) return log('timed out waiting for the old master to be demoted');
     await sleep(100, undefined, { signal });
   }
 }

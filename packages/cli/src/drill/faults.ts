@@ -2,14 +2,14 @@ import { formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core
 import { parseFields, toAddress, toStrings } from '../replies.ts';
 import type { DrillTarget } from './target.ts';
 
-/** A disturbance of clients that is safe for a deployment in use. */
+/** A fault that a drill can inject into a live deployment. */
 export interface Fault {
-  /** The message at the start of the fault. */
+  /** Logged when the fault is injected. */
   readonly title: string;
-  /** Describes the fault for the confirmation. */
+  /** Describes the fault, for the confirmation prompt. */
   describe(target: DrillTarget): string;
   inject(target: DrillTarget): Promise<void>;
-  /** Whether the consequences of the fault are over. */
+  /** Whether the deployment has recovered from the fault. */
   isOver(target: DrillTarget): Promise<boolean>;
 }
 
@@ -19,24 +19,24 @@ export type FaultName = (typeof faultNames)[number];
 
 export const faults: Readonly<Record<FaultName, Fault>> = {
   failover: {
-    title: 'failing over, until the old master is a replica',
+    title: 'failing over, and waiting for the old master to become a replica',
     describe: ({ name, master }) =>
-      `SENTINEL FAILOVER ${name}: a replica is promoted in place of ${formatAddress(master)}. Clients that write to ` +
-      'the old master during the next ten seconds lose what they write, and other clients may be among them',
+      `runs SENTINEL FAILOVER ${name}, which replaces ${formatAddress(master)} with a replica. Any client that keeps ` +
+      'writing to the old master during the next ten seconds loses those writes, including your applications',
     inject: requestFailover,
     isOver: isOldMasterDemoted,
   },
   'kill-connection': {
     title: 'killing the connection',
     describe: ({ connectionName, master }) =>
-      `CLIENT KILL at ${formatAddress(master)} of the drill's own connections, which are named ${connectionName}`,
+      `runs CLIENT KILL on ${formatAddress(master)} for the drill's own connections, named ${connectionName}`,
     inject: killOwnConnections,
     isOver: () => Promise.resolve(true),
   },
   pause: {
     title: 'pausing writes',
     describe: ({ master, pauseMs }) =>
-      `CLIENT PAUSE ${pauseMs} WRITE at ${formatAddress(master)}: all writes wait for ${pauseMs} ms, other clients' too`,
+      `runs CLIENT PAUSE ${pauseMs} WRITE on ${formatAddress(master)}, which blocks the writes of all clients for ${pauseMs} ms`,
     inject: pauseWrites,
     isOver: () => Promise.resolve(true),
   },
@@ -78,7 +78,7 @@ async function killOwnConnections({ servers, master, connectionName }: DrillTarg
   const rows = list.split('\n').map((line) => parseFields(line.trim().replaceAll(' ', ',')));
   const own = rows.filter((row) => row.get('name') === connectionName).flatMap((row) => row.get('id') ?? []);
   if (own.length === 0)
-    throw new Error(`no connection at ${formatAddress(master)} is named ${connectionName}`);
+    throw new Error(`no connection to ${formatAddress(master)} is named ${connectionName}`);
   for (const id of own) await node.request('CLIENT', 'KILL', 'ID', id);
 }
 

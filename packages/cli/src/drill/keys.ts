@@ -2,12 +2,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ServerConnection } from '@switchmaster/core';
 import type { DrillTarget } from './target.ts';
 
-/** Keys that are not deleted disappear by themselves after this. */
+/** The TTL of the test keys, in case they cannot be deleted. */
 export const ttlSeconds = 900;
 
 const chunk = 500;
 
-/** The keys of one drill: nothing else is written or deleted. */
+/** Tracks the keys that one drill writes, so that it deletes only those. */
 export class DrillKeys {
   readonly prefix: string;
   readonly #written = new Set<string>();
@@ -16,14 +16,14 @@ export class DrillKeys {
     this.prefix = prefix;
   }
 
-  /** How many may have been written. */
+  /** The number of keys that may have been written. */
   get count(): number {
     return this.#written.size;
   }
 
-  /** Notes that a key is about to be written. */
+  /** Call this before a key is written. */
   track(key: string): void {
-    if (!key.startsWith(this.prefix)) throw new Error(`${key} does not begin with ${this.prefix}`);
+    if (!key.startsWith(this.prefix)) throw new Error(`${key} does not start with ${this.prefix}`);
     this.#written.add(key);
   }
 
@@ -51,7 +51,7 @@ export class DrillKeys {
   }
 }
 
-/** Reads the values of keys; `null` for one that is absent. */
+/** Reads the values of `keys`, with `null` for missing ones. */
 export async function readMany(
   master: ServerConnection,
   keys: readonly string[],

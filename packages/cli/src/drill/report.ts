@@ -7,7 +7,7 @@ import { type FaultName, faults } from './faults.ts';
 import { ttlSeconds } from './keys.ts';
 import type { DrillTarget } from './target.ts';
 
-/** What `--json` writes. Durations are in milliseconds. */
+/** The result, as `--json` prints it. Durations are in milliseconds. */
 export interface DrillReport {
   readonly fault: FaultName;
   readonly client: ClientName;
@@ -17,7 +17,7 @@ export interface DrillReport {
   readonly hung: number;
   readonly longestGapMs: number;
   readonly errors: readonly string[];
-  /** The size of the writes that only the old master has, from any client. `null` if unknown, absent without a failover. */
+  /** Bytes written by any client that only the old master has. `null` if unknown, and absent without a failover. */
   readonly leftBehindBytes?: number | null;
 }
 
@@ -32,19 +32,19 @@ export function drillReport(
   return { fault, client, acknowledged: acked, lost, failed, hung, longestGapMs, errors, ...leftBehind };
 }
 
-/** Describes the drill for the confirmation. */
+/** Describes the drill, for the confirmation prompt. */
 export function describePlan(
   target: DrillTarget,
   { fault, client, rate, prefix }: { fault: FaultName; client: ClientName; rate: number; prefix: string },
   width: number,
 ): string {
   const parts = [
-    `writes ${rate} keys a second with ${client}, all of which begin with ${prefix}`,
+    `writes ${rate} keys per second with the client ${client}, under the prefix ${prefix}`,
     faults[fault].describe(target),
-    `looks every acknowledged key up on the master, and deletes them all (else they expire after ${ttlSeconds / 60} minutes)`,
+    `checks every acknowledged key on the master, then deletes the keys (they also expire after ${ttlSeconds / 60} minutes)`,
   ];
   return [
-    `Drill on ${target.name}, whose master is ${formatAddress(target.master)}:`,
+    `Drill on ${target.name} (master ${formatAddress(target.master)}). This command:`,
     '',
     ...bulletList(parts, width),
     '',
@@ -57,13 +57,13 @@ export function render(report: DrillReport, { colors }: Output): string {
   const bad = (value: number): string => (value > 0 ? colors.red(count(value)) : colors.green(count(value)));
   const leftBehind = (bytes: number | null): string =>
     bytes === null
-      ? '  unknown  whether only the old master has writes of any client'
-      : `${bad(bytes)}  bytes of writes, of any client, that only the old master has`;
+      ? '  unknown  whether writes were left on the old master'
+      : `${bad(bytes)}  bytes from any client that only the old master has`;
   return [
     `acknowledged ${count(acknowledged)}`,
-    `lost         ${bad(lost)}  acknowledged, and not on the master`,
+    `lost         ${bad(lost)}  acknowledged, but missing on the master`,
     `failed       ${bad(failed)}  rejected by the client`,
-    `hung         ${bad(hung)}  never answered`,
+    `hung         ${bad(hung)}  never got a reply`,
     `outage       ${count(longestGapMs)}  ms, the longest time without an acknowledgement`,
     ...(leftBehindBytes === undefined ? [] : [`left behind  ${leftBehind(leftBehindBytes)}`]),
     ...errors.map((error) => colors.dim(`             ${error}`)),

@@ -1,6 +1,9 @@
 import { createResolver, type NodeAddress, type Resolver, type Servers } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
-import { toNumber, toRow } from '../replies.ts';
+import { UsageError } from '../errors.ts';
+import { currentDownAfter } from '../pause/down-after.ts';
+import { findPause, formatPause } from '../pause/state.ts';
+import { querySentinels } from '../pause/timer.ts';
 
 const maxPauseMs = 1000;
 
@@ -12,24 +15,30 @@ export interface DrillTarget extends AsyncDisposable {
   /** The master when the drill began. */
   readonly master: NodeAddress;
   readonly connectionName: string;
-  /** For `pause`. */
+  /** The length of `--fault pause`. */
   readonly pauseMs: number;
-  /** After how much silence the sentinels take the master for down. */
+  /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
 }
 
 export async function openTarget(
   deployment: ConnectionOptions,
   servers: Servers,
-  given: Pick<DrillTarget, 'connectionName'> & { readonly pauseMs: number | undefined },
+  options: Pick<DrillTarget, 'connectionName'> & { readonly pauseMs: number | undefined },
 ): Promise<DrillTarget> {
   const resolver = createResolver(deployment);
   const close = (): Promise<void> => resolver.close();
   try {
-    const master = await resolver.master({ signal: AbortSignal.timeout(10_000) });
-    const downAfterMs = await queryDownAfter(servers, resolver);
+    const [found] = await Promise.allSettled([resolver.master({ signal: AbortSignal.timeout(10_000) })]);
+    const sentinels = await querySentinels(servers, resolver.topology.sentinels);
+    // Checked first, because a pause is the likely reason for a missing master.
+    const pause = findPause(sentinels);
+    if (pause) throw new UsageError(formatPause(pause));
+    if (found.status === 'rejected') throw found.reason;
+    const master = found.value;
+    const downAfterMs = Math.min(...sentinels.map((sentinel) => currentDownAfter(sentinel.master)));
     const { name } = servers;
-    const { connectionName, pauseMs = Math.min(maxPauseMs, Math.ceil(downAfterMs / 2)) } = given;
+    const { connectionName, pauseMs = Math.min(maxPauseMs, Math.ceil(downAfterMs / 2)) } = options;
     return {
       ...{ name, servers, resolver, master, connectionName, pauseMs, downAfterMs },
       [Symbol.asyncDispose]: close,
@@ -38,15 +47,4 @@ export async function openTarget(
     await close();
     throw error;
   }
-}
-
-async function queryDownAfter(servers: Servers, { topology }: Resolver): Promise<number> {
-  const connected = topology.sentinels.filter(({ state }) => state === 'connected');
-  const asked = connected.map(async (address) => {
-    using sentinel = await servers.connect('sentinel', address);
-    const row = toRow(await sentinel.request('SENTINEL', 'MASTER', servers.name));
-    return toNumber(row.get('down-after-milliseconds')) ?? Infinity;
-  });
-  const answers = await Promise.allSettled(asked);
-  return Math.min(...answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : [])));
 }

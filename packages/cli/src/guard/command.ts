@@ -8,7 +8,7 @@ import {
   type Resolver,
 } from '@switchmaster/core';
 import { openStatus, type Status } from '@switchmaster/proxy';
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   addConnectionOptions,
   readConnectionOptions,
@@ -18,46 +18,53 @@ import type { Context } from '../context.ts';
 import { serversWithSentinels } from '../deployment.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput, type Output } from '../output.ts';
+import { pausePollMs } from '../pause/timer.ts';
+
+import { withTimeout } from '../with-timeout.ts';
 import { GuardLog } from './log.ts';
 import { SettingsPoller } from './poller.ts';
 
 interface Options {
-  readonly grace: number;
-  readonly silence: number | false;
+  readonly graceMs: number;
+  readonly silentMs: number | false;
+  /** The old names of the two options above. */
+  readonly grace?: number;
+  readonly silence?: number | false;
   readonly dryRun?: boolean;
   readonly status?: string;
   readonly json?: boolean;
 }
 
-/** How often the sentinels are asked for their settings. */
-const pollIntervalMs = 10_000;
+const startupMs = 3000;
 
 const epilogue = `
 Examples:
-  $ switchmaster guard --sentinel s1:26379 --name mymaster
-  $ switchmaster guard --dry-run --json
-  $ switchmaster guard --status 9122
+  switchmaster guard --sentinel s1:26379 --name mymaster
+  switchmaster guard --dry-run --json
+  switchmaster guard --status 9122
 
-Run one guard beside each sentinel: the guards agree with each other. A guard exits with 0 at Ctrl-C and SIGTERM.
-When to use a guard: docs/guard.md.`;
+Run one guard next to each sentinel; several guards do not conflict. Exits
+with 0 on Ctrl-C and SIGTERM. See docs/guard.md for when to use it.`;
 
 export function registerGuard(program: Command, context: Context): void {
   const command = program
     .command('guard')
-    .summary('have a crashed master replaced in half a second, for every client')
+    .summary('fail over within half a second when the master crashes')
     .description(
-      'Runs until it is ended. When the process of the master is gone, the sentinels replace it at once, and not after down-after-milliseconds.',
+      'Monitors the master. When its process is gone, starts a failover without waiting for down-after-milliseconds.',
     )
-    .option('--grace <ms>', 'how long a crashed master has to come back', toMs, 200)
+    .option('--grace-ms <ms>', 'how long to wait for a crashed master to restart', parseMs, 200)
     .option(
-      '--silence <ms>',
-      'how long a master may hang; "off" leaves a hanging master to the sentinels',
-      toSilence,
+      '--silent-ms <ms>',
+      'how long to wait for an unresponsive master; "off" leaves that case to Sentinel',
+      parseSilentMs,
       15_000,
     )
-    .option('--dry-run', 'only say what would be done')
+    .addOption(new Option('--grace <ms>').argParser(parseMs).conflicts('graceMs').hideHelp())
+    .addOption(new Option('--silence <ms>').argParser(parseSilentMs).conflicts('silentMs').hideHelp())
+    .option('--dry-run', 'log decisions, but never start a failover')
     .option('--status <address>', 'port, host:port or unix socket for /livez, /readyz and /metrics')
-    .option('--json', 'one object a line on stdout')
+    .option('--json', 'log one JSON object per line')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
@@ -68,15 +75,15 @@ export function registerGuard(program: Command, context: Context): void {
 
 async function runGuard(
   deployment: ConnectionOptions,
-  { grace, silence, dryRun = false, status }: Options,
+  { graceMs, silentMs, grace, silence, dryRun = false, status }: Options,
   output: Output,
   { signal }: Context,
 ): Promise<void> {
-  const guard: GuardOptions = { graceMs: grace, silentMs: silence, dryRun };
-  // The metrics take a while to load, and most runs do not need them.
+  const guard: GuardOptions = { graceMs: grace ?? graceMs, silentMs: silence ?? silentMs, dryRun };
+  // prom-client is slow to load, and only --status needs it.
   const metrics = status === undefined ? undefined : await import('./metrics.ts');
   await using resolver = createResolver({ ...deployment, guard, hold: false });
-  const poller = new SettingsPoller(
+  using poller = new SettingsPoller(
     createServers(deployment),
     resolver,
     new GuardLog(resolver, output),
@@ -84,18 +91,30 @@ async function runGuard(
   );
   const registry = metrics?.collectMetrics(resolver, () => poller.settings);
   const served = status && registry && (await serve(status, resolver, registry, output));
+  let hasStarted = false;
   try {
-    await resolver.master({ signal });
-    // The guard goes on if nobody reads its log, or the disk is full.
     while (!signal.aborted) {
+      hasStarted ||= await findsMaster(resolver, signal);
       await poller.poll();
-      await sleep(pollIntervalMs, undefined, { signal });
+      await sleep(pausePollMs, undefined, { signal });
     }
   } catch (error) {
-    // A signal is the normal end of a guard.
+    // A signal is the normal way to stop a guard.
     if (!signal.aborted) throw error;
   } finally {
     if (served) served.close();
+  }
+}
+
+/** Throws on a wrong name or password. A master that is down must not keep the guard from ending a pause. */
+async function findsMaster(resolver: Resolver, signal: AbortSignal): Promise<boolean> {
+  const timeout = withTimeout(startupMs, signal);
+  try {
+    await resolver.master({ signal: timeout });
+    return true;
+  } catch (error) {
+    if (signal.aborted || !timeout.aborted) throw error;
+    return false;
   }
 }
 
@@ -114,26 +133,26 @@ async function serve(
   });
   const where = 'path' in served.place ? served.place.path : formatAddress(served.place);
   output.json({ type: 'listening', status: served.place, at: Date.now() });
-  output.text(`${new Date().toISOString()} tells how it is at ${where}`);
+  output.text(`${new Date().toISOString()} Serving /livez, /readyz and /metrics on ${where}.`);
   return served;
 }
 
-/** The guard is ready while it reaches the sentinels. */
+/** The guard is ready while it knows the master and reaches a majority of the sentinels. */
 function notReadyReason({ name, topology }: Resolver): string | undefined {
   if (topology.master === undefined) return `no master of '${name}' is known`;
-  return topology.minority ? 'a majority of the sentinels is out of sight' : undefined;
+  return topology.minority ? 'a majority of the sentinels is unreachable' : undefined;
 }
 
-function toMs(text: string): number {
+function parseMs(text: string): number {
   const ms = Number(text);
   if (text.trim() !== '' && ms > 0 && ms < 2 ** 31) return ms;
   throw new InvalidArgumentError('Expected a number of milliseconds above 0.');
 }
 
-function toSilence(text: string): number | false {
+function parseSilentMs(text: string): number | false {
   if (text === 'off') return false;
   try {
-    return toMs(text);
+    return parseMs(text);
   } catch {
     throw new InvalidArgumentError('Expected a number of milliseconds above 0, or "off".');
   }

@@ -1,42 +1,42 @@
 import { formatAddress, type GuardEvent, type GuardReason } from '@switchmaster/core';
 
 const reasons: Readonly<Record<GuardReason, string>> = {
-  grace: 'its process is gone, and has time to be started again',
-  silent: 'it does not answer, and nothing refuses a connection: it may be busy',
-  'few-sentinels': 'too few sentinels have lost it',
-  'replica-linked': 'a replica still hears from it',
-  failover: 'a failover is under way',
-  promoted: 'there is a new master already',
-  turn: 'another sentinel has its turn',
-  election: 'the sentinels are voting',
-  'no-sentinel': 'no sentinel is left that could be told to fail over',
-  'no-replica': 'there is no replica that may be promoted',
-  'replica-behind': 'the sentinel would choose a replica that has less data than another',
-  'replica-unseen': 'a replica does not tell how much data it has',
-  'down-after':
-    'down-after-milliseconds is below 1000, and the sentinels would soon take the new master for dead as well',
-  paused: 'the sentinels wait: "switchmaster resume" ends that',
-  'other-name':
-    'the sentinels watch the same nodes under another name, too, and would fail over there as well',
-  epoch: 'the epoch of the sentinels is too high for an election',
-  'dry-run': 'it would be replaced now, without --dry-run',
-  empty: 'it came back without its data, and its replicas delete theirs',
+  grace: 'it refuses connections and may be restarting',
+  silent: 'it neither replies nor refuses connections, and may just be busy',
+  'few-sentinels': 'too few sentinels have lost their connection to it',
+  'replica-linked': 'a replica is still connected to it',
+  failover: 'a failover is in progress',
+  promoted: 'a replica has been promoted',
+  turn: 'a sentinel may be starting a failover',
+  election: 'the sentinels are electing a leader',
+  'no-sentinel': 'no sentinel is left that could lead a failover',
+  'no-replica': 'no replica is eligible for promotion',
+  'replica-behind': 'Sentinel would promote a replica that has less data than another',
+  'replica-unseen': 'the replication offset of a replica is unknown',
+  'down-after': 'with down-after-milliseconds below 1000, the new master would be marked as down too',
+  paused: 'the sentinels are paused until "switchmaster resume" runs or the pause expires',
+  'other-name': 'the sentinels also monitor these nodes under another name, and would fail over twice',
+  epoch: "the sentinels' epoch is too high for another election",
+  'dry-run': 'the guard would start a failover now without --dry-run',
+  empty: 'it restarted without data, so its replicas will delete theirs',
 };
 
-/** What the guard does, in one line. */
-export function formatGuardEvent({ action, reason, sentinel, lostForMs }: Omit<GuardEvent, 'at'>): string {
-  const after = `after ${Math.round(lostForMs)} ms`;
-  const who = sentinel ? formatAddress(sentinel) : '';
+/** One log line for a decision of the guard. */
+export function formatGuardEvent(event: Omit<GuardEvent, 'at'>): string {
+  const { master, action, reason, sentinel, lostForMs } = event;
+  const outage = `Master ${formatAddress(master)} unreachable for ${Math.round(lostForMs)} ms.`;
+  const leader = sentinel ? formatAddress(sentinel) : '';
+  const why = reason ? reasons[reason] : '';
   switch (action) {
     case 'elect':
-      return `${after}: the sentinels are asked to elect ${who}`;
+      return `${outage} Asking the sentinels to elect ${leader} as the leader.`;
     case 'order':
-      return `${after}: ${who} is told to fail over`;
-    case 'end':
-      return `${after}: over${reason ? `, but ${reasons[reason]}` : ''}`;
+      return `${outage} Sending SENTINEL FAILOVER to ${leader}.`;
     case 'wait':
-      return `${after}: waits, since ${reason ? reasons[reason] : ''}`;
+      return `${outage} Waiting: ${why}.`;
     case 'leave':
-      return `${after}: left to the sentinels, since ${reason ? reasons[reason] : ''}`;
+      return `${outage} Taking no action: ${why}.`;
+    case 'end':
+      return `The outage of ${formatAddress(master)} ended after ${Math.round(lostForMs)} ms${why && `, but ${why}`}.`;
   }
 }

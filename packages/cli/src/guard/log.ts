@@ -2,10 +2,20 @@ import { formatAddress, type Resolver } from '@switchmaster/core';
 import { minDownAfterMs } from '@switchmaster/core/internal';
 import { bytes, duration } from '../doctor/format.ts';
 import type { Output } from '../output.ts';
-import type { SentinelSettings } from './settings.ts';
+
 import { formatGuardEvent } from './format.ts';
 
-/** Says what becomes of the master and what the guard does, a line each. */
+/** The settings of all sentinels, combined. */
+export interface SentinelSettings {
+  readonly quorum: number;
+  /** The highest number of sentinels that any sentinel knows. */
+  readonly known: number;
+  /** The shortest `down-after-milliseconds`. */
+  readonly downAfterMs: number;
+  readonly isPaused: boolean;
+}
+
+/** Logs master changes and the guard's decisions, as lines of text or JSON. */
 export class GuardLog {
   readonly #output: Output;
   readonly #name: string;
@@ -17,13 +27,11 @@ export class GuardLog {
     resolver.on('switch', ({ at, ...event }) =>
       this.event('switch', event, `the master is ${formatAddress(event.to)}`, at),
     );
-    resolver.on('guard', ({ at, ...event }) =>
-      this.event('guard', event, `${formatAddress(event.master)} was lost; ${formatGuardEvent(event)}`, at),
-    );
+    resolver.on('guard', ({ at, ...event }) => this.event('guard', event, formatGuardEvent(event), at));
     resolver.on('loss', ({ at, ...event }) => {
       if (!event.final) return;
-      const lost = event.bytes === undefined ? 'nobody can say how much' : bytes(event.bytes);
-      this.event('loss', event, `only ${formatAddress(event.from)}, the old master, had ${lost}`, at);
+      const lost = event.bytes === undefined ? 'an unknown amount' : bytes(event.bytes);
+      this.event('loss', event, `Writes lost with the old master ${formatAddress(event.from)}: ${lost}.`, at);
     });
     resolver.on('error', ({ code, message }) => this.error(code, message));
   }
@@ -32,18 +40,18 @@ export class GuardLog {
     this.#write('trouble', { code, message }, `${code} ${message}`, Date.now());
   }
 
-  /** Tells of settings only where they have changed. */
+  /** Logs the settings if they have changed. */
   settings(settings: SentinelSettings): void {
     const { quorum, known, downAfterMs, isPaused } = settings;
     const text = JSON.stringify(settings);
     if (text === this.#settings) return;
     this.#settings = text;
-    const role = isPaused
-      ? ': paused, so the guard stays out'
+    const remark = isPaused
+      ? ' The sentinels are paused, so the guard starts no failover.'
       : downAfterMs < minDownAfterMs
-        ? `: less than ${duration(minDownAfterMs)}, so the guard raises it during a failover`
+        ? ` That is below ${duration(minDownAfterMs)}, so the guard raises it during a failover.`
         : '';
-    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}${role}`;
+    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}${remark}`;
     this.event('settings', settings, what);
   }
 

@@ -1,9 +1,9 @@
 import { formatAddress, type Resolver } from '@switchmaster/core';
 import { registerMetrics } from '@switchmaster/telemetry/prometheus';
 import { Counter, Gauge, Registry } from 'prom-client';
-import type { SentinelSettings } from './settings.ts';
+import type { SentinelSettings } from './log.ts';
 
-/** Metrics of the deployment and of the guard, beside those that every resolver has. */
+/** Registers the resolver's metrics, plus those of the sentinels' settings and the guard's decisions. */
 export function collectMetrics(resolver: Resolver, settings: () => SentinelSettings | undefined): Registry {
   const registry = new Registry();
   const { name } = resolver;
@@ -16,13 +16,11 @@ export function collectMetrics(resolver: Resolver, settings: () => SentinelSetti
     const description = { name: `switchmaster_${metric}`, help, labelNames: ['master_name'] };
     registry.registerMetric(new Gauge({ ...description, registers: [], collect }));
   };
-  gauge('quorum', 'How many sentinels have to agree before one fails over.', ({ quorum }) => quorum);
-  gauge(
-    'known_sentinels',
-    'How many sentinels there are, those out of sight included.',
-    ({ known }) => known,
+  gauge('quorum', 'Number of sentinels that must agree that the master is down.', ({ quorum }) => quorum);
+  gauge('known_sentinels', 'Number of known sentinels, including unreachable ones.', ({ known }) => known);
+  gauge('paused', '1 while the sentinels are paused by "switchmaster pause".', ({ isPaused }) =>
+    Number(isPaused),
   );
-  gauge('paused', '1 while "switchmaster pause" is in force.', ({ isPaused }) => Number(isPaused));
   registerLag(resolver, registry);
   registerGuardCounters(resolver, registry);
   return registry;
@@ -31,7 +29,7 @@ export function collectMetrics(resolver: Resolver, settings: () => SentinelSetti
 function registerLag(resolver: Resolver, registry: Registry): void {
   const lag = new Gauge({
     name: 'switchmaster_replica_lag_bytes',
-    help: 'How far a replica is behind the furthest one, as the sentinels last heard.',
+    help: 'Lag behind the most advanced replica, as last reported by the sentinels.',
     labelNames: ['master_name', 'replica_address'],
     registers: [],
     collect() {
@@ -50,17 +48,17 @@ function registerGuardCounters(resolver: Resolver, registry: Registry): void {
   const outages = new Counter({
     ...common,
     name: 'switchmaster_guard_outages_total',
-    help: 'How often the master was lost.',
+    help: 'Number of master outages that the guard observed.',
   });
   const orders = new Counter({
     ...common,
     name: 'switchmaster_guard_orders_total',
-    help: 'How often a sentinel was told to fail over.',
+    help: 'Number of SENTINEL FAILOVER commands that the guard sent.',
   });
   const last = new Gauge({
     ...common,
     name: 'switchmaster_last_switch_timestamp_seconds',
-    help: 'When there was another master for the last time.',
+    help: 'Time of the last master change.',
   });
   for (const counter of [outages, orders]) counter.inc({ master_name: name }, 0);
   resolver.on('guard', ({ action }) => {

@@ -4,9 +4,9 @@ import { query, type Deployment, type Member } from '../deployment.ts';
 import type { Diagnosis } from '../doctor/run-rules.ts';
 import { list } from '../doctor/format.ts';
 
-type Probe = readonly [right: string, ...command: (string | number)[]];
+type Probe = readonly [aclRule: string, ...command: (string | number)[]];
 
-/** These commands need the rights of a failover, but do nothing: no master has such a name or address. */
+/** These commands need the same permissions as a failover but have no effect: no master has that name or address. */
 const probes = (kind: Member['kind']): readonly Probe[] =>
   kind === 'node'
     ? [['+info', 'INFO', 'replication']]
@@ -16,21 +16,21 @@ const probes = (kind: Member['kind']): readonly Probe[] =>
         ['+info', 'INFO', 'sentinel'],
       ];
 
-/** What the guard would not be allowed to do. */
+/** Finds ACL permissions that the guard needs and the configured users lack. */
 export async function checkGuardPermissions({ sentinels, nodes }: Deployment): Promise<Diagnosis[]> {
   const missing = await Promise.all(
-    [...sentinels, ...nodes].map(async (member) => ({ member, rights: await missingAt(member) })),
+    [...sentinels, ...nodes].map(async (member) => ({ member, aclRules: await missingAt(member) })),
   );
-  return missing.flatMap(({ member: { kind, address }, rights: aclRules }): Diagnosis[] => {
+  return missing.flatMap(({ member: { kind, address }, aclRules }): Diagnosis[] => {
     if (aclRules.length === 0) return [];
     const where = formatAddress(address);
     return [
       {
         rule: 'guard-rights',
         severity: 'problem',
-        what: `The guard may not do what it has to at ${kind} ${where}: ${list(aclRules)} ${aclRules.length > 1 ? 'are' : 'is'} missing.`,
-        why: 'It could not have a master replaced that is gone.',
-        todo: `Run it as a ${kind} user that has ${aclRules.join(' ')}.`,
+        what: `The guard lacks ACL permissions on ${kind} ${where}: ${list(aclRules)}.`,
+        why: 'Without them, it cannot start a failover when the master crashes.',
+        todo: `Grant ${aclRules.join(' ')} to the guard's ${kind} user.`,
         about: [where],
       },
     ];
@@ -40,9 +40,9 @@ export async function checkGuardPermissions({ sentinels, nodes }: Deployment): P
 async function missingAt({ kind, connection }: Member): Promise<string[]> {
   if (!connection) return [];
   const replies = await Promise.all(
-    probes(kind).map(async ([right, ...command]) => {
+    probes(kind).map(async ([aclRule, ...command]) => {
       const reply = await query(connection, ...command).catch(() => null);
-      return reply instanceof ReplyError && reply.code === 'NOPERM' ? [right] : [];
+      return reply instanceof ReplyError && reply.code === 'NOPERM' ? [aclRule] : [];
     }),
   );
   return replies.flat();

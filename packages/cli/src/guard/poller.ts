@@ -1,36 +1,53 @@
 import type { Resolver, Servers } from '@switchmaster/core';
 import { endPause } from '../pause/apply.ts';
-import type { GuardLog } from './log.ts';
-import { querySettings, type SentinelSettings, type TrackedPause, trackPause } from './settings.ts';
+import { PauseTimer, type PauseStatus } from '../pause/timer.ts';
+import { toNumber } from '../replies.ts';
+import type { GuardLog, SentinelSettings } from './log.ts';
 
-/** Polls the settings of the sentinels. It ends an expired pause, since the process that began the pause may be gone. */
-export class SettingsPoller {
+/** Polls the sentinels' settings, and ends an expired pause: the command that started it has usually exited. */
+export class SettingsPoller implements Disposable {
+  /** `undefined` until a sentinel has replied. */
   settings: SentinelSettings | undefined;
   readonly #servers: Servers;
   readonly #resolver: Resolver;
   readonly #log: GuardLog;
   readonly #dryRun: boolean;
-  #pause: TrackedPause | undefined;
+  readonly #timer: PauseTimer;
 
   constructor(servers: Servers, resolver: Resolver, log: GuardLog, dryRun: boolean) {
     this.#servers = servers;
     this.#resolver = resolver;
     this.#log = log;
     this.#dryRun = dryRun;
+    this.#timer = new PauseTimer(servers);
   }
 
   async poll(now: number = performance.now()): Promise<void> {
-    const found = await querySettings(this.#servers, this.#resolver);
-    if (!found) return;
-    const { settings, paused } = found;
-    this.settings = settings;
-    this.#log.settings(settings);
-    this.#pause = trackPause(this.#pause, paused, now);
-    if (this.#dryRun || !this.#pause || now - this.#pause.since < this.#pause.lengthMs) return;
+    const status = await this.#timer.poll(this.#resolver.topology.sentinels, now);
+    // The resolver reports unreachable sentinels.
+    if (status.sentinels.length === 0) return;
+    this.settings = summarize(status);
+    this.#log.settings(this.settings);
+    if (this.#dryRun || !status.pause || status.remainingMs > 0) return;
     const { name, topology } = this.#resolver;
-    const failures = await endPause(this.#servers, name, paused, topology.verified);
+    const failures = await endPause(this.#servers, name, status.pause.changes, topology.verified);
     for (const failure of failures)
-      this.#log.error('FAILED', `the pause is over and cannot be ended: ${failure}`);
-    if (failures.length === 0) this.#log.event('resumed', {}, 'the pause is over, and the sentinels go on');
+      this.#log.error('FAILED', `Could not end the expired pause on ${failure}`);
+    if (failures.length === 0)
+      this.#log.event('resumed', {}, 'The pause has expired. Automatic failover is on again.');
   }
+
+  [Symbol.dispose](): void {
+    this.#timer[Symbol.dispose]();
+  }
+}
+
+function summarize({ sentinels, pause }: PauseStatus): SentinelSettings {
+  const values = (field: string): number[] => sentinels.map(({ master }) => toNumber(master.get(field)) ?? 0);
+  return {
+    quorum: Math.max(...values('quorum')),
+    known: Math.max(...values('num-other-sentinels')) + 1,
+    downAfterMs: Math.min(...values('down-after-milliseconds')),
+    isPaused: pause !== undefined,
+  };
 }

@@ -5,11 +5,13 @@ import { list } from '../doctor/format.ts';
 import { pauseOf } from '../pause/state.ts';
 import { toNumber } from '../replies.ts';
 
-/** Whether the guard would leave a crash to the sentinels. Most of the reasons are findings of their own. */
+/** Finds conditions under which the guard would not act on a crash. */
 export function checkGuardReadiness(snapshot: Snapshot): Diagnosis[] {
   const reasons = [
     ...shortDownAfter(snapshot),
-    ...otherNames(snapshot).map(({ name }) => `the sentinels watch the master under the name '${name}', too`),
+    ...otherNames(snapshot).map(
+      ({ name }) => `the sentinels also monitor the master under the name '${name}'`,
+    ),
     ...unannouncedReplicas(snapshot),
     ...(pauseOf(snapshot) ? ['the sentinels are paused'] : []),
   ];
@@ -18,21 +20,21 @@ export function checkGuardReadiness(snapshot: Snapshot): Diagnosis[] {
     {
       rule: 'guard-stays-out',
       severity: 'warning',
-      what: `The guard leaves a crash to the sentinels: ${list(reasons)}.`,
-      why: 'A failover that it orders could do harm there.',
-      todo: 'Put that right, or do without the guard.',
+      what: `The guard would not act on a crash: ${list(reasons)}.`,
+      why: 'An early failover is unsafe in this state, so Sentinel would wait for down-after-milliseconds as usual.',
+      todo: 'Fix the cause if you rely on the guard.',
       about: [],
     },
   ];
 }
 
 function shortDownAfter(snapshot: Snapshot): string[] {
-  const isQuick = monitoringSentinels(snapshot).some(
+  const isTooShort = monitoringSentinels(snapshot).some(
     ({ master }) => (toNumber(master.get('down-after-milliseconds')) ?? Infinity) < minDownAfterMs,
   );
-  return isQuick
+  return isTooShort
     ? [
-        `down-after-milliseconds is less than ${minDownAfterMs} (unless it may raise that, with +sentinel|set)`,
+        `down-after-milliseconds is less than ${minDownAfterMs} (the guard can work around this if it has +sentinel|set)`,
       ]
     : [];
 }
@@ -41,5 +43,5 @@ function unannouncedReplicas(snapshot: Snapshot): string[] {
   const isAnyHidden = monitoringSentinels(snapshot).some(
     ({ master, replicas }) => (toNumber(master.get('num-slaves')) ?? 0) > replicas.length,
   );
-  return isAnyHidden ? ['a replica that may be promoted has `replica-announced no`'] : [];
+  return isAnyHidden ? ['a replica is hidden by `replica-announced no`'] : [];
 }

@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress } from '@switchmaster/core';
 import { type Command, InvalidArgumentError } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
 import {
@@ -9,14 +8,16 @@ import {
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { type Deployment, openDeployment } from '../deployment.ts';
-import { isQueryable, masterOf, type Snapshot } from '../doctor/snapshot.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
-import { duration } from '../doctor/format.ts';
+import { addressesOf, isQueryable } from '../doctor/snapshot.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
-import { beginPause, endPause } from './apply.ts';
-import { type Change, pauseOf, planPause } from './state.ts';
+import { applyChanges } from './apply.ts';
+import { planPause } from './plan.ts';
+import { changeJson, describeFailover, isMasterUp, resume } from './resume.ts';
+import { pauseOf } from './state.ts';
+import { pausePollMs, PauseTimer } from './timer.ts';
 
 interface PauseOptions {
   readonly for: number;
@@ -34,45 +35,50 @@ Examples:
   switchmaster pause --sentinel s1:26379 --name mymaster
   switchmaster pause --for 2h && reboot-the-master && switchmaster resume
 
-"switchmaster guard" ends the pause when it is over. Without a guard, use --wait or "switchmaster resume". During a pause,
-the sentinels replace only a master that has been gone for the length of the pause.
-You can fail over by hand at any time.`;
+A pause does not end by itself. End it with "switchmaster resume", or let
+--wait or a running "switchmaster guard" end it when the time is up. During a
+pause, the sentinels fail over only if the master is down for the whole length
+of the pause. Manual failovers still work.`;
 
 export function registerPause(program: Command, context: Context): void {
   const command = program
     .command('pause')
-    .description('keep the sentinels from replacing the master, for maintenance')
-    .option('--for <duration>', 'minutes, or a time such as 45m or 2h; from 10m to 24h', toMinutes, 30)
-    .option('--wait', 'keep running, and resume at the end of the pause or at Ctrl-C')
-    .option('--json', 'one object on stdout')
+    .description('suspend automatic failover for maintenance')
+    .option('--for <duration>', 'minutes, or a duration such as 45m or 2h; 10m to 24h', parseMinutes, 30)
+    .option('--wait', 'keep running, and resume when the time is up or on Ctrl-C')
+    .option('--json', 'print the result as JSON')
     .addHelpText('after', pauseEpilogue);
   addConnectionOptions(command).action(async (options: PauseOptions) => {
     const output = createOutput(context, options);
     const connection = await readConnectionOptions(command, context);
-    context.exitCode = await pause(connection, options, context.signal, output);
+    // A dropped SSH session must not end the pause in the middle of the maintenance.
+    context.ignoresHangup = options.wait === true;
+    const deployment = await openDeployment(connection, context.signal);
+    try {
+      context.exitCode = await pause(deployment, options, context.signal, output);
+    } finally {
+      deployment[Symbol.dispose]();
+    }
     if (options.wait !== true || context.exitCode !== exitCodes.ok) return;
-    await sleep(options.for * 60_000, undefined, { signal: context.signal }).catch(() => {});
-    // The pause ends even if the wait was interrupted.
+    await awaitExpiry(deployment, context.signal);
     context.mustFinish = true;
-    const never = new AbortController().signal;
-    using deployment = await openDeployment(connection, never);
-    context.exitCode = await resume(deployment, await collectSnapshot(deployment, never), output);
+    context.exitCode = await resumeAfterWait(connection, context.signal.aborted, output);
   });
 }
 
 export function registerResume(program: Command, context: Context): void {
   const command = program
     .command('resume')
-    .description('end a pause: the sentinels replace the master again')
-    .option('-y, --yes', 'do not ask, even if the sentinels will replace a lost master at once')
-    .option('--json', 'one object on stdout');
+    .description('end a pause and turn automatic failover back on')
+    .option('-y, --yes', 'do not ask for confirmation if the master is down')
+    .option('--json', 'print the result as JSON');
   addConnectionOptions(command).action(async (options: ResumeOptions) => {
     const output = createOutput(context, options);
     using deployment = await openDeployment(await readConnectionOptions(command, context), context.signal);
     const snapshot = await collectSnapshot(deployment, context.signal);
     if (pauseOf(snapshot) && !isMasterUp(snapshot)) {
+      output.note(describeFailover(snapshot));
       requireConsent(context, options);
-      output.note('The master does not answer: the sentinels will replace it at once.');
       if (!(await confirm(context, output, options))) return void (context.exitCode = exitCodes.interrupted);
     }
     context.exitCode = await resume(deployment, snapshot, output);
@@ -80,73 +86,70 @@ export function registerResume(program: Command, context: Context): void {
 }
 
 async function pause(
-  connection: ConnectionOptions,
+  deployment: Deployment,
   options: PauseOptions,
   signal: AbortSignal,
   output: Output,
 ): Promise<ExitCode> {
-  using deployment = await openDeployment(connection, signal);
   const { name, servers } = deployment;
   const snapshot = await collectSnapshot(deployment, signal);
   const plan = planPause(snapshot, options.for);
   if (plan.kind === 'stop') return refuse(plan.reasons, output);
-  noteUnreachable(snapshot, 'is not paused', output);
-  if (plan.warning) output.note(plan.warning);
-  const failures = await beginPause(servers, name, plan.changes);
+  const failures = await applyChanges(servers, name, plan.changes);
   if (failures.length > 0) {
-    const back = plan.changes.map(({ at, from, to }) => ({ at, from: to, to: from }));
-    return refuse([...failures, ...(await beginPause(servers, name, back))], output);
+    const undo = plan.changes.map(({ at, from, to }) => ({ at, from: to, to: from }));
+    return refuse([...new Set([...failures, ...(await applyChanges(servers, name, undo))])], output);
   }
+  const unreachable = addressesOf(snapshot.sentinels.filter((one) => !isQueryable(one)));
+  const warnings = [
+    ...unreachable.map((at) => `Sentinel ${at} is unreachable and not paused.`),
+    ...plan.warnings,
+  ];
+  for (const warning of warnings) output.note(`Warning: ${warning}`);
   const lengthMs = options.for * 60_000;
   const until = new Date(Date.now() + lengthMs);
-  output.json({ verdict: 'paused', name, lengthMs, until, changes: plan.changes.map(changeJson) });
-  output.text(
-    `Paused until ${until.toISOString()}: the sentinels wait ${duration(lengthMs)} before they replace the master of ${name}. "switchmaster resume" ends it.`,
-  );
+  output.json({ verdict: 'paused', name, lengthMs, until, changes: plan.changes.map(changeJson), warnings });
+  const ending =
+    options.wait === true
+      ? 'This command ends the pause then, or on Ctrl-C.'
+      : 'A running "switchmaster guard" ends the pause then. Without one, it lasts until you run "switchmaster resume".';
+  output.text(`Paused until ${until.toISOString()}: no automatic failover of ${name}. ${ending}`);
   return exitCodes.ok;
 }
 
-async function resume({ name, servers }: Deployment, snapshot: Snapshot, output: Output): Promise<ExitCode> {
-  const changes = pauseOf(snapshot)?.changes ?? [];
-  noteUnreachable(snapshot, 'stays as it is: resume again when it is back', output);
-  const failures = await endPause(servers, name, changes, isMasterUp(snapshot));
-  output.json({
-    verdict: failures.length > 0 ? 'unfinished' : 'resumed',
-    ...{ name, changes: changes.map(changeJson), reasons: failures },
-  });
-  if (failures.length > 0) {
-    output.text(`${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`);
-    return exitCodes.failed;
+/** Returns when the pause has expired or was ended elsewhere, or when `signal` fires. */
+async function awaitExpiry({ servers, sentinels }: Deployment, signal: AbortSignal): Promise<void> {
+  using timer = new PauseTimer(servers);
+  while (!signal.aborted) {
+    const { sentinels: replied, remainingMs } = await timer.poll(sentinels.map(({ address }) => address));
+    if (replied.length > 0 && remainingMs === 0) return;
+    await sleep(Math.min(pausePollMs, remainingMs || pausePollMs), undefined, { signal }).catch(() => {});
   }
-  output.text(
-    changes.length > 0
-      ? `Resumed: the sentinels replace the master of ${name} when it is gone for ${duration(Math.max(...changes.map(({ to }) => to)))}.`
-      : `The sentinels of ${name} were not paused.`,
-  );
-  return exitCodes.ok;
+}
+
+async function resumeAfterWait(
+  connection: ConnectionOptions,
+  wasInterrupted: boolean,
+  output: Output,
+): Promise<ExitCode> {
+  const uninterruptible = new AbortController().signal;
+  using deployment = await openDeployment(connection, uninterruptible);
+  const snapshot = await collectSnapshot(deployment, uninterruptible);
+  if (!wasInterrupted || !pauseOf(snapshot) || isMasterUp(snapshot))
+    return await resume(deployment, snapshot, output);
+  const reason = `${describeFailover(snapshot)} Run "switchmaster resume" when you are ready.`;
+  output.json({ verdict: 'unfinished', name: deployment.name, changes: [], reasons: [reason] });
+  output.text(`${output.colors.red('Still paused.')} ${reason}`);
+  return exitCodes.failed;
 }
 
 function refuse(reasons: readonly string[], output: Output): ExitCode {
   output.json({ verdict: 'unsafe', reasons });
-  output.text(`${output.colors.red('Not paused:')}\n${bulletList(reasons, output.width).join('\n')}`);
+  output.text(`${output.colors.red('Could not pause:')}\n${bulletList(reasons, output.width).join('\n')}`);
   return exitCodes.failed;
 }
 
-function noteUnreachable({ sentinels }: Snapshot, what: string, output: Output): void {
-  for (const { address } of sentinels.filter((one) => !isQueryable(one)))
-    output.note(`Sentinel ${formatAddress(address)} cannot be reached, and ${what}.`);
-}
-
-function isMasterUp(snapshot: Snapshot): boolean {
-  const master = masterOf(snapshot);
-  return master !== undefined && isQueryable(master) && master.role === 'master';
-}
-
-function changeJson({ at, ...values }: Change): object {
-  return { at: formatAddress(at), ...values };
-}
-
-function toMinutes(text: string): number {
+function parseMinutes(text: string): number {
   const [, number, unit] = /^(\d+)(m|h)?$/.exec(text) ?? [];
   const minutes = Number(number) * (unit === 'h' ? 60 : 1);
   if (minutes >= 10 && minutes <= 24 * 60) return minutes;

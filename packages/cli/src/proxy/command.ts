@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { TlsOptions } from 'node:tls';
-import { isSwitchmasterError } from '@switchmaster/core';
+import { createServers, isSwitchmasterError } from '@switchmaster/core';
 import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError } from 'commander';
 import {
@@ -12,7 +12,7 @@ import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput } from '../output.ts';
 import { readText } from '../text-file.ts';
-import { logProxyEvents } from './log.ts';
+import { logPauses, logProxyEvents } from './log.ts';
 
 interface Options {
   readonly listen: string;
@@ -31,43 +31,49 @@ interface Options {
 
 const epilogue = `
 Examples:
-  switchmaster proxy --name mymaster --sentinel s1:26379 --listen 127.0.0.1:6379
+  switchmaster proxy --name mymaster --sentinel s1:26379 --listen 6379
   switchmaster proxy --replicas 6380 --status 9121
   switchmaster proxy --listen /run/switchmaster/redis.sock --lend-credentials
 
-At SIGTERM or Ctrl-C the proxy accepts no new client, and closes each client as soon as it has its answers.`;
+On SIGTERM or Ctrl-C, the proxy stops accepting clients, and closes each
+connection once its in-flight commands have been answered.`;
 
 export function registerProxy(program: Command, context: Context): void {
   const command = program
     .command('proxy')
-    .description('one address that always leads to the master, for clients of every language')
+    .description('serve a fixed address that follows the master')
     .option('--listen <address>', 'port, host:port or unix socket for clients', '127.0.0.1:6379')
-    .option('--replicas <address>', 'address for clients that only read')
+    .option('--replicas <address>', 'address for read-only clients, served by replicas')
     .option('--status <address>', 'address for /livez, /readyz and /metrics')
-    .option('--listen-cert <file>', 'certificate to show to clients, who then speak TLS')
-    .option('--listen-key <file>', 'its private key')
-    .option('--listen-ca <file>', 'clients must show a certificate of this authority')
-    .option('--lend-credentials', 'clients need no password, and have the rights of --node-username')
-    .option('--max-clients <count>', 'refuse further clients (default: 10000)', toCount)
+    .option('--listen-cert <file>', 'server certificate; clients must then use TLS')
+    .option('--listen-key <file>', 'private key of --listen-cert')
+    .option('--listen-ca <file>', 'require client certificates signed by this CA')
+    .option(
+      '--lend-credentials',
+      'let clients in without a password, with the permissions of --node-username',
+    )
+    .option('--max-clients <count>', 'maximum number of clients (default: 10000)', parseCount)
     .option(
       '--max-held-bytes <bytes>',
-      'how many bytes of all clients may wait for a master (default: 268435456)',
-      toCount,
+      'maximum bytes buffered for all clients while there is no master (default: 268435456)',
+      parseCount,
     )
-    .option('--wait-ms <ms>', 'how long a client waits for a master (default: 60000)', toCount)
+    .option('--wait-ms <ms>', 'how long a client waits for a master (default: 60000)', parseCount)
     .option(
       '--grace-ms <ms>',
-      'how long the proxy waits for open answers when it ends (default: 10000)',
-      toCount,
+      'how long to wait for in-flight commands on shutdown (default: 10000)',
+      parseCount,
     )
-    .option('--json', 'one object a line on stdout')
+    .option('--json', 'log one JSON object per line')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
     const proxy = await start(deployment, await proxyOptions(options));
-    logProxyEvents(proxy, createOutput(context, options));
+    const output = createOutput(context, options);
+    logProxyEvents(proxy, output);
+    const pauses = logPauses(proxy, createServers(deployment), output, context.signal);
     await untilAborted(context.signal);
-    await proxy.close({ graceMs: options.graceMs });
+    await Promise.all([proxy.close({ graceMs: options.graceMs }), pauses]);
   });
 }
 
@@ -76,18 +82,18 @@ async function proxyOptions(options: Options): Promise<ProxyOptions> {
   const others = { listen, replicas, status, lendCredentials, maxClients, maxHeldBytes, waitMs };
   const { listenCert, listenKey, listenCa } = options;
   const files = { cert: listenCert, key: listenKey, ca: listenCa };
-  const given = Object.entries(files).filter(([, file]) => file !== undefined);
-  if (given.length === 0) return others;
+  const paths = Object.entries(files).filter(([, file]) => file !== undefined);
+  if (paths.length === 0) return others;
   if (listenCert === undefined || listenKey === undefined)
     throw new UsageError('expected --listen-cert and --listen-key together');
-  const texts = given.map(
+  const contents = paths.map(
     async ([name, file = '']) => [name, await readText(file, `--listen-${name}`)] as const,
   );
-  const tls: TlsOptions = Object.fromEntries(await Promise.all(texts));
+  const tls: TlsOptions = Object.fromEntries(await Promise.all(contents));
   return { ...others, tls: { ...tls, requestCert: listenCa !== undefined } };
 }
 
-/** The options of a proxy are named as the flags are. */
+/** Starts the proxy, and rewrites option names in its errors to the matching flags. */
 async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<Proxy> {
   try {
     return await createProxy(deployment, options);
@@ -105,7 +111,7 @@ async function untilAborted(signal: AbortSignal): Promise<void> {
   if (!signal.aborted) await once(signal, 'abort');
 }
 
-function toCount(text: string): number {
+function parseCount(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count > 0) return count;
   throw new InvalidArgumentError('Expected a whole number greater than 0.');

@@ -1,19 +1,23 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Place, Proxy } from '@switchmaster/proxy';
-import { formatAddress, isSwitchmasterError, type SwitchmasterError } from '@switchmaster/core';
+import { formatAddress, isSwitchmasterError, type Servers, type SwitchmasterError } from '@switchmaster/core';
 import type { Output } from '../output.ts';
+import { findPause, formatPause } from '../pause/state.ts';
+import { pausePollMs, querySentinels } from '../pause/timer.ts';
 import { clockMs, type WatchEvent } from '../watch/event.ts';
 import { formatEvent } from '../watch/format.ts';
 
-/** Says where the proxy listens, and what happens to the master. */
+/** Logs the proxy's addresses, then master changes and errors. */
 export function logProxyEvents(proxy: Proxy, output: Output): void {
   const { address, replicas, status, resolver } = proxy;
   output.json({ type: 'listening', at: clockMs(), address, replicas, status });
-  output.text(line(clockMs(), `listens at ${formatBoundAddress(address)}`));
-  if (replicas) output.text(line(clockMs(), `leads readers from ${formatBoundAddress(replicas)}`));
-  if (status) output.text(line(clockMs(), `tells how it is at ${formatBoundAddress(status)}`));
+  output.text(line(clockMs(), `listening on ${formatBoundAddress(address)}`));
+  if (replicas) output.text(line(clockMs(), `routing reads to replicas on ${formatBoundAddress(replicas)}`));
+  if (status)
+    output.text(line(clockMs(), `serving /livez, /readyz and /metrics on ${formatBoundAddress(status)}`));
   const log = (event: WatchEvent): void => {
     output.json(event);
-    output.text(line(event.at, formatEvent(event).what));
+    output.text(line(event.at, formatEvent(event).text));
   };
   resolver.on('hold', (event) => log({ type: 'hold', ...event }));
   resolver.on('release', (event) => log({ type: 'release', ...event }));
@@ -21,10 +25,30 @@ export function logProxyEvents(proxy: Proxy, output: Output): void {
   const logError = ({ code, message }: SwitchmasterError): void =>
     log({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', logError);
-  // No event reports an unknown name, since the name may still appear. The operator needs to know all the same.
+  // An unknown name emits no `error` event, because it may still appear. Log it anyway: it is usually a typo.
   resolver.master().catch((error: unknown) => {
     if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') logError(error);
   });
+}
+
+/** Logs the start and end of a pause of the sentinels, until `signal` fires. */
+export async function logPauses(
+  { resolver }: Proxy,
+  servers: Servers,
+  output: Output,
+  signal: AbortSignal,
+): Promise<void> {
+  let wasPaused = false;
+  while (!signal.aborted) {
+    const sentinels = await querySentinels(servers, resolver.topology.sentinels);
+    const pause = findPause(sentinels);
+    if (sentinels.length > 0 && wasPaused !== (pause !== undefined)) {
+      wasPaused = pause !== undefined;
+      output.json({ type: pause ? 'paused' : 'resumed', at: clockMs(), lengthMs: pause?.lengthMs });
+      output.text(line(clockMs(), pause ? formatPause(pause) : 'The sentinels are no longer paused.'));
+    }
+    await sleep(pausePollMs, undefined, { signal }).catch(() => {});
+  }
 }
 
 function line(at: number, text: string): string {

@@ -1,6 +1,9 @@
 import { formatAddress, type Servers } from '@switchmaster/core';
+import { endPause } from '../pause/apply.ts';
+import { setDownAfter } from '../pause/down-after.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { demoteAndKillClients, rewriteConfig } from '../switchover/demotion.ts';
+import { temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 import type { Fix } from './fixes.ts';
 
 /** Describes a remedy for the confirmation. */
@@ -30,8 +33,11 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
     case 'priority':
       await connection.request('CONFIG', 'SET', 'replica-priority', fix.right);
       return await rewriteConfig(connection);
-    case 'down-after':
+    case 'down-after': {
       if (fix.right === undefined) throw new Error('no other sentinel knows what it was');
-      await connection.request('SENTINEL', 'SET', name, 'down-after-milliseconds', fix.right);
+      if (fix.now === temporaryDownAfterMs) return await setDownAfter(connection, name, fix.right);
+      const [failure] = await endPause(servers, name, [{ at: fix.at, from: fix.now, to: fix.right }], true);
+      if (failure !== undefined) throw new Error(failure);
+    }
   }
 }

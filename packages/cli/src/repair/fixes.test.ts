@@ -38,6 +38,17 @@ describe('a repair', () => {
       [{ kind: 'down-after', at: aSentinel(2).address, now: 20_001, right: 5000 }],
     ],
     [
+      'restores the value that a switchover saved on the only sentinel',
+      {
+        sentinels: [
+          aSentinel(1, {
+            master: masterRow({ 'down-after-milliseconds': 20_001, 'parallel-syncs': 1_000_800_001 }),
+          }),
+        ],
+      },
+      [{ kind: 'down-after', at: aSentinel(1).address, now: 20_001, right: 8000 }],
+    ],
+    [
       'ends a pause of the sentinels',
       sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 1_800_500 }) } }),
       [{ kind: 'down-after', at: aSentinel(2).address, now: 1_800_500, right: 5000 }],

@@ -9,12 +9,10 @@ import {
   type Snapshot,
   monitoringSentinels,
 } from '../doctor/snapshot.ts';
+import { configuredDownAfter, currentDownAfter, savedSettings } from '../pause/down-after.ts';
+import { hasSwitchoverSetting } from '../pause/state.ts';
 import { toNumber } from '../replies.ts';
-import {
-  originalDownAfter,
-  originalPriority,
-  temporaryDownAfterMs,
-} from '../switchover/temporary-settings.ts';
+import { originalPriority, temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 
 /** A leftover of a switchover, and its cure. */
 export type Fix =
@@ -73,22 +71,20 @@ function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {
   return right === now ? [] : [{ kind: 'priority', at: address, now, right }];
 }
 
-/** The other sentinels still have the original value. */
+/** Earlier versions did not save the original value. It is then copied from another sentinel. */
 function temporaryDownAfterFix(sentinel: SentinelSnapshot, snapshot: Snapshot): SettingFix[] {
-  if (downAfterAt(sentinel) !== temporaryDownAfterMs) return [];
-  const others = monitoringSentinels(snapshot).map(downAfterAt);
-  const other = others.find((ms) => ms !== undefined && ms !== temporaryDownAfterMs);
-  const right = other === undefined ? undefined : originalDownAfter(other);
+  if (!hasSwitchoverSetting(sentinel)) return [];
+  const other = monitoringSentinels(snapshot).find((one) => !hasSwitchoverSetting(one));
+  const right = savedSettings(sentinel.master)?.downAfterMs ?? (other && configuredDownAfter(other.master));
   return [{ kind: 'down-after', at: sentinel.address, now: temporaryDownAfterMs, right }];
 }
 
-/** By a pause, or by a guard that was killed during a failover. */
+/** A value left by a pause, by a killed `resume`, or by a guard that was killed during a failover. */
 function raisedDownAfterFix(sentinel: SentinelSnapshot): Fix[] {
-  const now = downAfterAt(sentinel) ?? 0;
-  const right = originalDownAfter(now);
-  return right === now ? [] : [{ kind: 'down-after', at: sentinel.address, now, right }];
-}
-
-function downAfterAt({ master }: SentinelSnapshot): number | undefined {
-  return toNumber(master.get('down-after-milliseconds'));
+  const { address, master } = sentinel;
+  const [now, right] = [currentDownAfter(master), configuredDownAfter(master)];
+  const isRestored = right === now && !savedSettings(master);
+  return isRestored || hasSwitchoverSetting(sentinel)
+    ? []
+    : [{ kind: 'down-after', at: address, now, right }];
 }

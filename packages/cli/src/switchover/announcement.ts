@@ -6,52 +6,48 @@ import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
 
 /**
- * Waits until all sentinels that answer name the new master; at the deadline, most are enough. Clients that were cut
- * off earlier would be sent back to the old master.
+ * Waits until every reachable sentinel reports the new master; at the deadline, one is enough. Clients that were
+ * disconnected earlier would be sent back to the old master.
  */
 export async function awaitAnnouncement(context: SwitchoverContext): Promise<string> {
   const { sentinels, candidate, limits } = context;
   const deadline = performance.now() + limits.announcementMs;
-  const what = `the news at every sentinel`;
+  const what = `the sentinels to report ${candidate.label} as the master`;
   const views = (): Promise<View[]> => Promise.all(sentinels.map((sentinel) => viewOf(sentinel, context)));
-  const spread = async (): Promise<number | undefined> => {
+  const countWhenAllUpdated = async (): Promise<number | undefined> => {
     const all = await views();
-    const silent = all.filter((view) => view === 'silent').length;
-    const news = all.filter((view) => view === 'new').length;
-    if (news === 0 && isLeaderSilent(all)) await retryWithNextSentinel(context);
-    return news > 0 && news + silent === all.length ? news : undefined;
+    const unreachable = all.filter((view) => view === 'unreachable').length;
+    const updated = all.filter((view) => view === 'new').length;
+    if (updated === 0 && all[0] === 'unreachable') await retryWithNextSentinel(context);
+    return updated > 0 && updated + unreachable === all.length ? updated : undefined;
   };
   try {
-    const news = await pollUntil(spread, { deadline, intervalMs: 10, what });
-    return `${news} of ${sentinels.length} sentinels name ${candidate.label}`;
+    const updated = await pollUntil(countWhenAllUpdated, { deadline, intervalMs: 10, what });
+    return `${updated} of ${sentinels.length} sentinels report ${candidate.label} as the master`;
   } catch (error) {
-    const news = (await views()).filter((view) => view === 'new').length;
-    if (news === 0) throw error;
+    const updated = (await views()).filter((view) => view === 'new').length;
+    if (updated === 0) throw error;
     // A config epoch only grows, so all sentinels will adopt the highest one.
-    return `${news} of ${sentinels.length} sentinels name ${candidate.label} so far`;
+    return `${updated} of ${sentinels.length} sentinels report ${candidate.label} as the master so far`;
   }
 }
 
-type View = 'new' | 'old' | 'silent';
+type View = 'new' | 'old' | 'unreachable';
 
 async function viewOf(sentinel: ReconnectingConnection, { plan }: SwitchoverContext): Promise<View> {
   try {
     const reply = await sentinel.request('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', plan.name);
     const [host, port] = toStrings(reply);
-    const named = toAddress(host, port);
-    return named && sameAddress(named, plan.candidate) ? 'new' : 'old';
+    const reported = toAddress(host, port);
+    return reported && sameAddress(reported, plan.candidate) ? 'new' : 'old';
   } catch {
-    return 'silent';
+    return 'unreachable';
   }
 }
 
-function isLeaderSilent([leader]: readonly View[]): boolean {
-  return leader === 'silent';
-}
-
 /**
- * A leader that died after the promotion has told nobody. The next sentinel fails over to the same replica, in the
- * ordinary way: a master that has handed over cannot do it again.
+ * If the leader dies after the promotion, the other sentinels never learn of it. So the next sentinel fails over
+ * to the same replica, without `COORDINATED`: the old master cannot hand over twice.
  */
 async function retryWithNextSentinel(context: SwitchoverContext): Promise<void> {
   const next = context.sentinels.find((sentinel) => !context.progress.leaders.includes(sentinel));

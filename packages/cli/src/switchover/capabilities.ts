@@ -1,5 +1,6 @@
 import { addressKey, type NodeAddress } from '@switchmaster/core';
 import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from '../doctor/snapshot.ts';
+import { currentDownAfter } from '../pause/down-after.ts';
 import { toNumber } from '../replies.ts';
 
 export function canLead({ info, quorumError }: SentinelSnapshot): boolean {
@@ -11,11 +12,7 @@ export function canCoordinate({ info }: SentinelSnapshot): boolean {
 }
 
 export function minDownAfter(snapshot: Snapshot): number {
-  return Math.min(...monitoringSentinels(snapshot).map(downAfterAt));
-}
-
-export function downAfterAt({ master }: SentinelSnapshot): number {
-  return toNumber(master.get('down-after-milliseconds')) ?? Infinity;
+  return Math.min(...monitoringSentinels(snapshot).map(({ master }) => currentDownAfter(master)));
 }
 
 export function isSameAddress(one: NodeAddress | undefined, other: NodeAddress | undefined): boolean {

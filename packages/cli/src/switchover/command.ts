@@ -29,7 +29,7 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** A master that takes no writes for longer is an outage of its own. */
+/** A longer write pause would be an outage in itself. */
 const maxPauseLimitMs = 20_000;
 
 const epilogue = `
@@ -38,30 +38,31 @@ Examples:
   switchmaster switchover --to 10.0.0.2:6379 --dry-run
   switchmaster switchover --yes --json > switchover.json
 
-Clients need nothing but Sentinel support of any kind. A failure before the promotion undoes the switchover.
-The exit code is 1 if the switchover was not safe, was undone or was not finished, and 130 if Ctrl-C undid it.`;
+Works with any client that supports Sentinel. A failure before the promotion
+rolls the switchover back. Exits with 1 if the switchover was refused, rolled
+back or left unfinished, and with 130 if Ctrl-C rolled it back.`;
 
 export function registerSwitchover(program: Command, context: Context): void {
   const command = program
     .command('switchover')
-    .description('a planned failover that loses no write, whatever clients are connected')
+    .description('promote a replica without losing acknowledged writes')
     .option(
       '-t, --to <host:port>',
-      'the replica to promote (default: the one that the sentinels prefer)',
-      toReplica,
+      'the replica to promote (default: the one Sentinel would choose)',
+      parseReplica,
     )
     .option(
       '--max-pause-ms <ms>',
-      'the longest time that writes wait for the promotion; at most down-after-milliseconds',
-      toPause,
+      'maximum write pause before the promotion, capped at down-after-milliseconds',
+      parsePauseMs,
       5000,
     )
-    .option('--max-lag-bytes <bytes>', 'how many bytes the replica may lag at the start', toBytes, 1_048_576)
-    .option('--coordinated', "use Valkey 9's own hand-over, which disturbs clients more")
-    .option('--force', 'ignore other problems that the doctor finds')
-    .option('--dry-run', 'say what would be done, and do nothing')
-    .option('-y, --yes', 'do not ask')
-    .option('--json', 'one object on stdout')
+    .option('--max-lag-bytes <bytes>', 'maximum replication lag at the start', parseBytes, 1_048_576)
+    .option('--coordinated', 'use the coordinated failover of Valkey 9 (clients may see READONLY)')
+    .option('--force', 'continue despite problems that the doctor finds')
+    .option('--dry-run', 'print the plan and change nothing')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .option('--json', 'print the result as JSON')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     if (options.dryRun !== true) requireConsent(context, options);
@@ -82,7 +83,7 @@ async function switchOver(command: Command, options: Options, context: Context):
   return await execute(deployment, plan, maxPauseMs, context, output);
 }
 
-/** Objections stop the switchover. Other problems are printed before the confirmation. */
+/** Blocking problems refuse the switchover. Others are printed as warnings before the confirmation. */
 async function preflight(
   deployment: Deployment,
   options: Options,
@@ -90,21 +91,22 @@ async function preflight(
   output: Output,
 ): Promise<Decision> {
   const { to, maxLagBytes, coordinated = false, force = false } = options;
-  const found = await collectSnapshot(deployment, signal);
-  const decision = decide(found, { to, maxLagBytes, coordinated });
-  if (decision.kind === 'stop') return decision;
-  const { blockers: obstacles, others } = problemsOf(found);
-  if (obstacles.length > 0 && !force)
-    return { ...stop(obstacles.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
-  for (const { what } of [...obstacles, ...others]) output.note(`The doctor finds: ${what}`);
-  const pause = pauseOf(found);
+  const snapshot = await collectSnapshot(deployment, signal);
+  const pause = pauseOf(snapshot);
   if (pause) output.note(formatPause(pause));
+  const decision = decide(snapshot, { to, maxLagBytes, coordinated });
+  if (decision.kind === 'stop') return decision;
+  const { blockers, others } = problemsOf(snapshot);
+  if (blockers.length > 0 && !force)
+    return { ...stop(blockers.map(({ what, todo }) => `${what} ${todo}`)), isForceable: true };
+  for (const { what } of [...blockers, ...others]) output.note(`Warning: ${what}`);
+
   const { servers } = deployment;
   const [renamed, forbidden] = await Promise.all([
     findRenamed(servers, decision.plan),
     findMissingPermissions(servers, decision.plan),
   ]);
-  const reasons = [...renamed, ...forbidden.map((what) => `the ACL forbids ${what}`)];
+  const reasons = [...renamed, ...forbidden];
   return reasons.length > 0 ? stop(reasons) : decision;
 }
 
@@ -112,15 +114,15 @@ function refuse({ reasons, isForceable }: Stop, output: Output): ExitCode {
   output.json({ verdict: 'unsafe', reasons, isForceable: isForceable ?? false });
   const lines = [
     ...bulletList(reasons, output.width),
-    ...(isForceable ? ['--force goes on all the same.'] : []),
+    ...(isForceable ? ['Pass --force to continue anyway.'] : []),
   ];
-  output.text(`${output.colors.red('Not safe, so nothing was done:')}\n${lines.join('\n')}`);
+  output.text(`${output.colors.red('Not safe to switch over. Nothing was changed:')}\n${lines.join('\n')}`);
   return exitCodes.failed;
 }
 
 function reportDryRun(plan: Plan, output: Output): ExitCode {
   output.json({ verdict: 'dry-run', plan });
-  output.text('Nothing was done (--dry-run).');
+  output.text('Nothing was changed (--dry-run).');
   return exitCodes.ok;
 }
 
@@ -133,10 +135,10 @@ async function execute(
 ): Promise<ExitCode> {
   const { signal } = context;
   using switchover = new SwitchoverContext(servers, plan, { ...defaultLimits, maxPauseMs });
-  const tell = (): void =>
-    output.note('Interrupted: it goes back, or on to the end where the failover has begun.');
-  signal.addEventListener('abort', tell, { once: true });
-  // Bounded, since each step has a deadline.
+  const noteInterrupt = (): void =>
+    output.note('Interrupted. Rolling back, or finishing if the failover has already started.');
+  signal.addEventListener('abort', noteInterrupt, { once: true });
+  // Every step has a timeout, so ignoring further signals cannot hang the process.
   context.mustFinish = true;
   const steps = await runSwitchover(
     switchover,
@@ -145,7 +147,7 @@ async function execute(
     (step) => output.text(stepLine(step, output)),
   );
   context.mustFinish = false;
-  signal.removeEventListener('abort', tell);
+  signal.removeEventListener('abort', noteInterrupt);
   const report = reportOf(plan, switchover.progress, steps);
   output.json(report);
   output.text(`\n${conclusion(report, output)}`);
@@ -153,7 +155,7 @@ async function execute(
   return report.verdict === 'rolled-back' && signal.aborted ? exitCodes.interrupted : exitCodes.failed;
 }
 
-function toReplica(text: string): NodeAddress {
+function parseReplica(text: string): NodeAddress {
   try {
     return parseAddress(text, 6379);
   } catch (error) {
@@ -161,13 +163,13 @@ function toReplica(text: string): NodeAddress {
   }
 }
 
-function toPause(text: string): number {
+function parsePauseMs(text: string): number {
   const ms = Number(text);
   if (Number.isInteger(ms) && ms >= minPauseMs && ms <= maxPauseLimitMs) return ms;
   throw new InvalidArgumentError(`Expected ${minPauseMs} to ${maxPauseLimitMs} milliseconds.`);
 }
 
-function toBytes(text: string): number {
+function parseBytes(text: string): number {
   const bytes = Number(text);
   if (text.trim() !== '' && Number.isInteger(bytes) && bytes >= 0) return bytes;
   throw new InvalidArgumentError('Expected a number of bytes.');

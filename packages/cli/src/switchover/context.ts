@@ -2,52 +2,53 @@ import type { Servers } from '@switchmaster/core';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { DownAfterOverride, Plan, PriorityOverride } from './plan.ts';
 
-/** How long each part may take, in milliseconds. */
+/** The timeouts of the steps, in milliseconds. */
 export interface Limits {
-  /** From the pause of writes to the promotion. */
+  /** From pausing writes to the promotion. */
   readonly maxPauseMs: number;
-  /** Until every sentinel has seen a new priority: each asks for `INFO` every ten seconds. */
-  readonly preferMs: number;
-  readonly momentMs: number;
+  /** For every sentinel to see the new priorities. Each polls `INFO` every ten seconds. */
+  readonly prioritiesMs: number;
+  readonly timingMs: number;
   readonly announcementMs: number;
   readonly verifyMs: number;
 }
 
 export const defaultLimits: Omit<Limits, 'maxPauseMs'> = {
-  preferMs: 15_000,
-  momentMs: 12_000,
+  prioritiesMs: 15_000,
+  timingMs: 12_000,
   announcementMs: 6000,
   verifyMs: 10_000,
 };
 
-/** Facts that the actions record. Times are from `performance.now()`. */
+/** What the steps record for later steps and the report. Times are from `performance.now()`. */
 export interface Progress {
   pausedAt?: number;
-  /** When the present pause was requested. */
+  /** When `CLIENT PAUSE` was last sent. */
   renewedAt?: number;
-  /** The end of the replication stream while writes wait. */
+  /** The master's final replication offset, once writes are paused. */
   offset?: bigint;
-  /** Sentinels that were asked for the failover. */
+  /** The sentinels that were sent `SENTINEL FAILOVER`. */
   readonly leaders: ReconnectingConnection[];
   promotedAt?: number;
   demotedAt?: number;
   resumedAt?: number;
+  /** The `down-after-milliseconds` that was overridden. A pause may have changed it since the plan was made. */
+  replacedDownAfterMs?: number;
 }
 
-/** The servers that the actions work on. */
+interface Connected {
+  readonly connection: ReconnectingConnection;
+}
+
+/** The connections and state that all steps of one switchover share. */
 export class SwitchoverContext implements Disposable {
   readonly plan: Plan;
   readonly limits: Limits;
   readonly master: ReconnectingConnection;
   readonly candidate: ReconnectingConnection;
   readonly sentinels: readonly ReconnectingConnection[];
-  readonly priorityOverrides: readonly {
-    readonly preference: PriorityOverride;
-    readonly connection: ReconnectingConnection;
-  }[];
-  readonly downAfterOverride:
-    | { readonly patience: DownAfterOverride; readonly connection: ReconnectingConnection }
-    | undefined;
+  readonly priorityOverrides: readonly (PriorityOverride & Connected)[];
+  readonly downAfterOverride: (DownAfterOverride & Connected) | undefined;
   readonly progress: Progress = { leaders: [] };
 
   constructor(servers: Servers, plan: Plan, limits: Limits) {
@@ -58,24 +59,24 @@ export class SwitchoverContext implements Disposable {
     this.sentinels = plan.sentinels.map(
       (address) => new ReconnectingConnection(servers, 'sentinel', address),
     );
-    this.priorityOverrides = plan.preferences.map((preference) => ({
-      preference,
-      connection: new ReconnectingConnection(servers, 'node', preference.address),
+    this.priorityOverrides = plan.preferences.map((override) => ({
+      ...override,
+      connection: new ReconnectingConnection(servers, 'node', override.address),
     }));
-    const { patience } = plan;
-    this.downAfterOverride = patience && {
-      patience,
-      connection: new ReconnectingConnection(servers, 'sentinel', patience.sentinel),
+    const override = plan.patience;
+    this.downAfterOverride = override && {
+      ...override,
+      connection: new ReconnectingConnection(servers, 'sentinel', override.sentinel),
     };
   }
 
   get leader(): ReconnectingConnection {
     const [leader] = this.sentinels;
-    if (!leader) throw new Error('no sentinel answers');
+    if (!leader) throw new Error('no sentinel is reachable');
     return leader;
   }
 
-  /** The deadline of the promotion. After it, writes go on at the old master. */
+  /** If there is no promotion by this time, writes resume on the old master. */
   get pauseDeadline(): number {
     return (this.progress.pausedAt ?? performance.now()) + this.limits.maxPauseMs;
   }

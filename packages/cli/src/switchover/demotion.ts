@@ -6,9 +6,9 @@ import { type NodeAddress, ReplyError } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
 /**
- * Makes a master follow another one, and cuts off all that are connected to it: writes that wait there are never
- * answered, and clients ask the sentinels anew. All in one transaction, as sentinels do it, so that a client that
- * waits in `BLPOP` sees a lost connection and no `-UNBLOCKED`.
+ * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients
+ * query the sentinels again. It is one transaction, as in Sentinel: a client blocked in `BLPOP` then sees a closed
+ * connection instead of `-UNBLOCKED`.
  */
 export async function demoteAndKillClients(
   connection: ReconnectingConnection,
@@ -22,14 +22,13 @@ export async function demoteAndKillClients(
   await rewriteConfig(connection);
 }
 
-/** Saves the role, as sentinels do. That fails without a configuration file, or without the right. */
+/** Persists the role, as Sentinel does. It is not an error if the node has no config file or the ACL forbids it. */
 export async function rewriteConfig(connection: ReconnectingConnection): Promise<void> {
   await connection.request('CONFIG', 'REWRITE').catch((error: unknown) => {
     if (!(error instanceof ReplyError)) throw error;
   });
 }
 
-/** The old master follows the new one. */
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
   try {
@@ -38,14 +37,14 @@ export async function demote(context: SwitchoverContext): Promise<string> {
     await awaitDemotionBySentinels(context, error as Error);
   }
   progress.demotedAt = performance.now();
-  return `${master.label} follows ${candidate.label}`;
+  return `${master.label} is now a replica of ${candidate.label}`;
 }
 
-/** The sentinels demote it, too, when the pause is over. */
+/** If we cannot demote the old master, the sentinels do so when the write pause expires. */
 async function awaitDemotionBySentinels(context: SwitchoverContext, { message }: Error): Promise<void> {
   const isDemoted = async (): Promise<true | undefined> => {
     return (await queryRole(context.master)).kind === 'replica' ? true : undefined;
   };
-  const what = `the demotion of ${context.master.label} (${message})`;
+  const what = `the sentinels to demote ${context.master.label} (${message})`;
   await pollUntil(isDemoted, { deadline: demotionDeadline(context), intervalMs: 50, what });
 }

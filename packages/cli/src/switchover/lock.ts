@@ -4,19 +4,18 @@ import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
 
 /**
- * A running switchover gives this name to its connection to the master, and a second switchover then leaves the master
- * alone. A server does not say who paused its writes. The name ends with the connection, and so with the process.
+ * The lock is a client name on the connection to the master, which a second switchover finds in `CLIENT LIST`. It
+ * is released when the connection closes, even if the process is killed.
  */
 const lockName = 'switchmaster-switchover';
 
-/** Takes the master for this switchover, unless another one has it. */
-export async function claim({ master, plan }: SwitchoverContext): Promise<string> {
+export async function lockMaster({ master, plan }: SwitchoverContext): Promise<string> {
   await acquireLock(master);
-  if ((await queryRole(master)).kind === 'master') return `${master.label} is ours to switch`;
-  throw new Error(`${master.label} is no master of ${plan.name} any more`);
+  if ((await queryRole(master)).kind === 'master') return `no other switchover is running on ${master.label}`;
+  throw new Error(`${master.label} is no longer the master of ${plan.name}`);
 }
 
-/** Checks and claims in one transaction, so that one of two simultaneous switchovers wins. */
+/** Checks and takes the lock in one transaction, so only one of two simultaneous switchovers gets it. */
 export async function acquireLock(master: ReconnectingConnection): Promise<void> {
   try {
     if ((await master.request('CLIENT', 'GETNAME')) === lockName) return;
@@ -24,14 +23,14 @@ export async function acquireLock(master: ReconnectingConnection): Promise<void>
     const holder = holderIn(others);
     if (holder === undefined) return;
     await master.request('CLIENT', 'SETNAME', '');
-    throw new Error(`another switchover is under way, from ${holder}`);
+    throw new Error(`another switchover is in progress, started from ${holder}`);
   } catch (error) {
-    // A user without the right to ask goes on without a claim.
+    // If the ACL forbids these commands, continue without a lock.
     if (!(error instanceof ReplyError)) throw error;
   }
 }
 
-/** From where a switchover of this master runs, if one does. */
+/** The client address of the switchover that holds the lock, if any. */
 export async function findLockHolder(master: ReconnectingConnection): Promise<string | undefined> {
   return holderIn(await master.request('CLIENT', 'LIST'));
 }

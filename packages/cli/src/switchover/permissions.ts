@@ -16,10 +16,10 @@ const masterCommands: readonly Command[] = [
 ];
 const replicaCommands: readonly Command[] = [['CONFIG', 'SET', 'replica-priority', '1']];
 
-/** Needed to call a hand-over off. */
+/** Needed to abort a coordinated failover. */
 const coordinationCommands: readonly Command[] = [['FAILOVER', 'ABORT']];
 
-/** The further commands that sentinels run at a master which hands over. */
+/** The additional commands that a sentinel runs on the master in a coordinated failover. */
 const sentinelCommands: readonly Command[] = [
   ['MULTI'],
   ['CLIENT', 'PAUSE', '1', 'WRITE'],
@@ -29,14 +29,14 @@ const sentinelCommands: readonly Command[] = [
 ];
 
 /**
- * The rights that our user and the sentinels' user lack, by `ACL DRYRUN`. Empty if that command is refused or unknown
- * (before Redis 7.0): a refused action is then undone.
+ * Uses `ACL DRYRUN` to find commands that our user or the sentinels' user may not run. Finds nothing if `ACL
+ * DRYRUN` is forbidden or unknown (before Redis 7.0); a rejected command then rolls the switchover back.
  */
 export async function findMissingPermissions(
   servers: Servers,
   { master, preferences, coordinated }: Plan,
 ): Promise<string[]> {
-  const needs = [
+  const required = [
     {
       address: master,
       commands: [...masterCommands, ...(coordinated ? coordinationCommands : [])],
@@ -45,7 +45,7 @@ export async function findMissingPermissions(
     ...preferences.map(({ address }) => ({ address, commands: replicaCommands, coordinated: false })),
   ];
   const found = await Promise.all(
-    needs.map(async ({ address, commands, coordinated: alsoSentinels }) => {
+    required.map(async ({ address, commands, coordinated: alsoSentinels }) => {
       using connection = new ReconnectingConnection(servers, 'node', address);
       return await forbiddenAt(connection, commands, alsoSentinels);
     }),
@@ -59,16 +59,19 @@ async function forbiddenAt(
   alsoSentinels: boolean,
 ): Promise<string[]> {
   const forbidden: string[] = [];
-  const tryOut = async (user: string, whose: string, command: Command): Promise<void> => {
-    const answer = await connection.request('ACL', 'DRYRUN', user, ...command);
-    if (answer !== 'OK') forbidden.push(`${titleOf(command)} at ${connection.label} to ${whose} ${user}`);
+  const check = async (user: string, whose: string, command: Command): Promise<void> => {
+    const reply = await connection.request('ACL', 'DRYRUN', user, ...command);
+    if (reply !== 'OK')
+      forbidden.push(
+        `${whose} ${user} lacks the ACL permission for ${titleOf(command)} on ${connection.label}`,
+      );
   };
   try {
     const [own = 'default'] = toStrings([await connection.request('ACL', 'WHOAMI')]);
-    for (const command of commands) await tryOut(own, 'the user', command);
+    for (const command of commands) await check(own, 'the user', command);
     const others = alsoSentinels ? sentinelUsers(await connection.request('CLIENT', 'LIST')) : [];
     for (const user of others.filter((one) => one !== own))
-      for (const command of sentinelCommands) await tryOut(user, "the sentinels' user", command);
+      for (const command of sentinelCommands) await check(user, "the sentinels' user", command);
   } catch (error) {
     if (!(error instanceof ReplyError)) throw error;
   }

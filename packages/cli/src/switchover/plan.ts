@@ -1,7 +1,13 @@
 import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import {
+  compareReplicas,
+  parseMasterView,
+  parseReplicaView,
+  replicaExclusion,
+  type ReplicaRank,
+} from '@switchmaster/core/internal';
 import { canRead, versionOf } from '../doctor/rules/mixed-versions.ts';
 import {
-  hasFlag,
   isQueryable,
   isRowOf,
   masterOf,
@@ -11,18 +17,18 @@ import {
   type SentinelSnapshot,
   type Snapshot,
 } from '../doctor/snapshot.ts';
+import { currentDownAfter } from '../pause/down-after.ts';
 import { toNumber } from '../replies.ts';
-import { canCoordinate, canLead, downAfterAt, minDownAfter, isSameAddress } from './capabilities.ts';
+import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
 import { demotesAfterPause, temporaryDownAfterMs, deprioritize } from './temporary-settings.ts';
 import { preflightBlockers } from './preflight.ts';
 
-/** What the user wants. */
 export interface SwitchoverOptions {
-  /** The replica that is to be promoted. Default: the one that Sentinel would choose. */
+  /** The replica to promote. Default: the one that Sentinel would choose. */
   readonly to: NodeAddress | undefined;
-  /** How far the replica may lag before writes are paused. */
+  /** The maximum replication lag of the replica before writes are paused. */
   readonly maxLagBytes: number;
-  /** The leader asks the master to hand over by itself. */
+  /** Use `SENTINEL FAILOVER … COORDINATED` of Valkey 9. */
   readonly coordinated: boolean;
 }
 
@@ -40,36 +46,37 @@ export interface DownAfterOverride {
   readonly before: number;
 }
 
+/** What a switchover will do. `--dry-run --json` prints it, so the field names are public. */
 export interface Plan {
   readonly name: string;
   readonly master: NodeAddress;
   readonly candidate: NodeAddress;
-  /** The sentinels that answer. The first one is to lead, the next one stands by. */
+  /** The reachable sentinels. The first leads the failover, and the second takes over if the first dies. */
   readonly sentinels: readonly NodeAddress[];
   readonly preferences: readonly PriorityOverride[];
-  /** `undefined` where a sentinel demotes the old master in any case, should this process die. */
+  /** Only set if no sentinel would demote the old master after a crash of this process: see `demotesAfterPause()`. */
   readonly patience: DownAfterOverride | undefined;
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
   readonly coordinated: boolean;
-  /** Nodes without a configuration file, which forget their role at a restart. */
+  /** Nodes without a config file, which lose their new role when they restart. */
   readonly forgetful: readonly NodeAddress[];
 }
 
-/** The switchover is not safe. */
+/** A refusal, because the switchover would not be safe. */
 export interface Stop {
   readonly kind: 'stop';
   readonly reasons: readonly string[];
-  /** Whether `--force` would go on. */
+  /** Set if `--force` overrides the refusal. */
   readonly isForceable?: true;
 }
 
 export type Decision = { readonly kind: 'go'; readonly plan: Plan } | Stop;
 
-/** Decides from what a doctor knows whether a switchover is safe, and how it is done. */
+/** Decides whether a switchover is safe, and plans it. */
 export function decide(snapshot: Snapshot, options: SwitchoverOptions): Decision {
   const master = masterOf(snapshot);
-  if (!master) return stop(['the sentinels name no master']);
+  if (!master) return stop(['no sentinel reports a master']);
   const replicas = replicasOf(snapshot);
   const reasons = [
     ...preflightBlockers(snapshot, master, options.coordinated),
@@ -103,7 +110,7 @@ export function stop(reasons: readonly string[]): Stop {
 function checkTarget(snapshot: Snapshot, master: NodeSnapshot, options: SwitchoverOptions): string[] {
   if (!options.to) return [];
   const to = formatAddress(options.to);
-  if (isSameAddress(options.to, master.address)) return [`${to} is the master already`];
+  if (isSameAddress(options.to, master.address)) return [`${to} is already the master`];
   const replicas = replicasOf(snapshot);
   const replica = replicas.find(({ address }) => isSameAddress(address, options.to));
   if (replica) {
@@ -111,14 +118,14 @@ function checkTarget(snapshot: Snapshot, master: NodeSnapshot, options: Switchov
     return problem === undefined ? [] : [`${to} ${problem}`];
   }
   const known = replicas.map(({ address }) => formatAddress(address)).join(', ') || 'none';
-  return [`${to} is no replica of ${snapshot.name}; its replicas: ${known}`];
+  return [`${to} is not a replica of ${snapshot.name}; its replicas are: ${known}`];
 }
 
 function noCandidateReasons(snapshot: Snapshot, master: NodeSnapshot, options: SwitchoverOptions): string[] {
   const problems = replicasOf(snapshot).map(
     (replica) => `${formatAddress(replica.address)} ${problemOf(replica, snapshot, master, options)}`,
   );
-  return problems.length > 0 ? problems : [`${snapshot.name} has no replica: there is nobody to promote`];
+  return problems.length > 0 ? problems : [`${snapshot.name} has no replica to promote`];
 }
 
 /** Why a replica cannot be promoted. */
@@ -128,12 +135,12 @@ function problemOf(
   master: NodeSnapshot,
   options: SwitchoverOptions,
 ): string | undefined {
-  if (replica.failure) return `cannot be asked: ${replica.failure.message}`;
+  if (replica.failure) return `cannot be queried: ${replica.failure.message}`;
   if (!isSameAddress(replica.replicates, master.address)) {
-    return `replicates ${replica.replicates ? formatAddress(replica.replicates) : 'nobody'} and not the master`;
+    return `replicates ${replica.replicates ? formatAddress(replica.replicates) : 'no server'} instead of the master`;
   }
-  if (replica.info.get('master_link_status') !== 'up') return 'has no link to the master';
-  if (priorityOf(replica) === 0) return 'has replica-priority 0: it is never promoted';
+  if (replica.info.get('master_link_status') !== 'up') return 'is disconnected from the master';
+  if (priorityOf(replica) === 0) return 'has replica-priority 0, so Sentinel never promotes it';
   // A replica skips commands that it does not know, and its offset still advances.
   if (!canRead(replica, master)) {
     return `runs ${versionOf(replica)} and may have dropped writes of the master, which runs ${versionOf(master)}: upgrade it and let it resynchronize in full`;
@@ -141,44 +148,53 @@ function problemOf(
   const lagBytes = offsetOf(master) - offsetOf(replica);
   if (lagBytes > options.maxLagBytes)
     return `is ${lagBytes} bytes behind, more than --max-lag-bytes ${options.maxLagBytes}`;
-  if (
-    !monitoringSentinels(snapshot).some((sentinel) => canLead(sentinel) && seesAsHealthy(sentinel, replica))
-  ) {
-    return 'is down or disconnected in the eyes of the sentinels';
+  if (!monitoringSentinels(snapshot).some((sentinel) => canLead(sentinel) && canPromote(sentinel, replica))) {
+    return 'is not eligible for promotion according to the sentinels; see SENTINEL REPLICAS';
   }
   return undefined;
 }
 
-/** Chooses as Sentinel does: the lowest priority, then the highest offset. */
 function bestOf(replicas: readonly NodeSnapshot[]): NodeSnapshot | undefined {
-  return replicas.toSorted((a, b) => priorityOf(a) - priorityOf(b) || offsetOf(b) - offsetOf(a))[0];
+  return replicas.toSorted((a, b) => compareReplicas(rankOf(a), rankOf(b)))[0];
+}
+
+function rankOf(replica: NodeSnapshot): ReplicaRank {
+  return {
+    priority: priorityOf(replica),
+    offset: offsetOf(replica),
+    runId: replica.info.get('run_id') ?? '',
+  };
 }
 
 /**
- * Sentinel chooses the lowest priority, but never 0. Rivals get a high number instead of 0, so that they can still be
- * promoted if this process dies.
+ * Sentinel prefers the lowest priority and skips 0. The other replicas get a high number instead of 0, so they can
+ * still be promoted if this process dies.
  */
 function priorityOverrides(candidate: NodeSnapshot, replicas: readonly NodeSnapshot[]): PriorityOverride[] {
-  const rivals = replicas.filter(
+  const competitors = replicas.filter(
     (replica) =>
       replica !== candidate &&
       isQueryable(replica) &&
       priorityOf(replica) > 0 &&
       priorityOf(replica) <= priorityOf(candidate),
   );
-  return rivals.map((rival) => {
-    const before = priorityOf(rival);
-    return { address: rival.address, priority: deprioritize(before), before };
+  return competitors.map((replica) => {
+    const before = priorityOf(replica);
+    return { address: replica.address, priority: deprioritize(before), before };
   });
 }
 
-/** The second sentinel, since the first one leads. */
+/** Prefers the second sentinel, because the first one leads the failover and may crash doing so. */
 function downAfterOverride(sentinels: readonly SentinelSnapshot[]): DownAfterOverride | undefined {
-  const able = sentinels.filter(({ info }) => info.get('sentinel_tilt') !== '1');
-  if (able.some((sentinel) => demotesAfterPause(downAfterAt(sentinel)))) return undefined;
-  const patient = able[1] ?? able[0];
+  const usable = sentinels.filter(({ info }) => info.get('sentinel_tilt') !== '1');
+  if (usable.some((sentinel) => demotesAfterPause(currentDownAfter(sentinel.master)))) return undefined;
+  const chosen = usable[1] ?? usable[0];
   return (
-    patient && { sentinel: patient.address, downAfterMs: temporaryDownAfterMs, before: downAfterAt(patient) }
+    chosen && {
+      sentinel: chosen.address,
+      downAfterMs: temporaryDownAfterMs,
+      before: currentDownAfter(chosen.master),
+    }
   );
 }
 
@@ -187,18 +203,18 @@ function leadersFirst(
   candidate: NodeSnapshot,
   { coordinated }: SwitchoverOptions,
 ): SentinelSnapshot[] {
-  const heard = monitoringSentinels(snapshot);
+  const sentinels = monitoringSentinels(snapshot);
   const leads = (one: SentinelSnapshot): boolean =>
-    canLead(one) && seesAsHealthy(one, candidate) && (!coordinated || canCoordinate(one));
-  return [...heard.filter(leads), ...heard.filter((one) => !leads(one))];
+    canLead(one) && canPromote(one, candidate) && (!coordinated || canCoordinate(one));
+  return [...sentinels.filter(leads), ...sentinels.filter((one) => !leads(one))];
 }
 
-function seesAsHealthy({ replicas }: SentinelSnapshot, { address }: NodeSnapshot): boolean {
+function canPromote({ master, replicas }: SentinelSnapshot, { address }: NodeSnapshot): boolean {
   const row = replicas.find((one) => isRowOf(one, address));
-  return row !== undefined && !hasFlag(row, 's_down', 'o_down', 'disconnected');
+  return row !== undefined && !replicaExclusion(parseReplicaView(row), parseMasterView(master));
 }
 
-/** Sentinels read the priority in `INFO`, where only replicas show it. */
+/** Read from `INFO`, as Sentinel does. Only replicas report it. */
 function priorityOf({ info }: NodeSnapshot): number {
   return toNumber(info.get('slave_priority')) ?? 100;
 }

@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export interface PollOptions {
-  /** By `performance.now()`. */
+  /** A time from `performance.now()`. */
   readonly deadline: number;
   readonly intervalMs: number;
-  /** For the error: "…in time". */
+  /** Completes the error message "timed out waiting for …". */
   readonly what: string;
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Asks until there is an answer. A question that fails is asked again, since servers cut connections off when their
- * role changes; the last failure is told at the deadline.
+ * Calls `check` until it returns a value. Errors are retried, because servers close connections when their role
+ * changes. The last error is included in the timeout message.
  */
 export async function pollUntil<T>(check: () => Promise<T | undefined>, options: PollOptions): Promise<T> {
   let failure: unknown;
@@ -28,10 +28,10 @@ export async function pollUntil<T>(check: () => Promise<T | undefined>, options:
     await sleep(options.intervalMs, undefined, { signal: options.signal });
   } while (performance.now() < options.deadline);
   const why = failure instanceof Error ? `: ${failure.message}` : '';
-  throw new Error(`${options.what} did not come in time${why}`, { cause: failure });
+  throw new Error(`timed out waiting for ${options.what}${why}`, { cause: failure });
 }
 
-/** Asking again is of no use. */
+/** An error that `pollUntil()` does not retry. */
 export class FatalError extends Error {
-  override readonly name: string = 'Hopeless';
+  override readonly name: string = 'FatalError';
 }

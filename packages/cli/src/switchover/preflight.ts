@@ -12,13 +12,13 @@ import { leftoverSettings } from '../repair/fixes.ts';
 import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
 
 /**
- * How long a coordinated failover may block the sentinels' questions: the old master pauses their `PUBLISH` for a
- * second or two, and the new master ends their connections. If a master looks down meanwhile, they fail over again, and
- * its acknowledged writes are lost.
+ * How long a coordinated failover can delay the sentinels' pings: the old master blocks their `PUBLISH` for a
+ * second or two, and the new master closes their connections. If they mark a master as down in that time, they
+ * fail over again and acknowledged writes are lost.
  */
 const coordinatedMs = 3000;
 
-/** What speaks against a switchover to any replica. */
+/** The reasons to refuse a switchover, whichever replica is chosen. */
 export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot, coordinated: boolean): string[] {
   return [
     ...checkSentinels(snapshot, master),
@@ -31,50 +31,50 @@ export function preflightBlockers(snapshot: Snapshot, master: NodeSnapshot, coor
 
 function checkSentinels(snapshot: Snapshot, master: NodeSnapshot): string[] {
   const { sentinels } = snapshot;
-  const heard = monitoringSentinels(snapshot);
-  const reasons = heard
+  const reachable = monitoringSentinels(snapshot);
+  const reasons = reachable
     .filter(({ masterAddress }) => !isSameAddress(masterAddress, master.address))
     .map(({ address, masterAddress }) => {
-      const other = masterAddress ? formatAddress(masterAddress) : 'nobody';
-      return `sentinel ${formatAddress(address)} names ${other} as the master, and others ${formatAddress(master.address)}`;
+      const other = masterAddress ? formatAddress(masterAddress) : 'no server';
+      return `sentinel ${formatAddress(address)} reports ${other} as the master, but others report ${formatAddress(master.address)}`;
     });
-  const busy = heard.find((one) => hasFlag(one.master, 'failover_in_progress'));
-  if (busy) reasons.push(`sentinel ${formatAddress(busy.address)} is failing over already`);
-  if (heard.length * 2 <= sentinels.length) {
-    reasons.push(`only ${heard.length} of ${sentinels.length} sentinels answer, which is no majority`);
-  } else if (!heard.some(canLead)) {
-    const said = heard.find(({ quorumError }) => quorumError !== undefined)?.quorumError;
-    reasons.push(`no sentinel can lead a failover: ${said ?? 'all of them are in TILT mode'}`);
+  const busy = reachable.find((one) => hasFlag(one.master, 'failover_in_progress'));
+  if (busy) reasons.push(`sentinel ${formatAddress(busy.address)} is already running a failover`);
+  if (reachable.length * 2 <= sentinels.length) {
+    reasons.push(
+      `only ${reachable.length} of ${sentinels.length} sentinels are reachable, and a majority is needed`,
+    );
+  } else if (!reachable.some(canLead)) {
+    const quorumError = reachable.find((one) => one.quorumError !== undefined)?.quorumError;
+    reasons.push(`no sentinel can lead a failover: ${quorumError ?? 'all of them are in TILT mode'}`);
   }
   return reasons;
 }
 
-/** Two switchovers at a time would undo each other's settings. */
+/** Two concurrent switchovers would overwrite each other's settings. */
 function checkOtherSwitchover(snapshot: Snapshot): string[] {
   const left = leftoverSettings(snapshot).map(({ at }) => formatAddress(at));
   if (left.length === 0) return [];
   return [
-    `another switchover is under way, or was killed, by the settings of ${left.join(', ')}: "switchmaster repair" puts them right`,
+    `another switchover is in progress or was killed, and has temporary settings on ${left.join(', ')}. If none is running, run "switchmaster repair"`,
   ];
 }
 
 function checkOtherNames(snapshot: Snapshot): string[] {
   return otherNames(snapshot).map(
     ({ name, address }) =>
-      `the sentinels watch ${formatAddress(address)} under the name '${name}' as well, and would fail it over by that name, too: when no application uses the name, run SENTINEL REMOVE ${quote(name, 'redis-cli')} at each sentinel`,
+      `the sentinels also monitor ${formatAddress(address)} under the name '${name}' and would start a second failover for it. If no application uses that name, run SENTINEL REMOVE ${quote(name, 'redis-cli')} on each sentinel`,
   );
 }
 
 function checkCoordination(snapshot: Snapshot): string[] {
   const reasons: string[] = [];
   if (!monitoringSentinels(snapshot).some((one) => canLead(one) && canCoordinate(one)))
-    reasons.push(
-      'no sentinel that can lead knows SENTINEL FAILOVER … COORDINATED, which came with Valkey 9.0',
-    );
+    reasons.push('--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover');
   const downAfterMs = minDownAfter(snapshot);
   if (downAfterMs < coordinatedMs)
     reasons.push(
-      `down-after-milliseconds is ${downAfterMs}, and less than ${coordinatedMs} is too short for a coordinated failover`,
+      `--coordinated needs a down-after-milliseconds of at least ${coordinatedMs}, but it is ${downAfterMs}`,
     );
   return reasons;
 }
@@ -83,11 +83,11 @@ function checkMaster(master: NodeSnapshot): string[] {
   const where = formatAddress(master.address);
   const problem = describeMasterFailure(master);
   if (problem) return [problem];
-  if (master.role !== 'master') return [`${where} is named as the master and says that it is none`];
+  if (master.role !== 'master') return [`the sentinels report ${where} as the master, but it is a replica`];
   const version = master.info.get('redis_version') ?? 'unknown';
   return canPauseWrites(version)
     ? []
-    : [`the master ${where} is version ${version}; CLIENT PAUSE … WRITE came with 6.2`];
+    : [`the master ${where} runs version ${version}, but CLIENT PAUSE WRITE needs 6.2 or later`];
 }
 
 function canPauseWrites(version: string): boolean {

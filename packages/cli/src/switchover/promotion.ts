@@ -9,15 +9,15 @@ import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
 
 /**
- * Asks the leader for the failover, and lengthens the pause at the same moment. A process that died between the two
- * would leave a failover without a pause, or a pause without a failover.
+ * Starts the failover and extends the write pause at the same moment. If they were sequential, a crash between
+ * them would leave a failover without a pause, or a long pause without a failover.
  */
 export async function failOver(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
   await catchUp(context, signal);
   const leftMs = context.pauseDeadline - performance.now();
   if (leftMs < failoverMs) {
     throw new Error(
-      `${Math.round(leftMs)} ms are left of --max-pause-ms, and a failover needs ${failoverMs}`,
+      `only ${Math.round(leftMs)} ms of --max-pause-ms are left, and a failover needs ${failoverMs} ms`,
     );
   }
   const [paused, asked] = await Promise.allSettled([
@@ -29,7 +29,7 @@ export async function failOver(context: SwitchoverContext, signal: AbortSignal):
   return asked.value;
 }
 
-/** A sentinel begins at once, or with `COORDINATED` when others have elected it. */
+/** The sentinel starts immediately, or with `COORDINATED` once the others have elected it. */
 export async function requestFailover(
   leader: ReconnectingConnection,
   { plan, progress }: SwitchoverContext,
@@ -38,37 +38,39 @@ export async function requestFailover(
   progress.leaders.push(leader);
   try {
     await leader.request('SENTINEL', 'FAILOVER', plan.name, ...(coordinated ? ['COORDINATED'] : []));
-    return `sentinel ${leader.label} leads${coordinated ? ', and the master is to hand over' : ''}`;
+    return `sentinel ${leader.label} started a ${coordinated ? 'coordinated ' : ''}failover`;
   } catch (error) {
-    // The sentinel has refused. A failover that runs there is somebody else's, and must not be called off.
+    // The sentinel rejected the command, so any failover that it is running is not ours to abort.
     if (error instanceof ReplyError) progress.leaders.pop();
     throw error;
   }
 }
 
-/** The candidate says `master`. */
 export async function awaitPromotion(context: SwitchoverContext): Promise<string> {
   const { candidate, leader, plan, progress, pauseDeadline } = context;
-  let asked = performance.now();
+  let checkedLeaderAt = performance.now();
   const isPromoted = async (): Promise<true | undefined> => {
     if ((await queryRole(candidate)).kind === 'master') return true;
-    if (performance.now() - asked < 200) return undefined;
-    asked = performance.now();
+    if (performance.now() - checkedLeaderAt < 200) return undefined;
+    checkedLeaderAt = performance.now();
     if (await leadsFailover(leader, plan.name)) return undefined;
-    throw new FatalError(`sentinel ${leader.label} has called the failover off`);
+    throw new FatalError(`sentinel ${leader.label} aborted the failover`);
   };
   await pollUntil(isPromoted, { deadline: pauseDeadline, intervalMs: 5, what: 'the promotion' });
   progress.promotedAt = performance.now();
-  return `${candidate.label} says master`;
+  return `${candidate.label} is now a master`;
 }
 
-/** The promotion happened before it could be called off. */
+/** The result of an abort that came too late. */
 export interface Promoted {
   readonly outcome: 'promoted';
   readonly detail: string;
 }
 
-/** `SENTINEL RESET` ends a failover; left alone it might promote the candidate minutes later. */
+/**
+ * Aborts the failover with `SENTINEL RESET`. Otherwise the sentinel might still promote the candidate minutes
+ * later.
+ */
 export async function abortFailover(context: SwitchoverContext): Promise<string | Promoted> {
   const { candidate, plan, progress } = context;
   if (progress.promotedAt === undefined && (await isMaster(candidate))) return promotedAfterAll(context);
@@ -77,27 +79,27 @@ export async function abortFailover(context: SwitchoverContext): Promise<string 
     await leader.request('SENTINEL', 'RESET', escapeGlob(plan.name));
   }
   if (plan.coordinated && progress.leaders.length > 0) {
-    await keepMaster(context);
+    await abortOnMaster(context);
     if (progress.promotedAt === undefined && (await isMaster(candidate))) return promotedAfterAll(context);
   }
   const asked = progress.leaders.map(({ label }) => label).join(', ');
-  return asked === '' ? 'no failover has begun' : `no failover is under way at ${asked}`;
+  return asked === '' ? 'no failover was started' : `no failover is in progress on ${asked}`;
 }
 
 function promotedAfterAll({ candidate, progress }: SwitchoverContext): Promoted {
   progress.promotedAt = performance.now();
-  return { outcome: 'promoted', detail: `${candidate.label} says master by now` };
+  return { outcome: 'promoted', detail: `${candidate.label} was promoted in the meantime` };
 }
 
-/** A master that has been asked to hand over goes on trying, whatever becomes of the sentinel. */
-async function keepMaster({ master }: SwitchoverContext): Promise<void> {
+/** A master keeps trying a coordinated failover even after the sentinel has aborted it. */
+async function abortOnMaster({ master }: SwitchoverContext): Promise<void> {
   await master.request('FAILOVER', 'ABORT').catch((error: unknown) => {
-    // The master is not handing over.
+    // Ignore "No failover in progress".
     if (!(error instanceof ReplyError && /no failover/i.test(error.message))) throw error;
   });
 }
 
-/** The candidate follows the old master again. */
+/** Undoes the promotion. */
 export async function rollback({ candidate, plan, progress }: SwitchoverContext): Promise<string> {
   const { host, port } = plan.master;
   await candidate.request('REPLICAOF', host, port);

@@ -2,7 +2,7 @@ import { ReplyError, type Servers } from '@switchmaster/core';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import type { Plan } from './plan.ts';
 
-/** Commands that a switchover needs, and that a node does not know: `rename-command` has hidden them. */
+/** Finds commands that a switchover needs but that `rename-command` has removed from a node. */
 export async function findRenamed(
   servers: Servers,
   { master, candidate, preferences }: Plan,
@@ -17,7 +17,8 @@ export async function findRenamed(
       using connection = new ReconnectingConnection(servers, 'node', address);
       const unknown = await unknownAt(connection, commands);
       return unknown.map(
-        (command) => `${connection.label} does not know ${command}: "rename-command" hides it`,
+        (command) =>
+          `${connection.label} does not accept ${command}: it is renamed or disabled by rename-command`,
       );
     }),
   );
@@ -32,7 +33,7 @@ async function unknownAt(
     const known = await connection.request('COMMAND', 'INFO', ...commands);
     return Array.isArray(known) ? commands.filter((_, i) => known[i] === null) : [];
   } catch (error) {
-    // Without the right to ask, a missing command shows later, and the switchover is undone.
+    // If `COMMAND` is not allowed, a missing command fails later and the switchover is rolled back.
     if (error instanceof ReplyError) return [];
     throw error;
   }

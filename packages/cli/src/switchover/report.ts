@@ -7,12 +7,12 @@ import { type Action, type Verdict, verdictOf } from './state-machine.ts';
 import type { Plan } from './plan.ts';
 import type { Progress } from './context.ts';
 
-/** How it ended: what `--json` writes. Durations are in milliseconds. */
+/** The result, as `--json` prints it. Durations are in milliseconds. */
 export interface Report {
   readonly verdict: Verdict;
   readonly from: string;
   readonly to: string;
-  /** How long writes waited at the old master. */
+  /** How long writes were paused on the old master. */
   readonly pausedMs: number | undefined;
   readonly steps: readonly StepResult[];
 }
@@ -33,36 +33,36 @@ export function reportOf(
   };
 }
 
-/** Describes the switchover for the confirmation. */
+/** Describes the plan, for the confirmation prompt. */
 export function planLines(
-  { name, master, candidate, sentinels, preferences, patience, coordinated, forgetful }: Plan,
+  { name, master, candidate, sentinels, preferences, patience: downAfter, coordinated, forgetful }: Plan,
   maxPauseMs: number,
   width: number,
 ): string[] {
   const [from, to] = [formatAddress(master), formatAddress(candidate)];
   const leader = sentinels[0] ? formatAddress(sentinels[0]) : '';
-  const steer = preferences.map(({ address, before, priority }) => {
-    return `sets replica-priority of ${formatAddress(address)} from ${before} to ${priority} for the time being`;
+  const overrides = preferences.map(({ address, before, priority }) => {
+    return `temporarily changes replica-priority of ${formatAddress(address)} from ${before} to ${priority}`;
   });
-  if (patience)
-    steer.push(
-      `sets down-after-milliseconds of sentinel ${formatAddress(patience.sentinel)} from ${patience.before} to ${patience.downAfterMs} for the time being`,
+  if (downAfter)
+    overrides.push(
+      `temporarily changes down-after-milliseconds of sentinel ${formatAddress(downAfter.sentinel)} from ${downAfter.before} to ${downAfter.downAfterMs}`,
     );
   return [
-    `Switchover of ${name}: ${to} becomes the master in place of ${from}.`,
+    `Switchover of ${name}: ${to} replaces ${from} as the master. This command:`,
     '',
     ...bulletList(
       [
-        ...steer,
-        'waits up to 12 s for a moment at which the sentinels notice a promotion soon',
-        `makes writes at ${from} wait, for ${coordinated ? 'a second' : 'half a second'} as a rule and ${maxPauseMs} ms at most before the promotion`,
+        ...overrides,
+        'waits up to 12 s for the next Sentinel poll, which keeps the write pause short',
+        `pauses writes on ${from}, typically for ${coordinated ? '1' : '0.5'} s, and rolls back if there is no promotion within ${maxPauseMs} ms`,
         coordinated
-          ? `has ${from} hand over to ${to}, led by sentinel ${leader}; who writes there before the sentinels say so may see READONLY`
-          : `has ${to} promoted by sentinel ${leader} when it has every byte`,
-        `makes ${from} its replica and ends the connections of its clients, who find the new master`,
+          ? `tells sentinel ${leader} to run a coordinated failover to ${to}; clients may get READONLY until the sentinels announce it`
+          : `tells sentinel ${leader} to promote ${to} once it is in sync`,
+        `makes ${from} a replica and disconnects its clients, which then reconnect to the new master`,
         ...forgetful.map(
           (address) =>
-            `${formatAddress(address)} runs without a configuration file: when it restarts, it has the role that it was started in, until the sentinels correct that`,
+            `cannot persist the new role of ${formatAddress(address)}, which has no config file: after a restart it has its original role until the sentinels correct it`,
         ),
       ],
       width,
@@ -71,9 +71,9 @@ export function planLines(
 }
 
 const titles: Readonly<Record<Action, string>> = {
-  claim: 'claim',
-  prefer: 'choose',
-  'await-moment': 'wait for the moment',
+  claim: 'lock',
+  prefer: 'set priorities',
+  'await-moment': 'wait for poll',
   pause: 'pause writes',
   'catch-up': 'catch up',
   'fail-over': 'fail over',
@@ -81,15 +81,14 @@ const titles: Readonly<Record<Action, string>> = {
   'await-announcement': 'announce',
   demote: 'demote',
   resume: 'resume',
-  restore: 'restore priorities',
+  restore: 'restore settings',
   verify: 'verify',
-  'call-off': 'call off',
-  'take-back': 'take back',
+  'call-off': 'abort failover',
+  'take-back': 'undo promotion',
 };
 
 const titleWidth: number = Math.max(...Object.values(titles).map(({ length }) => length));
 
-/** The progress messages. */
 export function progressLine(action: Action): string {
   return `… ${titles[action]}`;
 }
@@ -100,10 +99,10 @@ export function stepLine({ action, outcome, detail, tookMs }: StepResult, { colo
   return `${sign} ${title} ${colors.dim(`${tookMs}`.padStart(6))} ${colors.dim('ms')}  ${detail}`;
 }
 
-/** Describes the result, and the state that is left. */
+/** Describes the result, with a hint for each failed cleanup step. */
 export function conclusion({ verdict, from, to, pausedMs, steps }: Report, { colors }: Output): string {
-  const waited = pausedMs === undefined ? '' : ` Writes waited ${pausedMs} ms.`;
-  const left = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => leftBehind[action]);
+  const waited = pausedMs === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
+  const left = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => cleanupHints[action]);
   const rest = left.filter((text) => text !== undefined).map((text) => ` ${text(from, to)}`);
   return `${headline(verdict, from, to, colors)}${waited}${rest.join('')}`;
 }
@@ -111,31 +110,31 @@ export function conclusion({ verdict, from, to, pausedMs, steps }: Report, { col
 function headline(verdict: Verdict, from: string, to: string, colors: Output['colors']): string {
   switch (verdict) {
     case 'switched':
-      return colors.green(`Switched: ${to} is the master. No acknowledged write is lost.`);
+      return colors.green(`Switched: ${to} is the master. No acknowledged write was lost.`);
     case 'switched-with-trouble':
       return colors.yellow(
-        `Switched: ${to} is the master. No acknowledged write is lost, but not all went well.`,
+        `Switched: ${to} is the master. No acknowledged write was lost, but a step failed (see above).`,
       );
     case 'rolled-back':
-      return colors.yellow(
-        `Rolled back: ${from} is the master, as before, and no acknowledged write is lost.`,
-      );
+      return colors.yellow(`Rolled back: ${from} was not replaced by this switchover.`);
     case 'unfinished':
-      return colors.red('Unfinished: "switchmaster repair" puts right what is left.');
+      return colors.red('Unfinished: a cleanup step failed. Run "switchmaster repair".');
   }
 }
 
-/** As a command takes an address: no brackets, and nothing that would be another command. */
-function asWords(address: string): string {
+/** Formats an address as `host port` for redis-cli: without IPv6 brackets, and quoted so that it is safe to paste. */
+function toCommandArgs(address: string): string {
   const { host, port } = parseAddress(address, 6379);
   return `${quote(host, 'redis-cli')} ${port}`;
 }
 
-/** What a failed action leaves, and what to do about it. */
-const leftBehind: Readonly<Partial<Record<Action, (from: string, to: string) => string>>> = {
-  demote: (from, to) => `${from} may still say master; run REPLICAOF ${asWords(to)} there.`,
-  resume: (from) => `The pause at ${from} ends by itself in 25 s at most; CLIENT UNPAUSE there ends it now.`,
-  restore: () => 'A setting is not what it was, see above.',
-  'call-off': (_, to) => `A sentinel may still promote ${to}; SENTINEL RESET there ends that.`,
-  'take-back': (from, to) => `${to} may still say master; the sentinels make it a replica of ${from}.`,
+/** What a failed action leaves behind, and how to fix it. */
+const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) => string>>> = {
+  demote: (from, to) => `${from} may still be a master: run REPLICAOF ${toCommandArgs(to)} on it.`,
+  resume: (from) =>
+    `The write pause on ${from} expires within 25 s; run CLIENT UNPAUSE on it to lift it now.`,
+  restore: () => 'A temporary setting was not restored.',
+  'call-off': (_, to) =>
+    `The leading sentinel may still promote ${to}; run SENTINEL RESET on it to prevent that.`,
+  'take-back': (from, to) => `${to} may still be a master; the sentinels will make it a replica of ${from}.`,
 };

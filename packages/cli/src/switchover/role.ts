@@ -19,7 +19,7 @@ export async function queryRole(connection: ReconnectingConnection): Promise<Rol
 export function parseRole(reply: Reply, where: string): Role {
   const [kind, ...rest] = toStrings(reply);
   if (kind === 'master') return { kind, offset: toOffset(rest[0]) };
-  if (kind !== 'slave') throw new Error(`${where} is no Redis node`);
+  if (kind !== 'slave') throw new Error(`${where} is not a Redis data node`);
   const [host, port, state, offset] = rest;
   return {
     kind: 'replica',

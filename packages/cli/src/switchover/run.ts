@@ -1,17 +1,16 @@
 import { awaitAnnouncement } from './announcement.ts';
 import { type Action, type Attempt, nextAction, type Outcome } from './state-machine.ts';
-import { claim } from './lock.ts';
+import { lockMaster } from './lock.ts';
 import { demote } from './demotion.ts';
 import { awaitBestTiming } from './timing.ts';
 import { catchUp, pause, resume } from './pause.ts';
-import { prefer, restore } from './priorities.ts';
+import { applyOverrides, restoreSettings } from './overrides.ts';
 import { awaitPromotion, abortFailover, failOver, type Promoted, rollback } from './promotion.ts';
 import type { SwitchoverContext } from './context.ts';
 import { verify } from './verification.ts';
 
-/** An action that was tried. */
 export interface StepResult extends Attempt {
-  /** The result, in words. */
+  /** The result as a message for the user. */
   readonly detail: string;
   readonly tookMs: number;
 }
@@ -19,8 +18,8 @@ export interface StepResult extends Attempt {
 type Perform = (context: SwitchoverContext, signal: AbortSignal) => Promise<string | Promoted>;
 
 const actions: Readonly<Record<Action, Perform>> = {
-  claim,
-  prefer,
+  claim: lockMaster,
+  prefer: applyOverrides,
   'await-moment': awaitBestTiming,
   pause,
   'catch-up': catchUp,
@@ -29,13 +28,16 @@ const actions: Readonly<Record<Action, Perform>> = {
   'await-announcement': awaitAnnouncement,
   demote,
   resume,
-  restore,
+  restore: restoreSettings,
   verify,
   'call-off': abortFailover,
   'take-back': rollback,
 };
 
-/** The actions that Ctrl-C stops. Later actions are finished or undone, within seconds. */
+/**
+ * The actions that Ctrl-C interrupts. Once the failover has started, it is completed or rolled back within
+ * seconds.
+ */
 const interruptible: ReadonlySet<Action> = new Set([
   'claim',
   'prefer',
@@ -45,7 +47,7 @@ const interruptible: ReadonlySet<Action> = new Set([
   'fail-over',
 ]);
 
-/** Runs the actions that `course.ts` chooses, and reports the start and the end of each. */
+/** Runs the actions in the order that `nextAction()` returns them, and reports the start and end of each. */
 export async function runSwitchover(
   context: SwitchoverContext,
   signal: AbortSignal,

@@ -3,7 +3,7 @@ import { healthySnapshot } from '../../test/healthy-snapshot.ts';
 import { brokenSnapshots } from '../../test/broken-snapshots.ts';
 import { problemsOf } from './safety.ts';
 
-const stopping = [
+const blocking = [
   'stale-master',
   'master-address',
   'node-down',
@@ -21,8 +21,8 @@ const stopping = [
   'min-replicas',
   'failover-timeout',
 ];
-/** A failover goes well in spite of them. */
-const passing = [
+/** These do not affect a failover. */
+const harmless = [
   'down-after',
 
   'second-name',
@@ -38,7 +38,7 @@ const passing = [
   'certificate-expiry',
 ];
 
-describe('what the doctor finds', () => {
+describe('doctor problems that block a switchover', () => {
   const rows = brokenSnapshots.map(([title, change, expected]) => {
     const problems = expected
       .filter((one) => one.startsWith('problem '))
@@ -48,12 +48,12 @@ describe('what the doctor finds', () => {
 
   it.each(rows)('%s', (_, change, problems) => {
     const { blockers: obstacles, others } = problemsOf(healthySnapshot(change));
-    expect(obstacles.map(({ rule }) => rule)).toEqual(problems.filter((rule) => stopping.includes(rule)));
-    expect(others.map(({ rule }) => rule)).toEqual(problems.filter((rule) => passing.includes(rule)));
+    expect(obstacles.map(({ rule }) => rule)).toEqual(problems.filter((rule) => blocking.includes(rule)));
+    expect(others.map(({ rule }) => rule)).toEqual(problems.filter((rule) => harmless.includes(rule)));
   });
 
-  it('is decided for each rule that knows problems', () => {
+  it('are classified for every rule that can report a problem', () => {
     const known = new Set(rows.flatMap(([, , problems]) => problems));
-    expect([...stopping, ...passing].toSorted()).toEqual([...known].toSorted());
+    expect([...blocking, ...harmless].toSorted()).toEqual([...known].toSorted());
   });
 });

@@ -1,7 +1,7 @@
 import { type Diagnosis, runRules } from '../doctor/run-rules.ts';
 import type { Snapshot } from '../doctor/snapshot.ts';
 
-/** The rules whose problems are in the way of a failover, or would be felt after it. */
+/** The doctor rules whose problems would break a failover, or cause an outage after it. */
 const blockingRules: ReadonlySet<string> = new Set([
   'stale-master',
   'master-address',
@@ -22,18 +22,18 @@ const blockingRules: ReadonlySet<string> = new Set([
 ]);
 
 export interface Problems {
-  /** A switchover is not done while these last, unless it is forced. */
+  /** These refuse a switchover unless `--force` is passed. */
   readonly blockers: readonly Diagnosis[];
-  /** Printed before the confirmation. */
+  /** These are printed as warnings before the confirmation. */
   readonly others: readonly Diagnosis[];
 }
 
 /** The doctor's findings of severity `problem`. */
 export function problemsOf(snapshot: Snapshot): Problems {
   const problems = runRules(snapshot).filter(({ severity }) => severity === 'problem');
-  const isObstacle = ({ rule }: Diagnosis): boolean => blockingRules.has(rule);
+  const isBlocker = ({ rule }: Diagnosis): boolean => blockingRules.has(rule);
   return {
-    blockers: problems.filter(isObstacle),
-    others: problems.filter((problem) => !isObstacle(problem)),
+    blockers: problems.filter(isBlocker),
+    others: problems.filter((problem) => !isBlocker(problem)),
   };
 }

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { type Action, type Attempt, nextAction, type Outcome, verdictOf } from './state-machine.ts';
 
-/** What is done when `outcomes` come, and everything else succeeds. */
+/** The history that results from `outcomes`, with every other action succeeding. */
 function run(outcomes: Readonly<Partial<Record<Action, Outcome>>>): readonly Attempt[] {
-  const course: Attempt[] = [];
-  for (let action = nextAction(course); action; action = nextAction(course)) {
-    course.push({ action, outcome: outcomes[action] ?? 'done' });
+  const history: Attempt[] = [];
+  for (let action = nextAction(history); action; action = nextAction(history)) {
+    history.push({ action, outcome: outcomes[action] ?? 'done' });
   }
-  return course;
+  return history;
 }
 
 const upToPause = ['claim', 'prefer', 'await-moment', 'pause'] as const;
@@ -23,12 +23,12 @@ type Row = readonly [
 
 const rows: readonly Row[] = [
   [
-    'all goes well',
+    'every step succeeds',
     {},
     [...upToPromotion, 'await-announcement', 'demote', 'resume', 'restore', 'verify'],
     'switched',
   ],
-  ['another switchover has the master', { claim: 'failed' }, ['claim'], 'rolled-back'],
+  ['another switchover holds the lock', { claim: 'failed' }, ['claim'], 'rolled-back'],
   ['the priorities cannot be set', { prefer: 'failed' }, ['claim', 'prefer', 'restore'], 'rolled-back'],
   [
     'it is interrupted before the pause',
@@ -56,19 +56,19 @@ const rows: readonly Row[] = [
     'rolled-back',
   ],
   [
-    'nobody is promoted',
+    'no replica is promoted',
     { 'await-promotion': 'failed' },
     [...upToPromotion, 'call-off', 'resume', 'restore'],
     'rolled-back',
   ],
   [
-    'nobody is promoted, and the failover cannot be called off',
+    'no replica is promoted and the failover cannot be aborted',
     { 'await-promotion': 'failed', 'call-off': 'failed' },
     [...upToPromotion, 'call-off', 'resume', 'restore'],
     'unfinished',
   ],
   [
-    'the promotion came at the last moment',
+    'the promotion happens just before the abort',
     { 'await-promotion': 'failed', 'call-off': 'promoted' },
     [...upToPromotion, 'call-off', 'await-announcement', 'demote', 'resume', 'restore', 'verify'],
     'switched-with-trouble',
@@ -80,7 +80,7 @@ const rows: readonly Row[] = [
     'rolled-back',
   ],
   [
-    'no sentinel announces it, and the replica cannot be taken back',
+    'no sentinel announces it, and the promotion cannot be undone',
     { 'await-announcement': 'failed', 'take-back': 'failed' },
     [...upToPromotion, 'await-announcement', 'call-off', 'take-back', 'resume', 'restore'],
     'unfinished',
@@ -92,18 +92,18 @@ const rows: readonly Row[] = [
     'unfinished',
   ],
   [
-    'the old master dies when it is a replica',
+    'the old master dies after its demotion',
     { resume: 'failed', verify: 'failed' },
     [...upToPromotion, 'await-announcement', 'demote', 'resume', 'restore', 'verify'],
     'switched-with-trouble',
   ],
 ];
 
-describe('the course of a switchover', () => {
+describe('the steps of a switchover', () => {
   test.each(rows)('when %s', (_, outcomes, actions, verdict) => {
-    const course = run(outcomes);
-    expect(course.map(({ action }) => action)).toEqual(actions);
-    expect(verdictOf(course)).toBe(verdict);
+    const history = run(outcomes);
+    expect(history.map(({ action }) => action)).toEqual(actions);
+    expect(verdictOf(history)).toBe(verdict);
   });
 
   const all: readonly Action[] = [
@@ -114,30 +114,30 @@ describe('the course of a switchover', () => {
     'restore',
     'verify',
   ];
-  const courses = subsetsOf([...all, 'call-off', 'take-back']).map((failing) =>
+  const histories = subsetsOf([...all, 'call-off', 'take-back']).map((failing) =>
     run(Object.fromEntries(failing.map((action) => [action, 'failed']))),
   );
-  const isDone = (course: readonly Attempt[], wanted: Action): boolean =>
-    course.some(({ action, outcome }) => action === wanted && outcome === 'done');
-  const at = (course: readonly Attempt[], wanted: Action): number =>
-    course.findIndex(({ action }) => action === wanted);
+  const isDone = (history: readonly Attempt[], wanted: Action): boolean =>
+    history.some(({ action, outcome }) => action === wanted && outcome === 'done');
+  const at = (history: readonly Attempt[], wanted: Action): number =>
+    history.findIndex(({ action }) => action === wanted);
 
-  test('sets priorities back, whatever fails', () => {
-    const changed = courses.filter((course) => at(course, 'prefer') >= 0);
-    expect(changed.filter((course) => at(course, 'restore') === -1)).toEqual([]);
+  test('always restores the priorities', () => {
+    const changed = histories.filter((history) => at(history, 'prefer') >= 0);
+    expect(changed.filter((history) => at(history, 'restore') === -1)).toEqual([]);
   });
 
-  test('lifts each pause, whatever fails, unless the old master could not be demoted', () => {
-    const left = courses.filter((course) => at(course, 'pause') >= 0 && at(course, 'resume') === -1);
-    expect(left.filter((course) => at(course, 'demote') === -1 || isDone(course, 'demote'))).toEqual([]);
+  test('always lifts the write pause, unless the old master could not be demoted', () => {
+    const left = histories.filter((history) => at(history, 'pause') >= 0 && at(history, 'resume') === -1);
+    expect(left.filter((history) => at(history, 'demote') === -1 || isDone(history, 'demote'))).toEqual([]);
   });
 
-  test('lets no writes go on at a master that was replaced', () => {
-    const replaced = courses.filter(
-      (course) => isDone(course, 'await-announcement') && at(course, 'resume') >= 0,
+  test('never unpauses a replaced master before demoting it', () => {
+    const replaced = histories.filter(
+      (history) => isDone(history, 'await-announcement') && at(history, 'resume') >= 0,
     );
-    expect(replaced.filter((course) => !isDone(course, 'demote'))).toEqual([]);
-    expect(replaced.filter((course) => at(course, 'resume') < at(course, 'demote'))).toEqual([]);
+    expect(replaced.filter((history) => !isDone(history, 'demote'))).toEqual([]);
+    expect(replaced.filter((history) => at(history, 'resume') < at(history, 'demote'))).toEqual([]);
   });
 });
 

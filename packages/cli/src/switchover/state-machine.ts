@@ -1,19 +1,20 @@
 /**
- * What a switchover does, in this order, and what it does when something goes wrong:
+ * The steps of a switchover, in order. `--json` prints these names.
  *
- * - `claim`: no other switchover has the master;
- * - `prefer`: makes the sentinels prefer the candidate, by its `replica-priority`;
- * - `await-moment`: waits for the moment at which the sentinels will notice a promotion soonest;
- * - `pause`: writes wait at the master;
- * - `catch-up`: the candidate has every byte;
- * - `fail-over`: a sentinel is asked for the failover;
- * - `await-promotion`: the candidate says `master`. The point of no return;
- * - `await-announcement`: the sentinels name it;
- * - `demote`: the old master follows it, and its clients are cut off;
- * - `resume`: writes wait no longer;
- * - `restore`: the priorities are what they were;
- * - `verify`: all of it is as it should be;
- * - `call-off`, `take-back`: no failover is under way, no replica is promoted.
+ * - `claim`: lock the master against other switchovers.
+ * - `prefer`: change `replica-priority` so that Sentinel chooses the candidate.
+ * - `await-moment`: wait until the leader's next poll would see the promotion soonest.
+ * - `pause`: pause writes on the master.
+ * - `catch-up`: wait until the candidate is in sync.
+ * - `fail-over`: send `SENTINEL FAILOVER`.
+ * - `await-promotion`: wait until the candidate is a master. After this, failures no longer roll back.
+ * - `await-announcement`: wait until the sentinels report the new master.
+ * - `demote`: make the old master a replica and disconnect its clients.
+ * - `resume`: lift the write pause.
+ * - `restore`: restore the temporary settings.
+ * - `verify`: check replication and the sentinels.
+ *
+ * Only a rollback runs `call-off` (abort the failover) and `take-back` (undo the promotion).
  */
 export type Action =
   | 'claim'
@@ -31,7 +32,7 @@ export type Action =
   | 'call-off'
   | 'take-back';
 
-/** How an action ended. `promoted`: the promotion happened before it could be called off. */
+/** `promoted` means that the promotion happened before the failover could be aborted. */
 export type Outcome = 'done' | 'failed' | 'promoted';
 
 export interface Attempt {
@@ -39,7 +40,7 @@ export interface Attempt {
   readonly outcome: Outcome;
 }
 
-/** Every action that was tried, in order. None is tried twice, so a course ends. */
+/** The actions that have run, in order. None runs twice, so a switchover always ends. */
 export type History = readonly Attempt[];
 
 const forward: readonly Action[] = [
@@ -62,7 +63,7 @@ export function nextAction(history: History): Action | undefined {
   return remainingPath(history).find((action) => !history.some((attempt) => attempt.action === action));
 }
 
-/** How it ended. `unfinished`: a remedy failed, too. */
+/** `unfinished` means that a cleanup step failed as well. */
 export type Verdict = 'switched' | 'switched-with-trouble' | 'rolled-back' | 'unfinished';
 
 export function verdictOf(history: History): Verdict {
@@ -70,13 +71,13 @@ export function verdictOf(history: History): Verdict {
   if (failed.length === 0) return 'switched';
   if (!isPromoted(history))
     return failed.some((action) => cleanupActions.has(action)) ? 'unfinished' : 'rolled-back';
-  const open = failed.includes('demote') || failed.includes('take-back');
-  return open ? 'unfinished' : 'switched-with-trouble';
+  const mayHaveTwoMasters = failed.includes('demote') || failed.includes('take-back');
+  return mayHaveTwoMasters ? 'unfinished' : 'switched-with-trouble';
 }
 
 const cleanupActions: ReadonlySet<Action> = new Set(['call-off', 'take-back', 'resume', 'restore']);
 
-/** A failure before the promotion undoes the switchover. After the promotion, the switchover goes on. */
+/** A failure before the promotion rolls the switchover back. After the promotion, the remaining steps still run. */
 function remainingPath(history: History): readonly Action[] {
   if (!history.some(({ outcome }) => outcome === 'failed')) return forward;
   if (isPromoted(history)) return completionPath(history);
@@ -85,7 +86,8 @@ function remainingPath(history: History): readonly Action[] {
 }
 
 function completionPath(history: History): readonly Action[] {
-  // No sentinel names the promoted replica. It follows the old master again, which has every write.
+  // No sentinel reports the promoted replica, so it goes back to replicating the old master, which has every
+  // write.
   if (ended(history, 'await-announcement', 'failed')) return ['call-off', 'take-back', 'resume', 'restore'];
   // Writes stay paused until the old master is demoted.
   if (ended(history, 'demote', 'failed')) return ['restore', 'verify'];

@@ -1,45 +1,42 @@
 import { decodeRaisedDownAfter, decodePause } from '@switchmaster/core/internal';
 
 /**
- * The original value of each temporary setting can be told from the servers alone: a killed process leaves no note, and
- * `repair` may run on another machine.
+ * Every temporary setting can be restored from the servers alone, because a killed process leaves no state behind
+ * and `repair` may run on another machine.
  */
 
-/** Added to the `replica-priority` of each rival: sentinels choose the lowest number. */
+/** Added to the `replica-priority` of competing replicas. Sentinel prefers the lowest number. */
 const priorityOffset = 1_000_000;
 
 export function deprioritize(priority: number): number {
   return originalPriority(priority) + priorityOffset;
 }
 
-/** A priority that was not raised stays as it is. */
+/** Returns a priority that was not raised unchanged. */
 export function originalPriority(priority: number): number {
   return priority % priorityOffset;
 }
 
-/**
- * The temporary `down-after-milliseconds` of one sentinel, recognisable by its odd value. The other sentinels keep the
- * original.
- */
+/** The `down-after-milliseconds` that one sentinel gets during a switchover. The odd number marks it as ours. */
 export const temporaryDownAfterMs = 20_001;
 
-/** What `down-after-milliseconds` is when no pause and no failover of a guard is under way. */
+/** Decodes the value that a pause or a guard has set. Returns any other value unchanged. */
 export function originalDownAfter(downAfterMs: number): number {
   return decodePause(downAfterMs)?.downAfterMs ?? decodeRaisedDownAfter(downAfterMs) ?? downAfterMs;
 }
 
 /**
- * Whether a sentinel demotes an old master whose writes were paused by a process that is dead.
+ * Whether a sentinel with this setting demotes an old master that a killed switchover left with writes paused.
  *
- * Sentinels demote an old master eight seconds after a failover, when they next ask it for `INFO`. During a pause of
- * writes their own `PUBLISH` waits there, and everything behind it. They make a blocked connection anew when it is 15 s
- * old and a `PING` has waited for half of `down-after-milliseconds`. On the new connection they order the demotion,
- * unless the old master has looked down to them within the last eight seconds. The order waits behind the next
- * `PUBLISH`. When the pause ends, the server carries it out in the same turn as the writes that waited, and ends their
- * connections before any of them is answered.
+ * Sentinel demotes an old master at the first `INFO` reply that arrives eight seconds or more after the failover.
+ * But a write pause blocks its `PUBLISH`, and every command behind it. Sentinel replaces a blocked connection once
+ * it is 15 s old and a `PING` has been pending for half of `down-after-milliseconds`. On the new connection it
+ * sends the demotion, unless it marked the old master as down within the last eight seconds. The demotion queues
+ * behind the next `PUBLISH`. When the pause expires, the server runs it in the same event-loop iteration as the
+ * paused writes, and closes their connections before acknowledging any of them.
  *
- * So it must look down early or not at all: https://github.com/redis/redis/blob/7.0/src/sentinel.c,
- * `sentinelCheckSubjectivelyDown` and `sentinelRefreshInstanceInfo`.
+ * So the old master must be marked as down either early or not at all. See `sentinelCheckSubjectivelyDown` and
+ * `sentinelRefreshInstanceInfo` in https://github.com/redis/redis/blob/7.0/src/sentinel.c.
  */
 export function demotesAfterPause(downAfterMs: number): boolean {
   return downAfterMs <= 4000 || (downAfterMs >= 14_000 && downAfterMs <= 30_000);

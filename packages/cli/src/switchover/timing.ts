@@ -5,54 +5,60 @@ import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
 
 /**
- * During a failover, a sentinel learns of the promotion from the candidate's `INFO`, one second after the last `INFO`.
- * The promotion comes within 300 ms of `SENTINEL FAILOVER`. A failover that is ordered this long after an `INFO` is
- * announced after half a second instead of 1.2 s. After `latest`, the next `INFO` may miss the promotion.
+ * During a failover, the leader polls the candidate's `INFO` once a second, and learns of the promotion that way.
+ * The promotion happens within 300 ms of `SENTINEL FAILOVER`. Starting `bestAgeMs` after a poll gets it announced
+ * in 0.5 s instead of 1.2 s. Starting after `latestAgeMs` may miss the next poll.
  */
 const ordinary = {
   bestAgeMs: 650,
   latestAgeMs: 700,
-  detail: 'the leader is about to ask the candidate how it is',
+  detail: 'the leading sentinel is about to poll the replica',
 };
-/** A master that hands over waits until the candidate acknowledges the last byte, which it does once a second. */
+/**
+ * In a coordinated failover, the master waits for the candidate to acknowledge its offset, which happens once a
+ * second.
+ */
 const coordinated = {
   bestAgeMs: 0,
   latestAgeMs: 100,
-  detail: 'the leader asks the candidate how it is a second from now',
+  detail: 'the leading sentinel will poll the replica in a second',
 };
 
 /**
- * Waits for the moment that makes the pause short. Missing the moment is an error only if the promotion would be
- * undone.
+ * Waits for the point in the leader's polling cycle that keeps the write pause shortest. A timeout is only an
+ * error if a sentinel would undo the promotion.
  */
 export async function awaitBestTiming(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
-  const deadline = performance.now() + context.limits.momentMs;
-  const what = 'a moment that keeps the pause short';
+  const deadline = performance.now() + context.limits.timingMs;
+  const what = 'the next poll of the leading sentinel';
   const { bestAgeMs, latestAgeMs, detail } = context.plan.coordinated ? coordinated : ordinary;
   try {
-    const youngAge = async (): Promise<number | undefined> => {
+    const recentPollAge = async (): Promise<number | undefined> => {
       if (await isStillSeenAsMaster(context)) return undefined;
       const ageMs = await infoAge(context);
       return ageMs !== undefined && ageMs <= latestAgeMs ? ageMs : undefined;
     };
-    const ageMs = await pollUntil(youngAge, { deadline, intervalMs: 25, what, signal });
+    const ageMs = await pollUntil(recentPollAge, { deadline, intervalMs: 25, what, signal });
     await sleep(Math.max(0, bestAgeMs - ageMs), undefined, { signal });
     return detail;
   } catch (error) {
     signal.throwIfAborted();
     if (await isStillSeenAsMaster(context)) {
       const { label } = context.candidate;
-      throw new Error(`a sentinel has yet to hear that ${label} is a replica, and would demote it again`, {
-        cause: error,
-      });
+      throw new Error(
+        `a sentinel still lists ${label} as a master and would undo its promotion; retry in 10 s`,
+        {
+          cause: error,
+        },
+      );
     }
-    return `${(error as Error).message}; writes will wait about a second`;
+    return `${(error as Error).message}; writes will be paused for about a second`;
   }
 }
 
 /**
- * Whether a sentinel last saw the candidate as a master, before an earlier failover. It would take the new master for the
- * old one, and demote it. By default it asks every ten seconds.
+ * Whether a sentinel still lists the candidate as a master, from before an earlier failover. That sentinel would
+ * mistake the new master for the old one and demote it. Sentinels refresh roles every ten seconds by default.
  */
 async function isStillSeenAsMaster({ sentinels, plan }: SwitchoverContext): Promise<boolean> {
   const views = await Promise.allSettled(
@@ -63,7 +69,7 @@ async function isStillSeenAsMaster({ sentinels, plan }: SwitchoverContext): Prom
     .some((row) => isRowOf(row, plan.candidate) && row.get('role-reported') === 'master');
 }
 
-/** How long ago the leader has heard from the candidate, in milliseconds. */
+/** The age of the leader's last `INFO` from the candidate, in milliseconds. */
 async function infoAge({ leader, plan }: SwitchoverContext): Promise<number | undefined> {
   const rows = toRows(await leader.request('SENTINEL', 'REPLICAS', plan.name));
   return toNumber(rows.find((row) => isRowOf(row, plan.candidate))?.get('info-refresh'));

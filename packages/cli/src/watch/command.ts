@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isSwitchmasterError } from '@switchmaster/core';
 import { type Command, InvalidArgumentError } from 'commander';
 import {
   addConnectionOptions,
@@ -11,9 +12,9 @@ import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
 import { withTimeout } from '../with-timeout.ts';
 import { createDisplay, showOnce } from './display.ts';
-import { Feed, isFatal } from './feed.ts';
+import { Feed } from './feed.ts';
 import type { WatchEvent } from './event.ts';
-import { checkHealth, pollHealth } from './health.ts';
+import { checkHealth, type Health, pollHealth } from './health.ts';
 import { observe, type WatchState } from './state.ts';
 
 interface Options {
@@ -22,26 +23,27 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** How long `--once` waits for every sentinel. */
+/** How long `--once` waits for all sentinels to reply. */
 const completeMs = 1000;
 
 const epilogue = `
 Examples:
   switchmaster watch --sentinel s1:26379 --name mymaster
-  switchmaster watch -h s1                 # every master that this sentinel knows
+  switchmaster watch -h s1       # every master that this sentinel monitors
   switchmaster watch --once
   switchmaster watch --for 60 --json | grep '"type":"failover"'
 
-For each failover it shows when the master was down, a leader elected and a replica selected, when switchmaster would hold
-and move clients, when the replica was promoted and announced, and when the old master was demoted.`;
+Prints the time of each phase of a failover: master down, leader elected,
+replica selected, clients held, replica promoted, clients moved, new master
+announced, old master demoted.`;
 
 export function registerWatch(program: Command, context: Context): void {
   const command = program
     .command('watch')
     .description('show the topology, events and failovers as they happen')
-    .option('--once', 'show the topology and end')
-    .option('--for <seconds>', 'end after this time (default: at Ctrl-C)', toSeconds)
-    .option('--json', 'one object a line on stdout')
+    .option('--once', 'print the topology and exit')
+    .option('--for <seconds>', 'exit after this time (default: on Ctrl-C)', parseSeconds)
+    .option('--json', 'print one JSON object per line')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     const connections = await readAllConnectionOptions(command, context);
@@ -53,29 +55,40 @@ export function registerWatch(program: Command, context: Context): void {
   });
 }
 
-/** The picture of this moment, with or without a master. */
+/** Prints the current topology. Masters are queried concurrently, so a hung sentinel costs one timeout in total. */
 async function once(
   connections: readonly ConnectionOptions[],
   { signal }: Context,
   output: Output,
 ): Promise<ExitCode> {
-  let isOut = false;
-  for (const connection of connections) {
-    await using feed = new Feed(connection, () => {});
-    // Without Sentinel there is nobody to ask.
-    const asked = checkHealth(connection, signal).catch(() => undefined);
-    const failure = await feed
-      .ready(withTimeout(connection.commandTimeoutMs, signal))
-      .then(() => undefined)
-      .catch((error: unknown) => error as Error);
-    signal.throwIfAborted();
-    const health = await asked;
-    if (failure && (!health || isFatal(failure))) throw failure;
-    await feed.complete(completeMs);
-    isOut ||= health?.headline.outage !== undefined;
-    showOnce(feed.topology, health, output);
+  const results = await Promise.allSettled(connections.map((connection) => inspect(connection, signal)));
+  let hasOutage = false;
+  for (const result of results) {
+    if (result.status === 'rejected') throw result.reason;
+    const { topology, health } = result.value;
+    hasOutage ||= health?.headline.outage !== undefined;
+    showOnce(topology, health, output);
   }
-  return isOut ? exitCodes.failed : exitCodes.ok;
+  return hasOutage ? exitCodes.failed : exitCodes.ok;
+}
+
+async function inspect(
+  connection: ConnectionOptions,
+  signal: AbortSignal,
+): Promise<{ readonly topology: Feed['topology']; readonly health: Health | undefined }> {
+  await using feed = new Feed(connection, () => {});
+  // The health check needs sentinels, and fails for a standalone server.
+  const checking = checkHealth(connection, signal).catch(() => undefined);
+  const failure = await feed
+    .ready(withTimeout(connection.commandTimeoutMs, signal))
+    .then(() => undefined)
+    .catch((error: unknown) => error as Error);
+  signal.throwIfAborted();
+  const health = await checking;
+  if (failure && (!health || (isSwitchmasterError(failure) && failure.permanent))) throw failure;
+  await feed.complete(completeMs);
+  if (health) feed.markDown(health.downNodes);
+  return { topology: feed.topology, health };
 }
 
 async function follow(
@@ -85,9 +98,9 @@ async function follow(
   output: Output,
 ): Promise<ExitCode> {
   const display = createDisplay(context, output, connections.length > 1);
-  const over = new AbortController();
-  const ended = AbortSignal.any([context.signal, context.stdoutClosed, over.signal]);
-  // Each question listens to this signal.
+  const finished = new AbortController();
+  const ended = AbortSignal.any([context.signal, context.stdoutClosed, finished.signal]);
+  // Every query adds a listener to this signal.
   setMaxListeners(0, ended);
   const states = new Map<string, WatchState>();
   const feeds: Feed[] = [];
@@ -102,39 +115,38 @@ async function follow(
       };
       const feed: Feed = new Feed(connection, emit);
       feeds.push(feed);
-      void pollHealth(connection, () => isStable(feed.topology), emit, ended);
+      void pollHealth(connection, feed, emit, ended);
       return untilFatal(feed, ended);
     });
     const waiting = sleep(durationMs(options), undefined, { signal: ended }).catch(() => {});
     await Promise.race([...fatalErrors, waiting]);
   } finally {
-    over.abort();
+    finished.abort();
     await Promise.all(feeds.map((feed) => feed[Symbol.asyncDispose]()));
     display.close();
   }
   return context.signal.aborted ? exitCodes.interrupted : exitCodes.ok;
 }
 
-function isStable({ master, verified, phase }: Feed['topology']): boolean {
-  return master !== undefined && verified && phase === 'following';
-}
-
-/** Rejects where the name or the credentials are wrong. A deployment that is down may be back any time. */
+/**
+ * Rejects if the name or the credentials are wrong, and otherwise never settles: servers that are down may come
+ * back.
+ */
 async function untilFatal(feed: Feed, signal: AbortSignal): Promise<never> {
   await feed.ready(signal).catch((error: unknown) => {
-    if (isFatal(error)) throw error;
+    if (isSwitchmasterError(error) && error.permanent) throw error;
   });
   return await new Promise<never>(() => {});
 }
 
-/** No timer takes more than this, about 24 days. */
+/** The longest delay that `setTimeout` supports, about 24 days. */
 const maxTimerMs = 2 ** 31 - 1;
 
 function durationMs({ for: seconds }: Options): number {
   return seconds === undefined ? maxTimerMs : seconds * 1000;
 }
 
-function toSeconds(text: string): number {
+function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (text.trim() !== '' && seconds > 0 && seconds * 1000 <= maxTimerMs) return seconds;
   throw new InvalidArgumentError('Expected a number of seconds.');

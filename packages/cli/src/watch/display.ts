@@ -14,9 +14,9 @@ import type { WatchState } from './state.ts';
 import { phaseTimes, formatFailover, formatEvent } from './format.ts';
 
 export interface Display {
-  /** `state` belongs to the master of the happening, and is one of `all`. */
+  /** `state` is the entry of `all` that `event` belongs to. */
   show(all: readonly WatchState[], state: WatchState, event: WatchEvent): void;
-  /** Leaves the terminal as it was found, with the last picture. */
+  /** Restores the terminal, and leaves the last frame on the screen. */
   close(): void;
 }
 
@@ -27,7 +27,7 @@ export function createDisplay(context: Context, output: Output, areSeveral: bool
     : plainDisplay(output, areSeveral);
 }
 
-/** One object a line, each with its `type`; a `failover` whenever one of its phases came. */
+/** Prints one JSON object per event, plus a `failover` object whenever a failover reaches a new phase. */
 function jsonDisplay(output: Output): Display {
   const printed = new Map<string, string>();
   return {
@@ -43,7 +43,7 @@ function jsonDisplay(output: Output): Display {
   };
 }
 
-/** A headline is news if the problem has changed, and not just a duration in it. */
+/** A headline is a duplicate if only a duration in it has changed. */
 function isDuplicate(event: WatchEvent, name: string, printed: Map<string, string>): boolean {
   if (event.type !== 'headline') return false;
   const key = `headline of ${name}`;
@@ -59,33 +59,33 @@ function failoverJson(failover: Failover): object {
   return { type: 'failover', at: startedAt, from, to, state, phasesMs };
 }
 
-/** A file or a pipe: a line for each thing that happens, and one for a failover when it is done. */
+/** For files and pipes: one line per event, plus a summary when a failover ends. */
 function plainDisplay(output: Output, areSeveral: boolean): Display {
   const before = new Map<string, Failover | undefined>();
   const printed = new Map<string, string>();
   return {
     show: (_, { topology: { name }, failover }, event) => {
       if (isDuplicate(event, name, printed)) return;
-      const { who, what } = formatEvent(event);
+      const { source, text } = formatEvent(event);
       const time = `${new Date(event.at).toISOString()}${areSeveral ? ` ${quote(name, 'terminal')}:` : ''}`;
-      // The lines leave most changes of a topology out.
-      if (event.type !== 'topology' || what !== printed.get(name))
-        output.text(`${time} ${who} ${quote(what, 'terminal')}`);
-      if (event.type === 'topology') printed.set(name, what);
+      // Most topology changes do not affect the summary line.
+      if (event.type !== 'topology' || text !== printed.get(name))
+        output.text(`${time} ${source} ${quote(text, 'terminal')}`);
+      if (event.type === 'topology') printed.set(name, text);
       const last = before.get(name);
-      const isNews =
+      const hasChanged =
         failover && (failover.state !== last?.state || failover.times.demoted !== last.times.demoted);
-      if (isNews && failover.state !== 'under-way') output.text(`${time} ${formatFailover(failover)}`);
+      if (hasChanged && failover.state !== 'under-way') output.text(`${time} ${formatFailover(failover)}`);
       before.set(name, failover);
     },
     close: () => {},
   };
 }
 
-/** The picture has a clock, and the lags of replicas change without an event. */
+/** The clock and the replica lags change without an event. */
 const redrawMs = 250;
 
-/** A terminal: one picture that is drawn anew, at each change of its size too. */
+/** For terminals: a full-screen view that is redrawn on every change. */
 function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
   const log = createLogUpdate(stream);
   let last: readonly WatchState[] = [];
@@ -95,7 +95,7 @@ function liveDisplay(stream: NodeJS.WriteStream, { colors }: Output): Display {
     if (first) log(others.length > 0 ? renderAll(last, canvas) : render(first, clockMs(), canvas));
   };
   const resized = (): void => {
-    // A resized terminal has wrapped and moved the old lines.
+    // Resizing rewraps the old lines, so they cannot be overwritten in place.
     stream.write('\u001B[2J\u001B[H');
     log.clear();
     redraw();
@@ -125,9 +125,9 @@ export function showOnce(topology: TopologySnapshot, health: Health | undefined,
   });
   const paint = headline?.outage ? output.colors.red : output.colors.bold;
   const first = headline ? wrap(`${topology.name}: ${headline.text}`, output.width).map(paint) : [];
-  const picture =
+  const table =
     topology.master || !snapshot
       ? topologyLines(topology, clockMs(), output.colors)
       : [renderMembers(membersOf(snapshot), output.colors)];
-  output.text([...first, ...(first.length > 0 ? [''] : []), ...picture, ''].join('\n').trimEnd());
+  output.text([...first, ...(first.length > 0 ? [''] : []), ...table, ''].join('\n').trimEnd());
 }

@@ -7,7 +7,7 @@ import type {
   TopologySnapshot,
 } from '@switchmaster/core';
 
-/** Something that was seen. `at` is in milliseconds since the epoch. */
+/** An event that `watch` displays. `at` is in milliseconds since the epoch. */
 export type WatchEvent =
   | { readonly type: 'topology'; readonly at: number; readonly topology: TopologySnapshot }
   | {
@@ -22,9 +22,9 @@ export type WatchEvent =
   | ({ readonly type: 'release' } & ReleaseEvent)
   | ({ readonly type: 'switch' } & SwitchEvent)
   | ({ readonly type: 'loss' } & LossEvent)
-  /** The old master has become a replica, or is gone. */
+  /** The old master has become a replica. */
   | { readonly type: 'demoted'; readonly at: number; readonly address: NodeAddress }
-  /** Whether writes go on, why not, and what to do: the first line of the doctor's report. */
+  /** The first line of the doctor's report: whether the master accepts writes, and if not, why. */
   | {
       readonly type: 'headline';
       readonly at: number;
@@ -34,7 +34,7 @@ export type WatchEvent =
     }
   | { readonly type: 'trouble'; readonly at: number; readonly code: string; readonly message: string };
 
-/** The sentinels' channels that are shown. */
+/** The Sentinel Pub/Sub channels that `watch` subscribes to. */
 export const channels: readonly string[] = [
   '+sdown',
   '-sdown',
@@ -68,7 +68,7 @@ export const channels: readonly string[] = [
   '-tilt',
 ];
 
-/** Milliseconds since the epoch with a fraction, as core has them. */
+/** Fractional milliseconds since the epoch, on the same clock as the resolver's events. */
 export function clockMs(): number {
   return performance.timeOrigin + performance.now();
 }

@@ -31,7 +31,7 @@ function fold(history: readonly WatchEvent[]): Failover | undefined {
 
 const rows: readonly [title: string, history: readonly WatchEvent[], expected: Partial<Failover>][] = [
   [
-    'a planned failover has all phases but down',
+    'a planned failover has every phase except down',
     [
       event(100, '+elected-leader', master),
       event(180, '+selected-slave', replica),
@@ -57,7 +57,7 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     },
   ],
   [
-    'a crash begins with the first sentinel that misses the master',
+    'a crash starts at the first +sdown',
     [
       event(100, '+sdown', master),
       event(130, '+sdown', master),
@@ -66,26 +66,26 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     { times: { down: 100 }, state: 'under-way' },
   ],
   [
-    'a master that is back was no failover',
+    'it is aborted when the master comes back',
     [event(100, '+sdown', master), event(130, '-sdown', master)],
     { state: 'called-off' },
   ],
   [
-    'one that is called off before the promotion ends so',
+    'it is aborted when the leader gives up',
     [event(100, '+elected-leader', master), event(110, '-failover-abort-no-good-slave', master)],
     { state: 'called-off' },
   ],
   [
-    'one that was given up stays so when another sentinel notices the master later',
+    'it stays aborted when another sentinel reports the master down later',
     [
       event(100, '+sdown', master),
       event(110, '-failover-abort-no-good-slave', master),
       event(120, '+odown', `${master} #quorum 2/2`),
     ],
-    { state: 'called-off', reason: 'no replica may be promoted' },
+    { state: 'called-off', reason: 'no replica is eligible for promotion' },
   ],
   [
-    'announcements that come late belong to the failover that is done',
+    'late announcements belong to the completed failover',
     [
       moved,
       event(900, '+switch-master', 'm 10.0.0.1 1 10.0.0.2 2'),
@@ -94,7 +94,7 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     { startedAt: 250, state: 'done', times: { promoted: 250, moved: 260, announced: 900 } },
   ],
   [
-    'a watch that begins in the middle sees the announcement and the release',
+    'joining midway, the announcement and the release complete it',
     [
       event(900, '+switch-master', 'm 10.0.0.1 1 10.0.0.2 2'),
       { type: 'release', at: 950, name: 'm', reason: 'confirmed', master: b, heldMs: 800 },
@@ -103,7 +103,7 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     { startedAt: 900, state: 'done', times: { announced: 900 } },
   ],
   [
-    'a new master that is held until it has replicas is not replaced',
+    'a hold until the new master has replicas does not start another one',
     [
       event(100, '+elected-leader', master),
       moved,
@@ -120,28 +120,28 @@ const rows: readonly [title: string, history: readonly WatchEvent[], expected: P
     },
   ],
   [
-    'the next failover is another one, though the last was never announced',
+    'a new one starts even if the last was never announced',
     [moved, event(5000, '+elected-leader', 'master m 10.0.0.2 2')],
     { from: '10.0.0.2:2', to: undefined, startedAt: 5000, times: { elected: 5000 } },
   ],
 ];
 
-describe('a failover is folded from what happens', () => {
+describe('tracking a failover from events', () => {
   test.each(rows)('%s', (_, history, expected) => {
     expect(fold(history)).toMatchObject(expected);
   });
 
   test.each<[string, readonly WatchEvent[]]>([
-    ['nothing', []],
+    ['no event', []],
     ['a replica that is down', [event(100, '+sdown', replica)]],
     [
-      'what another master name goes through',
+      'a failover of another master name',
       [
         event(100, '+elected-leader', 'master other 10.0.0.9 1'),
         event(110, '+switch-master', 'other 10.0.0.9 1 10.0.0.8 1'),
       ],
     ],
-  ])('%s is none', (_, history) => {
+  ])('%s starts no failover', (_, history) => {
     expect(fold(history)).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 import { formatAddress, type HoldReason } from '@switchmaster/core';
 import type { WatchEvent } from './event.ts';
 
-/** The phases of a failover, in the order in which they are told. */
+/** The phases of a failover, in display order. */
 export const phases = [
   'down',
   'elected',
@@ -15,7 +15,7 @@ export const phases = [
 
 export type Phase = (typeof phases)[number];
 
-/** A failover, as far as it was seen. */
+/** What has been observed of one failover. */
 export interface Failover {
   readonly from: string;
   readonly to: string | undefined;
@@ -23,11 +23,11 @@ export interface Failover {
   readonly startedAt: number;
   readonly times: Readonly<Partial<Record<Phase, number>>>;
   readonly state: 'under-way' | 'done' | 'called-off';
-  /** Why it was called off, where a sentinel said it. */
+  /** Why it was aborted, if a sentinel reported a reason. */
   readonly reason?: string;
 }
 
-/** Folds what happens to the master `name` into the failover that it belongs to. */
+/** Updates the current failover of the master `name` with an event. */
 export function followFailover(
   failover: Failover | undefined,
   event: WatchEvent,
@@ -60,13 +60,13 @@ function followEvent(
   { channel, payload, at }: SentinelEvent,
   name: string,
 ): Failover | undefined {
-  const words = payload.split(' ');
+  const args = payload.split(' ');
   if (channel === '+switch-master') {
-    const [of, fromHost, fromPort, toHost, toPort] = words;
+    const [of, fromHost, fromPort, toHost, toPort] = args;
     if (of !== name) return failover;
     return mark(failover, at, { announced: at }, `${fromHost}:${fromPort}`, `${toHost}:${toPort}`);
   }
-  const { master, isMaster, node } = readInstance(words, name);
+  const { master, isMaster, node } = readInstance(args, name);
   if (master === undefined) return failover;
   switch (channel) {
     case '+sdown':
@@ -84,20 +84,24 @@ function followEvent(
     case '-failover-abort-no-good-slave':
     case '-failover-abort-slave-timeout':
     case '-failover-abort-master-timeout':
-      return markAborted(failover, reasons[channel]);
+      return markAborted(failover, abortReasons[channel]);
     default:
       return failover;
   }
 }
 
-/** The reasons for a hold that lead to another master. */
-const leaving: ReadonlySet<HoldReason> = new Set<HoldReason>(['failover', 'announced', 'demoted']);
+/** The hold reasons that mean the master is about to change. */
+const failoverHoldReasons: ReadonlySet<HoldReason> = new Set<HoldReason>([
+  'failover',
+  'announced',
+  'demoted',
+]);
 
 function followHold(
   failover: Failover | undefined,
   { reason, master, at }: Extract<WatchEvent, { type: 'hold' }>,
 ): Failover | undefined {
-  return leaving.has(reason) ? mark(failover, at, { hold: at }, formatAddress(master)) : failover;
+  return failoverHoldReasons.has(reason) ? mark(failover, at, { hold: at }, formatAddress(master)) : failover;
 }
 
 function followSwitch(
@@ -113,7 +117,7 @@ function followSwitch(
   return mark(failover, at, times, formatAddress(from), formatAddress(to));
 }
 
-/** Adds phases to this master's failover, or begins one. The first report of each phase counts. */
+/** Adds phases to this master's failover, or starts a new one. The first report of each phase wins. */
 function mark(
   failover: Failover | undefined,
   at: number,
@@ -122,7 +126,7 @@ function mark(
   to?: string,
 ): Failover {
   const known = failover?.from === from ? failover : undefined;
-  // Every sentinel announces it, the leader a second after the others.
+  // Each sentinel announces the switch, the leader about a second after the others.
   if (known?.state === 'done' && known.to === to) return known;
   const before = known?.state === 'under-way' ? known : undefined;
   const merged = { ...times, ...before?.times };
@@ -131,18 +135,18 @@ function mark(
   return { from, to: to ?? before?.to, startedAt, times: merged, state: isDone ? 'done' : 'under-way' };
 }
 
-/** A watch that began in the middle of a failover sees neither its promotion nor the move. */
+/** If `watch` started in the middle of a failover, it saw neither the promotion nor the move. */
 function endHold(failover: Failover | undefined): Failover | undefined {
   if (failover?.times.promoted !== undefined) return failover;
   if (failover?.times.announced === undefined) return markAborted(failover);
   return { ...failover, state: 'done' };
 }
 
-const reasons = {
+const abortReasons = {
   '-failover-abort-not-elected': 'the sentinels did not agree on a leader',
-  '-failover-abort-no-good-slave': 'no replica may be promoted',
+  '-failover-abort-no-good-slave': 'no replica is eligible for promotion',
   '-failover-abort-slave-timeout': 'the replica did not become a master',
-  '-failover-abort-master-timeout': 'the master did not answer',
+  '-failover-abort-master-timeout': 'the master did not respond',
 } as const;
 
 function markAborted(failover: Failover | undefined, reason?: string): Failover | undefined {
@@ -151,15 +155,15 @@ function markAborted(failover: Failover | undefined, reason?: string): Failover 
 }
 
 interface Instance {
-  /** The master that a message is about. `undefined` for a master of another name. */
+  /** The master that the message is about, or `undefined` if it is about another master name. */
   readonly master: string | undefined;
   readonly isMaster: boolean;
   readonly node: string;
 }
 
-/** `<type> <name> <host> <port>[ @ <master name> <host> <port>]` */
-function readInstance(words: readonly string[], name: string): Instance {
-  const [type, own, host, port, , masterName, masterHost, masterPort] = words;
+/** Parses Sentinel's instance format: `<type> <name> <host> <port>[ @ <master name> <host> <port>]`. */
+function readInstance(args: readonly string[], name: string): Instance {
+  const [type, own, host, port, , masterName, masterHost, masterPort] = args;
   const isMaster = type === 'master';
   const node = `${host}:${port}`;
   const of = isMaster ? own : masterName;

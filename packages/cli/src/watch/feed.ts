@@ -4,7 +4,6 @@ import {
   addressKey,
   createResolver,
   createServers,
-  isSwitchmasterError,
   sameAddress,
   type NodeAddress,
   type Resolver,
@@ -16,28 +15,28 @@ import { channels, clockMs, type WatchEvent } from './event.ts';
 
 const redialMs = 1000;
 const roleIntervalMs = 50;
-/** Sentinels demote an old master about ten seconds after the promotion, if it is there. */
+/** How long to watch for the demotion of an old master. Sentinels demote it about ten seconds after the promotion. */
 const demotionMs = 60_000;
 
-/** Everything that happens to one master, as the resolver and all sentinels tell it. */
+/** Merges the events of the resolver and of all sentinels for one master. */
 export class Feed implements AsyncDisposable {
   readonly #resolver: Resolver;
   readonly #servers: Servers;
   readonly #emit: (event: WatchEvent) => void;
   readonly #closing = new AbortController();
-  /** Sentinels that are listened to. */
   readonly #subscribed = new Set<string>();
+  #downNodes: readonly NodeAddress[] = [];
 
   constructor(options: ConnectionOptions, emit: (event: WatchEvent) => void) {
-    // Each connection listens to this signal.
+    // Every connection adds a listener to this signal.
     setMaxListeners(0, this.#closing.signal);
     this.#servers = createServers(options);
     this.#resolver = createResolver(options);
     this.#emit = (event) => {
       if (!this.#closing.signal.aborted) emit(event);
     };
-    this.#resolver.on('topology', (topology) => {
-      this.#emit({ type: 'topology', at: clockMs(), topology });
+    this.#resolver.on('topology', () => {
+      this.#emit({ type: 'topology', at: clockMs(), topology: this.topology });
       this.#listenToAll();
     });
     this.#resolver.on('hold', (event) => this.#emit({ type: 'hold', ...event }));
@@ -54,22 +53,33 @@ export class Feed implements AsyncDisposable {
   }
 
   get topology(): Resolver['topology'] {
-    return this.#resolver.topology;
+    const { topology } = this.#resolver;
+    const isDown = (replica: NodeAddress): boolean =>
+      this.#downNodes.some((node) => sameAddress(node, replica));
+    const replicas = topology.replicas.map((one) => (isDown(one) ? { ...one, healthy: false } : one));
+    return { ...topology, replicas };
   }
 
-  /** Resolves with the first master; rejects where waiting for one is of no use. */
+  /** Overrides the sentinels' view of replicas. During a pause, they do not mark a dead replica as down. */
+  markDown(nodes: readonly NodeAddress[]): void {
+    const hasChanged = nodes.map(addressKey).join(',') !== this.#downNodes.map(addressKey).join(',');
+    this.#downNodes = nodes;
+    if (hasChanged) this.#emit({ type: 'topology', at: clockMs(), topology: this.topology });
+  }
+
+  /** Resolves once a master is known. Rejects on a permanent error, or when `signal` fires. */
   async ready(signal: AbortSignal): Promise<void> {
     await this.#resolver.master({ signal });
   }
 
-  /** Resolves when every sentinel has said what it knows, or cannot be reached; at the deadline at the latest. */
+  /** Resolves when every sentinel has either replied or failed, or after `timeoutMs`. */
   async complete(timeoutMs: number): Promise<void> {
-    const isTold = (): boolean =>
+    const isComplete = (): boolean =>
       this.topology.sentinels.every(({ state, configEpoch }) => {
         return state === 'lost' || (state === 'connected' && configEpoch !== undefined);
       });
     const deadline = performance.now() + timeoutMs;
-    while (!isTold() && performance.now() < deadline) await sleep(10);
+    while (!isComplete() && performance.now() < deadline) await sleep(10);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -86,7 +96,7 @@ export class Feed implements AsyncDisposable {
     }
   }
 
-  /** Until we are closed, or the sentinel is forgotten. */
+  /** Keeps a subscription open until the feed is closed or the resolver forgets the sentinel. */
   async #listen(address: NodeAddress): Promise<void> {
     const { signal } = this.#closing;
     const isKnown = (): boolean => this.#resolver.topology.sentinels.some((one) => sameAddress(one, address));
@@ -130,9 +140,4 @@ export class Feed implements AsyncDisposable {
       return 'unknown';
     }
   }
-}
-
-/** Whether there will never be a master to watch. */
-export function isFatal(error: unknown): boolean {
-  return isSwitchmasterError(error) && (error.code === 'NAME_UNKNOWN' || error.code === 'AUTH_REFUSED');
 }

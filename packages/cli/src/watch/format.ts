@@ -10,39 +10,39 @@ export function clockTime(at: number): string {
   return `${time}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** What happened, in one line: who says so, and what. */
-export function formatEvent(event: WatchEvent): { readonly who: string; readonly what: string } {
+/** One line for an event: its source and its text. */
+export function formatEvent(event: WatchEvent): { readonly source: string; readonly text: string } {
   switch (event.type) {
     case 'event':
-      return { who: formatAddress(event.sentinel), what: `${event.channel} ${event.payload}` };
+      return { source: formatAddress(event.sentinel), text: `${event.channel} ${event.payload}` };
     case 'hold':
-      return { who: 'switchmaster', what: `hold: ${event.reason}` };
+      return { source: 'switchmaster', text: `hold: ${event.reason}` };
     case 'release':
       return {
-        who: 'switchmaster',
-        what: `release after ${Math.round(event.heldMs)} ms: ${event.reason}`,
+        source: 'switchmaster',
+        text: `release after ${Math.round(event.heldMs)} ms: ${event.reason}`,
       };
     case 'switch': {
       const { from, to, reason } = event;
       const left = from ? `${formatAddress(from)} → ` : '';
-      return { who: 'switchmaster', what: `switch ${left}${formatAddress(to)}: ${reason}` };
+      return { source: 'switchmaster', text: `switch ${left}${formatAddress(to)}: ${reason}` };
     }
     case 'loss':
-      return { who: 'switchmaster', what: formatLoss(event) };
+      return { source: 'switchmaster', text: formatLoss(event) };
     case 'demoted':
-      return { who: formatAddress(event.address), what: 'the old master is a replica now' };
+      return { source: formatAddress(event.address), text: 'the old master is now a replica' };
     case 'headline':
-      return { who: 'switchmaster', what: event.text };
+      return { source: 'switchmaster', text: event.text };
     case 'trouble':
-      return { who: 'switchmaster', what: `${event.code} ${event.message}` };
+      return { source: 'switchmaster', text: `${event.code} ${event.message}` };
     case 'topology': {
       const { phase, master, replicas, sentinels } = event.topology;
       const healthy = replicas.filter((replica) => replica.healthy).length;
       const connected = sentinels.filter(({ state }) => state === 'connected').length;
-      const who = master ? formatAddress(master) : 'no master';
+      const address = master ? formatAddress(master) : 'no master';
       return {
-        who: 'topology',
-        what: `${phase}, ${who}, ${healthy} of ${replicas.length} replicas healthy, ${connected} of ${sentinels.length} sentinels connected`,
+        source: 'topology',
+        text: `${phase}, ${address}, ${healthy} of ${replicas.length} replicas healthy, ${connected} of ${sentinels.length} sentinels connected`,
       };
     }
   }
@@ -52,15 +52,15 @@ export function formatEvent(event: WatchEvent): { readonly who: string; readonly
 export function formatLoss({ from, bytes, final }: LossEvent): string {
   const old = formatAddress(from);
   const soFar = final ? '' : ' so far';
-  if (bytes === undefined) return `nobody can say${soFar} whether writes were lost with ${old}`;
+  if (bytes === undefined) return `unknown${soFar} whether writes were lost with the old master ${old}`;
   return bytes === 0
-    ? `nothing was lost${soFar}`
+    ? `no writes lost${soFar}`
     : `lost${soFar}: ${bytes} bytes of writes that only ${old} has`;
 }
 
-const states = { 'under-way': 'under way', done: 'done', 'called-off': 'called off' } as const;
+const states = { 'under-way': 'in progress', done: 'done', 'called-off': 'aborted' } as const;
 
-/** The phases of a failover that were seen, each with its milliseconds since the first one. */
+/** The observed phases of a failover, each with its offset from the first. */
 export function phaseTimes({
   times,
   startedAt,
@@ -74,5 +74,5 @@ export function phaseTimes({
 export function formatFailover(failover: Failover): string {
   const { from, to, state, reason } = failover;
   const times = phaseTimes(failover).map(({ phase, ms }) => `${phase} +${ms}`);
-  return `failover ${from} → ${to ?? '?'} (${states[state]}${reason ? `, since ${reason}` : ''}): ${times.join(', ')} ms`;
+  return `failover ${from} → ${to ?? '?'} (${states[state]}${reason ? `: ${reason}` : ''}): ${times.join(', ')} ms`;
 }

@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { NodeAddress } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import { openDeployment } from '../deployment.ts';
-import { type Headline, headlineOf } from '../doctor/headline.ts';
-import { sortSnapshot, type Snapshot } from '../doctor/snapshot.ts';
 import { collectSnapshot } from '../doctor/collect.ts';
+import { type Headline, headlineOf } from '../doctor/headline.ts';
+import { wasSeenRecently } from '../doctor/outage.ts';
+import { isUnresponsive, type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
 import { clockMs } from './event.ts';
+import type { Feed } from './feed.ts';
 import type { HeadlineEvent } from './state.ts';
 
 const idleIntervalMs = 5000;
@@ -13,33 +16,48 @@ const activeIntervalMs = 1000;
 export interface Health {
   readonly headline: Headline;
   readonly snapshot: Snapshot;
+  /** The nodes that respond neither to this process nor to the sentinels. */
+  readonly downNodes: readonly NodeAddress[];
 }
 
-/** Takes a survey, and returns the doctor's headline. */
+/** Queries all servers, as `doctor` does. */
 export async function checkHealth(options: ConnectionOptions, signal: AbortSignal): Promise<Health> {
   using deployment = await openDeployment(options, signal);
   const snapshot = sortSnapshot(await collectSnapshot(deployment, signal));
-  return { headline: headlineOf(snapshot), snapshot };
+  const down = snapshot.nodes.filter((node) => isUnresponsive(node) && !wasSeenRecently(snapshot, node));
+  return { headline: headlineOf(snapshot), snapshot, downNodes: down.map(({ address }) => address) };
 }
 
-/** Repeats the survey until `signal` fires, more often while something is wrong. */
+/** Repeats the health check until `signal` fires, more often while something is wrong. */
 export async function pollHealth(
   options: ConnectionOptions,
-  isStable: () => boolean,
-  emit: (news: HeadlineEvent) => void,
+  feed: Feed,
+  emit: (event: HeadlineEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
+  const emitHeadline = (text: string, outage: boolean): void =>
+    emit({ type: 'headline', at: clockMs(), name: options.name, text, outage });
+  let hasHeadline = false;
   while (!signal.aborted) {
-    // The servers may answer later, and the feed reports the error.
+    // The feed reports the error itself.
     const health = await checkHealth(options, signal).catch(() => undefined);
     if (signal.aborted) return;
-    const { text = '', outage } = health?.headline ?? {};
-    if (health)
-      emit({ type: 'headline', at: clockMs(), name: options.name, text, outage: outage !== undefined });
-    const isWell = outage === undefined && isStable();
-    const isDue = isWell ? () => !isStable() : () => false;
-    const deadline = performance.now() + (isWell ? idleIntervalMs : activeIntervalMs);
-    while (performance.now() < deadline && !signal.aborted && !isDue())
+    if (health) {
+      emitHeadline(health.headline.text, health.headline.outage !== undefined);
+      feed.markDown(health.downNodes);
+      hasHeadline = true;
+    } else if (hasHeadline) {
+      emitHeadline('Status unknown: no sentinel reports a master.', false);
+    }
+    const isHealthy = health?.headline.outage === undefined && isStable(feed);
+    const deadline = performance.now() + (isHealthy ? idleIntervalMs : activeIntervalMs);
+    while (performance.now() < deadline && !signal.aborted) {
+      if (isHealthy && !isStable(feed)) break;
       await sleep(200, undefined, { signal, ref: false }).catch(() => {});
+    }
   }
+}
+
+function isStable({ topology: { master, verified, phase } }: Feed): boolean {
+  return master !== undefined && verified && phase === 'following';
 }

@@ -12,7 +12,7 @@ export interface Canvas {
   readonly colors: Colors;
 }
 
-/** The whole view, no wider and no higher than the canvas. */
+/** Renders the view of one master, clipped to the canvas. */
 export function render(state: WatchState, now: number, canvas: Canvas): string {
   const above = [
     ...headlineLines(state, canvas),
@@ -20,20 +20,26 @@ export function render(state: WatchState, now: number, canvas: Canvas): string {
     '',
     ...failoverLines(state, canvas.colors),
   ];
-  const room = Math.max(0, canvas.height - above.length - 2);
-  const events = room > 0 ? state.recent.slice(-room).map((one) => eventLine(one, canvas.colors)) : [];
+  const freeRows = Math.max(0, canvas.height - above.length - 2);
+  const events =
+    freeRows > 0 ? state.recent.slice(-freeRows).map((one) => eventLine(one, canvas.colors)) : [];
   const lines = events.length > 0 ? [...above, '', ...events] : above;
   return fit(lines, canvas);
 }
 
-/** A paragraph for each master. Masters that take no writes come first. */
+/** Renders a short summary of each master. Masters with an outage come first. */
 export function renderAll(states: readonly WatchState[], canvas: Canvas): string {
   const sorted = states.toSorted((a, b) => Number(b.headline?.outage ?? 0) - Number(a.headline?.outage ?? 0));
   const lines = sorted.flatMap((state) => {
-    const { name, phase } = state.topology;
-    const said = headlineLines(state, canvas).slice(0, -1);
+    const { topology } = state;
+    const headline = headlineLines(state, canvas).slice(0, -1);
     const failover = state.failover ? failoverLines(state, canvas.colors).slice(0, 1) : [];
-    return [...(said.length > 0 ? said : [`${quote(name, 'terminal')}: ${phase}`]), ...failover];
+    return [
+      ...(headline.length > 0
+        ? headline
+        : [`${quote(topology.name, 'terminal')}: ${phaseLabel(topology, canvas.colors)}`]),
+      ...failover,
+    ];
   });
   return fit(lines, canvas);
 }
@@ -45,26 +51,18 @@ function fit(lines: readonly string[], { height, width }: Canvas): string {
     .join('\n');
 }
 
-/** The headline of the doctor's report. */
 function headlineLines({ headline, topology }: WatchState, { width, colors }: Canvas): string[] {
   if (!headline) return [];
   const paint = headline.outage ? colors.red : colors.bold;
   return [...wrap(quote(`${topology.name}: ${headline.text}`, 'terminal'), width).map(paint), ''];
 }
 
-/** The topology alone. */
 export function topologyLines(topology: TopologySnapshot, now: number, colors: Colors): string[] {
-  const { name, phase, master, verified, configEpoch, minority, replicas, sentinels } = topology;
-  const alarm = minority ? colors.red('  most sentinels are out of sight') : '';
-  const isLost = phase === 'following' && !verified;
-  const calm = isLost
-    ? colors.red('master lost')
-    : phase === 'following'
-      ? colors.green(phase)
-      : colors.yellow(phase);
-  const head = `${colors.bold(quote(name, 'terminal'))}  ${calm}  config epoch ${configEpoch}  ${colors.dim(clockTime(now))}${alarm}`;
-  const said = verified ? colors.green('says master') : colors.yellow('not verified');
-  const masterRow = master ? [row('master', formatAddress(master), said)] : [];
+  const { name, master, verified, configEpoch, minority, replicas, sentinels } = topology;
+  const alarm = minority ? colors.red('  most sentinels are unreachable') : '';
+  const head = `${colors.bold(quote(name, 'terminal'))}  ${phaseLabel(topology, colors)}  config epoch ${configEpoch}  ${colors.dim(clockTime(now))}${alarm}`;
+  const masterStatus = verified ? colors.green('role verified') : colors.yellow('not verified');
+  const masterRow = master ? [row('master', formatAddress(master), masterStatus)] : [];
   return [
     head,
     '',
@@ -76,8 +74,13 @@ export function topologyLines(topology: TopologySnapshot, now: number, colors: C
   ];
 }
 
-function row(kind: string, address: string, words: string): string {
-  return `${kind.padEnd(9)} ${address.padEnd(22)} ${words}`;
+function phaseLabel({ phase, verified }: TopologySnapshot, colors: Colors): string {
+  if (phase !== 'following') return colors.yellow(phase);
+  return verified ? colors.green(phase) : colors.red('master lost');
+}
+
+function row(kind: string, address: string, status: string): string {
+  return `${kind.padEnd(9)} ${address.padEnd(22)} ${status}`;
 }
 
 function replicaStatus({ healthy, lagBytes, masterLinkDownMs, priority }: Replica, colors: Colors): string {
@@ -88,19 +91,20 @@ function replicaStatus({ healthy, lagBytes, masterLinkDownMs, priority }: Replic
 
 function sentinelStatus(sentinel: SentinelStatus, { master }: TopologySnapshot, colors: Colors): string {
   const { state, configEpoch } = sentinel;
-  const seen = state === 'connected' ? colors.green(state) : colors.red(state);
+  const stateLabel = state === 'connected' ? colors.green(state) : colors.red(state);
   const other = sentinel.master && master && formatAddress(sentinel.master) !== formatAddress(master);
-  const names = other && sentinel.master ? colors.yellow(`  names ${formatAddress(sentinel.master)}`) : '';
-  return `${seen}${configEpoch === undefined ? '' : `  epoch ${configEpoch}`}${names}`;
+  const otherMaster =
+    other && sentinel.master ? colors.yellow(`  reports ${formatAddress(sentinel.master)}`) : '';
+  return `${stateLabel}${configEpoch === undefined ? '' : `  epoch ${configEpoch}`}${otherMaster}`;
 }
 
 function failoverLines({ failover }: WatchState, colors: Colors): string[] {
   if (!failover) return [colors.dim('no failover so far')];
   const { from, to, state, startedAt, reason } = failover;
   const sign = {
-    'under-way': colors.yellow('under way'),
+    'under-way': colors.yellow('in progress'),
     done: colors.green('done'),
-    'called-off': reason ? colors.red(`given up: ${reason}`) : 'called off',
+    'called-off': reason ? colors.red(`aborted: ${reason}`) : 'aborted',
   };
   const times = phaseTimes(failover).map(({ phase, ms }) => `${phase} ${colors.bold(`+${ms}`)}`);
   return [
@@ -113,6 +117,6 @@ function failoverLines({ failover }: WatchState, colors: Colors): string[] {
 }
 
 function eventLine(event: WatchState['recent'][number], colors: Colors): string {
-  const { who, what } = formatEvent(event);
-  return `${colors.dim(clockTime(event.at))} ${who.padEnd(22)} ${quote(what, 'terminal')}`;
+  const { source, text } = formatEvent(event);
+  return `${colors.dim(clockTime(event.at))} ${source.padEnd(22)} ${quote(text, 'terminal')}`;
 }

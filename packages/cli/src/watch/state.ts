@@ -4,14 +4,14 @@ import type { WatchEvent } from './event.ts';
 
 export type HeadlineEvent = Extract<WatchEvent, { type: 'headline' }>;
 
-/** What is shown of one master. */
+/** Everything that is displayed for one master. */
 export interface WatchState {
   readonly topology: TopologySnapshot;
-  /** `undefined` before the first answer. */
+  /** `undefined` until the first health check completes. */
   readonly headline?: HeadlineEvent | undefined;
   /** The last failover, finished or not. */
   readonly failover: Failover | undefined;
-  /** The recent happenings, the latest last. */
+  /** Recent events, oldest first. */
   readonly recent: readonly WatchEvent[];
 }
 
@@ -21,7 +21,7 @@ export function observe(state: WatchState, event: WatchEvent): WatchState {
   const topology = event.type === 'topology' ? event.topology : state.topology;
   const headline = event.type === 'headline' ? event : state.headline;
   const failover = followFailover(state.failover, event, topology.name);
-  const isNews = event.type !== 'topology' && event.type !== 'headline';
-  const recent = isNews ? [...state.recent, event].slice(-recentLength) : state.recent;
+  const isListed = event.type !== 'topology' && event.type !== 'headline';
+  const recent = isListed ? [...state.recent, event].slice(-recentLength) : state.recent;
   return { topology, headline, failover, recent };
 }

@@ -1,10 +1,10 @@
 import type { ConnectionOptions } from '../../connection-options.ts';
 
-/** A client as the drill uses it. */
+/** What the drill needs from a Redis client. */
 export interface Client {
-  /** Resolves with the acknowledgement. The key is gone after `ttlSeconds`. */
+  /** Resolves when the server acknowledges the write. */
   set(key: string, value: string, ttlSeconds: number): Promise<unknown>;
-  /** Does not wait for open replies. */
+  /** Does not wait for in-flight commands. */
   close(): Promise<void> | void;
 }
 
@@ -12,7 +12,7 @@ export interface ClientSetup {
   readonly deployment: ConnectionOptions;
   /** The name of its connections in `CLIENT LIST`. */
   readonly connectionName: string;
-  /** The user's own options of the client. */
+  /** The value of `--client-options`. */
   readonly options: Readonly<Record<string, unknown>>;
 }
 

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { createResolver, type Resolver } from '@switchmaster/core';
 import type { Client, Connect } from './client.ts';
 
-/** A client of a few lines, over core. It takes no options. */
+/** A minimal client built directly on the resolver. It takes no options. */
 export const connect: Connect = async ({ deployment, connectionName }) => {
   const resolver = createResolver(deployment);
   const client = new CoreClient(resolver, connectionName);
@@ -21,7 +21,7 @@ interface Command {
   readonly reject: (error: Error) => void;
 }
 
-/** Sends commands whose reply is one line. */
+/** Supports only commands with a single-line reply. */
 class CoreClient implements Client {
   readonly #resolver: Resolver;
   readonly #connectionName: string;
@@ -77,7 +77,7 @@ class CoreClient implements Client {
 
   async #connect(): Promise<void> {
     try {
-      // Waits while there is no master, or traffic is held.
+      // Waits while there is no master, or while traffic is held.
       this.#attach(await this.#resolver.connect());
     } catch (error) {
       for (const { reject } of this.#queued.splice(0)) reject(error as Error);
@@ -113,7 +113,7 @@ class CoreClient implements Client {
   #onClose(socket: Socket): void {
     if (this.#socket === socket) this.#socket = undefined;
     for (const { reject } of this.#inFlight.splice(0))
-      reject(new Error('the connection was lost before the reply'));
+      reject(new Error('the connection closed before the reply arrived'));
     if (!this.#closed) void this.#connect();
   }
 }

@@ -28,7 +28,7 @@ export const connect: Connect = async ({ deployment, connectionName, options }) 
 };
 
 export function asClient(redis: Redis): Client {
-  // ioredis goes on after an error, but prints each error that has no listener.
+  // Without a listener, ioredis prints every error to the console.
   redis.on('error', () => {});
   return {
     set: (key, value, ttlSeconds) => redis.set(key, value, 'EX', ttlSeconds),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../errors.ts';
 
-/** Loads an optional package from the working folder, or else with `own` from beside this program. */
+/** Imports an optional package from `folder`, or else with `fallback` from the CLI's own dependencies. */
 export async function loadOptional<T>(
   name: string,
   fallback: () => Promise<T>,

@@ -2,24 +2,24 @@ import { createServers, type NodeAddress } from '@switchmaster/core';
 import type { ConnectionOptions } from '../../connection-options.ts';
 import { UsageError } from '../../errors.ts';
 
-/** Where the sentinels are, for clients that follow them by themselves. */
+/** The sentinel addresses, for clients that use their own Sentinel support. */
 export function sentinelsOf(deployment: ConnectionOptions): NodeAddress[] {
   const { sentinels } = deployment;
   if (typeof sentinels === 'string' && !/^redis\+sentinel:\/\/[^@]*$/.test(sentinels)) {
     throw new UsageError(
-      '--url: expected flags for TLS and the password of sentinels, which this client needs apart',
+      '--url: this client cannot take TLS or sentinel credentials from a URL; pass them as separate flags',
     );
   }
   return [...createServers(deployment).sentinels];
 }
 
-/** TLS as both clients take it. */
+/** Converts TLS options to the form that ioredis and node-redis accept. */
 export function tlsOf(tls: ConnectionOptions['node']['tls']): object | undefined {
   if (tls === true) return {};
   return typeof tls === 'object' ? tls : undefined;
 }
 
-/** Leaves out what is not given: an option that is `undefined` overrides a default. */
+/** An option that is set to `undefined` would override the client's default. */
 export function withoutUndefined(options: Readonly<Record<string, unknown>>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }

@@ -3,7 +3,7 @@ import { asClient } from './ioredis.ts';
 import type { Connect } from './client.ts';
 import { loadOptional } from './load.ts';
 
-/** ioredis, led by switchmaster. */
+/** ioredis with `@switchmaster/ioredis`. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
   const { createRedis } = await loadOptional('@switchmaster/ioredis', () => import('@switchmaster/ioredis'));
   const resolver = createResolver(deployment);

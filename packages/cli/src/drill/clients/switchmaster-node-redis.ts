@@ -3,7 +3,7 @@ import type { Connect } from './client.ts';
 import { loadOptional } from './load.ts';
 import { whenConnected } from './node-redis.ts';
 
-/** node-redis, led by switchmaster. */
+/** node-redis with `@switchmaster/node-redis`. */
 export const connect: Connect = async ({ deployment, connectionName, options }) => {
   const { createClient } = await loadOptional(
     '@switchmaster/node-redis',

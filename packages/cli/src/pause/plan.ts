@@ -1,0 +1,146 @@
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import { encodePause, parseMasterView, parseReplicaView, selectReplica } from '@switchmaster/core/internal';
+import { list } from '../doctor/format.ts';
+import {
+  addressesOf,
+  hasFlag,
+  isQueryable,
+  masterOf,
+  monitoringSentinels,
+  otherNames,
+  type SentinelSnapshot,
+  type Snapshot,
+} from '../doctor/snapshot.ts';
+import { toAddress, toNumber } from '../replies.ts';
+import { configuredDownAfter, currentDownAfter } from './down-after.ts';
+import { type Change, formatSwitchoverSetting, hasSwitchoverSetting } from './state.ts';
+
+export type PausePlan =
+  | { readonly kind: 'go'; readonly changes: readonly Change[]; readonly warnings: readonly string[] }
+  | { readonly kind: 'stop'; readonly reasons: readonly string[] };
+
+/** Plans a pause of whole minutes. A pause that is already in effect gets the new length. */
+export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
+  const sentinels = monitoringSentinels(snapshot);
+  const reasons = [...sentinels.flatMap((one) => checkSentinel(one, minutes)), ...checkCoverage(snapshot)];
+  if (reasons.length > 0) return { kind: 'stop', reasons };
+  const changes = sentinels.map(({ address, master }) => {
+    const from = currentDownAfter(master);
+    const encode = (length: number): number => encodePause(configuredDownAfter(master), length) ?? from;
+    // A guard cannot tell a renewal from the running pause unless the value changes.
+    return { at: address, from, to: encode(minutes) === from ? encode(minutes + 1) : encode(minutes) };
+  });
+  return { kind: 'go', changes, warnings: restartWarnings(snapshot) };
+}
+
+function checkSentinel(sentinel: SentinelSnapshot, minutes: number): string[] {
+  const label = `sentinel ${formatAddress(sentinel.address)}`;
+  if (hasFlag(sentinel.master, 'failover_in_progress')) return [`${label} is running a failover`];
+  if (hasSwitchoverSetting(sentinel)) return [formatSwitchoverSetting(sentinel)];
+  const downAfterMs = configuredDownAfter(sentinel.master);
+  if (encodePause(downAfterMs, minutes) !== undefined) return [];
+  return [
+    `${label} has down-after-milliseconds ${downAfterMs}, but a pause can only restore a multiple of 10 below 100000`,
+  ];
+}
+
+/** Checks that no failover can start from outside the pause. */
+function checkCoverage(snapshot: Snapshot): string[] {
+  const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
+  const quorum = Math.min(...quorums(snapshot));
+  return [
+    ...(unreachable.length >= quorum
+      ? [`cannot reach ${list(addressesOf(unreachable))}, which is enough sentinels to start a failover`]
+      : []),
+    ...otherNames(snapshot).map(
+      ({ name }) =>
+        `the sentinels also monitor this master under the name '${name}', and would fail that over`,
+    ),
+  ];
+}
+
+function restartWarnings(snapshot: Snapshot): string[] {
+  const master = masterOf(snapshot);
+  if (master?.config.get('appendonly') === 'no' && master.config.get('save') === '') {
+    return [
+      `${formatAddress(master.address)} has no persistence: if it restarts, it comes back empty and its replicas delete their data. Run "switchmaster switchover" before you restart it.`,
+    ];
+  }
+  // The setting can be written but not read, so a pause could not restore it.
+  const hasRebootPeriod = ({ info }: SentinelSnapshot): boolean =>
+    !/^[1-6]\./.test(info.get('redis_version') ?? '');
+  if (!monitoringSentinels(snapshot).some(hasRebootPeriod)) return [];
+  return [
+    'If sentinel.conf sets master-reboot-down-after-period, a master that is slow to load its data after a restart is replaced despite the pause. Sentinel does not report that setting: set it to 0 before you restart the master.',
+  ];
+}
+
+/** Why ending the pause on the reachable sentinels does not end it for the deployment. */
+export function resumeGaps(snapshot: Snapshot): string[] {
+  const reachable = monitoringSentinels(snapshot);
+  const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
+  const needed = Math.max(Math.floor(snapshot.sentinels.length / 2) + 1, ...quorums(snapshot));
+  return [
+    ...(unreachable.length > 0 && reachable.length < needed
+      ? [
+          `cannot reach ${list(addressesOf(unreachable))}, and a failover needs ${needed} sentinels. Run "switchmaster resume" again when they are back`,
+        ]
+      : []),
+    ...reachable.filter(hasSwitchoverSetting).map(formatSwitchoverSetting),
+  ];
+}
+
+function quorums(snapshot: Snapshot): number[] {
+  return monitoringSentinels(snapshot).map(({ master }) => toNumber(master.get('quorum')) ?? 1);
+}
+
+/** A sentinel's replies to `SENTINEL MASTER` and `SENTINEL REPLICAS`. */
+export type SentinelView = Pick<SentinelSnapshot, 'master' | 'replicas'>;
+
+export interface FailoverPlan {
+  /** The replica that the sentinels will promote, if any is eligible. */
+  readonly replica: NodeAddress | undefined;
+  /** The `down-after-milliseconds` that they need until they have promoted it, if the configured one is too short. */
+  readonly raisedMs: number | undefined;
+}
+
+/**
+ * Predicts the failover after a pause during which the master went down.
+ *
+ * Sentinel skips replicas that had been disconnected for ten times `down-after-milliseconds` when it marked the master
+ * as down. After a pause it marks the master late, and would skip every replica for good. Adding a tenth of the delay to
+ * the setting makes the same replicas eligible as without the pause.
+ */
+export function planFailover(sentinels: readonly SentinelView[]): FailoverPlan {
+  const configuredMs = Math.min(...sentinels.map(({ master }) => configuredDownAfter(master)));
+  const lostMs = Math.max(...sentinels.map(({ master }) => toNumber(master.get('last-ok-ping-reply')) ?? 0));
+  const raisedMs = roundUp(configuredMs + lostMs / 10);
+  const replica = sentinels.map((one) => choiceOf(one, lostMs, raisedMs)).find((row) => row !== undefined);
+  // Halved for a margin, since replicas report their disconnection time late and in whole seconds.
+  const needsRaise = sentinels.some(
+    (one) => choiceOf(one, lostMs, raisedMs) !== choiceOf(one, lostMs, configuredMs / 2),
+  );
+  return {
+    replica: toAddress(replica?.get('ip'), replica?.get('port')),
+    raisedMs: needsRaise ? raisedMs : undefined,
+  };
+}
+
+function choiceOf(
+  { master, replicas }: SentinelView,
+  lostMs: number,
+  downAfterMs: number,
+): SentinelView['master'] | undefined {
+  // The rows may predate the crash, and a sentinel refreshes `INFO` before it chooses.
+  const views = replicas.map((row) => {
+    const view = parseReplicaView(row);
+    const linkDownMs = view.linkDownMs < 0 ? view.linkDownMs : Math.max(view.linkDownMs, lostMs);
+    return { ...view, linkDownMs, infoAgeMs: 0, row };
+  });
+  return selectReplica(views, { downAfterMs, downMs: parseMasterView(master).downMs ?? 0 })?.row;
+}
+
+/** To a multiple of 10, because the temporary values of the guard and of `switchover` end in 1. */
+export function roundUp(ms: number): number {
+  return Math.ceil(ms / 10) * 10;
+}

@@ -1,0 +1,68 @@
+import { formatAddress } from '@switchmaster/core';
+import type { Deployment } from '../deployment.ts';
+import { duration, list } from '../doctor/format.ts';
+import { wasSeenRecently } from '../doctor/outage.ts';
+import {
+  addressesOf,
+  isQueryable,
+  masterOf,
+  monitoringSentinels,
+  type Snapshot,
+} from '../doctor/snapshot.ts';
+import { type ExitCode, exitCodes } from '../exit-code.ts';
+import type { Output } from '../output.ts';
+import { bulletList } from '../wrap.ts';
+import { endPause } from './apply.ts';
+import { planFailover, resumeGaps } from './plan.ts';
+import { type Change, pauseOf } from './state.ts';
+
+/** Ends the pause that `snapshot` shows, and prints the result. */
+export async function resume(
+  { name, servers }: Deployment,
+  snapshot: Snapshot,
+  output: Output,
+): Promise<ExitCode> {
+  const changes = pauseOf(snapshot)?.changes ?? [];
+  const failures = await endPause(servers, name, changes, isMasterUp(snapshot));
+  const reasons = [...failures, ...resumeGaps(snapshot)];
+  const unreachable = addressesOf(snapshot.sentinels.filter((one) => !isQueryable(one)));
+  const verdict = reasons.length > 0 ? 'unfinished' : 'resumed';
+  output.json({ verdict, name, changes: changes.map(changeJson), reasons, unreachable });
+  if (reasons.length > 0) {
+    const heading = output.colors.red('Unfinished: some sentinels may still be paused.');
+    output.text([heading, ...bulletList(reasons, output.width)].join('\n'));
+    return exitCodes.failed;
+  }
+  output.text(summary(snapshot, changes, unreachable));
+  return exitCodes.ok;
+}
+
+function summary(snapshot: Snapshot, changes: readonly Change[], unreachable: readonly string[]): string {
+  const caveat =
+    unreachable.length > 0
+      ? ` Cannot reach ${list(unreachable)}, which may still be paused: run "switchmaster resume" again later.`
+      : '';
+  if (changes.length === 0) return `The sentinels of ${snapshot.name} were not paused.${caveat}`;
+  if (!isMasterUp(snapshot)) return `Resumed. ${describeFailover(snapshot)}${caveat}`;
+  const downAfter = duration(Math.max(...changes.map(({ to }) => to)));
+  return `Resumed: the sentinels fail over ${snapshot.name} when its master is down for ${downAfter}.${caveat}`;
+}
+
+/** What ending the pause leads to while the master is down. */
+export function describeFailover(snapshot: Snapshot): string {
+  const { replica } = planFailover(monitoringSentinels(snapshot));
+  return replica
+    ? `The master is down, so ending the pause starts a failover to ${formatAddress(replica)}.`
+    : 'The master is down, and no replica is eligible for promotion. Run "switchmaster doctor".';
+}
+
+/** If only this process cannot query the master, the sentinels' view counts. */
+export function isMasterUp(snapshot: Snapshot): boolean {
+  const master = masterOf(snapshot);
+  if (!master) return false;
+  return isQueryable(master) ? master.role === 'master' : wasSeenRecently(snapshot, master);
+}
+
+export function changeJson({ at, ...values }: Change): object {
+  return { at: formatAddress(at), ...values };
+}

@@ -1,0 +1,87 @@
+import { formatAddress, ReplyError } from '@switchmaster/core';
+import { isRowOf } from '../doctor/snapshot.ts';
+import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '../pause/down-after.ts';
+import type { ReconnectingConnection } from '../reconnecting-connection.ts';
+import { toRows } from '../replies.ts';
+import type { SwitchoverContext } from './context.ts';
+import { rewriteConfig } from './demotion.ts';
+import type { PriorityOverride } from './plan.ts';
+import { pollUntil } from './poll.ts';
+
+/** Applies the temporary settings, and waits until every sentinel has seen the new priorities. */
+export async function applyOverrides(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
+  const { priorityOverrides, sentinels, plan, limits, downAfterOverride, progress } = context;
+  for (const { connection, priority } of priorityOverrides) await setPriority(connection, priority);
+  if (downAfterOverride) {
+    const { connection, downAfterMs } = downAfterOverride;
+    progress.replacedDownAfterMs = await overrideDownAfter(connection, plan.name, downAfterMs).catch(
+      rethrowAs(`sentinel ${connection.label} rejected SENTINEL SET`),
+    );
+  }
+  if (priorityOverrides.length === 0) return `Sentinel already prefers ${context.candidate.label}`;
+  const deadline = performance.now() + limits.prioritiesMs;
+  await Promise.all(
+    sentinels.map((sentinel) =>
+      pollUntil(async () => (await hasSeenPriorities(sentinel, plan.name, plan.preferences)) || undefined, {
+        deadline,
+        intervalMs: 50,
+        what: `sentinel ${sentinel.label} to see the new priorities`,
+        signal,
+      }),
+    ),
+  );
+  return priorityOverrides
+    .map(({ address, before, priority }) => {
+      return `replica-priority of ${formatAddress(address)}: ${before} → ${priority}`;
+    })
+    .join('; ');
+}
+
+/** Restores the original settings. A failover makes replicas rewrite their config files, so those are rewritten too. */
+export async function restoreSettings(context: SwitchoverContext): Promise<string> {
+  const { priorityOverrides, downAfterOverride, progress, plan } = context;
+  const failures: string[] = [];
+  const attempt = async (what: string, change: () => Promise<void>): Promise<void> => {
+    await change().catch((error: unknown) => failures.push(`${what}: ${(error as Error).message}`));
+  };
+  for (const { connection, before } of priorityOverrides) {
+    await attempt(`replica-priority ${before} on ${connection.label}`, async () => {
+      await setPriority(connection, before);
+      if (progress.promotedAt !== undefined) await rewriteConfig(connection);
+    });
+  }
+  if (downAfterOverride) {
+    const { connection, downAfterMs } = downAfterOverride;
+    const before = progress.replacedDownAfterMs ?? downAfterOverride.before;
+    await attempt(`down-after-milliseconds ${before} on sentinel ${connection.label}`, async () => {
+      if (currentDownAfter(await queryMaster(connection, plan.name)) === downAfterMs)
+        await setDownAfter(connection, plan.name, before);
+    });
+  }
+  if (failures.length > 0) throw new Error(`could not restore ${failures.join('; ')}`);
+  return priorityOverrides.length === 0 && !downAfterOverride ? 'nothing to restore' : 'settings restored';
+}
+
+async function setPriority(node: ReconnectingConnection, priority: number): Promise<void> {
+  await node
+    .request('CONFIG', 'SET', 'replica-priority', priority)
+    .catch(rethrowAs(`${node.label} rejected CONFIG SET`));
+}
+
+/** Error replies do not name the server or the command. */
+function rethrowAs(prefix: string): (cause: unknown) => never {
+  return (cause) => {
+    throw cause instanceof ReplyError ? new Error(`${prefix}: ${cause.message}`, { cause }) : cause;
+  };
+}
+
+async function hasSeenPriorities(
+  sentinel: ReconnectingConnection,
+  name: string,
+  overrides: readonly PriorityOverride[],
+): Promise<boolean> {
+  const rows = toRows(await sentinel.request('SENTINEL', 'REPLICAS', name));
+  return overrides.every(({ address, priority }) => {
+    return rows.find((row) => isRowOf(row, address))?.get('slave-priority') === String(priority);
+  });
+}
