@@ -6,7 +6,7 @@ import type { SwitchmasterError } from './errors.ts';
 import type { CallFailure } from './factory/types.ts';
 import * as internal from './internal.ts';
 import type { ReplicaSelector } from './nodes/replica-selector.ts';
-import type { ReadReplicasOptions } from './options/client.ts';
+import type { DurableOptions, ReadReplicasOptions } from './options/client.ts';
 import type { NodeConnectionOptions } from './options/server.ts';
 import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
 import { applyDueHolds } from './resolver/due-holds.ts';
@@ -37,7 +37,10 @@ export const holdWhatIsDue: typeof applyDueHolds = applyDueHolds;
 /** @deprecated Use `renameOptionsInError` from `@switchmaster/core/adapter`. */
 export const reworded: typeof adapter.renameOptionsInError = adapter.renameOptionsInError;
 /** @deprecated Use `parseDurable` from `@switchmaster/core/adapter`. */
-export const checkDurable: typeof adapter.parseDurable = adapter.parseDurable;
+export function checkDurable(durable: DurableOptions, role: 'master' | 'replica'): adapter.Durability {
+  const { replicas, timeoutMs } = adapter.parseDurable(durable, role);
+  return { replicas: internal.validate.count(replicas, 'durable.replicas', 1), timeoutMs };
+}
 /** @deprecated Use `parseReadReplicas` from `@switchmaster/core/adapter`. */
 export const checkReads: typeof adapter.parseReadReplicas = adapter.parseReadReplicas;
 /** @deprecated Use `parseRole` from `@switchmaster/core/adapter`. */

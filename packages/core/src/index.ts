@@ -69,3 +69,6 @@ export { ReplyError, type Reply } from './wire/resp/reply.ts';
 export { addressOf } from './wire/socket-address.ts';
 
 export * from './compat.ts';
+export { confirmWrite } from './adapter/reply-gate.ts';
+export { createFailoverStream, type FailoverStream } from './engine/failover-stream.ts';
+export type { AdapterStreamOptions, FailoverStreamOptions } from './engine/options.ts';

@@ -95,7 +95,9 @@ export function createRedis(
     maintNotifications: own.maintNotifications ?? connection.maintNotifications,
   };
   const mended = mend(new Constructor(all as never));
-  const client = durability ? makeDurable(mended, durability) : mended;
+  const client = durability
+    ? makeDurable(mended, { ...durability, replicas: Number(durability.replicas) })
+    : mended;
   // A connection releases the lease when it ends. A client that never connected has none.
   if (!isResolver(resolver)) client.on('end', () => lease.release(client));
   if (!afterWriteMs) return client;

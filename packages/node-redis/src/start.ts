@@ -91,7 +91,7 @@ export function begin(
         'TLS is the option `node: { tls }` of the resolver',
     );
   }
-  const durability = durable && parseDurable(durable, role);
+  const durability = durable && (parseDurable(durable, role) as Durability);
   const afterWriteMs = readReplicas ? parseReadReplicas(readReplicas, role) : undefined;
   const lease =
     source instanceof ResolverLease

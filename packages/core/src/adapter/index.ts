@@ -1,5 +1,8 @@
 // `@switchmaster/core/adapter`: building blocks for authors of client adapters.
 
+export { classifyServerError, type Refusal } from '../commands/server-errors.ts';
+export { restoreError } from '../engine/protocol/error-reply.ts';
+export { nodeConnectionOptions } from './node-options.ts';
 export { renameOptionsInError } from '../errors.ts';
 export {
   parseDurable,
@@ -7,6 +10,7 @@ export {
   parseRole,
   withClientDefaults,
   type Durability,
+  type ParsedDurable,
 } from '../options/client.ts';
 export { registerDeferredWriter, type DeferredWriter } from '../resolver/event-loop-lag.ts';
 export {

@@ -1,11 +1,10 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
-import { nodeOptionsBrand } from '../cross-copy.ts';
+import { nodeConnectionOptions } from '../adapter/node-options.ts';
 import { after, keepProcessAlive } from '../clock.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import type { ClientFactoryOptions } from './types.ts';
-import type { NodeConnectionOptions } from '../options/server.ts';
 import { ClientHandle } from './client-handle.ts';
 
 /** A client that can be had without waiting. */
@@ -85,7 +84,7 @@ export class ClientManager<Client> {
     const { create, classifyError, maxPending = Infinity } = this.#options;
     const resolver = this.#resolver;
     const client = Promise.resolve(address).then((announced) =>
-      create(resolver.mapAddress(announced), () => accessOf(resolver)),
+      create(resolver.mapAddress(announced), () => nodeConnectionOptions(resolver)),
     );
     const made = new ClientHandle(address, client, maxPending);
     this.#open.add(made);
@@ -116,13 +115,6 @@ export class ClientManager<Client> {
       this.#cancelRetry = undefined;
     };
   }
-}
-
-/** A resolver that somebody has made by hand knows of no credentials. */
-async function accessOf(
-  resolver: Resolver & { [nodeOptionsBrand]?: () => Promise<NodeConnectionOptions> },
-): Promise<NodeConnectionOptions> {
-  return (await resolver[nodeOptionsBrand]?.()) ?? {};
 }
 
 /** Whether the address is the master's, and traffic flows. */

@@ -21,8 +21,8 @@ export function parseReplicaSelector(prefer: ReplicaSelector | undefined): Repli
 
 /** The option `durable`: a write succeeds only after replicas have acknowledged it. */
 export interface DurableOptions {
-  /** How many replicas must acknowledge each write. Default 1. */
-  readonly replicas?: number | undefined;
+  /** How many replicas must have a write. `'all'`: every replica that the sentinels could promote. Default: 1. */
+  readonly replicas?: number | 'all' | undefined;
   /** How long to wait for the acknowledgments, in milliseconds. Default 500. */
   readonly timeoutMs?: number | undefined;
 }
@@ -30,16 +30,22 @@ export interface DurableOptions {
 /** {@link DurableOptions} with the defaults applied. */
 export type Durability = Required<{ readonly [Key in keyof DurableOptions]: number }>;
 
+/** The option `durable` with its defaults filled in. */
+export interface ParsedDurable {
+  readonly replicas: number | 'all';
+  readonly timeoutMs: number;
+}
+
 /**
  * Validates the option `durable` and applies its defaults.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */
-export function parseDurable(durable: DurableOptions, role: ConnectRole): Durability {
+export function parseDurable(durable: DurableOptions, role: ConnectRole): ParsedDurable {
   assertMasterRole(role, 'durable');
   knownKeys(durable, '`durable`', ['replicas', 'timeoutMs']);
   return {
-    replicas: count(durable.replicas, 'durable.replicas', 1),
+    replicas: durable.replicas === 'all' ? 'all' : count(durable.replicas, 'durable.replicas', 1),
     timeoutMs: duration(durable.timeoutMs, 'durable.timeoutMs', 500),
   };
 }

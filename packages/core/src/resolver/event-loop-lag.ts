@@ -1,56 +1,65 @@
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
+import { now } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
 import { applyDueHolds } from './due-holds.ts';
+import { polledThrough, refreshPollClock } from './poll-clock.ts';
 
-/**
- * A process reads news once in each turn of its event loop. The first news of a failover comes at least 105 ms before the
- * promotion, so a client may write for this long without reading.
+/*
+ * Estimates for how long sentinel events may have been unread, so that clients do not write right after an event-loop stall.
+ * The estimate only avoids errors. Safety comes from the check of each reply: see `adapter/reply-gate.ts`.
  */
-const calmMs = 90;
 
-/** The next news says when the promotion is, and comes at least 52 ms before it. */
-const alertMs = 25;
+/** The first event of a failover comes at least 105 ms before the promotion. */
+const maxLagMs = 90;
 
-/** The promotion comes three ticks after the first news of it. A tick takes 100 ms at most. */
-const alertLastsMs = 400;
+/** The next event tells when the promotion is, and comes at least 52 ms before it. */
+const maxLagInFailoverMs = 25;
 
-/** A client that writes at the end of a turn of the event loop. */
+/** The promotion comes three ticks after the first event. A tick takes at most 100 ms. */
+const failoverWindowMs = 400;
+
+/** Below this lag, the idle time is not read, because that is slow. */
+const negligibleLagMs = 5;
+
+/** Sampling pauses for this long: sampling on every iteration adds 17% to an unpipelined command. */
+const samplingPauseMs = 20;
+
+/** An event is taken to be at most this old. Any age above a sentinel's tick has the same effect. */
+const maxAgeMs = 10_000;
+
+/** A client that writes at the end of an event-loop iteration, and so cannot check the lag itself. */
 export interface DeferredWriter {
-  /** Write nothing until `resume()`: there may be unread news. */
+  /** Write nothing until `resume()`: sentinel events may be unread. */
   pause(): void;
-  /** The news has been read. */
+  /** The events have been read. */
   resume(): void;
 }
 
-/** News that was read this long ago is fresh. The clocks are read so rarely, since a short command feels each reading. */
-const freshMs = 5;
-
-/** The length of a {@link rest}: under `alertMs`, and no shorter than needed, since each timer slows the commands. */
-const restMs = 20;
-
-interface Moment {
+interface Sample {
   readonly at: number;
-  /** For how long the process had slept by then. */
+  /** The event loop's total idle time by then. */
   readonly idleMs: number;
 }
 
-interface Turns {
+/** Released copies of this package share this object, so its field names cannot change. */
+interface LagState {
   readonly lateWriters: Set<DeferredWriter>;
   watchers: number;
   isWatching: boolean;
-  /** The last moment at which the process is known to have been about to read. */
-  beforeRead: Moment;
-  /** All news that had come by then has been read. */
-  readUntil: Moment;
+  /** The last moment that is known to precede a poll. */
+  beforeRead: Sample;
+  /** All events that had arrived by then have been read. */
+  readUntil: Sample;
+  /** Until then a promotion is expected. */
   alertUntil: number;
-  /** What the late writers do. They are `excused` when they have waited, until they have written. */
+  /** What deferred writers do. `excused`: they have waited once, and may write next. */
   late: 'write' | 'wait' | 'excused';
 }
 
-const thisMoment = (): Moment => ({ at: performance.now(), idleMs: performance.nodeTiming.idleTime });
-const turns = shared('news', (): Turns => {
-  const start = thisMoment();
+const takeSample = (): Sample => ({ at: performance.now(), idleMs: performance.nodeTiming.idleTime });
+const state = shared('news', (): LagState => {
+  const start = takeSample();
   return {
     lateWriters: new Set(),
     watchers: 0,
@@ -62,126 +71,125 @@ const turns = shared('news', (): Turns => {
   };
 });
 
-/** `end` is set during a {@link rest}. It is not in `turns`, which an older copy of core may have made and sealed. */
-const resting = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
+/** `end` is set while sampling is paused. An older copy of core may have created and sealed `state` without it. */
+const samplingPause = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
 
-/** Keeps an eye on how long each turn takes, until the returned function is called. An idle process is not woken. */
+/** Samples the event loop until the returned function is called. Does not wake an idle process. */
 export function monitorEventLoop(): () => void {
-  turns.watchers++;
-  if (!turns.isWatching) {
-    turns.beforeRead = thisMoment();
-    look();
+  state.watchers++;
+  if (!state.isWatching) {
+    state.beforeRead = takeSample();
+    sample();
   }
   return () => {
-    turns.watchers--;
+    state.watchers--;
   };
 }
 
-/** Runs at the end of a turn, after the process has read, and before the late writers: it was the first to register. */
-function look(): void {
-  turns.isWatching = turns.watchers > 0;
-  if (!turns.isWatching) return;
-  const isFresh = turns.late === 'write' && performance.now() - turns.readUntil.at < freshMs;
-  if (isFresh && turns.lateWriters.size === 0 && !isAlert()) return rest();
-  setImmediate(look).unref();
+/** Runs in the check phase, before the deferred writers, because it was scheduled first. */
+function sample(): void {
+  state.isWatching = state.watchers > 0;
+  if (!state.isWatching) return;
+  const isFresh = state.late === 'write' && performance.now() - state.readUntil.at < negligibleLagMs;
+  if (isFresh && state.lateWriters.size === 0 && !isPromotionExpected()) return pauseSampling();
+  setImmediate(sample).unref();
   applyDueHolds();
   if (isFresh) return;
-  turns.readUntil = turns.beforeRead;
-  turns.beforeRead = thisMoment();
-  if (needsTimedRead(msSinceLastPoll(), isAlert())) setTimeout(aboutToRead, 1).unref();
-  if (turns.late === 'wait') return;
-  if (turns.lateWriters.size > 0 && mustWait(turns.late === 'excused')) pauseLateWriters();
-  else turns.late = 'write';
+  state.readUntil = state.beforeRead;
+  state.beforeRead = takeSample();
+  if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) setTimeout(sampleBeforePoll, 1).unref();
+  if (state.late === 'wait') return;
+  if (state.lateWriters.size > 0 && mustWait(state.late === 'excused')) pauseDeferredWriters();
+  else state.late = 'write';
 }
 
-/**
- * Skips the looks of the next milliseconds: a look in each turn makes a command that is alone a sixth more costly. Only late
- * writers need each look, since all others check for news before they write.
- */
-function rest(): void {
+function pauseSampling(): void {
   const end = (): void => {
-    resting.end = undefined;
+    samplingPause.end = undefined;
     clearTimeout(timer);
-    setImmediate(look).unref();
+    setImmediate(sample).unref();
   };
   const timer = setTimeout(() => {
-    aboutToRead();
+    sampleBeforePoll();
     end();
-  }, restMs).unref();
-  resting.end = end;
+  }, samplingPauseMs).unref();
+  samplingPause.end = end;
 }
 
 /**
- * Whether a timer is to note when the process next reads. Without one, news counts as unread for up to two turns, and clients may
- * wait for no reason. With one, Node.js may run the program's timers twice without reading.
+ * Whether a timer should sample right before the next poll. Without one, events count as unread for up to two iterations, and
+ * clients may wait needlessly. With one, Node.js may run the program's timers twice without polling.
  */
-export function needsTimedRead(turnMs: number, mayPromote: boolean): boolean {
-  return turnMs >= (mayPromote ? alertMs : calmMs / 2);
+export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolean {
+  return iterationMs >= (mayPromote ? maxLagInFailoverMs : maxLagMs / 2);
 }
 
-/** For a timer: timers run just before the process reads. */
-function aboutToRead(): void {
-  turns.beforeRead = thisMoment();
+function sampleBeforePoll(): void {
+  state.beforeRead = takeSample();
 }
 
-/** To be called at the news of a failover: the promotion may follow within a few turns. */
+/** To be called at each event of a failover whose promotion is still to come. */
 export function expectPromotion(): void {
-  turns.alertUntil = performance.now() + alertLastsMs;
-  resting.end?.();
+  state.alertUntil = performance.now() + failoverWindowMs;
+  samplingPause.end?.();
+  refreshPollClock(failoverWindowMs);
 }
 
-function isAlert(): boolean {
-  return performance.now() < turns.alertUntil;
+export function isPromotionExpected(): boolean {
+  if (state.alertUntil === -Infinity) return false;
+  if (performance.now() >= state.alertUntil) state.alertUntil = -Infinity;
+  return state.alertUntil !== -Infinity;
 }
 
-/** For how many milliseconds there may have been unread news. */
+/** An upper bound for how long ago the sentinel event that is being processed arrived. */
+export function maxEventAgeMs(): number {
+  return Math.min(now() - polledThrough(), maxAgeMs);
+}
+
+/** An estimate of how long the process has been busy without polling. */
 export function msSinceLastPoll(): number {
-  if (!turns.isWatching) return 0;
-  const { at, idleMs } = turns.readUntil;
+  if (!state.isWatching) return 0;
+  const { at, idleMs } = state.readUntil;
   const sinceMs = performance.now() - at;
   return sinceMs < 1 ? sinceMs : Math.max(0, sinceMs - (performance.nodeTiming.idleTime - idleMs));
 }
 
-/** Whether there may be unread news that is too old to write before reading it. */
+/** Whether unread sentinel events may be too old to write without reading them first. */
 export function isLagging(): boolean {
-  // The time is checked first, since `unreadMs()` is far slower.
-  if (performance.now() - turns.readUntil.at < alertMs) return false;
-  return msSinceLastPoll() >= (isAlert() ? alertMs : calmMs);
+  if (performance.now() - state.readUntil.at < maxLagInFailoverMs) return false;
+  return msSinceLastPoll() >= (isPromotionExpected() ? maxLagInFailoverMs : maxLagMs);
 }
 
 /**
- * Whether a client has to wait for news before it writes. If it has waited already and there still may be unread news, all
- * turns are long: then it waits again only if a promotion may follow.
+ * Whether a client should wait for a poll before it writes. If it `hasWaited` and the process still lags, every iteration is
+ * slow, and it waits again only during a failover.
  */
 export function mustWait(hasWaited: boolean): boolean {
-  return isLagging() && (!hasWaited || isAlert());
+  return isLagging() && (!hasWaited || isPromotionExpected());
 }
 
-/**
- * Calls `run` at the end of a turn, once the process has read what had come by now. If turns stay too long for that, it
- * waits for one more of them, or for as long as a promotion may follow.
- */
-export function afterNextPoll(run: () => void, patience: number = 1): void {
+/** Calls `run` after a poll. While the process still lags, it waits `retries` more iterations, or until a failover is over. */
+export function afterNextPoll(run: () => void, retries: number = 1): void {
   setImmediate(() => {
     applyDueHolds();
-    if (isLagging() && (patience > 0 || isAlert())) afterNextPoll(run, patience - 1);
+    if (isLagging() && (retries > 0 || isPromotionExpected())) afterNextPoll(run, retries - 1);
     else run();
   });
 }
 
-/** Tells a late writer when to wait, until the returned function is called. */
+/** Pauses `writer` after each event-loop stall, until the returned function is called. */
 export function registerDeferredWriter(writer: DeferredWriter): () => void {
-  turns.lateWriters.add(writer);
-  resting.end?.();
-  return () => void turns.lateWriters.delete(writer);
+  state.lateWriters.add(writer);
+  samplingPause.end?.();
+  return () => void state.lateWriters.delete(writer);
 }
 
-function pauseLateWriters(): void {
-  const paused = [...turns.lateWriters];
-  turns.late = 'wait';
+function pauseDeferredWriters(): void {
+  const paused = [...state.lateWriters];
+  state.late = 'wait';
   for (const writer of paused) writer.pause();
   afterNextPoll(() => {
-    turns.late = 'excused';
+    state.late = 'excused';
     for (const writer of paused) writer.resume();
   });
 }

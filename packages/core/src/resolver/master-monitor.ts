@@ -11,6 +11,7 @@ import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type ChangeEvents, type ResolverEvents, type SwitchEvent } from '../topology/events.ts';
 import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
 import type { FollowerCall } from '../topology/follower.ts';
+import { safeUntil } from '../topology/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/node-identity.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import { isMaster } from '../topology/selectors.ts';
@@ -29,7 +30,7 @@ import type { ParsedResolverOptions } from '../options/deployment.ts';
 import { scheduleHold } from './due-holds.ts';
 import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
-import { expectPromotion, msSinceLastPoll, monitorEventLoop } from './event-loop-lag.ts';
+import { expectPromotion, maxEventAgeMs, monitorEventLoop } from './event-loop-lag.ts';
 
 /** The calls of a watch to each of its resolvers. */
 export interface Subscriber {
@@ -112,7 +113,7 @@ export class MasterMonitor {
       name,
       observe: (observation) =>
         this.observe(
-          observation.type === 'notice' ? { ...observation, lateMs: msSinceLastPoll() } : observation,
+          observation.type === 'notice' ? { ...observation, lateMs: maxEventAgeMs() } : observation,
         ),
       isMasterUp: () => this.#topology.verified,
       fail: (error) => this.#fail(error),
@@ -121,6 +122,10 @@ export class MasterMonitor {
 
   get snapshot(): TopologySnapshot {
     return this.#snapshot;
+  }
+
+  get safeUntil(): number {
+    return safeUntil(this.#topology);
   }
 
   /** Passes all news to a member until it leaves. The member learns of the present master in a microtask. */

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { createCloseController, linkSignals, Waiters } from '../waiters.ts';
-import { nodeOptionsBrand, hasBrand, resolverBrand } from '../cross-copy.ts';
+import { nodeOptionsBrand, hasBrand, resolverBrand, safeUntilBrand } from '../cross-copy.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { ResolverEvents } from '../topology/events.ts';
@@ -155,6 +155,10 @@ class MasterResolver implements Resolver {
       this.#closing.signal,
     );
     return { ...credentials, tls: node.tls };
+  }
+
+  [safeUntilBrand](): number {
+    return this.#monitor.safeUntil;
   }
 
   follow(follower: Follower): () => void {

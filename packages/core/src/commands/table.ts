@@ -1,0 +1,97 @@
+import { blocking, idempotent, others, reads, writes } from './server-commands.ts';
+
+/**
+ * - `read`: changes nothing, and a replica may answer it.
+ * - `write`: may change data.
+ * - `none`: changes no data and is safe to resend, but stays on the master.
+ * - `other`: changes no data, but must not run twice, such as `PUBLISH`.
+ */
+export type Effect = 'read' | 'write' | 'none' | 'other';
+
+/** Commands that change or depend on the state of their connection or server. */
+const stateful = {
+  scan: 'scan hscan sscan zscan',
+  script: 'eval eval_ro evalsha evalsha_ro script',
+  setting: 'auth hello select readonly readwrite himport',
+  client: 'client',
+  subscription: 'subscribe psubscribe ssubscribe unsubscribe punsubscribe sunsubscribe',
+  replication: 'sync psync',
+  wait: 'wait waitaof',
+  monitor: 'monitor',
+  reset: 'reset',
+  quit: 'quit',
+  multi: 'multi',
+  exec: 'exec',
+  discard: 'discard',
+  watch: 'watch',
+  unwatch: 'unwatch',
+} as const;
+
+/** `invalid` stands for bytes that are not a command. */
+export type CommandKind = keyof typeof stateful | 'data' | 'invalid';
+
+export interface CommandInfo {
+  /** In lowercase. */
+  readonly name: string;
+  readonly effect: Effect;
+  readonly kind: CommandKind;
+  /** Whether the server may delay its reply until something happens. */
+  readonly isBlocking: boolean;
+  /** `false` for a command that the table lacks. It counts as a write until a server describes it. */
+  readonly isKnown: boolean;
+}
+
+/** Where the server's flags do not tell how a command behaves in a failover. */
+const corrections: Readonly<Record<string, Effect>> = {
+  exec: 'write',
+  monitor: 'none',
+  // A cursor is valid on one server only, and XREAD may wait for a write to the master.
+  ...Object.fromEntries(split(`${stateful.scan} arscan xread`).map((name) => [name, 'none'])),
+};
+
+const kinds = new Map(
+  Object.entries(stateful).flatMap(([kind, names]) =>
+    split(names).map((name) => [name, kind as CommandKind]),
+  ),
+);
+const blockingNames = new Set(split(blocking));
+
+/** Has each name in both cases, so that the usual spellings need no conversion. */
+const table = new Map<string, CommandInfo>();
+const lists = { read: reads, write: writes, none: idempotent, other: others } satisfies Record<
+  Effect,
+  string
+>;
+for (const [effect, names] of Object.entries(lists)) {
+  for (const name of split(names))
+    add(name, corrections[name] ?? (effect as Effect), blockingNames.has(name));
+}
+const maxTableSize = table.size + 4000;
+
+/** Looks a command up by its name, in any case. */
+export function commandInfo(name: string): CommandInfo {
+  return table.get(name) ?? table.get(name.toLowerCase()) ?? unknown(name.toLowerCase());
+}
+
+/** Adds a command that the table lacks, such as one of a module, from the raw reply to `COMMAND INFO name`. */
+export function learnCommand(name: string, reply: string): void {
+  if (!/^\*1\r\n\*\d/.test(reply) || table.has(name) || table.size >= maxTableSize) return;
+  const has = (flag: string): boolean => reply.includes(`\r\n+${flag}\r\n`);
+  const isRead = has('readonly') && !has('write');
+  // Modules have cursors of their own, and their reads may block.
+  const staysOnMaster = has('blocking') || /scan|cursor|aggregate/.test(name);
+  add(name, isRead ? (staysOnMaster ? 'other' : 'read') : 'write', has('blocking'));
+}
+
+function add(name: string, effect: Effect, isBlocking: boolean): void {
+  const info = { name, effect, kind: kinds.get(name) ?? 'data', isBlocking, isKnown: true };
+  table.set(name, info).set(name.toUpperCase(), info);
+}
+
+function unknown(name: string): CommandInfo {
+  return { name, effect: 'write', kind: kinds.get(name) ?? 'data', isBlocking: false, isKnown: false };
+}
+
+function split(names: string): string[] {
+  return names.trim().split(/\s+/);
+}

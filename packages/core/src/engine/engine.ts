@@ -1,0 +1,269 @@
+import type { NodeAddress } from '../address.ts';
+import { after } from '../clock.ts';
+import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
+import { applyDueHolds } from '../resolver/due-holds.ts';
+import type { Resolver } from '../resolver/types.ts';
+import type { HeldCommands } from '../topology/follower.ts';
+import { Link, type LinkOwner } from './link.ts';
+import type { EngineOptions } from './options.ts';
+import { errorReply } from './protocol/error-reply.ts';
+import { ReplyQueue } from './receiving/reply-queue.ts';
+import { ReplicaReads } from './sending/replica-reads.ts';
+import { RequestQueue } from './sending/request-queue.ts';
+import { Sender } from './sending/sender.ts';
+import { processScripts } from './session/scripts.ts';
+import { Session } from './session/session.ts';
+import type { Upstream } from './upstream.ts';
+
+/** What the engine tells its client. */
+export interface EngineClient {
+  onData(bytes: Buffer): void;
+  onConnect(address: NodeAddress | undefined, hasMoved: boolean): void;
+  /** The connection is lost, and the stream stays open. */
+  onDisconnect(error: Error): void;
+  /** Called last after every change. */
+  onAdvanced(): void;
+  /** `isLoss`: the error describes a lost connection, and not a failure to make one. */
+  onClose(error: Error | undefined, isLoss: boolean): void;
+}
+
+/** A client that has closed its side may be gone, so its commands must not run much later. */
+const halfCloseTimeoutMs = 500;
+
+const ok = Buffer.from('+OK\r\n');
+/** Tells a client with client-side caching to drop its cache: the new server does not track what it has read. */
+const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
+
+/** Carries the commands of one client to whichever server is the right one, and the replies back. */
+export class Engine {
+  readonly session: Session;
+  readonly requests: RequestQueue = new RequestQueue();
+  /** After the close: how many unanswered commands may have had an effect. They precede the unsent ones in `requests`. */
+  inDoubt = 0;
+  readonly #resolver: Resolver;
+  readonly #options: EngineOptions;
+  readonly #client: EngineClient;
+  readonly #replies: ReplyQueue;
+  readonly #link: Link;
+  readonly #reads: ReplicaReads | undefined;
+  readonly #sender: Sender;
+  #state: 'open' | 'ending' | 'closed' = 'open';
+  #advancing: 'no' | 'yes' | 'again' = 'no';
+  #hasConnected = false;
+  /** With `readReplicas`, reads go on after a crash. The stream closes with this error once it needs the master. */
+  #deferredLoss: Error | undefined;
+  #cancelTimeout: (() => void) | undefined;
+
+  constructor(resolver: Resolver, options: EngineOptions, client: EngineClient) {
+    this.#resolver = resolver;
+    this.#options = options;
+    this.#client = client;
+    const { shareCredentials: sharesCredentials = true, inFlight, afterWriteMs } = options;
+    this.session = new Session({
+      scripts: processScripts,
+      sharesCredentials,
+      isStrict: inFlight === 'close',
+    });
+    this.#replies = new ReplyQueue(this.session);
+    const owner = this.#linkOwner();
+    this.#link = new Link(resolver, options, owner);
+    const { onMessage, onChange } = owner;
+    this.#reads =
+      afterWriteMs === undefined
+        ? undefined
+        : new ReplicaReads(resolver, this.session, options, { onMessage, onChange });
+    this.#sender = new Sender(resolver, options, this.requests, this.#reads);
+    void this.#link.start();
+  }
+
+  /** Whether new commands would have to wait for a server. */
+  get isHeld(): boolean {
+    return !this.#deferredLoss && (this.#link.ready?.isHeld ?? true);
+  }
+
+  get master(): Upstream | undefined {
+    return this.#link.current;
+  }
+
+  get replica(): Upstream | undefined {
+    return this.#reads?.upstream;
+  }
+
+  /** How many commands have no reply yet. */
+  get pending(): number {
+    const inFlight = [this.master, this.replica].flatMap(
+      (upstream) => upstream?.reader.inFlight.toArray() ?? [],
+    );
+    const unanswered = inFlight.filter(({ onReply, reply }) => !onReply && !reply);
+    return (
+      this.requests.held.commands +
+      unanswered.length +
+      this.#replies.toArray().filter(({ exchange }) => exchange).length
+    );
+  }
+
+  /** Does whatever can be done now. Every change leads here. */
+  readonly advance = (): void => {
+    if (this.#advancing !== 'no') return void (this.#advancing = 'again');
+    try {
+      do {
+        this.#advancing = 'yes';
+        if (this.#state !== 'closed') this.#step();
+      } while ((this.#advancing as string) === 'again');
+    } finally {
+      this.#advancing = 'no';
+    }
+  };
+
+  /** The client sends nothing more. The engine closes after the last reply, without waiting for a failover. */
+  end(): void {
+    if (this.#state !== 'open') return;
+    this.#state = 'ending';
+    this.#stopTimeout();
+    this.advance();
+  }
+
+  close(error?: Error, isLoss: boolean = false): void {
+    if (this.#state === 'closed') return;
+    this.#state = 'closed';
+    this.#stopTimeout();
+    this.#link.close();
+    this.#reads?.close();
+    this.#flush();
+    this.#client.onClose(error, isLoss);
+  }
+
+  #step(): void {
+    this.#replies.release(this.#link);
+    if (this.#reads) this.#checkReplica(this.#reads);
+    if (this.session.hasQuit) return this.close();
+    this.#link.check();
+    if (this.requests.bytes > 0) {
+      applyDueHolds();
+      this.#sender.send(this.#link.ready, this.#isMasterDrained);
+    }
+    this.#flush();
+    if (this.#state === 'ending') this.#finish();
+    if (this.#state !== 'closed' && (this.requests.bytes > 0 || this.#cancelTimeout)) this.#checkWaiting();
+    this.#client.onAdvanced();
+  }
+
+  #flush(): void {
+    const output = this.#replies.takeOutput();
+    if (output) this.#client.onData(output);
+  }
+
+  get #isMasterDrained(): boolean {
+    return this.master?.isIdle !== false && (this.#replies.length === 0 || this.#reads?.isBusy === true);
+  }
+
+  get #isDrained(): boolean {
+    return this.master?.isIdle !== false && this.#replies.length === 0 && !this.#reads?.isBusy;
+  }
+
+  /** Reads that a replica has left unanswered go to the master. */
+  #checkReplica(reads: ReplicaReads): void {
+    reads.endWrite();
+    const lost = reads.takeLost();
+    if (!lost || lost.length === 0) return;
+    if (this.#replies.takeAll().some(({ isStreaming }) => isStreaming)) return this.close();
+    this.requests.requeue(lost.map(({ request }) => Object.assign(request, { masterOnly: true })));
+  }
+
+  #finish(): void {
+    const { master } = this;
+    const hasQueued = this.requests.peek() !== undefined;
+    // The server drops a blocked command when the connection ends, and sends the replies before it.
+    if (master?.isBlocked) master.socket?.end();
+    else if (!this.#isDrained) return;
+    else if (master?.isPassthrough && !hasQueued) master.socket?.end();
+    else if (!hasQueued || (this.#hasConnected && this.isHeld)) this.close();
+  }
+
+  /** Limits how long queued commands wait for a server. */
+  #checkWaiting(): void {
+    const first = this.requests.peek();
+    const isWaiting =
+      first !== undefined && (this.#link.ready?.isHeld ?? true) && !this.#reads?.accepts(first);
+    if (!isWaiting) return this.#stopTimeout();
+    if (this.#isDrained && first.command.kind === 'quit') {
+      this.#replies.reject(this.requests.shift() ?? first, ok);
+      return this.close();
+    }
+    if (this.#isDrained && this.#deferredLoss) return this.close(this.#deferredLoss, true);
+    const timeoutMs = this.#state === 'ending' ? halfCloseTimeoutMs : this.#options.masterTimeoutMs;
+    if (timeoutMs !== undefined) this.#cancelTimeout ??= after(timeoutMs, () => this.#timeOut(timeoutMs));
+  }
+
+  #stopTimeout(): void {
+    this.#cancelTimeout?.();
+    this.#cancelTimeout = undefined;
+  }
+
+  #timeOut(timeoutMs: number): void {
+    this.#cancelTimeout = undefined;
+    if (this.#state === 'ending') return this.close();
+    // The failed attempt knows best why there is no server.
+    if (this.#link.dialer.giveUp()) return;
+    const reason =
+      this.#resolver.diagnose() ??
+      new SwitchmasterError('TIMED_OUT', `No server accepted commands within ${timeoutMs} ms.`);
+    this.#rejectQueued(reason);
+    // The held connection has not seen the rejected commands, such as a MULTI.
+    this.#link.abandon();
+  }
+
+  #rejectQueued(error: Error): void {
+    if (this.#options.inFlight === 'close') return this.close(error);
+    const { code, message } = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
+    const reply = errorReply(code, message);
+    const takeNext = () => (this.#isDrained ? this.requests.shift() : undefined);
+    for (let request = takeNext(); request; request = takeNext())
+      this.#replies.reject(request, request.retry?.reply ?? reply);
+    this.advance();
+  }
+
+  #ready({ address }: Upstream, hasMoved: boolean): void {
+    const { isTracking, isResp3 } = this.session.settings;
+    this.#hasConnected = true;
+    this.#deferredLoss = undefined;
+    if (isTracking && isResp3) this.#replies.inject(invalidateAll);
+    this.#flush();
+    this.#client.onConnect(address, hasMoved);
+    this.advance();
+  }
+
+  #held(): HeldCommands {
+    const own = this.requests.held;
+    const { commands = 0, bytes = 0 } = this.#options.waiting?.() ?? {};
+    return { commands: own.commands + commands, bytes: own.bytes + bytes };
+  }
+
+  #linkOwner(): LinkOwner {
+    const { reconnect, onWaiting, inFlight } = this.#options;
+    return {
+      session: this.session,
+      requests: this.requests,
+      replies: this.#replies,
+      held: () => this.#held(),
+      onMessage: this.#replies.add,
+      onChange: this.advance,
+      onWaiting,
+      isEnding: () => this.#state !== 'open' || this.session.hasQuit,
+      mayOutliveLoss: () =>
+        this.#reads !== undefined && inFlight !== 'close' && this.session.isPlain && this.#isMasterDrained,
+      onDisconnect: (error) =>
+        reconnect ? this.#client.onDisconnect(error) : void (this.#deferredLoss = error),
+      onDialError: (error, isFinal) => (isFinal ? this.close(error) : this.#rejectQueued(error)),
+      onReady: (upstream, hasMoved) => this.#ready(upstream, hasMoved),
+      onSettled: () => {
+        this.#reads?.endWrite(true);
+        this.advance();
+      },
+      onClose: (error, inDoubt) => {
+        this.inDoubt = inDoubt;
+        this.close(error, true);
+      },
+    };
+  }
+}

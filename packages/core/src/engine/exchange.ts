@@ -1,0 +1,95 @@
+import type { History } from '../topology/replication.ts';
+import { other, type Header } from './protocol/header.ts';
+import type { Request } from './protocol/request.ts';
+
+/** Commands that were written to a server together. */
+export interface Batch {
+  readonly server: string;
+  readonly isReplica: boolean;
+  /** Taken before the write. */
+  readonly sentAt: number;
+  /** The master's replication offset before and after the batch, if it was queried. */
+  before: History | undefined;
+  after: History | undefined;
+}
+
+/** The result of the `WAIT` that follows durable writes. */
+export type Confirmation =
+  | { readonly status: 'pending' | 'confirmed' }
+  | { readonly status: 'failed'; readonly reason: string };
+
+/** A request on one connection, from its write until its reply. */
+export interface Exchange {
+  readonly request: Request;
+  /** What the server gets: the request itself, or a rewritten one. */
+  readonly sent: Request;
+  readonly batch: Batch;
+  /** Computes what the client gets in place of the complete reply. */
+  rewriteReply: ((reply: Reply) => Buffer) | undefined;
+  /** Set for the engine's own commands, whose replies the client does not see. */
+  onReply: ((text: string) => void) | undefined;
+  durable: { confirmation: Confirmation } | undefined;
+  reply: Reply | undefined;
+}
+
+export function createExchange(request: Request, batch: Batch, sent: Request = request): Exchange {
+  return {
+    request,
+    sent,
+    batch,
+    rewriteReply: undefined,
+    onReply: undefined,
+    durable: undefined,
+    reply: undefined,
+  };
+}
+
+/** An exchange for one of the engine's own commands. `onReply` gets the raw reply. */
+export function internalExchange(request: Request, batch: Batch, onReply: (text: string) => void): Exchange {
+  return { ...createExchange(request, batch), onReply };
+}
+
+/** One message of a server: the reply to a command, or a push. Usually a range of one chunk. */
+export class Reply {
+  /** `undefined` for a push. */
+  readonly exchange: Exchange | undefined;
+  readonly header: Header;
+  readonly readAt: number;
+  isComplete = false;
+  /** Whether the client has received its beginning. */
+  isStreaming = false;
+  /** The bytes in earlier chunks. */
+  earlier: Buffer[] | undefined;
+  chunk: Buffer;
+  from: number;
+  to: number;
+
+  constructor(exchange: Exchange | undefined, header: Header, readAt: number, chunk: Buffer, from: number) {
+    this.exchange = exchange;
+    this.header = header;
+    this.readAt = readAt;
+    this.chunk = chunk;
+    this.from = this.to = from;
+  }
+
+  /** A complete message that no command is waiting for. */
+  static of(bytes: Buffer, readAt: number): Reply {
+    const reply = new Reply(undefined, other, readAt, bytes, 0);
+    reply.to = bytes.length;
+    reply.isComplete = true;
+    return reply;
+  }
+
+  extend(chunk: Buffer, to: number): void {
+    if (chunk !== this.chunk) {
+      (this.earlier ??= []).push(this.chunk.subarray(this.from, this.to));
+      this.chunk = chunk;
+      this.from = 0;
+    }
+    this.to = to;
+  }
+
+  toBuffer(): Buffer {
+    return Buffer.concat([...(this.earlier ?? []), this.chunk.subarray(this.from, this.to)]);
+  }
+}

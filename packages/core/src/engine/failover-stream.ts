@@ -1,0 +1,331 @@
+import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
+import type { NodeAddress } from '../address.ts';
+import { nextTick } from '../clock.ts';
+import type { Resolver } from '../resolver/types.ts';
+import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
+import type { Credentials } from '../wire/credentials.ts';
+import { pushChunk } from '../wire/push-chunk.ts';
+import { Engine } from './engine.ts';
+import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
+import type { Args } from './protocol/request.ts';
+
+/**
+ * A connection to whichever server is the master: write RESP commands to it, and read the replies. It emits these events
+ * besides those of a `Duplex`:
+ *
+ * - `connect`: the first server was reached. Commands may be written before that.
+ * - `hold` and `release`: commands begin and cease to wait for a server.
+ * - `move` (address): the session continues on another connection.
+ * - `disconnect` (error): with `reconnect`, the connection was lost. `move` follows.
+ * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
+ */
+export interface FailoverStream extends Duplex {
+  /** Whether new commands would wait for a server. */
+  readonly isHeld: boolean;
+  /** The announced address of the current or last server. */
+  readonly address: NodeAddress | undefined;
+  readonly remoteAddress: string | undefined;
+  readonly remotePort: number | undefined;
+  /** Whether the connection uses TLS. */
+  readonly encrypted: boolean;
+  /** How many commands have no reply yet. */
+  readonly pending: number;
+  /** How many of the last commands written have certainly had no effect. They can go to another stream after `close`. */
+  readonly unsent: number;
+  /** The size of the commands that no server has received. */
+  readonly queuedBytes: number;
+  /** Set if the stream has closed because its connection was lost. */
+  readonly lostBy: Error | undefined;
+  /** With `readReplicas`: sends the commands that are written in this tick to the master. */
+  preferMaster(): void;
+  /** As for a socket. */
+  ref(): this;
+  /** As for a socket. */
+  unref(): this;
+  /** As for a socket. */
+  setKeepAlive(enable?: boolean, initialDelay?: number): this;
+  /** Does nothing: connections never use Nagle's algorithm. */
+  setNoDelay(): this;
+}
+
+/**
+ * Opens a stream that behaves like a connection to one Redis server, and stays open through a failover. It holds commands
+ * during the promotion, restores the session on the new master, and acknowledges no write that the new master may lack.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
+ *
+ * @example
+ * const stream = createFailoverStream(resolver);
+ * stream.on('data', (reply) => console.log(String(reply))); // +OK
+ * stream.write('SET greeting hello\r\n');
+ */
+export function createFailoverStream(resolver: Resolver, options: AdapterStreamOptions = {}): FailoverStream {
+  return new EngineStream(resolver, options);
+}
+
+/** Writes of one tick are flushed early at this size, so that the server works while the client still writes. */
+const flushLength = 16_384;
+const highWaterMark = 65_536;
+
+type Callback = (error?: Error | null) => void;
+
+class EngineStream extends Duplex implements FailoverStream {
+  address: NodeAddress | undefined;
+  remoteAddress: string | undefined;
+  remotePort: number | undefined;
+  encrypted = false;
+  lostBy: Error | undefined;
+  readonly #engine: Engine;
+  readonly #isDurable: boolean;
+  #chunks: Uint8Array[] = [];
+  #text = '';
+  #length = 0;
+  /** Writes since the last reply, and whether there were several before it. A lone command is sent at once. */
+  #writes = 0;
+  #expectsMore = false;
+  #isFlushScheduled = false;
+  #corks = 0;
+  #prefersMaster = false;
+  #needsDrain = false;
+  #wasHeld: boolean | undefined;
+  #auth: Args | undefined;
+  #isPaused = false;
+  #isRef = true;
+  #keepAlive: Parameters<Socket['setKeepAlive']> | undefined;
+  #configured: readonly [master?: Socket | undefined, replica?: Socket | undefined] = [];
+
+  constructor(resolver: Resolver, options: AdapterStreamOptions) {
+    super({ autoDestroy: false });
+    const parsed = parseStreamOptions(options);
+    this.#isDurable = parsed.durable !== undefined;
+    this.#engine = new Engine(resolver, parsed, {
+      onData: (bytes) => this.#receive(bytes),
+      onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
+      onDisconnect: (error) => this.emit('disconnect', error),
+      onAdvanced: () => this.#report(),
+      onClose: (error, isLoss) => this.#closed(error, isLoss),
+    });
+  }
+
+  get isHeld(): boolean {
+    return this.#engine.isHeld;
+  }
+
+  get pending(): number {
+    this.#enqueue();
+    return this.#engine.pending;
+  }
+
+  get unsent(): number {
+    this.#enqueue();
+    return this.#engine.requests.held.commands - this.#engine.inDoubt;
+  }
+
+  get queuedBytes(): number {
+    return this.#engine.requests.bytes + this.#length;
+  }
+
+  // @ts-expect-error -- Declared as a property, but Node.js defines a getter.
+  override get writableNeedDrain(): boolean {
+    return (this.#needsDrain ||= this.#isFull);
+  }
+
+  /** An incomplete command needs more bytes, however large it is. */
+  get #isFull(): boolean {
+    const { requests } = this.#engine;
+    return requests.bytes >= highWaterMark && requests.peek() !== undefined;
+  }
+
+  /** Bypasses the buffer of `Writable`, which costs more than the rest of a short command. */
+  override write(
+    chunk: string | Uint8Array,
+    encoding?: BufferEncoding | Callback,
+    callback?: Callback,
+  ): boolean {
+    if (this.writableEnded) return super.write(chunk, encoding as BufferEncoding, callback);
+    if (encoding === undefined) this.#collect(chunk);
+    else this.#collectWith(chunk, encoding, callback);
+    if (this.#corks === 0) this.#flushSoon();
+    return !this.writableNeedDrain;
+  }
+
+  override cork(): void {
+    this.#corks++;
+  }
+
+  override uncork(): void {
+    if (this.#corks > 0 && --this.#corks === 0) this.#flush();
+  }
+
+  preferMaster(): void {
+    this.#prefersMaster = true;
+    this.#scheduleFlush();
+  }
+
+  ref(): this {
+    this.#isRef = true;
+    return this.#configure();
+  }
+
+  unref(): this {
+    this.#isRef = false;
+    return this.#configure();
+  }
+
+  setKeepAlive(...args: Parameters<Socket['setKeepAlive']>): this {
+    this.#keepAlive = args;
+    return this.#configure();
+  }
+
+  setNoDelay(): this {
+    return this;
+  }
+
+  override _read(): void {
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    this.#engine.master?.socket?.resume();
+    this.#engine.replica?.socket?.resume();
+  }
+
+  override _write(chunk: Buffer, _: BufferEncoding, callback: Callback): void {
+    this.#collect(chunk);
+    callback();
+  }
+
+  override _final(callback: Callback): void {
+    this.#flush();
+    this.#engine.end();
+    callback();
+  }
+
+  override _destroy(error: Error | null, callback: Callback): void {
+    this.#engine.close();
+    callback(error);
+  }
+
+  #collect(chunk: string | Uint8Array): void {
+    this.#length += chunk.length;
+    if (typeof chunk === 'string') return void (this.#text += chunk);
+    if (this.#text !== '') this.#chunks.push(Buffer.from(this.#text));
+    this.#text = '';
+    this.#chunks.push(chunk);
+  }
+
+  #collectWith(
+    chunk: string | Uint8Array,
+    encoding: BufferEncoding | Callback,
+    callback: Callback | undefined,
+  ): void {
+    const done = typeof encoding === 'function' ? encoding : callback;
+    this.#collect(
+      typeof chunk === 'string' && typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk,
+    );
+    if (done) nextTick(done);
+  }
+
+  #flushSoon(): void {
+    // Durable writes share a WAIT. Before a promotion, a stall in the rest of this tick must not separate write and reply.
+    const isAlone = ++this.#writes === 1 && !this.#expectsMore && !this.#isDurable && !isPromotionExpected();
+    if ((isAlone && !this.#isFlushScheduled) || (this.#length >= flushLength && !this.#isDurable))
+      this.#flush();
+    else this.#scheduleFlush();
+  }
+
+  #scheduleFlush(): void {
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
+    nextTick(() => {
+      this.#isFlushScheduled = false;
+      this.#flush();
+      this.#prefersMaster = false;
+    });
+  }
+
+  #flush(): void {
+    if (this.#length === 0) return;
+    this.#enqueue();
+    this.#engine.advance();
+  }
+
+  #enqueue(): void {
+    const { requests } = this.#engine;
+    const chunks = this.#chunks;
+    if (this.#text !== '') chunks.push(Buffer.from(this.#text));
+    const [only] = chunks;
+    if (only) requests.append(chunks.length === 1 && Buffer.isBuffer(only) ? only : Buffer.concat(chunks));
+    if (this.#prefersMaster) requests.pinToMaster();
+    this.#chunks = [];
+    this.#text = '';
+    this.#length = 0;
+  }
+
+  #receive(bytes: Buffer): void {
+    this.#expectsMore = this.#writes > 1;
+    this.#writes = 0;
+    this.#reportAuth();
+    if (this.destroyed || pushChunk(this, bytes)) return;
+    this.#isPaused = true;
+    const { master, replica } = this.#engine;
+    // A replaced master is read to its end, so that its last replies are not taken for silence.
+    if (!master?.isReplaced) master?.socket?.pause();
+    replica?.socket?.pause();
+  }
+
+  #reportAuth(): void {
+    const { auth } = this.#engine.session.settings;
+    if (auth === this.#auth) return;
+    this.#auth = auth;
+    const [password, username] = (auth ?? [])
+      .slice(1)
+      .map((arg) => Buffer.from(arg, 'latin1').toString())
+      .toReversed();
+    if (auth) this.emit('auth', { username, password } satisfies Credentials);
+  }
+
+  #connected(address: NodeAddress | undefined, hasMoved: boolean): void {
+    const socket = this.#engine.master?.socket;
+    this.address = address;
+    this.remoteAddress = socket?.remoteAddress;
+    this.remotePort = socket?.remotePort;
+    this.encrypted = socket !== undefined && 'encrypted' in socket;
+    this.#wasHeld ??= false;
+    this.emit(hasMoved ? 'move' : 'connect', address);
+  }
+
+  #report(): void {
+    const { isHeld, master, replica } = this.#engine;
+    if (this.destroyed || !this.writable) return;
+    if (master?.socket !== this.#configured[0] || replica?.socket !== this.#configured[1]) this.#configure();
+    if (this.#wasHeld === !isHeld) {
+      this.#wasHeld = isHeld;
+      this.emit(isHeld ? 'hold' : 'release');
+    }
+    if (this.#needsDrain && !this.#isFull) {
+      this.#needsDrain = false;
+      this.emit('drain');
+    }
+  }
+
+  #configure(): this {
+    this.#configured = [this.#engine.master?.socket, this.#engine.replica?.socket];
+    for (const socket of this.#configured) {
+      socket?.[this.#isRef ? 'ref' : 'unref']();
+      if (this.#keepAlive) socket?.setKeepAlive(...this.#keepAlive);
+    }
+    return this;
+  }
+
+  /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */
+  #closed(error: Error | undefined, isLoss: boolean): void {
+    if (this.destroyed) return;
+    if (isLoss) this.lostBy = error;
+    const reported = isLoss ? (error?.cause as Error | undefined) : error;
+    Reflect.set(this, 'writable', false);
+    const isUnread = this.readableLength > 0;
+    if (reported && !isUnread) return void this.destroy(reported);
+    this.once('end', () => this.destroy(reported)).push(null);
+    if (!isUnread) this.resume();
+  }
+}

@@ -1,0 +1,85 @@
+import type { RecentWrites } from '../adapter/read-router.ts';
+import type { SwitchmasterError } from '../errors.ts';
+import type { ReplicaSelector } from '../nodes/replica-selector.ts';
+import {
+  parseDurable,
+  parseReadReplicas,
+  parseRole,
+  type DurableOptions,
+  type ParsedDurable,
+  type ReadReplicasOptions,
+} from '../options/client.ts';
+import type { HeldCommands } from '../topology/follower.ts';
+import { duration, oneOf } from '../validate.ts';
+import type { CurrentCredentials } from './recovery/replay.ts';
+
+/** Options of {@link createFailoverStream}. */
+export interface FailoverStreamOptions {
+  /** `'replica'`: a healthy replica, or the master while there is none. Default: `'master'`. */
+  readonly role?: 'master' | 'replica' | undefined;
+  /** Which replica to read from. Default: the resolver's `prefer`. */
+  readonly prefer?: ReplicaSelector | undefined;
+  /**
+   * What happens to a write whose outcome is unknown. Default: `'reject'`.
+   *
+   * - `'reject'`: it gets an `IN_DOUBT` error reply, and runs at most once.
+   * - `'resend'`: it is sent again, and runs at least once.
+   * - `'close'`: the stream closes. It also closes after any failover that the client could notice otherwise.
+   */
+  readonly inFlight?: 'reject' | 'resend' | 'close' | undefined;
+  /** Whether the stream also stays open when its connection is lost, as in a crash. Default: `false`. */
+  readonly reconnect?: boolean | undefined;
+  /** How long commands wait for a server before they get an error reply, in milliseconds. Default: no limit. */
+  readonly masterTimeoutMs?: number | undefined;
+  /** Passes the reply to a write on only when replicas have confirmed the write. */
+  readonly durable?: DurableOptions | undefined;
+  /** Sends reads to a replica, except shortly after the client's own writes. */
+  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
+  /** Returns the client's current credentials. Used when a new server refuses the password that the client sent earlier. */
+  readonly credentials?: CurrentCredentials | undefined;
+}
+
+/** Further options of {@link createFailoverStream}, for adapters of client libraries. */
+export interface AdapterStreamOptions extends FailoverStreamOptions {
+  /** How long the first connection may take, in milliseconds. Default: no limit. */
+  readonly connectTimeoutMs?: number | undefined;
+  /** Fails a connection attempt when a plain client's would fail, for libraries that count their attempts. */
+  readonly failFast?: boolean | undefined;
+  /** With `failFast`: called with the reason while no sentinel names a server. */
+  readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
+  /** With `readReplicas`: lets several streams, such as those of a pool, read each other's writes. */
+  readonly recentWrites?: RecentWrites | undefined;
+  /** With `readReplicas`: further commands that go to the replica, in lowercase. */
+  readonly replicaCommands?: readonly string[] | undefined;
+  /** `false`: the client does not get the permissions of the resolver's user, and authenticates itself. Default: `true`. */
+  readonly shareCredentials?: boolean | undefined;
+  /** Returns the commands that wait in the library, for the resolver's `resume` event. */
+  readonly waiting?: (() => HeldCommands | undefined) | undefined;
+  /** Called with the number of commands that were just sent. */
+  readonly onSent?: ((commands: number) => void) | undefined;
+  /** Runs each dial, so that many streams can take turns. */
+  readonly scheduleDial?: ((dial: () => Promise<void>, isSubscriber: boolean) => Promise<void>) | undefined;
+}
+
+export interface EngineOptions extends Omit<AdapterStreamOptions, 'durable'> {
+  readonly role: 'master' | 'replica';
+  readonly inFlight: 'reject' | 'resend' | 'close';
+  readonly durable: ParsedDurable | undefined;
+  /** Set for `readReplicas`. */
+  readonly afterWriteMs: number | undefined;
+}
+
+/** @throws SwitchmasterError `INVALID_OPTION`. */
+export function parseStreamOptions(options: AdapterStreamOptions): EngineOptions {
+  const { durable, readReplicas, masterTimeoutMs } = options;
+  const role = parseRole(options.role);
+  return {
+    ...options,
+    role,
+    inFlight: oneOf(options.inFlight, 'inFlight', ['reject', 'resend', 'close']),
+    masterTimeoutMs:
+      masterTimeoutMs === undefined ? undefined : duration(masterTimeoutMs, 'masterTimeoutMs', 0),
+    durable: durable && parseDurable(durable, role),
+    afterWriteMs: readReplicas ? parseReadReplicas(readReplicas, role) : undefined,
+  };
+}

@@ -1,0 +1,48 @@
+const LF = 0x0a;
+const marker = { error: 0x2d, array: 0x2a, push: 0x3e, null: 0x5f, simple: 0x2b, bulk: 0x24 } as const;
+
+/** What the first bytes of a server message reveal. `text` is the error, or the first element of an array or push. */
+export interface Header {
+  readonly type: 'error' | 'null' | 'array' | 'push' | 'monitor' | 'other';
+  readonly text: string;
+}
+
+export const other: Header = { type: 'other', text: '' };
+const nil: Header = { type: 'null', text: '' };
+const array: Header = { type: 'array', text: '' };
+const monitor: Header = { type: 'monitor', text: '' };
+
+/** `punsubscribe` is the longest first element that matters. */
+const maxElementLength = 12;
+
+/** Reads the first element of an array only if it `isSubscriber`. Returns `undefined` if more bytes are needed. */
+export function parseHeader(bytes: Buffer, from: number, isSubscriber: boolean): Header | undefined {
+  const type = bytes[from];
+  const next = bytes[from + 1];
+  if (next === undefined) return undefined;
+  if (type === marker.error) return errorAt(bytes, from);
+  if (type === marker.null || (type === marker.array && next === marker.error)) return nil;
+  // A line of MONITOR begins with a timestamp.
+  if (type === marker.simple && next >= 0x30 && next <= 0x39) return monitor;
+  if (type !== marker.push && type !== marker.array) return other;
+  if (type === marker.array && !isSubscriber) return array;
+  const text = firstElement(bytes, from);
+  return text === undefined ? undefined : { type: type === marker.push ? 'push' : 'array', text };
+}
+
+function errorAt(bytes: Buffer, from: number): Header | undefined {
+  const end = bytes.indexOf(LF, from);
+  return end === -1 ? undefined : { type: 'error', text: bytes.toString('latin1', from + 1, end - 1) };
+}
+
+function firstElement(bytes: Buffer, from: number): string | undefined {
+  const line = bytes.indexOf(LF, from) + 1;
+  if (line === 0) return undefined;
+  if (bytes[from + 1] === 0x30) return '';
+  const start = bytes.indexOf(LF, line) + 1;
+  if (start === 0) return bytes.length - line > 32 ? '' : undefined;
+  if (bytes[line] !== marker.bulk) return '';
+  const length = Number(bytes.toString('latin1', line + 1, start - 2));
+  if (!(length >= 0 && length <= maxElementLength)) return '';
+  return start + length > bytes.length ? undefined : bytes.toString('latin1', start, start + length);
+}

@@ -1,0 +1,45 @@
+/** A first-in, first-out queue. `Array.shift()` takes linear time on long arrays. */
+export class Queue<Item> {
+  #items: (Item | undefined)[] = [];
+  #head = 0;
+
+  get length(): number {
+    return this.#items.length - this.#head;
+  }
+
+  peek(): Item | undefined {
+    return this.#items[this.#head];
+  }
+
+  push(item: Item): void {
+    this.#items.push(item);
+  }
+
+  shift(): Item | undefined {
+    const item = this.#items[this.#head];
+    if (item === undefined) return undefined;
+    this.#items[this.#head++] = undefined;
+    if (this.#head >= 1024 && this.#head * 2 >= this.#items.length) this.#reset(this.toArray());
+    return item;
+  }
+
+  prepend(items: readonly Item[]): void {
+    this.#reset([...items, ...this.toArray()]);
+  }
+
+  toArray(): Item[] {
+    return this.#items.slice(this.#head) as Item[];
+  }
+
+  /** Removes and returns all items. */
+  takeAll(): Item[] {
+    const items = this.toArray();
+    this.#reset([]);
+    return items;
+  }
+
+  #reset(items: Item[]): void {
+    this.#items = items;
+    this.#head = 0;
+  }
+}

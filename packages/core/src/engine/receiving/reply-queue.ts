@@ -1,0 +1,145 @@
+import { ByteRanges } from '../byte-ranges.ts';
+import type { Exchange, Reply } from '../exchange.ts';
+import { errorReply } from '../protocol/error-reply.ts';
+import type { Request } from '../protocol/request.ts';
+import { Queue } from '../queue.ts';
+import type { Session } from '../session/session.ts';
+
+/** A reply that spans more chunks than this is passed on before it is complete. */
+const maxBufferedChunks = 16;
+
+export interface ReplyChecks {
+  /** Whether a reply that was read then precedes any promotion. */
+  isSafe(readAt: number): boolean;
+  /** Whether the command is sent again, so that the client must not see this error. */
+  willResend(exchange: Exchange, error: string): boolean;
+  readonly isDurable: boolean;
+  /** Whether messages without a command may acknowledge writes. */
+  readonly isPassthrough: boolean;
+}
+
+/** Passes messages to the client in order. A reply to a write waits until the write is known to be safe. */
+export class ReplyQueue {
+  readonly #replies = new Queue<Reply>();
+  readonly #output = new ByteRanges();
+  readonly #session: Session;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  get length(): number {
+    return this.#replies.length;
+  }
+
+  readonly add = (reply: Reply): void => this.#replies.push(reply);
+
+  /** Releases the messages at the front that pass the checks. */
+  release(checks: ReplyChecks): void {
+    for (
+      let reply = this.#replies.peek();
+      reply && this.#mayPass(reply, checks);
+      reply = this.#replies.peek()
+    ) {
+      if (!reply.isComplete) return this.#stream(reply, checks);
+      this.#replies.shift();
+      this.deliver(reply, checks.isDurable);
+    }
+  }
+
+  /** Releases a complete message without any check. An unconfirmed durable write becomes an error. */
+  deliver(reply: Reply, isDurable: boolean): void {
+    const { exchange } = reply;
+    const failure = exchange && isDurable && this.#durabilityFailure(exchange, reply);
+    if (failure) this.#output.add(unconfirmed(exchange.request, failure));
+    else if (exchange?.rewriteReply) this.#output.add(exchange.rewriteReply(reply));
+    else this.#copy(reply);
+    if (!exchange) return;
+    if (reply.header.type === 'error') this.#session.failed(exchange.request);
+    else if (exchange.sent.command.kind === 'exec' && reply.header.type === 'null')
+      this.#session.failed(exchange.sent);
+    else
+      this.#session.succeeded(
+        exchange.rewriteReply ? exchange.sent : exchange.request,
+        exchange.batch.server,
+      );
+  }
+
+  /** Answers a request without a server. No earlier request may be unanswered. */
+  reject(request: Request, reply: Buffer): void {
+    this.#output.add(reply);
+    this.#session.rejected(request);
+  }
+
+  /** Releases bytes that answer no request. */
+  inject(bytes: Buffer): void {
+    this.#output.add(bytes);
+  }
+
+  toArray(): Reply[] {
+    return this.#replies.toArray();
+  }
+
+  /** Removes and returns the messages that have not been released. */
+  takeAll(): Reply[] {
+    return this.#replies.takeAll();
+  }
+
+  /** Removes and returns the released bytes. */
+  takeOutput(): Buffer | undefined {
+    return this.#output.take();
+  }
+
+  #mayPass(reply: Reply, checks: ReplyChecks): boolean {
+    const { exchange, header, readAt } = reply;
+    if (!exchange) return !checks.isPassthrough || checks.isSafe(readAt);
+    if (header.type === 'error') return !checks.willResend(exchange, header.text);
+    if (!this.#acknowledgesWrite(exchange, reply)) return true;
+    return checks.isSafe(readAt) && exchange.durable?.confirmation.status !== 'pending';
+  }
+
+  #acknowledgesWrite(exchange: Exchange, reply: Reply): boolean {
+    return acknowledgesWrite(exchange, reply, this.#session.inTransaction);
+  }
+
+  #durabilityFailure(exchange: Exchange, reply: Reply): string | undefined {
+    if (!this.#acknowledgesWrite(exchange, reply)) return undefined;
+    const confirmation = exchange.durable?.confirmation;
+    if (confirmation === undefined) return 'the server refused the MULTI before it';
+    if (confirmation.status === 'failed') return confirmation.reason;
+    return confirmation.status === 'pending'
+      ? 'the connection ended before replicas confirmed it'
+      : undefined;
+  }
+
+  #stream(reply: Reply, { isDurable }: ReplyChecks): void {
+    const { exchange, earlier = [] } = reply;
+    if (exchange?.rewriteReply || (isDurable && exchange?.sent.command.effect === 'write')) return;
+    if (!reply.isStreaming && earlier.length < maxBufferedChunks) return;
+    reply.isStreaming = true;
+    this.#copy(reply);
+    reply.earlier = undefined;
+    reply.from = reply.to;
+  }
+
+  #copy({ earlier, chunk, from, to }: Reply): void {
+    if (earlier) for (const part of earlier) this.#output.add(part);
+    this.#output.add(chunk, from, to);
+  }
+}
+
+/** Whether a reply tells the client that data may have changed. A null from `EXEC` or a blocking command does not. */
+export function acknowledgesWrite(
+  { sent: { command } }: Exchange,
+  { header }: Reply,
+  inTransaction: boolean,
+): boolean {
+  if (command.effect !== 'write' || header.type === 'error') return false;
+  if (command.kind === 'exec') return header.type !== 'null';
+  return !inTransaction && !(command.isBlocking && header.type === 'null');
+}
+
+function unconfirmed({ command }: Request, reason: string): Buffer {
+  const name = command.name.toUpperCase();
+  return errorReply('IN_DOUBT', `${name} ran on the master, but may be lost in a failover: ${reason}.`);
+}

@@ -1,0 +1,171 @@
+import { safeUntil } from '../../adapter/reply-gate.ts';
+import { formatAddress, sameAddress } from '../../address.ts';
+import { microtask } from '../../clock.ts';
+import { SwitchmasterError } from '../../errors.ts';
+import { fullPoll } from '../../resolver/poll-clock.ts';
+import type { Resolver } from '../../resolver/types.ts';
+import type { History } from '../../topology/replication.ts';
+import type { Dialer } from '../dialer.ts';
+import type { Exchange } from '../exchange.ts';
+import type { EngineOptions } from '../options.ts';
+import { argsOf } from '../protocol/request.ts';
+import type { ReplyQueue } from '../receiving/reply-queue.ts';
+import type { RequestQueue } from '../sending/request-queue.ts';
+import type { Session } from '../session/session.ts';
+import type { Upstream } from '../upstream.ts';
+import { drain, lastFailover, promotionOffset, wasPlanned } from './evidence.ts';
+import { planRecovery, type Evidence } from './plan.ts';
+import { settle } from './settle.ts';
+
+/** The parts of an engine that a recovery works on. */
+export interface RecoveryContext {
+  readonly resolver: Resolver;
+  readonly options: EngineOptions;
+  readonly session: Session;
+  readonly requests: RequestQueue;
+  readonly replies: ReplyQueue;
+  readonly dialer: Dialer;
+  /** Whether the client has closed its side. */
+  readonly isEnding: () => boolean;
+  /** Whether the stream may stay open after the loss of an idle connection. */
+  readonly mayOutliveLoss: () => boolean;
+  readonly willResend: Evidence['willResend'];
+  readonly nextChange: () => Promise<void>;
+  /** The connection is lost, and the stream stays open. */
+  readonly onDisconnect: (error: Error) => void;
+  /** The old connection's commands are settled. */
+  readonly onSettled: () => void;
+}
+
+export type Outcome =
+  | { readonly type: 'continue'; readonly next: Upstream | undefined }
+  /** `inDoubt`: how many of the requeued requests, from the first, may have had an effect. */
+  | { readonly type: 'close'; readonly error: Error | undefined; readonly inDoubt: number };
+
+/**
+ * - `moved`: another server has taken over.
+ * - `lost`: the connection broke.
+ * - `abandoned`: the engine left it, because the server refused a write or traffic was held for too long.
+ */
+type Cause = 'moved' | 'lost' | 'abandoned';
+
+/** Takes a stream from a connection that has ended to the next one, or decides that the stream closes. */
+export async function recover(old: Upstream, context: RecoveryContext): Promise<Outcome> {
+  const { options, session, requests, replies, dialer } = context;
+  const cause = await causeOf(old, context);
+  const error = cause === 'lost' ? connectionLost(old) : undefined;
+  const mayContinue = mayContinueAfter(cause, old, context);
+  if (error && !old.hasQuit && !old.isPassthrough && !context.isEnding())
+    old.suspect(error.cause as Error | undefined);
+  if (error && mayContinue) context.onDisconnect(error);
+  const next = mayContinue ? dialNext(cause, dialer) : Promise.resolve(undefined);
+  const evidence = await gatherEvidence(old, cause, next, context);
+  old.close();
+  const { exchanges, isTorn } = takeUnsettled(old, replies);
+  const actions = planRecovery(exchanges, session, evidence);
+  const isStrict = options.inFlight === 'close';
+  const isNoticeable = isStrict && (actions.includes('in-doubt') || exchanges.some(readsEndOfStream));
+  const continues = mayContinue && !isTorn && !isNoticeable;
+  const settled = settle(isTorn ? [] : exchanges, actions, replies, {
+    policy: continues && options.inFlight !== 'close' ? options.inFlight : 'keep',
+    isDurable: options.durable !== undefined,
+    reason: cause === 'moved' ? 'The master changed' : 'The connection was lost',
+  });
+  requests.requeue(settled.requests);
+  const inDoubt = settled.requests.length - settled.notRun;
+  if (!continues || !session.canMove || context.isEnding()) return { type: 'close', error, inDoubt };
+  session.hasMoved = true;
+  context.onSettled();
+  const upstream = await next;
+  if (isStrict && upstream && !isLossless(old, upstream, context)) return { type: 'close', error, inDoubt };
+  return { type: 'continue', next: await dialer.restore(upstream) };
+}
+
+async function causeOf(old: Upstream, { resolver, options, nextChange }: RecoveryContext): Promise<Cause> {
+  // The resolver's `switch` event follows its call of the followers.
+  await new Promise<void>(microtask);
+  if (!old.isClosed) return old.isReplaced ? 'moved' : 'abandoned';
+  // The events that explain a closed connection may be in the same poll.
+  await fullPoll();
+  if (options.role === 'replica') return old.isReplaced || wasPromoted(old, resolver) ? 'moved' : 'lost';
+  while (!old.isReplaced && old.isHeld && safeUntil(resolver) !== Infinity) await nextChange();
+  return old.isReplaced ? 'moved' : 'lost';
+}
+
+/** A promotion closes all connections to the replica. */
+function wasPromoted({ address }: Upstream, { topology: { candidate } }: Resolver): boolean {
+  return address !== undefined && candidate !== undefined && sameAddress(address, candidate);
+}
+
+function mayContinueAfter(cause: Cause, old: Upstream, context: RecoveryContext): boolean {
+  if (context.isEnding() || old.isPassthrough || !context.session.canMove) return false;
+  return cause !== 'lost' || context.options.reconnect === true || context.mayOutliveLoss();
+}
+
+async function dialNext(cause: Cause, dialer: Dialer): Promise<Upstream | undefined> {
+  // The resolver needs a moment to learn why the server has refused.
+  if (cause === 'abandoned') await dialer.delay();
+  return await dialer.dial(cause === 'moved');
+}
+
+async function gatherEvidence(
+  old: Upstream,
+  cause: Cause,
+  next: Promise<Upstream | undefined>,
+  { resolver, session, replies, willResend, nextChange }: RecoveryContext,
+): Promise<Evidence> {
+  let finalOffset: History | undefined;
+  const isMove = cause === 'moved';
+  old.socket?.resume();
+  if (isMove && !old.isBlocked && (replies.length > 0 || !old.isIdle))
+    old.probe((offset) => (finalOffset = offset));
+  const fellSilent = await drain(old, nextChange);
+  const evidence: Evidence = {
+    isSafe: (readAt) => old.gate.passes(readAt),
+    willResend,
+    wasSilent: isMove && fellSilent && lastFailover(resolver).phases.downAt === undefined,
+    promotedAt: undefined,
+    finalOffset,
+  };
+  const actions = planRecovery(unsettled(old, replies.toArray()), session, evidence);
+  const needsOffset = isMove && (actions.includes('in-doubt') || actions.includes('reject'));
+  if (!needsOffset) return evidence;
+  const promotedAt = await promotionOffset(next);
+  return { ...evidence, promotedAt, finalOffset };
+}
+
+function unsettled(
+  old: Upstream,
+  replies: readonly { readonly exchange: Exchange | undefined }[],
+): Exchange[] {
+  const answered = replies.flatMap(({ exchange }) => (exchange?.reply?.isComplete ? [exchange] : []));
+  return [...answered, ...old.reader.inFlight.toArray().filter(({ onReply }) => !onReply)];
+}
+
+/** Passes the remaining pushes on. `isTorn`: the client has received only the beginning of a message. */
+function takeUnsettled(old: Upstream, queue: ReplyQueue): { exchanges: Exchange[]; isTorn: boolean } {
+  const replies = queue.takeAll();
+  const isTorn = replies.some(({ isStreaming }) => isStreaming);
+  const pushes = replies.filter(({ exchange, isComplete }) => !exchange && isComplete);
+  if (!isTorn && !old.isPassthrough) for (const push of pushes) queue.deliver(push, false);
+  return { exchanges: unsettled(old, replies), isTorn };
+}
+
+/** `$` and `+` mean the end of the stream, which may have moved by the time of a resend. */
+function readsEndOfStream({ request, reply }: Exchange): boolean {
+  return (
+    !reply && request.command.name === 'xread' && argsOf(request).some((arg) => arg === '$' || arg === '+')
+  );
+}
+
+function isLossless(old: Upstream, next: Upstream, { resolver, options }: RecoveryContext): boolean {
+  const isSame = !old.isReplaced && old.address && next.address && sameAddress(old.address, next.address);
+  return options.role === 'replica' || isSame === true || wasPlanned(lastFailover(resolver).phases);
+}
+
+function connectionLost({ address, socket }: Upstream): SwitchmasterError {
+  const cause = socket?.errored ?? undefined;
+  const where = address ? formatAddress(address) : 'the server';
+  const message = `The connection to ${where} was lost${cause ? `: ${cause.message}` : '.'}`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, cause && { cause });
+}

@@ -1,0 +1,77 @@
+import { SwitchmasterError } from '../../errors.ts';
+import type { Credentials } from '../../wire/credentials.ts';
+import type { Args } from '../protocol/request.ts';
+import type { Session } from '../session/session.ts';
+import type { Upstream } from '../upstream.ts';
+
+/** Returns the credentials that the client would use for a new connection. */
+export type CurrentCredentials = () => Credentials | undefined | Promise<Credentials | undefined>;
+
+/**
+ * Restores a session on a new connection.
+ *
+ * @throws SwitchmasterError If the server refuses a part without which the client would see other data or permissions.
+ */
+export async function replaySession(
+  upstream: Upstream,
+  session: Session,
+  credentials: CurrentCredentials | undefined,
+): Promise<void> {
+  let refusal = await replay(upstream, session);
+  if (refusal?.name === 'AUTH' && (await renewPassword(session, credentials)))
+    refusal = await replay(upstream, session);
+  if (refusal) throw replayError(refusal);
+  const error = await upstream.reopenTransaction();
+  if (error !== undefined) throw replayError({ name: 'MULTI', error });
+}
+
+interface ReplayRefusal {
+  readonly name: string;
+  readonly error: string;
+}
+
+async function replay(upstream: Upstream, session: Session): Promise<ReplayRefusal | undefined> {
+  const commands = session.toCommands();
+  const replies = await upstream.request(commands);
+  const index = commands.findIndex((command, at) => replies[at]?.startsWith('-') && isRequired(command));
+  const name = commands[index]?.[0]?.toUpperCase();
+  return name === undefined ? undefined : { name, error: replies[index]?.slice(1).trim() ?? '' };
+}
+
+/** An older server may lack `CLIENT SETINFO` and the like. */
+function isRequired([name = '', subcommand = '']: Args): boolean {
+  return /^client$/i.test(name) ? /^tracking$/i.test(subcommand) : !/^himport$/i.test(name);
+}
+
+/** The password may have been rotated since the client authenticated. The user must stay the same. */
+async function renewPassword(
+  { settings }: Session,
+  credentials: CurrentCredentials | undefined,
+): Promise<boolean> {
+  const { username, password } = (await credentials?.()) ?? {};
+  const user = asBytes(username || 'default');
+  const previous = settings.auth?.length === 3 ? settings.auth[1] : 'default';
+  if (password === undefined || user !== previous) return false;
+  settings.apply(user === 'default' ? ['AUTH', asBytes(password)] : ['AUTH', user, asBytes(password)]);
+  return true;
+}
+
+function asBytes(text: string): string {
+  return Buffer.from(text).toString('latin1');
+}
+
+function replayError({ name, error }: ReplayRefusal): SwitchmasterError {
+  if (name === 'RESET') {
+    const message = 'The server refused RESET, which keeps the permissions of the proxy from its clients.';
+    return new SwitchmasterError(
+      'AUTH_REFUSED',
+      `${message} Use Redis 6.2 or later, or set \`lendCredentials\`.`,
+    );
+  }
+  // Only the code is quoted: an error about an unknown command repeats its arguments.
+  const message = `Could not restore the connection on the new server: ${name} failed with ${error.split(' ')[0]}.`;
+  return new SwitchmasterError(
+    /^(?:WRONGPASS|NOAUTH|NOPERM)/.test(error) ? 'AUTH_REFUSED' : 'PROTOCOL_ERROR',
+    message,
+  );
+}

@@ -1,0 +1,68 @@
+import type { Exchange } from '../exchange.ts';
+import { errorReply } from '../protocol/error-reply.ts';
+import type { Request } from '../protocol/request.ts';
+import type { ReplyQueue } from '../receiving/reply-queue.ts';
+import type { Action } from './plan.ts';
+
+/** A command that crashes its server must not be resent indefinitely. */
+const maxAttempts = 16;
+
+export interface Settlement {
+  /** The requests for the next connection, in order. */
+  readonly requests: Request[];
+  /** How many of the last ones certainly had no effect. */
+  readonly notRun: number;
+}
+
+export interface SettleOptions {
+  /** What to do with a command in doubt. `keep` leaves it unanswered, for a stream that closes. */
+  readonly policy: 'resend' | 'reject' | 'keep';
+  readonly isDurable: boolean;
+  /** Begins the error message, such as "The master changed". */
+  readonly reason: string;
+}
+
+/** Carries out a recovery plan. Replies go to the client up to the first resent command. The rest waits its turn. */
+export function settle(
+  exchanges: readonly Exchange[],
+  actions: readonly Action[],
+  replies: ReplyQueue,
+  { policy, isDurable, reason }: SettleOptions,
+): Settlement {
+  const requests: Request[] = [];
+  let notRun = 0;
+  for (const [index, exchange] of exchanges.entries()) {
+    const { request, reply, batch } = exchange;
+    const action = actions[index];
+    const attempts = request.retry?.attempts ?? 0;
+    const isRejected =
+      action === 'reject' || (action === 'in-doubt' && (policy === 'reject' || attempts >= maxAttempts));
+    if (requests.length === 0 && action === 'deliver' && reply) replies.deliver(reply, isDurable);
+    else if (requests.length === 0 && isRejected) replies.reject(request, inDoubt(request, reason));
+    else {
+      request.retry = {
+        firstSentAt: request.retry?.firstSentAt ?? batch.sentAt,
+        attempts: attempts + (action === 'in-doubt' ? 1 : 0),
+        refusedBy: reply?.header.type === 'error' ? batch.server : undefined,
+        reply: isRejected
+          ? inDoubt(request, reason)
+          : action === 'deliver'
+            ? keptReply(exchange, reason)
+            : request.retry?.reply,
+      };
+      requests.push(request);
+      notRun = action === 'resend' ? notRun + 1 : 0;
+    }
+  }
+  return { requests, notRun };
+}
+
+function keptReply({ request, reply, durable }: Exchange, reason: string): Buffer {
+  const isConfirmed = durable === undefined || durable.confirmation.status === 'confirmed';
+  return reply && isConfirmed ? reply.toBuffer() : inDoubt(request, reason);
+}
+
+function inDoubt({ command }: Request, reason: string): Buffer {
+  const message = `${reason}, so whether ${command.name.toUpperCase()} took effect is unknown. Check before you retry it.`;
+  return errorReply('IN_DOUBT', message);
+}

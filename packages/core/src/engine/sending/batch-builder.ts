@@ -1,0 +1,116 @@
+import { learnCommand } from '../../commands/table.ts';
+import { parseReplication, type History } from '../../topology/replication.ts';
+import { internalExchange, type Batch, type Exchange } from '../exchange.ts';
+import { errorReply } from '../protocol/error-reply.ts';
+import { argsOf, createRequest, type Request } from '../protocol/request.ts';
+import type { Session } from '../session/session.ts';
+import { advanceWaitOffset, withWaits, type WaitSettings } from './durable.ts';
+import { Rewriter } from './rewriter.ts';
+
+const infoReplication = createRequest(['INFO', 'replication']);
+const maxLookups = 100;
+
+export interface BatchOptions {
+  /** Set for durable writes. */
+  readonly wait: WaitSettings | undefined;
+  /** Whether to record the replication offset around writes, which later proves whether a new master has them. */
+  readonly recordsOffsets: boolean;
+}
+
+/** Turns the client's requests into what one connection sends: rewritten, and with the engine's own commands added. */
+export class BatchBuilder {
+  /** Replies can no longer be matched to commands, for example after `CLIENT REPLY OFF`. */
+  isPassthrough = false;
+  hasQuit = false;
+  readonly #rewriter: Rewriter;
+  readonly #session: Session;
+  readonly #lookedUp = new Set<string>();
+  #mayRunInfo = true;
+  #isSubscriber: boolean;
+
+  constructor(session: Session, peer: ConstructorParameters<typeof Rewriter>[1]) {
+    this.#session = session;
+    this.#rewriter = new Rewriter(session, peer);
+    this.#isSubscriber = !session.subscriptions.isEmpty;
+  }
+
+  build(requests: readonly Request[], batch: Batch, { wait, recordsOffsets }: BatchOptions): Exchange[] {
+    const { inTransaction } = this.#rewriter;
+    const mayProbe = recordsOffsets && requests.some(({ command }) => command.effect === 'write');
+    const before = mayProbe && this.probe(batch, (history) => (batch.before = history));
+    let exchanges: Exchange[] = before ? [before] : [];
+    for (const request of requests) this.#add(exchanges, request, batch, wait !== undefined);
+    const after = mayProbe && this.probe(batch, (history) => (batch.after = history));
+    if (after) exchanges.push(after);
+    if (wait && !this.isPassthrough) exchanges = withWaits(exchanges, inTransaction, wait);
+    return exchanges;
+  }
+
+  /** Resends the open transaction. The client has had these replies. */
+  reopenTransaction(batch: Batch, onReply: (text: string) => void): Exchange[] {
+    return this.#session.transaction.map((request) => ({
+      ...this.#rewriter.rewrite(request, batch),
+      onReply,
+    }));
+  }
+
+  /** Queries the replication offset, if the connection can run a command of ours now. */
+  probe(batch: Batch, onOffset: (history: History | undefined) => void): Exchange | undefined {
+    if (!this.#mayRunInfo || !this.#acceptsInternal) return undefined;
+    return internalExchange(infoReplication, batch, (text) => {
+      if (/^-(?:NOPERM|ERR unknown)/.test(text)) this.#mayRunInfo = false;
+      // A replica reports the offset of its new master.
+      onOffset(text.includes('role:master') ? parseReplication(text).history : undefined);
+    });
+  }
+
+  get #acceptsInternal(): boolean {
+    return !this.#rewriter.inTransaction && !this.isPassthrough && !this.hasQuit && !this.#isSubscriber;
+  }
+
+  #add(exchanges: Exchange[], request: Request, batch: Batch, isDurable: boolean): void {
+    const { kind, isKnown, name } = request.command;
+    if (kind !== 'data' && endsMatching(request, this.#rewriter.inTransaction)) {
+      if (isDurable && kind !== 'invalid') request.retry = { firstSentAt: 0, reply: unsupported(name) };
+      else this.isPassthrough = true;
+    }
+    if (!isKnown) exchanges.push(...this.#lookUp(name, batch));
+    const needsOffset = kind === 'wait' && this.#session.hasMoved && this.#acceptsInternal;
+    const exchange = this.#rewriter.rewrite(request, batch);
+    if (needsOffset) exchanges.push(advanceWaitOffset(batch, (reason) => failWait(exchange, reason)));
+    exchanges.push(
+      this.isPassthrough ? { ...exchange, sent: { ...request, command: passthrough(request) } } : exchange,
+    );
+    if (kind === 'quit') this.hasQuit = true;
+    if (kind === 'subscription') this.#isSubscriber = !this.#session.settings.isResp3;
+  }
+
+  #lookUp(name: string, batch: Batch): Exchange[] {
+    if (!this.#acceptsInternal || this.#lookedUp.has(name) || this.#lookedUp.size >= maxLookups) return [];
+    this.#lookedUp.add(name);
+    return [
+      internalExchange(createRequest(['COMMAND', 'INFO', name]), batch, (text) => learnCommand(name, text)),
+    ];
+  }
+}
+
+/** Whether the server's messages cannot be matched to commands after this request. */
+function endsMatching(request: Request, inTransaction: boolean): boolean {
+  const { kind } = request.command;
+  if (kind === 'subscription') return inTransaction || argsOf(request, 1).length === 0;
+  if (kind === 'client') return /^reply,(?:off|skip)$/i.test(argsOf(request, 3).slice(1).join());
+  return kind === 'replication' || kind === 'invalid';
+}
+
+function passthrough({ command }: Request): Request['command'] {
+  return { ...command, kind: 'invalid' };
+}
+
+function unsupported(name: string): Buffer {
+  return errorReply('INVALID_OPTION', `This use of ${name.toUpperCase()} is not supported with \`durable\`.`);
+}
+
+function failWait(exchange: Exchange, reason: string): void {
+  const message = `WAIT cannot confirm writes from before the failover: ${reason}`;
+  exchange.rewriteReply = () => errorReply('IN_DOUBT', message);
+}

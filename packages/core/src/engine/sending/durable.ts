@@ -1,0 +1,78 @@
+import { internalExchange, type Batch, type Confirmation, type Exchange } from '../exchange.ts';
+import { createRequest } from '../protocol/request.ts';
+
+export interface WaitSettings {
+  readonly replicas: number;
+  readonly timeoutMs: number;
+}
+
+/**
+ * `WAIT` counts the last command that this connection added to the replication stream. It misses a write that had blocked,
+ * and the writes of an earlier connection. `PUBLISH` is replicated and changes no data.
+ */
+const replicatedNoOp = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
+
+/** Makes the next `WAIT` cover everything that the master has run so far. */
+export function advanceWaitOffset(batch: Batch, onFailure: (reason: string) => void): Exchange {
+  return internalExchange(replicatedNoOp, batch, (text) => {
+    if (text.startsWith('-')) onFailure(`PUBLISH to __switchmaster__:wait failed: ${text.slice(1).trim()}`);
+  });
+}
+
+/**
+ * Adds `WAIT` after the writes of a batch, as rarely as possible. `inTransaction` tells whether a transaction is open at the
+ * beginning of the batch.
+ */
+export function withWaits(
+  exchanges: readonly Exchange[],
+  inTransaction: boolean,
+  settings: WaitSettings,
+): Exchange[] {
+  const result: Exchange[] = [];
+  const lastEnd = exchanges.findLastIndex(endsTransaction);
+  let writes: Exchange[] = [];
+  let isOpen = inTransaction;
+  const confirm = (): void => {
+    result.push(...waitFor(writes, settings));
+    writes = [];
+  };
+  for (const [index, exchange] of exchanges.entries()) {
+    const { kind, effect, isBlocking } = exchange.sent.command;
+    const staysOpen = kind === 'multi' && index > lastEnd;
+    if (!isOpen && (staysOpen || isBlocking || !canPrecedeWait(exchange))) confirm();
+    result.push(exchange);
+    if (endsTransaction(exchange) || kind === 'multi') isOpen = kind === 'multi';
+    if (effect === 'write' && !isOpen && !exchange.onReply) writes.push(exchange);
+  }
+  confirm();
+  return result;
+}
+
+function endsTransaction({ sent: { command } }: Exchange): boolean {
+  return command.kind === 'exec' || command.kind === 'discard' || command.kind === 'reset';
+}
+
+function canPrecedeWait({ sent: { command } }: Exchange): boolean {
+  return !['quit', 'subscription', 'monitor', 'reset', 'invalid'].includes(command.kind);
+}
+
+function waitFor(writes: readonly Exchange[], { replicas, timeoutMs }: WaitSettings): Exchange[] {
+  const batch = writes[0]?.batch;
+  if (!batch) return [];
+  const durable: { confirmation: Confirmation } = { confirmation: { status: 'pending' } };
+  const fail = (reason: string): void => void (durable.confirmation = { status: 'failed', reason });
+  for (const write of writes) write.durable = durable;
+  const wait = internalExchange(
+    createRequest(['WAIT', `${replicas}`, `${Math.ceil(timeoutMs)}`]),
+    batch,
+    (text) => {
+      if (durable.confirmation.status !== 'pending') return;
+      const count = Number(text.slice(1));
+      if (text.startsWith('-')) fail(`WAIT failed: ${text.slice(1).trim()}`);
+      else if (count >= replicas) durable.confirmation = { status: 'confirmed' };
+      else fail(`${count} of ${replicas} replicas confirmed it within ${timeoutMs} ms`);
+    },
+  );
+  const mayHaveBlocked = writes.some(({ sent }) => sent.command.isBlocking);
+  return mayHaveBlocked ? [advanceWaitOffset(batch, fail), wait] : [wait];
+}

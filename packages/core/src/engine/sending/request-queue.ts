@@ -1,0 +1,92 @@
+import type { HeldCommands } from '../../topology/follower.ts';
+import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
+import { Queue } from '../queue.ts';
+
+const empty = Buffer.alloc(0);
+
+/** The commands that no server has received. They stay bytes until it is their turn, and only complete ones leave. */
+export class RequestQueue {
+  /** Bytes in the queue, including an incomplete command. */
+  bytes = 0;
+  readonly #parsed = new Queue<Request>();
+  readonly #chunks = new Queue<Buffer>();
+  #source: Buffer = empty;
+  #at = 0;
+  #unparsedBytes = 0;
+  /** The first unparsed command is incomplete below this many bytes. */
+  #minLength = 1;
+  #masterOnlyBytes = 0;
+  /** After a protocol error, everything goes to the server as it is. The server reports the error. */
+  #isInvalid = false;
+
+  /** The complete commands. Parses all of them. */
+  get held(): HeldCommands {
+    while (this.#parse());
+    return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
+  }
+
+  append(chunk: Buffer): void {
+    this.#chunks.push(chunk);
+    this.#unparsedBytes += chunk.length;
+    this.bytes += chunk.length;
+  }
+
+  /** Keeps everything that is queued now away from replicas. */
+  pinToMaster(): void {
+    this.#masterOnlyBytes = this.#unparsedBytes;
+  }
+
+  /** Puts requests that came back from a connection before all others. */
+  requeue(requests: readonly Request[]): void {
+    this.#parsed.prepend(requests);
+    for (const { from, to } of requests) this.bytes += to - from;
+  }
+
+  peek(): Request | undefined {
+    while (this.#parsed.length === 0 && this.#parse());
+    return this.#parsed.peek();
+  }
+
+  shift(): Request | undefined {
+    const request = this.peek() && this.#parsed.shift();
+    if (request) this.bytes -= request.to - request.from;
+    return request;
+  }
+
+  /** Returns whether it made progress. */
+  #parse(): boolean {
+    if (this.#unparsedBytes < this.#minLength) return false;
+    if (this.#source.length - this.#at < this.#minLength) this.#refill();
+    const result = (this.#isInvalid ? invalidRequest : parseRequest)(this.#source, this.#at);
+    if ('minLength' in result) this.#minLength = result.minLength;
+    else this.#accept(result);
+    return true;
+  }
+
+  #accept(request: Request): void {
+    const length = request.to - request.from;
+    request.masterOnly = this.#masterOnlyBytes > 0;
+    if (request.masterOnly) this.#masterOnlyBytes -= length;
+    this.#isInvalid = request.command.kind === 'invalid';
+    this.#unparsedBytes -= length;
+    this.#minLength = 1;
+    this.#at = request.to;
+    if (this.#at === this.#source.length) [this.#source, this.#at] = [empty, 0];
+    if (isBlank(request)) this.bytes -= length;
+    else this.#parsed.push(request);
+  }
+
+  #refill(): void {
+    let length = this.#source.length - this.#at;
+    const parts = length > 0 ? [this.#source.subarray(this.#at)] : [];
+    // Doubling keeps the copying linear for a command with very many arguments.
+    const wanted = Math.max(this.#minLength, 2 * length);
+    while (length < wanted && this.#chunks.length > 0) {
+      const chunk = this.#chunks.shift() ?? empty;
+      parts.push(chunk);
+      length += chunk.length;
+    }
+    this.#source = parts.length === 1 ? (parts[0] ?? empty) : Buffer.concat(parts, length);
+    this.#at = 0;
+  }
+}

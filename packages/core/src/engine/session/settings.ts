@@ -1,0 +1,82 @@
+import type { Args } from '../protocol/request.ts';
+
+/** These are restored first, in this order. The others follow in the order in which they were set. */
+const first = ['auth', 'hello', 'select'];
+
+const clientSettings = new Set(['setname', 'tracking', 'no-evict', 'no-touch', 'import-source']);
+
+/** The user, protocol, database, name and modes of a connection, each as the command that sets it. */
+export class Settings {
+  /** Changes with every setting. */
+  version = 0;
+  /** Whether the client uses client-side caching. */
+  isTracking = false;
+  readonly #commands = new Map<string, Args>();
+
+  get size(): number {
+    return this.#commands.size;
+  }
+
+  get isResp3(): boolean {
+    return this.#commands.get('hello')?.[1] === '3';
+  }
+
+  get auth(): Args | undefined {
+    return this.#commands.get('auth');
+  }
+
+  /** Applies a command that the server has run. Ignores commands that set nothing. */
+  apply(args: Args): void {
+    for (const [key, command] of settingsOf(args)) {
+      this.#commands.delete(key);
+      this.#commands.set(key, command);
+      this.version++;
+      if (key === 'tracking') this.isTracking = command[2]?.toLowerCase() === 'on';
+    }
+  }
+
+  clear(): void {
+    this.#commands.clear();
+    this.isTracking = false;
+    this.version++;
+  }
+
+  /** The commands that restore them. */
+  toCommands(): Args[] {
+    const keys = [...first, ...[...this.#commands.keys()].filter((key) => !first.includes(key))];
+    return keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
+  }
+}
+
+function settingsOf(args: Args): [key: string, command: Args][] {
+  const [name = '', subcommand = '', subject = ''] = args.slice(0, 3).map((arg) => arg.toLowerCase());
+  switch (name) {
+    case 'auth':
+    case 'select':
+      return [[name, args]];
+    case 'readonly':
+    case 'readwrite':
+      return [['readonly', args]];
+    case 'hello':
+      return subcommand === '' ? [] : splitHello(args);
+    case 'himport':
+      return subcommand === 'set' ? [] : [[`himport ${args[2] ?? ''}`, args]];
+    case 'client':
+      if (subcommand === 'setinfo' || subcommand === 'capa') return [[`${subcommand} ${subject}`, args]];
+      return clientSettings.has(subcommand) ? [[subcommand, args]] : [];
+    default:
+      return [];
+  }
+}
+
+/** `HELLO 3 AUTH user password SETNAME name` sets three things. */
+function splitHello([, protocol = '', ...options]: Args): [string, Args][] {
+  const settings: [string, Args][] = [['hello', ['HELLO', protocol]]];
+  for (let at = 0; at < options.length;) {
+    const isAuth = options[at]?.toLowerCase() === 'auth';
+    const values = options.slice(at + 1, at + (isAuth ? 3 : 2));
+    settings.push(isAuth ? ['auth', ['AUTH', ...values]] : ['setname', ['CLIENT', 'SETNAME', ...values]]);
+    at += 1 + values.length;
+  }
+  return settings;
+}

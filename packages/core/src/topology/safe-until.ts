@@ -1,0 +1,21 @@
+import { promotionDueAt } from './selectors.ts';
+import type { Topology } from './topology.ts';
+
+/** The shortest time from the leader's choice of a replica to its promotion. */
+const minTickMs = 52;
+
+/** For the error of the measured tick, and the replication of the last write. */
+const marginMs = 3;
+
+/**
+ * Replies of the master that were read before this moment precede the promotion for which traffic is held. `Infinity` if
+ * traffic is not held for a promotion, `-Infinity` if the promotion may have happened at any time.
+ */
+export function safeUntil(t: Topology): number {
+  const { hold, failover } = t;
+  if (hold?.reason !== 'failover' && hold?.reason !== 'announced') return Infinity;
+  if (failover?.chosenAt === undefined) return -Infinity;
+  const dueAt = promotionDueAt(t, failover);
+  // Without the leader's tick, `dueAt` is only the moment when this process read the event.
+  return (dueAt === failover.since ? failover.chosenAt + minTickMs : dueAt) - marginMs;
+}
