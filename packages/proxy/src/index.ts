@@ -1,4 +1,5 @@
-export type { Listen, Place, ProxyOptions } from './options.ts';
+export * from './compat.ts';
+export { startHealthServer, type HealthServer, type HealthSource } from './health/server.ts';
+export type { BoundAddress, ListenAddress, ProxyOptions } from './options.ts';
 export { createProxy, type CloseOptions, type Proxy } from './proxy.ts';
-export type { Figures } from './relay/figures.ts';
-export { openStatus, type Status, type StatusSubject } from './status/server.ts';
+export type { ProxyStats } from './stats.ts';

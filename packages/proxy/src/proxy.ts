@@ -1,107 +1,86 @@
-import type { FailoverPhases, Resolver, ResolverOptions } from '@switchmaster/core';
+import type { Deployment, Resolver } from '@switchmaster/core';
 import { ResolverLease } from '@switchmaster/core/adapter';
-import { Entrance } from './listen/entrance.ts';
-import { listenAt, placeOf } from './listen/listen.ts';
-import { checkProxyOptions, type Place, type ProxyOptions } from './options.ts';
-import type { Door } from './relay/door.ts';
-import { noFigures, type Figures } from './relay/figures.ts';
-import { Turnstile } from './relay/turnstile.ts';
-import { Scripts } from './session/scripts.ts';
-import { renderMetrics } from './status/metrics.ts';
-import { openStatus, type Status } from './status/server.ts';
+import { bind, boundAddress } from './bind.ts';
+import { Listener } from './clients/listener.ts';
+import { renderMetrics } from './health/metrics.ts';
+import { startHealthServer, type HealthServer } from './health/server.ts';
+import { parseProxyOptions, type BoundAddress, type ProxyOptions } from './options.ts';
+import { createStats, type ProxyStats } from './stats.ts';
 
+/** Options of {@link Proxy.close}. */
 export interface CloseOptions {
-  /** How long clients may take for the answers that they wait for, in milliseconds. Default 10000. */
+  /** How long to wait for the replies to commands in flight, in milliseconds. Default: 10000. */
   readonly graceMs?: number | undefined;
 }
 
-/** A proxy that listens. */
+/** A running proxy. */
 export interface Proxy extends AsyncDisposable {
+  /** The resolver that the proxy follows. */
   readonly resolver: Resolver;
   /** The address that leads to the master. */
-  readonly address: Place;
+  readonly address: BoundAddress;
   /** The address that leads to replicas. */
-  readonly replicas: Place | undefined;
-  /** The address of health checks and metrics. */
-  readonly status: Place | undefined;
-  /** Current figures about the clients. */
-  readonly figures: Readonly<Figures>;
-  /** Accepts no more clients, and closes each one as soon as it has its answers. */
+  readonly replicas: BoundAddress | undefined;
+  /** The address of the health checks and metrics. */
+  readonly status: BoundAddress | undefined;
+  /** Live counters and gauges. */
+  readonly stats: Readonly<ProxyStats>;
+  /** @deprecated Use `stats`. */
+  readonly figures: Readonly<ProxyStats>;
+  /** Stops accepting clients, and closes each one as soon as it has its replies. */
   close(options?: CloseOptions): Promise<void>;
 }
 
 /**
- * Listens at one address that always leads to the master, for clients that know nothing of Sentinel. They keep their
- * connections through a planned failover.
+ * Listens on an address that always leads to the master, for clients without Sentinel support. They keep their connections
+ * through a planned failover.
  *
- * `source` is a resolver, or the options of a resolver that the proxy makes and closes.
+ * `source` is a resolver, or the options or URL for a resolver that the proxy creates and closes.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, and the error of the system where it cannot listen.
+ * @throws SwitchmasterError `INVALID_OPTION`, or the system's error if it cannot listen.
  *
  * @example
  * const proxy = await createProxy({ name: 'mymaster', sentinels: ['s1:26379'] }, { listen: 6379 });
  * await proxy.close();
  */
-export async function createProxy(source: Resolver | ResolverOptions, options: ProxyOptions): Promise<Proxy> {
-  const { listen, replicas, status, ...checked } = checkProxyOptions(options);
+export async function createProxy(source: Resolver | Deployment, options: ProxyOptions): Promise<Proxy> {
+  const settings = parseProxyOptions(options);
   const lease = new ResolverLease(source);
-  const user = {};
-  const resolver = lease.acquire(user);
-  const figures = noFigures();
-  const scripts = new Scripts();
-  let wasPlanned = false;
-  const unlisten = resolver.on('switch', ({ phases }) => (wasPlanned = isPlanned(phases)));
-  const common = { ...checked, resolver, scripts, figures, wasPlanned: () => wasPlanned };
-  const enter = (role: Door['role']): Entrance =>
-    new Entrance({ ...common, role, turnstile: new Turnstile() }, checked);
-  const entrances = { master: enter('master'), replicas: replicas && enter('replica') };
+  const resolver = lease.acquire(settings);
+  const stats = createStats();
+  const master = new Listener({ resolver, settings, stats, role: 'master' });
+  const replicas = settings.replicas && new Listener({ resolver, settings, stats, role: 'replica' });
   let isClosing = false;
-  let served: Status | undefined;
-  const obstacle = (): string | undefined => (isClosing ? 'closing' : whyNoMaster(resolver));
-  const metrics = (): string => renderMetrics(figures, resolver.topology);
+  let health: HealthServer | undefined;
+  const notReadyReason = (): string | undefined => (isClosing ? 'closing' : noMasterReason(resolver));
+  const metrics = (): string => renderMetrics(stats, resolver.topology);
   const close = async ({ graceMs = 10_000 }: CloseOptions = {}): Promise<void> => {
     isClosing = true;
-    await Promise.all([entrances.master.close(graceMs), entrances.replicas?.close(graceMs)]);
-    served?.close();
-    unlisten();
-    lease.release(user);
+    await Promise.all([master.close(graceMs), replicas?.close(graceMs)]);
+    health?.close();
+    lease.release(settings);
   };
   try {
-    await listenAt(entrances.master.server, listen);
-    if (replicas && entrances.replicas) await listenAt(entrances.replicas.server, replicas);
-    served = status && (await openStatus(status, { obstacle, metrics }));
+    await bind(master.server, settings.listen);
+    if (replicas && settings.replicas) await bind(replicas.server, settings.replicas);
+    health = settings.status && (await startHealthServer(settings.status, { notReadyReason, metrics }));
   } catch (error) {
     await close({ graceMs: 0 });
     throw error;
   }
   return {
     resolver,
-    address: placeOf(entrances.master.server),
-    replicas: entrances.replicas && placeOf(entrances.replicas.server),
-    status: served?.place,
-    figures,
+    address: boundAddress(master.server),
+    replicas: replicas && boundAddress(replicas.server),
+    status: health?.address,
+    stats,
+    figures: stats,
     close,
     [Symbol.asyncDispose]: close,
   };
 }
 
-function whyNoMaster({ name, topology }: Resolver): string | undefined {
+function noMasterReason({ name, topology }: Resolver): string | undefined {
   const { master, verified, phase } = topology;
-  return master && verified ? undefined : `no master of '${name}' is known: ${phase}`;
-}
-
-/** A hold begins 10 ms before the promotion, or earlier. */
-const leastHoldMs = 5;
-
-/**
- * Whether the new master has every write: the old master was up, and traffic was held before the promotion. A
- * process that stood still hears of the hold and of the promotion at once, and has written in between.
- */
-function isPlanned({ downAt, heldAt, promotedAt }: FailoverPhases): boolean {
-  return (
-    downAt === undefined &&
-    heldAt !== undefined &&
-    promotedAt !== undefined &&
-    promotedAt - heldAt >= leastHoldMs
-  );
+  return master && verified ? undefined : `No verified master for '${name}' (phase: ${phase}).`;
 }

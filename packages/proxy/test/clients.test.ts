@@ -52,7 +52,7 @@ describe('a server', () => {
     const [client, idle] = await connectAll(proxy, 2);
     await client?.command('DEL', 'list');
     const slow = client?.command('EVAL', "for i = 1, 3000000 do end return 'done'", 0);
-    await until(() => proxy.figures.commands >= 4, { what: 'the command to leave' });
+    await until(() => proxy.stats.commands >= 4, { what: 'the command to leave' });
     await proxy.close();
     expect([await slow, idle?.open]).toEqual(['done', false]);
   });
@@ -85,7 +85,7 @@ it('says why there is no master, and what is too much to wait for one', async ()
   const address = portOf(proxy.address);
   expect(await say(connect(address), 'PING\r\n')).toMatch(/^-ERR switchmaster: .*127\.0\.0\.1:1/);
   expect(await say(connect(address), `SET a ${'x'.repeat(1000)}\r\n`)).toContain('(maxHeldBytes)');
-  expect(proxy.figures).toMatchObject({ refused: 2, heldBytes: 0 });
+  expect(proxy.stats).toMatchObject({ refused: 2, heldBytes: 0 });
 });
 
 it('clients authenticate themselves, over TLS on both sides, and stay who they are at another master', () =>
@@ -124,12 +124,12 @@ it('a crash closes the connections, and the next ones wait for the new master', 
   const [idle, busy] = (await connectAll(proxy, 2)) as [RedisClient, RedisClient];
   await idle.command('SET', 'a', 1);
   const lost = busy.command('BLPOP', 'list', 0).catch(String);
-  await until(() => proxy.figures.commands === 2, { what: 'the command to leave' });
+  await until(() => proxy.stats.commands === 2, { what: 'the command to leave' });
   await cluster.kill(await cluster.master());
   expect(await lost).toContain('closed the connection');
   await until(() => !idle.open, { what: 'the other client to be closed' });
   const [next] = await connectAll(proxy, 1);
-  expect([await next?.command('GET', 'a'), proxy.figures.cut]).toEqual(['1', 1]);
+  expect([await next?.command('GET', 'a'), proxy.stats.cut]).toEqual(['1', 1]);
   next?.close();
 });
 

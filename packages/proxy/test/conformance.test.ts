@@ -23,5 +23,5 @@ const harness: ConformanceHarness<Resolver, SentinelSet> = {
 
 adapterConformance({ describe, it }, harness, {
   scenarios: isFullRun ? 'all' : 'brief',
-  capabilities: { refused: 'rejected', duplicate: false },
+  capabilities: { duplicate: false },
 });

@@ -4,31 +4,53 @@ import {
   type DifferentialClient,
   type DifferentialDeployment,
   type DifferentialHarness,
+  type ClientOptions,
 } from '@switchmaster/testing/differential';
 import { Redis } from 'ioredis';
-import { createProxy } from '../src/index.ts';
+import { createProxy, type Proxy } from '../src/index.ts';
 import { portOf } from './support.ts';
 
-/** The same client on both sides, which knows one address. */
+type Connect = (
+  address: DifferentialDeployment['master'],
+  options: ClientOptions,
+) => Promise<DifferentialClient>;
+
+/** The same client on both sides. It knows one address: the master's, or that of a proxy with the drawn options. */
 function throughProxy(
   name: string,
-  connect: (address: DifferentialDeployment['master']) => Promise<DifferentialClient>,
+  clientOptions: readonly (keyof ClientOptions)[],
+  connect: Connect,
 ): DifferentialHarness {
   return {
     name,
-    plain: ({ master }) => ({ connect: () => connect(master) }),
-    subject: async (deployment) => {
-      const sentinels = [...deployment.sentinels];
-      const proxy = await createProxy({ name: deployment.name, sentinels }, { listen: 0 });
-      return { connect: () => connect(portOf(proxy.address)), close: () => proxy.close({ graceMs: 0 }) };
+    options: ['durable', 'readReplicas', ...clientOptions],
+    plain: ({ master }) => ({ connect: (options) => connect(master, options) }),
+    subject: (deployment) => {
+      const proxies = new Map<string, Promise<Proxy>>();
+      const proxyFor = ({ durable, readReplicas }: ClientOptions): Promise<Proxy> => {
+        const key = JSON.stringify([durable, readReplicas]);
+        const source = { name: deployment.name, sentinels: [...deployment.sentinels] };
+        const proxy = proxies.get(key) ?? createProxy(source, { listen: 0, durable, readReplicas });
+        proxies.set(key, proxy);
+        return proxy;
+      };
+      return {
+        connect: async (options) => connect(portOf((await proxyFor(options)).address), options),
+        close: async () => {
+          for (const proxy of proxies.values()) await (await proxy).close({ graceMs: 0 });
+        },
+      };
     },
   };
 }
 
-/** All clients, by the name that `pnpm chaos twins --client` takes. */
+/** All clients, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
-  'proxy-resp': throughProxy('plain RESP through the proxy', ofAddress),
-  'proxy-ioredis': throughProxy('ioredis through the proxy', async (address) =>
-    ofIoredis(new Redis(address)),
+  'proxy-resp': throughProxy('plain RESP through the proxy', [], (address) => ofAddress(address)),
+  'proxy-ioredis': throughProxy(
+    'ioredis through the proxy',
+    ['database', 'protocol', 'keyPrefix'],
+    (address, { database: db = 0, protocol = 3, keyPrefix = '' }) =>
+      ofIoredis(new Redis({ ...address, db, protocol, keyPrefix })),
   ),
 };

@@ -20,6 +20,6 @@ it('a hundred clients keep their connections and their writes through a planned 
     const { lost, failed, hung, errors } = await writer.check(readFrom(master));
     expect({ lost, failed, hung, errors }).toEqual({ lost: 0, failed: 0, hung: 0, errors: [] });
     expect(clients.every(({ open }) => open)).toBe(true);
-    expect(proxy.figures.cut).toBe(0);
+    expect(proxy.stats.cut).toBe(0);
     for (const client of clients) client.close();
   }));

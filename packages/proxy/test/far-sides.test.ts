@@ -35,10 +35,10 @@ describe('programs that know one address go through a planned failover on the co
   it.skipIf(isMissing('redis-benchmark'))('redis-benchmark', async () => {
     const args = ['-p', port(), '-c', '20', '-P', '4', '-t', 'set,incr,mset', '-n', '2000', '-l', '-q'];
     await using benchmark = start('redis-benchmark', args);
-    await until(() => proxy.figures.clients === 20, { what: 'its clients' });
+    await until(() => proxy.stats.clients === 20, { what: 'its clients' });
     await failOver();
-    const { commands } = proxy.figures;
-    await until(() => proxy.figures.commands > commands + 5000, { what: 'more commands' });
+    const { commands } = proxy.stats;
+    await until(() => proxy.stats.commands > commands + 5000, { what: 'more commands' });
     expect(benchmark.child.exitCode).toBeNull();
   });
 
@@ -80,7 +80,7 @@ describe('programs that know one address go through a planned failover on the co
     const old = await cluster.master();
     await cluster.failover();
     await cluster.masterAfter(old);
-    expect(proxy.figures.cut).toBe(0);
+    expect(proxy.stats.cut).toBe(0);
   }
 });
 

@@ -1,13 +1,13 @@
 import type { Cluster, ClusterNode, RedisClient } from '@switchmaster/testing';
 import { connectRedis, Writer, type WriterOptions } from '@switchmaster/testing';
-import { createProxy, type Place, type Proxy, type ProxyOptions } from '../src/index.ts';
+import { createProxy, type BoundAddress, type Proxy, type ProxyOptions } from '../src/index.ts';
 
 /** In front of a cluster, on a free port. */
 export function startProxy(cluster: Cluster, options: Partial<ProxyOptions> = {}): Promise<Proxy> {
   return createProxy({ name: cluster.name, sentinels: [...cluster.sentinels] }, { listen: 0, ...options });
 }
 
-export function portOf(place: Place | undefined): { host: string; port: number } {
+export function portOf(place: BoundAddress | undefined): { host: string; port: number } {
   if (!place || !('port' in place)) throw new Error('it does not listen at a port');
   return place;
 }

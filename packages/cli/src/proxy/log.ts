@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Place, Proxy } from '@switchmaster/proxy';
+import type { BoundAddress, Proxy } from '@switchmaster/proxy';
 import { formatAddress, isSwitchmasterError, type Servers, type SwitchmasterError } from '@switchmaster/core';
 import type { Output } from '../output.ts';
 import { findPause, formatPause } from '../pause/state.ts';
@@ -55,6 +55,6 @@ function line(at: number, text: string): string {
   return `${new Date(at).toISOString()} ${text}`;
 }
 
-function formatBoundAddress(place: Place): string {
+function formatBoundAddress(place: BoundAddress): string {
   return 'path' in place ? place.path : formatAddress(place);
 }

@@ -1,0 +1,137 @@
+import type { Socket } from 'node:net';
+import {
+  createFailoverStream,
+  isSwitchmasterError,
+  type FailoverStream,
+  type Resolver,
+} from '@switchmaster/core';
+import type { ProxySettings } from '../options.ts';
+import type { ProxyStats } from '../stats.ts';
+import type { DialQueue } from './dial-queue.ts';
+
+/** What all clients of one listener share. */
+export interface ListenerContext {
+  readonly resolver: Resolver;
+  readonly role: 'master' | 'replica';
+  readonly settings: ProxySettings;
+  readonly stats: ProxyStats;
+  readonly dialQueue: DialQueue;
+}
+
+/** An incomplete command counts against `maxHeldBytes` from this size on. */
+const largeCommandBytes = 64 * 1024;
+const lingerMs = 1000;
+
+/** Connects one client's socket to a failover stream, within the proxy's memory limit. */
+export class ClientConnection {
+  readonly #socket: Socket;
+  readonly #stream: FailoverStream;
+  readonly #context: ListenerContext;
+  #heldBytes = 0;
+  #isShuttingDown = false;
+
+  constructor(socket: Socket, context: ListenerContext) {
+    const { resolver, role, settings, stats, dialQueue } = context;
+    this.#socket = socket;
+    this.#context = context;
+    const stream = (this.#stream = createFailoverStream(resolver, {
+      role,
+      ...(role === 'master' && { durable: settings.durable, readReplicas: settings.readReplicas }),
+      inFlight: 'close',
+      masterTimeoutMs: settings.waitMs,
+      shareCredentials: settings.lendCredentials,
+      scheduleDial: (dial, isSubscriber) => this.#scheduleDial(dial, isSubscriber),
+      onSent: (commands) => {
+        stats.commands += commands;
+        this.#countHeldBytes();
+      },
+    }));
+    socket.on('data', (chunk: Buffer) => this.#receive(chunk));
+    socket.on('drain', () => stream.resume());
+    socket.on('end', () => stream.end());
+    socket.on('close', () => stream.destroy());
+    stream.on('data', (chunk: Buffer) => this.#reply(chunk));
+    stream.on('drain', () => this.#isShuttingDown || socket.resume());
+    stream.on('move', () => stats.resumed++);
+    stream.on('error', (error) => isSwitchmasterError(error) && this.#refuse(error.message));
+    stream.on('close', () => {
+      dialQueue.remove(this);
+      this.#countHeldBytes();
+      if (!socket.writableEnded && !socket.destroyed && stream.pending > stream.unsent) stats.cut++;
+      closeClient(socket);
+    });
+  }
+
+  /** Stops reading, and closes the client after its last reply. */
+  shutDown(): void {
+    this.#isShuttingDown = true;
+    this.#socket.pause();
+    this.#stream.end();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+
+  #scheduleDial(dial: () => Promise<void>, isSubscriber: boolean): Promise<void> {
+    const { dialQueue } = this.#context;
+    const dialed = dialQueue.run(this, dial, isSubscriber);
+    if (this.#heldBytes > 0) dialQueue.prioritize(this);
+    return dialed;
+  }
+
+  #receive(chunk: Buffer): void {
+    const stream = this.#stream;
+    if (!stream.writable) return;
+    // One chunk is already as much of a batch as there will be.
+    stream.cork();
+    stream.write(chunk);
+    stream.uncork();
+    this.#countHeldBytes();
+    if (this.#heldBytes > 0) this.#limitMemory();
+  }
+
+  #limitMemory(): void {
+    const { settings, stats, dialQueue } = this.#context;
+    const { isHeld, writableNeedDrain: isFull } = this.#stream;
+    if (isHeld) dialQueue.prioritize(this);
+    // A client may write a whole pipeline before it reads, so pausing it then would deadlock.
+    const isNotReading = this.#socket.writableNeedDrain;
+    const isUploading = !isFull && this.#heldBytes > largeCommandBytes;
+    // A single command may be larger than the limit, as long as a server is there to take it.
+    const counted =
+      isHeld || isNotReading ? stats.heldBytes : isUploading ? stats.heldBytes - this.#heldBytes : 0;
+    if (counted > settings.maxHeldBytes)
+      this.#refuse(`More than ${settings.maxHeldBytes} bytes are waiting for a server (maxHeldBytes).`);
+    else if (isFull && !isNotReading) this.#socket.pause();
+  }
+
+  #reply(chunk: Buffer): void {
+    if (this.#socket.write(chunk)) return;
+    this.#stream.pause();
+    if (!this.#isShuttingDown) this.#socket.resume();
+  }
+
+  #countHeldBytes(): void {
+    const bytes = this.#stream.destroyed ? 0 : this.#stream.queuedBytes;
+    this.#context.stats.heldBytes += bytes - this.#heldBytes;
+    this.#heldBytes = bytes;
+  }
+
+  #refuse(reason: string): void {
+    if (!this.#socket.writable) return;
+    this.#context.stats.refused++;
+    closeClient(this.#socket, reason);
+    this.#stream.destroy();
+    this.#countHeldBytes();
+  }
+}
+
+/** Closes a client that may still be sending. A reset would keep it from reading the last reply. */
+export function closeClient(socket: Socket, error?: string): void {
+  if (!socket.writable) return;
+  socket.end(error === undefined ? '' : `-ERR switchmaster: ${error.replaceAll(/\s+/g, ' ')}\r\n`);
+  socket.resume();
+  const timer = setTimeout(() => socket.destroy(), lingerMs);
+  socket.once('close', () => clearTimeout(timer));
+}

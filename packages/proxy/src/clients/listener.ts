@@ -1,0 +1,49 @@
+import { createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import { ClientConnection, closeClient, type ListenerContext } from './client-connection.ts';
+import { DialQueue } from './dial-queue.ts';
+
+/** The default `tcp-keepalive` of Redis. */
+const keepAliveInitialDelay = 300_000;
+
+/** One listening address and its clients. */
+export class Listener {
+  readonly server: Server;
+  readonly #context: ListenerContext;
+  readonly #clients = new Set<ClientConnection>();
+
+  constructor(context: Omit<ListenerContext, 'dialQueue'>) {
+    this.#context = { ...context, dialQueue: new DialQueue() };
+    const { tls } = context.settings;
+    const options = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay };
+    const accept = (socket: Socket): void => this.#accept(socket);
+    this.server = tls ? createTlsServer({ ...tls, ...options }, accept) : createServer(options, accept);
+  }
+
+  /** Stops accepting clients. Resolves when the connected ones have their replies, or after `graceMs`. */
+  async close(graceMs: number): Promise<void> {
+    const closed = new Promise<void>((resolve) => void this.server.close(() => resolve()));
+    for (const client of [...this.#clients]) client.shutDown();
+    const timer = setTimeout(() => this.#clients.forEach((client) => client.destroy()), graceMs);
+    await closed;
+    clearTimeout(timer);
+  }
+
+  #accept(socket: Socket): void {
+    const { stats, settings } = this.#context;
+    socket.on('error', () => socket.destroy());
+    if (stats.clients >= settings.maxClients) {
+      stats.refused++;
+      // The text of Redis, which some libraries recognize.
+      return closeClient(socket, 'max number of clients reached');
+    }
+    stats.clients++;
+    stats.accepted++;
+    const client = new ClientConnection(socket, this.#context);
+    this.#clients.add(client);
+    socket.on('close', () => {
+      stats.clients--;
+      this.#clients.delete(client);
+    });
+  }
+}
