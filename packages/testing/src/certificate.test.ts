@@ -16,8 +16,8 @@ test('a client that trusts the certificate accepts it only for its hosts', async
     expect(socket.authorized).toBe(true);
     socket.destroy();
   }
-  const stranger = connect({ host: '127.0.0.1', port, ca, servername: 'other.test' });
-  await expect(once(stranger, 'secureConnect')).rejects.toThrow('does not match certificate');
+  const otherHost = connect({ host: '127.0.0.1', port, ca, servername: 'other.test' });
+  await expect(once(otherHost, 'secureConnect')).rejects.toThrow('does not match certificate');
   await new Promise((resolve) => server.close(resolve));
 });
 

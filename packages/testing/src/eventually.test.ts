@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { eventually, until } from './eventually.ts';
 
 test('eventually() retries until the check does not throw, and returns its result', async () => {
-  let asked = 0;
+  let calls = 0;
   const check = (): number => {
-    asked += 1;
-    if (asked < 3) throw new Error('too early');
-    return asked;
+    calls += 1;
+    if (calls < 3) throw new Error('too early');
+    return calls;
   };
   expect(await eventually(check, { intervalMs: 1 })).toBe(3);
 });
 
 test('eventually() accepts undefined, and retries on false', async () => {
   await eventually(() => {});
-  let asked = 0;
-  await eventually(() => ++asked === 3, { intervalMs: 1 });
-  expect(asked).toBe(3);
+  let calls = 0;
+  await eventually(() => ++calls === 3, { intervalMs: 1 });
+  expect(calls).toBe(3);
 });
 
 test('until() waits for a truthy value', async () => {
@@ -24,8 +24,8 @@ test('until() waits for a truthy value', async () => {
 });
 
 test('retries a check that rejects', async () => {
-  const answers = [Promise.reject(new Error('no')), Promise.resolve('yes')];
-  expect(await until(() => answers.shift(), { intervalMs: 1 })).toBe('yes');
+  const results = [Promise.reject(new Error('no')), Promise.resolve('yes')];
+  expect(await until(() => results.shift(), { intervalMs: 1 })).toBe('yes');
 });
 
 test('the timeout error contains the last failure', async () => {

@@ -8,7 +8,7 @@ export interface Random {
   readonly array: <T>(min: number, max: number, make: () => T) => T[];
 }
 
-/** Mulberry32. */
+/** Creates a generator that uses the Mulberry32 algorithm. */
 export function seededRandom(seed: number): Random {
   let state = seed >>> 0;
   const next = (): number => {

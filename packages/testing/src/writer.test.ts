@@ -27,9 +27,9 @@ describe('a writer', () => {
 
   test('groups consecutive lost writes', async () => {
     const stored = new Map<string, string>();
-    const gone = (number: number): boolean => (number >= 10 && number < 14) || number >= 30;
+    const isLost = (number: number): boolean => (number >= 10 && number < 14) || number >= 30;
     const writer = new Writer({
-      set: async (key, value) => void (gone(Number(value)) || stored.set(key, value)),
+      set: async (key, value) => void (isLost(Number(value)) || stored.set(key, value)),
     });
     writer.start();
     await writer.more(40);
@@ -44,17 +44,17 @@ describe('a writer', () => {
   });
 
   test('respects maxPending, and counts the writes that never settle', async () => {
-    let begun = 0;
+    let started = 0;
     const writer = new Writer({
       maxPending: 3,
-      set: () => (begun++ < 5 ? Promise.resolve() : new Promise(() => {})),
+      set: () => (started++ < 5 ? Promise.resolve() : new Promise(() => {})),
     });
     writer.start();
     await writer.more(5);
     await expect(writer.more(1, { timeoutMs: 50 })).rejects.toThrow(/1 remaining, 3 in flight, 0 failed/);
     await writer.stop({ timeoutMs: 20 });
     const { acked, hung, longestGapMs } = await writer.check(async (keys) => keys.map((_, i) => String(i)));
-    expect({ acked, hung, begun }).toEqual({ acked: 5, hung: 3, begun: 8 });
+    expect({ acked, hung, started }).toEqual({ acked: 5, hung: 3, started: 8 });
     expect(longestGapMs).toBeGreaterThanOrEqual(50);
   });
 

@@ -11,11 +11,11 @@ import { checkStable, checkDemoted, masterAddress } from './sentinel-view.ts';
  */
 export async function agreedMaster(
   poller: PollingClient,
-  roster: MemberRegistry,
+  registry: MemberRegistry,
   name: string,
   except?: string,
 ): Promise<ClusterNode> {
-  const running = roster.sentinels.filter((sentinel) => sentinel.state === 'running');
+  const running = registry.sentinels.filter((sentinel) => sentinel.state === 'running');
   const replies = await Promise.allSettled(running.map((sentinel) => masterAddress(poller, sentinel, name)));
   const reported = replies.flatMap((reply) =>
     reply.status === 'fulfilled' && reply.value ? [reply.value] : [],
@@ -26,7 +26,7 @@ export async function agreedMaster(
   if (address === undefined) throw new Error(`the sentinels report [${reported.join(', ')}]`);
   // Do not query the old master's role, because it may be frozen.
   if (address === except) throw new Error(`the sentinels still report ${address}`);
-  const node = roster.node(address);
+  const node = registry.node(address);
   const role = toText(toList(await poller.command(node, 'ROLE'))[0]);
   if (role !== 'master') throw new Error(`the sentinels report ${address}, but its role is ${role}`);
   return node;
@@ -39,11 +39,11 @@ export async function agreedMaster(
  */
 async function stableMaster(
   poller: PollingClient,
-  roster: MemberRegistry,
+  registry: MemberRegistry,
   name: string,
 ): Promise<ClusterNode> {
-  const master = await agreedMaster(poller, roster, name);
-  for (const sentinel of roster.reachableSentinels())
+  const master = await agreedMaster(poller, registry, name);
+  for (const sentinel of registry.reachableSentinels())
     await checkStable(poller, sentinel, name, master.address);
   return master;
 }
@@ -55,13 +55,13 @@ async function stableMaster(
  */
 export async function settledMaster(
   poller: PollingClient,
-  roster: MemberRegistry,
+  registry: MemberRegistry,
   name: string,
 ): Promise<ClusterNode> {
-  const master = await stableMaster(poller, roster, name);
-  for (const sentinel of roster.reachableSentinels()) await checkDemoted(poller, sentinel, name);
-  for (const node of roster.nodesOf(name)) {
-    if (node !== master && roster.isReachable(node)) await checkReplicates(poller, node, master);
+  const master = await stableMaster(poller, registry, name);
+  for (const sentinel of registry.reachableSentinels()) await checkDemoted(poller, sentinel, name);
+  for (const node of registry.nodesOf(name)) {
+    if (node !== master && registry.isReachable(node)) await checkReplicates(poller, node, master);
   }
   return master;
 }
@@ -69,15 +69,15 @@ export async function settledMaster(
 /** Turns every other master into a replica now. Sentinel would do so about ten seconds after a failover. */
 export async function demoteOldMasters(
   poller: PollingClient,
-  roster: MemberRegistry,
+  registry: MemberRegistry,
   name: string,
 ): Promise<void> {
-  const others = roster.nodesOf(name).filter((node) => roster.isReachable(node));
+  const others = registry.nodesOf(name).filter((node) => registry.isReachable(node));
   const roles = await Promise.all(
     others.map(async (node) => toText(toList(await poller.command(node, 'ROLE'))[0])),
   );
   // Query the sentinels after the roles, so that a node promoted by a running failover is not demoted.
-  const master = await stableMaster(poller, roster, name);
+  const master = await stableMaster(poller, registry, name);
   const old = others.filter((node, i) => node !== master && roles[i] === 'master');
   for (const node of old) {
     await poller.command(node, 'MULTI');

@@ -49,7 +49,7 @@ export class Cluster implements AsyncDisposable {
 
   readonly #options: ResolvedOptions;
   readonly #servers: Servers;
-  readonly #roster: MemberRegistry;
+  readonly #registry: MemberRegistry;
   readonly #discovery: SentinelDiscovery;
   readonly #observers = new Set<Observer>();
   readonly #fastPolling = new FastPolling();
@@ -57,18 +57,18 @@ export class Cluster implements AsyncDisposable {
   #stopped: Promise<void> | undefined;
 
   /** @internal Use {@link startCluster}. */
-  constructor(options: ResolvedOptions, servers: Servers, roster: MemberRegistry) {
+  constructor(options: ResolvedOptions, servers: Servers, registry: MemberRegistry) {
     this.name = options.names[0] ?? '';
     this.names = options.names;
     this.#options = options;
     this.#servers = servers;
-    this.#roster = roster;
-    this.#discovery = new SentinelDiscovery(roster, options);
+    this.#registry = registry;
+    this.#discovery = new SentinelDiscovery(registry, options);
   }
 
   /** All nodes in the order of creation: for each name, the initial master and then its replicas. */
   get nodes(): readonly ClusterNode[] {
-    return this.#roster.nodes;
+    return this.#registry.nodes;
   }
 
   /**
@@ -76,12 +76,12 @@ export class Cluster implements AsyncDisposable {
    * `stopSentinel()` accept an index into this list.
    */
   get sentinels(): readonly Address[] {
-    return this.#roster.sentinels.map(({ host, port }) => ({ host, port }));
+    return this.#registry.sentinels.map(({ host, port }) => ({ host, port }));
   }
 
   /** The handles of all sentinels, in the order of {@link sentinels}. */
   get sentinelHandles(): readonly ClusterSentinel[] {
-    return this.#roster.sentinels;
+    return this.#registry.sentinels;
   }
 
   /** The folder with the servers' configuration and log files. It is removed by {@link stop}. */
@@ -98,7 +98,7 @@ export class Cluster implements AsyncDisposable {
    */
   async master(name: string = this.name, options: TimeoutOption = {}): Promise<ClusterNode> {
     using poller = new PollingClient();
-    return await eventually(() => agreedMaster(poller, this.#roster, name), {
+    return await eventually(() => agreedMaster(poller, this.#registry, name), {
       timeoutMs: options.timeoutMs ?? this.#electionTimeoutMs,
       intervalMs: pollIntervalMs,
       what: `a master of ${name}`,
@@ -122,7 +122,7 @@ export class Cluster implements AsyncDisposable {
     using poller = new PollingClient();
     const check = async (): Promise<ClusterNode> => {
       try {
-        return await agreedMaster(poller, this.#roster, name, address);
+        return await agreedMaster(poller, this.#registry, name, address);
       } catch (error) {
         await this.#planned.retryIfAborted(poller, name, address);
         throw error;
@@ -147,13 +147,13 @@ export class Cluster implements AsyncDisposable {
     using poller = new PollingClient();
     const { timeoutMs = 30_000 } = options;
     const limits = { timeoutMs, intervalMs: pollIntervalMs, what: `${name} to be settled` };
-    const check = (): Promise<ClusterNode> => settledMaster(poller, this.#roster, name);
+    const check = (): Promise<ClusterNode> => settledMaster(poller, this.#registry, name);
     if (timeoutMs === 0) return await eventually(check, limits);
     const settle = async (): Promise<ClusterNode> => {
-      await demoteOldMasters(poller, this.#roster, name);
+      await demoteOldMasters(poller, this.#registry, name);
       return await check();
     };
-    return await this.#fastPolling.during(this.#roster.reachableSentinels(), () =>
+    return await this.#fastPolling.during(this.#registry.reachableSentinels(), () =>
       eventually(settle, limits),
     );
   }
@@ -161,17 +161,17 @@ export class Cluster implements AsyncDisposable {
   /** All nodes of a name except its current master. */
   async replicas(name: string = this.name): Promise<readonly ClusterNode[]> {
     const master = await this.master(name);
-    return this.#roster.nodesOf(name).filter((node) => node !== master);
+    return this.#registry.nodesOf(name).filter((node) => node !== master);
   }
 
   /** The node at an address. */
   node(which: MemberName): ClusterNode {
-    return this.#roster.node(which);
+    return this.#registry.node(which);
   }
 
   /** Kills a node or a sentinel with `SIGKILL`. */
   async kill(which: MemberName): Promise<void> {
-    await this.#roster.member(which).process.kill();
+    await this.#registry.member(which).process.kill();
   }
 
   /**
@@ -179,12 +179,12 @@ export class Cluster implements AsyncDisposable {
    * reply.
    */
   async freeze(which: MemberName): Promise<void> {
-    await this.#roster.member(which).process.freeze();
+    await this.#registry.member(which).process.freeze();
   }
 
   /** Resumes a frozen member with `SIGCONT`. */
   async thaw(which: MemberName): Promise<void> {
-    this.#roster.member(which).process.thaw();
+    this.#registry.member(which).process.thaw();
   }
 
   /**
@@ -192,7 +192,7 @@ export class Cluster implements AsyncDisposable {
    * comes back as a master until the sentinels demote it.
    */
   async restart(which: MemberName): Promise<void> {
-    const member = this.#roster.member(which);
+    const member = this.#registry.member(which);
     await member.process.kill();
     await this.#servers.launch(member);
   }
@@ -210,7 +210,9 @@ export class Cluster implements AsyncDisposable {
     options: TimeoutOption & { readonly via?: number | MemberName | undefined } = {},
   ): Promise<void> {
     const leader =
-      options.via === undefined ? this.#roster.reachableSentinels()[0] : this.#roster.sentinel(options.via);
+      options.via === undefined
+        ? this.#registry.reachableSentinels()[0]
+        : this.#registry.sentinel(options.via);
     if (!leader) throw new Error('Cannot start a failover: no sentinel is running.');
     const timeoutMs = options.timeoutMs ?? 30_000;
     await eventually(() => this.#planned.begin(leader, name), {
@@ -236,15 +238,15 @@ export class Cluster implements AsyncDisposable {
   async isolate(who: MemberName | readonly MemberName[], options: IsolateOptions = {}): Promise<void> {
     if (!this.#options.proxied)
       throw new Error('isolate() needs a cluster that was started with `proxied: true`.');
-    const members = (isList(who) ? who : [who]).map((which) => this.#roster.member(which));
+    const members = (isList(who) ? who : [who]).map((which) => this.#registry.member(which));
     const { mode = 'blackhole', clients = 'outside' } = options;
-    for (const member of members) this.#roster.isolated.add(member);
+    for (const member of members) this.#registry.isolated.add(member);
     await this.#servers.network.isolate(new Set(members.map((member) => member.addresses)), mode, clients);
   }
 
   /** Ends all partitions, and delivers the data that they held back. */
   async heal(): Promise<void> {
-    this.#roster.isolated.clear();
+    this.#registry.isolated.clear();
     await this.#servers.network.heal();
   }
 
@@ -258,32 +260,32 @@ export class Cluster implements AsyncDisposable {
    * ```
    */
   proxy(which: MemberName): TcpProxy {
-    const proxy = this.#servers.network.proxy(this.#roster.member(which).addresses);
+    const proxy = this.#servers.network.proxy(this.#registry.member(which).addresses);
     if (!proxy) throw new Error('proxy() needs a cluster that was started with `proxied: true`.');
     return proxy;
   }
 
   /** Kills a sentinel. */
   async stopSentinel(which: number | MemberName): Promise<void> {
-    await this.#roster.sentinel(which).process.kill();
+    await this.#registry.sentinel(which).process.kill();
   }
 
   /** Restarts a stopped sentinel with its saved configuration. Resolves when it and the others know each other. */
   async startSentinel(which: number | MemberName): Promise<void> {
-    const sentinel = this.#roster.sentinel(which);
+    const sentinel = this.#registry.sentinel(which);
     await this.#servers.launch(sentinel);
     await this.#discovery.introduceOne(sentinel);
   }
 
   /** Starts one more sentinel. Resolves when it and the others know each other. */
   async addSentinel(): Promise<ClusterSentinel> {
-    const [source] = this.#roster.reachableSentinels();
+    const [source] = this.#registry.reachableSentinels();
     if (!source) throw new Error('Cannot add a sentinel: no running sentinel knows the current master.');
     const { names, quorum } = this.#options;
     const groups = await Promise.all(names.map((name) => currentGroup(source, name, quorum)));
     const sentinel = await this.#servers.sentinel(groups);
     await this.#servers.launch(sentinel);
-    this.#roster.sentinels.push(sentinel);
+    this.#registry.sentinels.push(sentinel);
     for (const observer of this.#observers) observer.watchSentinel(sentinel);
     await this.#discovery.introduceOne(sentinel);
     return sentinel;
@@ -294,7 +296,7 @@ export class Cluster implements AsyncDisposable {
    * sentinels have rediscovered the running ones.
    */
   async resetSentinels(): Promise<void> {
-    const reachable = this.#roster.reachableSentinels();
+    const reachable = this.#registry.reachableSentinels();
     await this.#fastPolling.during(reachable, async () => {
       await Promise.all(reachable.map((sentinel) => sentinel.command('SENTINEL', 'RESET', '*')));
       await Promise.all(reachable.map((sentinel) => this.#discovery.introduceOne(sentinel)));
@@ -310,7 +312,7 @@ export class Cluster implements AsyncDisposable {
    * ```
    */
   async sentinelCommand(which: number | MemberName, ...args: readonly (string | number)[]): Promise<Reply> {
-    return await this.#roster.sentinel(which).command(...args);
+    return await this.#registry.sentinel(which).command(...args);
   }
 
   /**
@@ -326,8 +328,8 @@ export class Cluster implements AsyncDisposable {
   async observe(options: ObserverOptions = {}): Promise<Observer> {
     const observer = new Observer(options, () => this.#observers.delete(observer));
     this.#observers.add(observer);
-    for (const node of this.#roster.nodes) observer.watchNode(node);
-    for (const sentinel of this.#roster.sentinels) observer.watchSentinel(sentinel);
+    for (const node of this.#registry.nodes) observer.watchNode(node);
+    for (const sentinel of this.#registry.sentinels) observer.watchSentinel(sentinel);
     await observer.ready();
     return observer;
   }

@@ -38,12 +38,12 @@ describe.runIf(process.platform === 'linux')('isolate', () => {
     const writer = await client(master);
     await writer.command('SET', 'key', 'before');
     await cluster.isolate(master);
-    let answered = false;
-    const late = writer.command('SET', 'key', 'during').finally(() => (answered = true));
+    let replied = false;
+    const late = writer.command('SET', 'key', 'during').finally(() => (replied = true));
     const fresh = await client(master);
-    const role = fresh.command('ROLE').finally(() => (answered = true));
+    const role = fresh.command('ROLE').finally(() => (replied = true));
     const next = await cluster.masterAfter(master);
-    expect(answered).toBe(false);
+    expect(replied).toBe(false);
     expect(await master.role()).toBe('master');
     expect(await next.command('GET', 'key')).toBe('before');
     await cluster.heal();

@@ -9,10 +9,10 @@ test('retries a failover that the sentinels aborted', async () => {
   // The selected replica never receives `REPLICAOF NO ONE`.
   await Promise.all(replicas.map((replica) => cluster.freeze(replica)));
   await cluster.failover();
-  const heard = (channel: string): Promise<unknown> =>
+  const waitForEvent = (channel: string): Promise<unknown> =>
     observer.waitFor((seen) => seen.kind === 'event' && seen.channel.startsWith(channel));
-  const selected = JSON.stringify(await heard('+selected-slave'));
-  await heard('-failover-abort');
+  const selected = JSON.stringify(await waitForEvent('+selected-slave'));
+  await waitForEvent('-failover-abort');
   const [lost, other] = replicas.toSorted(
     (a, b) => selected.indexOf(`:${b.port} `) - selected.indexOf(`:${a.port} `),
   );

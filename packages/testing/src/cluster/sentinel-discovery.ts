@@ -9,24 +9,24 @@ import { checkView, sendHello, masterAddress } from './sentinel-view.ts';
 
 /** Speeds up the sentinels' discovery of each other, which normally takes seconds, and waits until it is complete. */
 export class SentinelDiscovery {
-  readonly #roster: MemberRegistry;
+  readonly #registry: MemberRegistry;
   readonly #options: Pick<ResolvedOptions, 'names' | 'startTimeoutMs'>;
 
-  constructor(roster: MemberRegistry, options: Pick<ResolvedOptions, 'names' | 'startTimeoutMs'>) {
-    this.#roster = roster;
+  constructor(registry: MemberRegistry, options: Pick<ResolvedOptions, 'names' | 'startTimeoutMs'>) {
+    this.#registry = registry;
     this.#options = options;
   }
 
   /** Resolves when every sentinel could lead a failover. */
   async introduceAll(): Promise<void> {
-    const { sentinels } = this.#roster;
+    const { sentinels } = this.#registry;
     await this.#sendHellos(sentinels.flatMap((one) => sentinels.map((other) => [one, other] as const)));
     await this.#check(sentinels, true);
   }
 
   /** Resolves when a sentinel that has just started and the other reachable sentinels know each other. */
   async introduceOne(sentinel: ClusterSentinel): Promise<void> {
-    const others = this.#roster.reachableSentinels().filter((other) => other !== sentinel);
+    const others = this.#registry.reachableSentinels().filter((other) => other !== sentinel);
     await this.#sendHellos(
       others.flatMap((other) => [[sentinel, other] as const, [other, sentinel] as const]),
     );
@@ -59,23 +59,23 @@ export class SentinelDiscovery {
     healthy: boolean,
   ): Promise<void> {
     const master = await masterAddress(poller, sentinel, name);
-    const nodes = this.#roster.nodesOf(name);
+    const nodes = this.#registry.nodesOf(name);
     const replicas = healthy
       ? nodes.filter(({ address }) => address !== master)
       : await this.#replicasOf(nodes.find(({ address }) => address === master));
-    const others = this.#roster.reachableSentinels().filter((other) => other !== sentinel);
+    const others = this.#registry.reachableSentinels().filter((other) => other !== sentinel);
     await checkView(poller, sentinel, { name, replicas, others, healthy });
   }
 
   /** The running replicas of this master. An old master that has just restarted is not among them yet. */
   async #replicasOf(master: ClusterNode | undefined): Promise<readonly ClusterNode[]> {
-    if (!master || !this.#roster.isReachable(master)) return [];
+    if (!master || !this.#registry.isReachable(master)) return [];
     const rows = toList(toList(await master.command('ROLE'))[2] ?? null).map(toList);
     const listed = new Set(
       rows.map(([host, port]) => formatAddress({ host: toText(host), port: Number(port) })),
     );
-    return this.#roster
+    return this.#registry
       .nodesOf(master.name)
-      .filter((node) => listed.has(node.address) && this.#roster.isReachable(node));
+      .filter((node) => listed.has(node.address) && this.#registry.isReachable(node));
   }
 }

@@ -5,7 +5,7 @@ const one: Outcome = { reply: 1 };
 const aborted: Outcome = { error: watchAborted };
 const closed: Outcome = { error: 'Connection is closed.' };
 
-test.each<[what: string, plain: Outcome, subject: Outcome, mayRefuse: boolean, Comparison]>([
+test.each<[what: string, plain: Outcome, subject: Outcome, mayAbort: boolean, Comparison]>([
   ['the same reply', one, { reply: 1 }, false, 'same'],
   ['a different reply', one, { reply: 2 }, false, 'wrong'],
   ['a reply instead of an error', closed, one, false, 'wrong'],

@@ -287,8 +287,8 @@ describe.skipIf(isBefore7(serverBinary()))('FakeSentinel and a real one', () => 
     const faked = raw(fake, ...commands);
     await eventually(() => expect([real.text, faked.text]).toEqual([end, end]));
     // The HELLO reply describes the server, so it differs.
-    const answers = ({ bytes }: RawSession): string => bytes.replace(/(?<=\r\n)[*%][^]*?(?=-NOPROTO)/, '');
-    expect(answers(faked)).toBe(answers(real));
+    const replies = ({ bytes }: RawSession): string => bytes.replace(/(?<=\r\n)[*%][^]*?(?=-NOPROTO)/, '');
+    expect(replies(faked)).toBe(replies(real));
     real.close();
     faked.close();
   });

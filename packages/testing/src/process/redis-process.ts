@@ -28,7 +28,7 @@ export class RedisProcess {
     return this.#state;
   }
 
-  /** Undefined while it is stopped. */
+  /** `undefined` while the process is stopped. */
   get pid(): number | undefined {
     return this.#launched?.pid;
   }

@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 
 const names = ['redis-server', 'valkey-server'];
 
-const advice = `No redis-server or valkey-server was found.
+const installHint = `No redis-server or valkey-server was found.
   Debian, Ubuntu:  sudo apt-get install redis-server   (or valkey-server)
   Fedora:          sudo dnf install valkey
   macOS:           brew install redis                  (or valkey)
@@ -32,7 +32,7 @@ export function serverBinary(env: NodeJS.ProcessEnv = process.env): string {
   }
   const folders = (env['PATH'] ?? '').split(delimiter).filter(Boolean);
   const found = names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
-  if (found === undefined) throw new Error(advice);
+  if (found === undefined) throw new Error(installHint);
   return found;
 }
 

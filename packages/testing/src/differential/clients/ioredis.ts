@@ -3,7 +3,7 @@ import type { ScanCommand, DifferentialClient, Args } from '../types.ts';
 type Replies = readonly (readonly [error: Error | null, reply: unknown])[] | null;
 
 interface Chain {
-  call(...commandArgs: string[]): unknown;
+  call(...command: string[]): unknown;
   exec(): Promise<Replies>;
 }
 
@@ -31,19 +31,19 @@ export async function ofIoredis(redis: IoredisLike): Promise<DifferentialClient>
   // ioredis recognises commands such as `SELECT` only in lower case.
   const call = ([name = '', ...args]: Args): Promise<unknown> => redis.call(name.toLowerCase(), ...args);
   const run = async (chain: unknown, commands: readonly Args[]): Promise<readonly unknown[] | null> => {
-    for (const commandArgs of commands) (chain as Chain).call(...commandArgs);
+    for (const command of commands) (chain as Chain).call(...command);
     const replies = await (chain as Chain).exec();
     return replies?.map(([error, reply]) => error ?? reply) ?? null;
   };
   return {
-    command: (...commandArgs) => call(commandArgs),
+    command: (...command) => call(command),
     pipeline: async (commands) => (await run(redis.pipeline(), commands)) ?? [],
     multi: (commands) => run(redis.multi(), commands),
     inline: async (commands, end, pause) => {
       await redis.multi({ pipeline: false });
       try {
-        for (const commandArgs of commands) {
-          await call(commandArgs);
+        for (const command of commands) {
+          await call(command);
           await pause();
         }
         return await call([end === 'EXEC' ? 'EXEC' : 'DISCARD']);
@@ -54,12 +54,12 @@ export async function ofIoredis(redis: IoredisLike): Promise<DifferentialClient>
     },
     scan: (command, key, count) => scan(redis, command, key, count),
     script: (lua, keys, args) => {
-      redis.defineCommand('twinScript', { lua });
-      const { twinScript } = redis as unknown as Record<
-        'twinScript',
-        (...commandArgs: unknown[]) => Promise<unknown>
+      redis.defineCommand('testScript', { lua });
+      const { testScript } = redis as unknown as Record<
+        'testScript',
+        (...command: unknown[]) => Promise<unknown>
       >;
-      return twinScript.call(redis, keys.length, ...keys, ...args);
+      return testScript.call(redis, keys.length, ...keys, ...args);
     },
     subscribe: async (channel, onMessage) => {
       redis.on('message', (_, message) => onMessage(message));

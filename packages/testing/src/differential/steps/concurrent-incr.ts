@@ -39,7 +39,7 @@ async function count({ clients, each }: ConcurrentIncr, session: ProgramSession)
   const duplicates = numbers.length - new Set(numbers).size;
   const end = Number(await session.client.command('GET', key));
   const [acknowledged, total] = [numbers.length, clients * each];
-  for (const guest of all.slice(1)) session.destroyExtra(guest);
+  for (const extra of all.slice(1)) session.destroyExtra(extra);
   const isValid = duplicates === 0 && end >= acknowledged && end <= acknowledged + errors;
   // The program's own client took part, and may have lost its `WATCH` or its database.
   if (isValid && errors > 0) throw new Error('some increments failed');

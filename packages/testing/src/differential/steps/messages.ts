@@ -46,5 +46,5 @@ async function listen({ count }: Messages, session: ProgramSession): Promise<unk
   const isInOrder = received.every((number, i) => i === 0 || number > (received[i - 1] ?? 0));
   // The program's own client got the error, and may have lost its `WATCH` or its database.
   if (isInOrder && stillReceives && failed > 0) throw new Error('some messages could not be published');
-  return { isInOrder, goesOn: stillReceives };
+  return { isInOrder, stillReceives };
 }

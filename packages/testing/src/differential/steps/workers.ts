@@ -74,11 +74,11 @@ async function work({ take, items, oneLeaves }: Workers, session: ProgramSession
     const errorCount = (): number => consumers.reduce((sum, consumer) => sum + consumer.errors, 0);
     const done = (): boolean => lost().length <= errorCount();
     await eventually(done, { timeoutMs }).catch(() => {});
-    const twice = taken().filter((item, i, all) => all.indexOf(item) < i);
-    const isValid = done() && twice.length === 0;
+    const duplicates = taken().filter((item, i, all) => all.indexOf(item) < i);
+    const isValid = done() && duplicates.length === 0;
     // The program's own client got the error, and may have lost its `WATCH` or its database.
     if (isValid && pushed.length < items) throw new Error('some items could not be pushed');
-    return { lost: done() ? [] : lost(), twice };
+    return { lost: done() ? [] : lost(), duplicates };
   } finally {
     for (const consumer of consumers) consumer.stop(session);
   }
