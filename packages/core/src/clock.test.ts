@@ -27,7 +27,7 @@ test('a deadline fires on time in an otherwise idle process', async () => {
 });
 
 test('a resolver works under jsdom, whose timers are numbers and which has no setImmediate()', async () => {
-  const said = await run(`
+  const text = await run(`
     globalThis.setTimeout = globalThis.setInterval = () => 1;
     delete globalThis.setImmediate;
     const { createResolver } = await import('./index.ts');
@@ -37,5 +37,5 @@ test('a resolver works under jsdom, whose timers are numbers and which has no se
       console.log(state);
     });
   `);
-  expect(said).toBe('lost');
+  expect(text).toBe('lost');
 });

@@ -8,14 +8,14 @@ interface Events {
 
 const make = (): {
   emitter: Emitter<Events>;
-  heard: string[];
+  received: string[];
   listen: (who: string) => (n: number) => void;
 } => {
-  const heard: string[] = [];
+  const received: string[] = [];
   return {
     emitter: new Emitter<Events>(),
-    heard,
-    listen: (who) => (n) => void heard.push(`${who} ${n}`),
+    received,
+    listen: (who) => (n) => void received.push(`${who} ${n}`),
   };
 };
 
@@ -37,18 +37,18 @@ async function uncaughtDuring(run: () => void): Promise<unknown[]> {
 
 describe('Emitter', () => {
   it('calls listeners in the order they were added', () => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.on('tick', listen('b'));
     emitter.emit('tick', 1);
-    expect(heard).toEqual(['a 1', 'b 1']);
+    expect(received).toEqual(['a 1', 'b 1']);
   });
 
   it('calls only the listeners of the emitted event', () => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.emit('error', new Error('boom'));
-    expect(heard).toEqual([]);
+    expect(received).toEqual([]);
   });
 
   it('ignores an event without listeners, even an error', () => {
@@ -60,46 +60,46 @@ describe('Emitter', () => {
     ['the function returned by on()', (undo: () => void) => undo()],
     ['off()', (_: () => void, off: () => void) => off()],
   ])('removes a listener with %s', (_, stop) => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     const a = listen('a');
     const undo = emitter.on('tick', a);
     emitter.on('tick', listen('b'));
     stop(undo, () => emitter.off('tick', a));
     emitter.emit('tick', 1);
-    expect(heard).toEqual(['b 1']);
+    expect(received).toEqual(['b 1']);
     expect(undo).not.toThrow();
   });
 
   it('calls no listener after clear()', () => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     emitter.on('tick', listen('a'));
     emitter.clear();
     emitter.emit('tick', 1);
-    expect(heard).toEqual([]);
+    expect(received).toEqual([]);
   });
 
   it('allows listeners to be added and removed during an emit', () => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     const late = listen('late');
     const undo = emitter.on('tick', (n) => {
-      heard.push(`once ${n}`);
+      received.push(`once ${n}`);
       undo();
       emitter.on('tick', late);
     });
     emitter.emit('tick', 1);
     emitter.emit('tick', 2);
-    expect(heard).toEqual(['once 1', 'late 2']);
+    expect(received).toEqual(['once 1', 'late 2']);
   });
 
   it("reports a listener's error as uncaught and still calls the other listeners", async () => {
-    const { emitter, heard, listen } = make();
+    const { emitter, received, listen } = make();
     const boom = new Error('boom');
     emitter.on('tick', () => {
       throw boom;
     });
     emitter.on('tick', listen('b'));
     const uncaught = await uncaughtDuring(() => emitter.emit('tick', 1));
-    expect(heard).toEqual(['b 1']);
+    expect(received).toEqual(['b 1']);
     expect(uncaught).toEqual([boom]);
   });
 

@@ -63,16 +63,16 @@ export function missing(options: object, option: string): string {
  */
 export function knownKeys(
   options: unknown,
-  what: string,
+  context: string,
   known: readonly string[],
   hintFor: (key: string) => string | undefined = () => undefined,
 ): void {
   if (typeof options !== 'object' || options === null) {
-    throw new SwitchmasterError('INVALID_OPTION', `${what} expects an object, got ${kindOf(options)}`);
+    throw new SwitchmasterError('INVALID_OPTION', `${context} expects an object, got ${kindOf(options)}`);
   }
   const unknown = Object.keys(options).find((key) => !known.includes(key));
   if (unknown !== undefined) {
     const hint = hintFor(unknown) ?? `valid options: ${known.join(', ')}`;
-    throw new SwitchmasterError('INVALID_OPTION', `unknown option \`${unknown}\` in ${what}; ${hint}`);
+    throw new SwitchmasterError('INVALID_OPTION', `unknown option \`${unknown}\` in ${context}; ${hint}`);
   }
 }

@@ -6,12 +6,12 @@ import { linkSignals, untilAborted, Waiters, GiveUpError } from './waiters.ts';
 const diagnose = (): SwitchmasterError => new SwitchmasterError('MASTER_UNREACHABLE', 'r1:6379 is away');
 
 /** A condition that the test can make true. */
-function condition(): { attempt: () => string | undefined; value: string | undefined; asked: number } {
+function condition(): { attempt: () => string | undefined; value: string | undefined; queried: number } {
   const state = {
     value: undefined as string | undefined,
-    asked: 0,
+    queried: 0,
     attempt: (): string | undefined => {
-      state.asked += 1;
+      state.queried += 1;
       return state.value;
     },
   };
@@ -27,19 +27,19 @@ function withResolvers(): { promise: Promise<string>; resolve: (value: string) =
 const listeners = (signal: AbortSignal): number => getEventListeners(signal, 'abort').length;
 
 /** The number of timers that keep this process alive, excluding the test runner's. */
-const awake = (): number =>
-  process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length - ofRunner;
-let ofRunner = 0;
+const countRefTimers = (): number =>
+  process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length - runnerListeners;
+let runnerListeners = 0;
 beforeEach(() => {
-  ofRunner = 0;
-  ofRunner = awake();
+  runnerListeners = 0;
+  runnerListeners = countRefTimers();
 });
 
 describe('Waiters', () => {
   it('resolves immediately if the condition already holds', async () => {
     const room = new Waiters();
     await expect(room.wait(() => 'master', undefined, diagnose)).resolves.toBe('master');
-    expect(awake()).toBe(0);
+    expect(countRefTimers()).toBe(0);
   });
 
   it('resolves when a check finds the condition true', async () => {
@@ -76,7 +76,7 @@ describe('Waiters', () => {
     broken = true;
     room.check();
     await expect(waiting).rejects.toBe(boom);
-    expect(awake()).toBe(0);
+    expect(countRefTimers()).toBe(0);
   });
 
   it('rejects all waiters with rejectAll()', async () => {
@@ -91,11 +91,11 @@ describe('Waiters', () => {
     const room = new Waiters();
     const found = condition();
     const two = [room.wait(found.attempt, undefined, diagnose), room.wait(() => 'b', undefined, diagnose)];
-    expect(awake()).toBe(1);
+    expect(countRefTimers()).toBe(1);
     found.value = 'a';
     room.check();
     await Promise.all(two);
-    expect(awake()).toBe(0);
+    expect(countRefTimers()).toBe(0);
   });
 
   it('stops checking a waiter that has finished', async () => {
@@ -105,9 +105,9 @@ describe('Waiters', () => {
     const waiting = room.wait(found.attempt, controller.signal, diagnose);
     controller.abort();
     await expect(waiting).rejects.toThrow('aborted');
-    const { asked } = found;
+    const { queried } = found;
     room.check();
-    expect(found.asked).toBe(asked);
+    expect(found.queried).toBe(queried);
   });
 });
 
@@ -118,7 +118,7 @@ describe('an aborted signal', () => {
   it.each([
     ['before', (controller: AbortController, reason: Error) => controller.abort(reason), () => {}],
     ['while waiting', () => {}, (controller: AbortController, reason: Error) => controller.abort(reason)],
-  ])('%s: a timeout yields the diagnosis, and any other reason is rethrown', async (_, before, meanwhile) => {
+  ])('%s: a timeout yields the diagnosis, and any other reason is rethrown', async (_, before, onCall) => {
     for (const [reason, expected] of [
       [timeout(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away. The call timed out.' }],
       [new GiveUpError(), { code: 'MASTER_UNREACHABLE', message: 'r1:6379 is away' }],
@@ -128,10 +128,10 @@ describe('an aborted signal', () => {
       const controller = new AbortController();
       before(controller, reason);
       const waiting = room.wait(() => undefined, controller.signal, diagnose);
-      meanwhile(controller, reason);
+      onCall(controller, reason);
       await expect(waiting).rejects.toMatchObject(expected);
       expect(listeners(controller.signal)).toBe(0);
-      expect(awake()).toBe(0);
+      expect(countRefTimers()).toBe(0);
     }
   });
 

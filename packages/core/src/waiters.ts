@@ -88,13 +88,13 @@ export function linkSignals(
 ): { signal: AbortSignal; unlink: () => void } {
   const controller = new AbortController();
   const signals = one ? [one, other] : [other];
-  const undo = signals.map((signal) => {
+  const cleanups = signals.map((signal) => {
     const abort = (): void => controller.abort(signal.reason);
     if (signal.aborted) abort();
     signal.addEventListener('abort', abort);
     return () => signal.removeEventListener('abort', abort);
   });
-  return { signal: controller.signal, unlink: () => undo.forEach((remove) => remove()) };
+  return { signal: controller.signal, unlink: () => cleanups.forEach((remove) => remove()) };
 }
 
 /** Resolves like `work` unless `signal` aborts first. A result that arrives after the abort is passed to `discard`. */

@@ -52,20 +52,20 @@ function isReachable({ host, port }: NodeAddress): Promise<boolean> {
 }
 
 /** Starts a proxy on a different port for each server, as a NAT would. */
-async function doorsTo(
+async function startNatProxies(
   members: readonly Member[],
 ): Promise<{ of(address: NodeAddress): TcpProxy; close(): Promise<void> }> {
-  const doors = new Map<string, TcpProxy>();
+  const gateways = new Map<string, TcpProxy>();
   for (const { address, addresses } of members)
-    doors.set(address, await startProxy({ to: addresses.listen }));
+    gateways.set(address, await startProxy({ to: addresses.listen }));
   return {
     of: (address) => {
-      const door = doors.get(formatAddress(address));
-      if (door === undefined) throw new Error(`there is no door to ${formatAddress(address)}`);
-      return door;
+      const gateway = gateways.get(formatAddress(address));
+      if (gateway === undefined) throw new Error(`there is no door to ${formatAddress(address)}`);
+      return gateway;
     },
     close: async () => {
-      await Promise.all([...doors.values()].map((door) => door.close()));
+      await Promise.all([...gateways.values()].map((gateway) => gateway.close()));
     },
   };
 }
@@ -77,8 +77,8 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
     await using cluster = await startCluster({ proxied: true, replicas: 1 });
     const members = [...cluster.nodes, ...cluster.sentinelHandles];
     await cluster.isolate(members, { mode: 'drop' });
-    const doors = await doorsTo(members);
-    expect(await isReachable(addressOnly(doors.of(at(cluster.nodes, 0))))).toBe(true);
+    const gateways = await startNatProxies(members);
+    expect(await isReachable(addressOnly(gateways.of(at(cluster.nodes, 0))))).toBe(true);
     {
       await using blind = resolverOf(cluster, { connectTimeoutMs: 200, commandTimeoutMs: 200 });
       await eventually(() =>
@@ -91,19 +91,19 @@ describe.runIf(process.platform === 'linux')('behind a NAT', () => {
     await using resolver = resolverOf(cluster, {
       // One sentinel is enough: it reports the announced addresses of the others.
       sentinels: cluster.sentinels.slice(0, 1),
-      mapAddress: (address) => addressOnly(doors.of(address)),
+      mapAddress: (address) => addressOnly(gateways.of(address)),
     });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     await allConnected(resolver);
     const master = await followFailover(cluster, resolver, { via: 0 });
     const socket = await resolver.connect(within(20_000));
     expect(addressOf(socket)).toEqual(addressOnly(master));
-    expect(socket.remotePort).toBe(doors.of(master).port);
+    expect(socket.remotePort).toBe(gateways.of(master).port);
     expect(await sendCommand(socket, 'SET key value')).toBe('+OK');
     expect(await master.command('GET', 'key')).toBe('value');
     socket.destroy();
     await resolver.close();
-    await doors.close();
+    await gateways.close();
   });
 });
 
@@ -176,10 +176,10 @@ it.runIf(hasIPv6)('follows a failover over IPv6, in any address notation', async
 /** A fake DNS whose records the test can change. */
 class Dns {
   readonly names = new Map<string, string>();
-  readonly asked: string[] = [];
+  readonly queried: string[] = [];
 
   readonly lookup: LookupFunction = (name, options, callback) => {
-    this.asked.push(name);
+    this.queried.push(name);
     const address = this.names.get(name);
     if (address === undefined) {
       const error = Object.assign(new Error(`no such name: ${name}`), { code: 'ENOTFOUND' });
@@ -202,9 +202,9 @@ describe.runIf(process.platform === 'linux')('changing DNS records', () => {
     await resolver.master(within(20_000));
     await cluster.kill(first);
     dns.names.delete(names.host);
-    const before = dns.asked.length;
+    const before = dns.queried.length;
     // The lookup is retried while the record is missing.
-    await eventually(() => expect(dns.asked.length).toBeGreaterThan(before + 2));
+    await eventually(() => expect(dns.queried.length).toBeGreaterThan(before + 2));
     dns.names.set(names.host, second.host);
     await eventually(() =>
       expect(resolver.topology.sentinels).toContainEqual(
@@ -228,12 +228,12 @@ describe.runIf(process.platform === 'linux')('changing DNS records', () => {
     const old = await cluster.master();
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
     const master = await followFailover(cluster, resolver);
-    expect(dns.asked).toContain(nameOf(master.host));
+    expect(dns.queried).toContain(nameOf(master.host));
     // The name points to a replica and then back to the master. Each new connection checks the role.
     dns.names.set(nameOf(master.host), old.host);
-    const before = dns.asked.length;
+    const before = dns.queried.length;
     const waiting = resolver.connect(within(20_000));
-    await eventually(() => expect(dns.asked.slice(before)).toContain(nameOf(master.host)));
+    await eventually(() => expect(dns.queried.slice(before)).toContain(nameOf(master.host)));
     dns.names.set(nameOf(master.host), master.host);
     const socket = await waiting;
     expect(addressOf(socket)).toEqual(addressOnly(master));
@@ -256,7 +256,7 @@ describe.runIf(process.platform === 'linux')('changing DNS records', () => {
         options.all ? callback(null, [{ address: 'nowhere', family: 4 }]) : callback(null, 'nowhere', 4),
       /Invalid IP address: nowhere/,
     ],
-  ])('a lookup that %s is reported', async (_, lookup, says) => {
+  ])('a lookup that %s is reported', async (_, lookup, expectedMessage) => {
     await using resolver = createResolver({
       ...{ name: 'mymaster', sentinels: ['s1.example'], sentinel: { lookup } },
       connectTimeoutMs: 100,
@@ -264,7 +264,7 @@ describe.runIf(process.platform === 'linux')('changing DNS records', () => {
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'SENTINELS_UNREACHABLE',
-        message: expect.stringMatching(says) as string,
+        message: expect.stringMatching(expectedMessage) as string,
       }),
     );
   });

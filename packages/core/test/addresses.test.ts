@@ -34,7 +34,7 @@ describe('mapAddress', () => {
     await using toReplica = await startProxy({ to: addressOnly(fakes.replica) });
     await using toS1 = await startProxy({ to: addressOnly(s1) });
     await using toS2 = await startProxy({ to: addressOnly(s2) });
-    const doors = new Map([
+    const gateways = new Map([
       [formatAddress(announced.master), toMaster],
       [formatAddress(announced.replica), toReplica],
       [formatAddress(a1), toS1],
@@ -48,7 +48,7 @@ describe('mapAddress', () => {
     s2.others = [{ ...a1, id: s1.id }];
     await using resolver = fastResolver({
       sentinels: [a1],
-      mapAddress: (address) => addressOnly(doors.get(formatAddress(address)) ?? address),
+      mapAddress: (address) => addressOnly(gateways.get(formatAddress(address)) ?? address),
     });
     const { calls } = new Recorder(resolver);
 
@@ -156,10 +156,10 @@ describe('mapAddress', () => {
     'that %s for a discovered sentinel affects only that sentinel',
     async (_, wrong, message) => {
       await using fakes = await startFakes();
-      const unlucky = at(fakes.sentinels, 2);
+      const affected = at(fakes.sentinels, 2);
       await using resolver = fastResolver({
         sentinels: fakes.addresses.slice(0, 1),
-        mapAddress: (address) => (address.port === unlucky.port ? wrong(address) : address),
+        mapAddress: (address) => (address.port === affected.port ? wrong(address) : address),
       });
       const { events } = new Recorder(resolver);
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
@@ -226,8 +226,8 @@ describe.runIf(hasIPv6)('IPv6', () => {
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(['connected', 'connected']),
     );
-    const asked = other.received.length;
-    await eventually(() => expect(other.received.length).toBeGreaterThan(asked + 4));
+    const queried = other.received.length;
+    await eventually(() => expect(other.received.length).toBeGreaterThan(queried + 4));
     expect(resolver.topology.sentinels).toHaveLength(2);
     expect(calls).toEqual([]);
     expect(resolver.topology.phase).toBe('following');
@@ -255,8 +255,8 @@ it('a master that sentinels report by both host name and IP address is one node'
   // Now equally many sentinels report the host name and the IP address.
   await at(fakes.sentinels, 2).close();
   await eventually(() => expect(events.sentinel.some(({ state }) => state === 'lost')).toBe(true));
-  const asked = fakes.master.received.length;
-  await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(asked + 10));
+  const queried = fakes.master.received.length;
+  await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(queried + 10));
   expect(calls).toEqual([]);
   expect(events.switch).toHaveLength(1);
 });

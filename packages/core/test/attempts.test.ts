@@ -8,7 +8,7 @@ import {
   deadAddress,
   assertNoLeaks,
   loopback,
-  quick,
+  fastIntervals,
   fastResolver,
   startFakes,
   within,
@@ -38,8 +38,8 @@ function attempt(resolver: Resolver, timeoutMs?: number, role: 'master' | 'repli
     },
     (error: unknown) => {
       if (!isSwitchmasterError(error)) throw error;
-      const said = error.code === 'AUTH_REFUSED' ? (error.cause as Error).message : '';
-      return `${error.code}: ${said}`;
+      const text = error.code === 'AUTH_REFUSED' ? (error.cause as Error).message : '';
+      return `${error.code}: ${text}`;
     },
   );
   return { end, waits, [Symbol.dispose]: () => connection.close() };
@@ -85,12 +85,12 @@ describe('a fail-fast connection attempt', () => {
     await sentinel.refuse();
     await using resolver = fastResolver({ sentinels: [sentinel] });
     // This timeout runs only while a node is unresponsive.
-    using hasty = attempt(resolver, 1);
+    using shortAttempt = attempt(resolver, 1);
     using late = attempt(resolver);
     await eventually(() => expect(late.waits).toContain('SENTINELS_UNREACHABLE'));
     await sentinel.accept();
     await eventually(() => expect(late.waits).toContain('NAME_UNKNOWN'));
-    expect(hasty.waits).toEqual(late.waits);
+    expect(shortAttempt.waits).toEqual(late.waits);
     sentinel.reply('sentinel get-master-addr-by-name', undefined);
     expect(await late.end).toBe(formatAddress(master));
   });
@@ -132,7 +132,7 @@ describe('a fail-fast connection attempt', () => {
 
   it('also fails without Sentinel, and finds a server that has restarted', async () => {
     const { host, port } = await deadAddress();
-    await using resolver = createResolver({ ...quick, nodes: [{ host, port }] });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [{ host, port }] });
     using away = attempt(resolver);
     expect(await away.end).toBe('MASTER_UNREACHABLE: ');
     await using server = await startFakeNode({ host, port });

@@ -18,7 +18,7 @@ import { addressOnly, at, assertNoLeaks, loopback, expiredSignal, fastResolver, 
 
 assertNoLeaks();
 
-async function leadsTo(resolver: Resolver): Promise<NodeAddress | undefined> {
+async function connectedAddress(resolver: Resolver): Promise<NodeAddress | undefined> {
   const socket = await resolver.connect(within(20_000));
   socket.destroy();
   return addressOf(socket);
@@ -59,7 +59,7 @@ describe('ACL users', () => {
       sentinels: `redis+sentinel://${username}:${password}@${hosts}`,
       ...others,
     });
-    expect(await leadsTo(resolver)).toEqual(addressOnly(await cluster.master()));
+    expect(await connectedAddress(resolver)).toEqual(addressOnly(await cluster.master()));
   });
 
   const wrong = { password: 'wrong' };
@@ -191,12 +191,12 @@ describe('passwords for servers that require none', () => {
   it.each([
     ['5', '-ERR Client sent AUTH, but no password is set\r\n'],
     ['4', "-ERR unknown command 'AUTH'\r\n"],
-  ])('work with a Redis %s sentinel next to others that require one', async (_, refusal) => {
+  ])('work with a Redis %s sentinel next to others that require one', async (_, rejection) => {
     await using master = await startFakeNode({ host: loopback });
     const common = { host: loopback, protocol: 2, master: addressOnly(master) } as const;
     await using open = await startFakeSentinel(common);
     await using closed = await startFakeSentinel({ ...common, password: 'secret' });
-    open.reply('auth', refusal);
+    open.reply('auth', rejection);
     await using resolver = fastResolver({ sentinels: [open, closed], sentinel: { password: 'secret' } });
     await eventually(() =>
       expect(resolver.topology.sentinels.map((one) => one.master)).toEqual([
@@ -259,14 +259,14 @@ it.each([
   ['hello', "-BUSY with 'default sentinel-secret'\r\n", "BUSY with 'default ***'"],
 ])(
   'a transient handshake error (%s: %s) is not AUTH_REFUSED, and is reported without the password',
-  async (command, reply, said) => {
+  async (command, reply, text) => {
     await using fake = await startFakeSentinel({ host: loopback, password: 'sentinel-secret' });
     fake.reply(command, reply);
     await using resolver = fastResolver({ sentinels: [fake], sentinel: { password: 'sentinel-secret' } });
     await eventually(() =>
       expect(resolver.master(expiredSignal())).rejects.toMatchObject({
         code: 'SENTINELS_UNREACHABLE',
-        message: expect.stringContaining(`rejected the connection: ${said}. The call timed out.`) as string,
+        message: expect.stringContaining(`rejected the connection: ${text}. The call timed out.`) as string,
       }),
     );
   },
@@ -284,7 +284,7 @@ describe('a URL with a username and a password', () => {
       await using fake = await startFakeSentinel({ host: loopback, master, protocol, ...ofSentinels });
       const sentinels = `redis+sentinel://app:secret@${formatAddress(fake)}/mymaster`;
       await using resolver = fastResolver({ sentinels });
-      expect(await leadsTo(resolver)).toEqual(addressOnly(master));
+      expect(await connectedAddress(resolver)).toEqual(addressOnly(master));
     },
   );
 
@@ -293,7 +293,7 @@ describe('a URL with a username and a password', () => {
     await using fake = await startFakeSentinel({ host: loopback, master, protocol, password: 'secret' });
     const sentinels = `redis+sentinel://:secret@${formatAddress(fake)}/mymaster`;
     await using resolver = fastResolver({ sentinels });
-    expect(await leadsTo(resolver)).toEqual(addressOnly(master));
+    expect(await connectedAddress(resolver)).toEqual(addressOnly(master));
   });
 
   it('fails if the node rejects them, even though its default user needs no password', async () => {

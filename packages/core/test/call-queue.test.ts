@@ -19,7 +19,7 @@ interface Client {
 }
 
 /** An error with a failure classification. */
-class Trouble extends Error {
+class ClassifiedError extends Error {
   readonly kind: CallFailure;
 
   constructor(kind: CallFailure) {
@@ -28,14 +28,14 @@ class Trouble extends Error {
   }
 }
 
-interface Scene extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly clients: ClientFactory<Client>;
   readonly made: readonly Client[];
 }
 
-async function settle(options: Partial<ClientFactoryOptions<Client>> = {}): Promise<Scene> {
+async function createFixture(options: Partial<ClientFactoryOptions<Client>> = {}): Promise<Fixture> {
   const fakes = await startFakes();
   const resolver = fastResolver({ sentinels: fakes.addresses });
   const made: Client[] = [];
@@ -46,7 +46,7 @@ async function settle(options: Partial<ClientFactoryOptions<Client>> = {}): Prom
       return client;
     },
     close: (client) => (client.closed = true),
-    classifyError: (error) => (error instanceof Trouble ? error.kind : undefined),
+    classifyError: (error) => (error instanceof ClassifiedError ? error.kind : undefined),
     ...options,
   });
   return {
@@ -59,19 +59,19 @@ async function settle(options: Partial<ClientFactoryOptions<Client>> = {}): Prom
   };
 }
 
-async function hold({ fakes, resolver }: Scene): Promise<void> {
+async function hold({ fakes, resolver }: Fixture): Promise<void> {
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   await eventually(() => expect(resolver.topology.phase).toBe('holding'));
 }
 
-function promote({ fakes }: Scene): void {
+function promote({ fakes }: Fixture): void {
   fakes.promote(at(fakes.sentinels, 0), fakes.replica);
 }
 
 const portOf = async ({ address }: Client): Promise<number> => address.port;
 
 /** A call that the test settles. */
-class Open<T> {
+class PendingCall<T> {
   resolve!: (value: T) => void;
   reject!: (error: Error) => void;
   readonly answer: Promise<T> = new Promise((resolve, reject) => {
@@ -82,63 +82,63 @@ class Open<T> {
 
 describe('calls through a client factory', () => {
   it('reach the master in order', async () => {
-    await using scene = await settle();
+    await using fixture = await createFixture();
     const order: number[] = [];
-    const calls = [1, 2, 3].map((number) => scene.clients.run(async () => order.push(number)));
+    const calls = [1, 2, 3].map((number) => fixture.clients.run(async () => order.push(number)));
     await Promise.all(calls);
-    expect(await scene.clients.run(portOf)).toBe(scene.fakes.master.port);
+    expect(await fixture.clients.run(portOf)).toBe(fixture.fakes.master.port);
     expect(order).toEqual([1, 2, 3]);
   });
 
   it('wait during a hold, then go to the new master', async () => {
-    await using scene = await settle();
-    const { clients, fakes, made } = scene;
+    await using fixture = await createFixture();
+    const { clients, fakes, made } = fixture;
     await clients.run(portOf);
-    await hold(scene);
+    await hold(fixture);
     const order: number[] = [];
     const waiting = [1, 2, 3].map((number) =>
       clients.run(async (client) => (order.push(number), portOf(client))),
     );
-    promote(scene);
+    promote(fixture);
     expect(await Promise.all(waiting)).toEqual([1, 2, 3].map(() => fakes.replica.port));
     expect(order).toEqual([1, 2, 3]);
     await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
   });
 
   it('are limited to maxPending at a time', async () => {
-    await using scene = await settle({ maxPending: 2 });
-    const calls = [new Open<number>(), new Open<number>(), new Open<number>()];
-    let given = 0;
-    const answers = calls.map(({ answer }) => scene.clients.run(() => (given++, answer)));
-    await eventually(() => expect(given).toBe(2));
+    await using fixture = await createFixture({ maxPending: 2 });
+    const calls = [new PendingCall<number>(), new PendingCall<number>(), new PendingCall<number>()];
+    let input = 0;
+    const answers = calls.map(({ answer }) => fixture.clients.run(() => (input++, answer)));
+    await eventually(() => expect(input).toBe(2));
     at(calls, 0).resolve(0);
-    await eventually(() => expect(given).toBe(3));
+    await eventually(() => expect(input).toBe(3));
     calls.forEach(({ resolve }, i) => resolve(i));
     expect(await Promise.all(answers)).toEqual([0, 1, 2]);
   });
 
   it("reject with the server's error and are not retried", async () => {
-    await using scene = await settle();
-    let given = 0;
+    await using fixture = await createFixture();
+    let input = 0;
     const wrong = new Error('WRONGTYPE');
-    const call = scene.clients.run(() => (given++, Promise.reject(wrong)), { repeat: 'lost' });
+    const call = fixture.clients.run(() => (input++, Promise.reject(wrong)), { repeat: 'lost' });
     await expect(call).rejects.toBe(wrong);
-    expect(given).toBe(1);
+    expect(input).toBe(1);
   });
 
   it('fail after masterTimeoutMs with the reason', async () => {
-    await using scene = await settle({ masterTimeoutMs: 100 });
-    await scene.clients.get();
-    await hold(scene);
-    await expect(scene.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
+    await using fixture = await createFixture({ masterTimeoutMs: 100 });
+    await fixture.clients.get();
+    await hold(fixture);
+    await expect(fixture.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
   });
 
   it('fail with the error from creating their client', async () => {
     const create = (): never => {
-      throw new Trouble('lost');
+      throw new ClassifiedError('lost');
     };
-    await using scene = await settle({ masterTimeoutMs: 300, create });
-    await expect(scene.clients.run(portOf)).rejects.toThrow(/lost|The sentinels report/i);
+    await using fixture = await createFixture({ masterTimeoutMs: 300, create });
+    await expect(fixture.clients.run(portOf)).rejects.toThrow(/lost|The sentinels report/i);
   });
 
   const cases: [trouble: CallFailure, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
@@ -150,52 +150,54 @@ describe('calls through a client factory', () => {
     ['lost', 'lost', 'answered', 2],
   ];
   it.each(cases)('that fail as %s, with `repeat: %s`, are %s', async (kind, repeat, outcome, times) => {
-    await using scene = await settle();
-    let given = 0;
+    await using fixture = await createFixture();
+    let input = 0;
     const call = async (): Promise<string> => {
-      if (++given === 1) throw new Trouble(kind);
+      if (++input === 1) throw new ClassifiedError(kind);
       return 'answered';
     };
-    const answer = scene.clients.run(call, { repeat }).catch((error: unknown) => (error as Trouble).message);
-    expect([await answer, given]).toEqual([outcome, times]);
+    const answer = fixture.clients
+      .run(call, { repeat })
+      .catch((error: unknown) => (error as ClassifiedError).message);
+    expect([await answer, input]).toEqual([outcome, times]);
   });
 
   it('cause no MaxListenersExceededWarning when many are refused', async () => {
-    await using scene = await settle();
+    await using fixture = await createFixture();
     const warnings: string[] = [];
     const note = ({ message }: Error): number => warnings.push(message);
     process.on('warning', note);
     onTestFinished(() => void process.off('warning', note));
-    let given = 0;
+    let input = 0;
     const call = async (): Promise<void> => {
-      if (++given <= 24) throw new Trouble('refused');
+      if (++input <= 24) throw new ClassifiedError('refused');
     };
-    await Promise.all(Array.from({ length: 24 }, () => scene.clients.run(call)));
-    expect([given, warnings]).toEqual([48, []]);
+    await Promise.all(Array.from({ length: 24 }, () => fixture.clients.run(call)));
+    expect([input, warnings]).toEqual([48, []]);
   });
 
   it('that are blocking continue on the new master', async () => {
-    await using scene = await settle();
-    const { clients, fakes } = scene;
-    const old = new Open<number>();
-    let given = 0;
-    const call = (client: Client): Promise<number> => (++given === 1 ? old.answer : portOf(client));
+    await using fixture = await createFixture();
+    const { clients, fakes } = fixture;
+    const old = new PendingCall<number>();
+    let input = 0;
+    const call = (client: Client): Promise<number> => (++input === 1 ? old.answer : portOf(client));
     const answer = clients.run(call, { repeat: 'moved', blocking: true });
-    await eventually(() => expect(given).toBe(1));
-    await hold(scene);
-    promote(scene);
-    await eventually(() => expect(scene.made).toHaveLength(2));
-    old.reject(new Trouble('lost'));
+    await eventually(() => expect(input).toBe(1));
+    await hold(fixture);
+    promote(fixture);
+    await eventually(() => expect(fixture.made).toHaveLength(2));
+    old.reject(new ClassifiedError('lost'));
     expect(await answer).toBe(fakes.replica.port);
   });
 
   it('replace an unresponsive client, which is closed after its last call', async () => {
-    await using scene = await settle();
-    const { clients, made } = scene;
-    const slow = new Open<string>();
+    await using fixture = await createFixture();
+    const { clients, made } = fixture;
+    const slow = new PendingCall<string>();
     const slowAnswer = clients.run(() => slow.answer);
-    await expect(clients.run(() => Promise.reject(new Trouble('lost')))).rejects.toThrow('lost');
-    expect(await clients.run(portOf)).toBe(scene.fakes.master.port);
+    await expect(clients.run(() => Promise.reject(new ClassifiedError('lost')))).rejects.toThrow('lost');
+    expect(await clients.run(portOf)).toBe(fixture.fakes.master.port);
     expect(made.map(({ closed }) => closed)).toEqual([false, false]);
     slow.resolve('late');
     expect(await slowAnswer).toBe('late');
@@ -203,29 +205,29 @@ describe('calls through a client factory', () => {
   });
 
   it("reject with the factory's close reason, and immediately after that", async () => {
-    await using scene = await settle();
-    await scene.clients.run(portOf);
-    await hold(scene);
-    const waiting = scene.clients.run(portOf);
+    await using fixture = await createFixture();
+    await fixture.clients.run(portOf);
+    await hold(fixture);
+    const waiting = fixture.clients.run(portOf);
     const reason = new Error('closed by the user');
-    await Promise.all([scene.clients.close(reason), expect(waiting).rejects.toBe(reason)]);
-    await expect(scene.clients.run(portOf)).rejects.toMatchObject({ code: 'CLOSED' });
+    await Promise.all([fixture.clients.close(reason), expect(waiting).rejects.toBe(reason)]);
+    await expect(fixture.clients.run(portOf)).rejects.toMatchObject({ code: 'CLOSED' });
   });
 });
 
 it('a client that could not be created at the move is retried without a call', async () => {
   const tried: NodeAddress[] = [];
-  await using scene = await settle({
+  await using fixture = await createFixture({
     create: (address) => {
       tried.push(address);
-      if (tried.length === 2) throw new Trouble('lost');
+      if (tried.length === 2) throw new ClassifiedError('lost');
       return { address, closed: false };
     },
   });
-  const { clients, fakes } = scene;
+  const { clients, fakes } = fixture;
   await clients.run(portOf);
-  await hold(scene);
-  promote(scene);
+  await hold(fixture);
+  promote(fixture);
   const to = addressOnly(fakes.replica);
   await eventually(() => expect(tried).toEqual([addressOnly(fakes.master), to, to]));
 });

@@ -29,7 +29,7 @@ interface Client {
   closed: boolean;
 }
 
-interface Scene extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly clients: ClientFactory<Client>;
@@ -40,7 +40,7 @@ interface Scene extends AsyncDisposable {
   beforeClose: () => void | Promise<void>;
 }
 
-async function settle(options: Partial<ResolverOptions> = {}, host?: string): Promise<Scene> {
+async function createFixture(options: Partial<ResolverOptions> = {}, host?: string): Promise<Fixture> {
   const fakes = await startFakes(host === undefined ? {} : { host });
   const resolver = fastResolver({ sentinels: fakes.addresses, ...options });
   const made: Client[] = [];
@@ -48,17 +48,17 @@ async function settle(options: Partial<ResolverOptions> = {}, host?: string): Pr
   resolver.on('error', ({ message }) => void errors.push(message));
   const clients = createClientFactory<Client>(resolver, {
     create: async (address) => {
-      await scene.beforeCreate(address);
+      await fixture.beforeCreate(address);
       const client = { address, closed: false };
       made.push(client);
       return client;
     },
     close: async (client) => {
-      await scene.beforeClose();
+      await fixture.beforeClose();
       client.closed = true;
     },
   });
-  const scene: Scene = {
+  const fixture: Fixture = {
     ...{ fakes, resolver, clients, made, errors },
     beforeCreate: () => {},
     beforeClose: () => {},
@@ -68,18 +68,18 @@ async function settle(options: Partial<ResolverOptions> = {}, host?: string): Pr
       await fakes[Symbol.asyncDispose]();
     },
   };
-  return scene;
+  return fixture;
 }
 
-function failOver({ fakes }: Scene): void {
+function failOver({ fakes }: Fixture): void {
   fakes.announce(fakes.replica);
   fakes.replica.promote();
 }
 
 describe('a client factory', () => {
   it('creates one client per master, on demand', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes } = fixture;
     expect(made).toEqual([]);
     const [one, two] = await Promise.all([clients.get(within(20_000)), clients.get(within(20_000))]);
     expect(one).toBe(two);
@@ -88,10 +88,10 @@ describe('a client factory', () => {
   });
 
   it("closes the old master's client and creates a new one", async () => {
-    await using scene = await settle();
-    const { clients, made, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes } = fixture;
     const old = await clients.get(within(20_000));
-    failOver(scene);
+    failOver(fixture);
     await eventually(() => expect(old.closed).toBe(true));
     const fresh = await clients.get(within(20_000));
     expect(fresh.address).toEqual(addressOnly(fakes.replica));
@@ -99,11 +99,11 @@ describe('a client factory', () => {
   });
 
   it('creates the next client at the move, before it is requested', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(scene.resolver.topology.phase).toBe('holding'));
+    await eventually(() => expect(fixture.resolver.topology.phase).toBe('holding'));
     expect(made).toHaveLength(1);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(made).toHaveLength(2));
@@ -112,40 +112,40 @@ describe('a client factory', () => {
   });
 
   it('creates no client at a move if none was ever requested', async () => {
-    await using scene = await settle();
-    const { made, fakes, resolver } = scene;
+    await using fixture = await createFixture();
+    const { made, fakes, resolver } = fixture;
     await resolver.master(within(20_000));
-    failOver(scene);
+    failOver(fixture);
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     await resolver.master(within(20_000));
     expect(made).toEqual([]);
   });
 
   it('creates the client on demand if that failed at the move', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes } = fixture;
     await clients.get(within(20_000));
     const tried: NodeAddress[] = [];
-    scene.beforeCreate = (address) => {
+    fixture.beforeCreate = (address) => {
       tried.push(address);
       throw new Error('boom');
     };
-    failOver(scene);
+    failOver(fixture);
     await eventually(() => expect(tried).toEqual([addressOnly(fakes.replica)]));
-    scene.beforeCreate = () => {};
+    fixture.beforeCreate = () => {};
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
     expect(made).toHaveLength(2);
   });
 
   it('closes a client that was still being created when its master was replaced', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes, resolver } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes, resolver } = fixture;
     const first = await clients.get(within(20_000));
     let finish: (() => void) | undefined;
-    scene.beforeCreate = () => new Promise((resolve) => (finish = resolve));
-    failOver(scene);
+    fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
+    failOver(fixture);
     await eventually(() => expect(finish).toBeDefined());
-    scene.beforeCreate = () => {};
+    fixture.beforeCreate = () => {};
     for (const sentinel of fakes.sentinels) sentinel.configEpoch = 3;
     fakes.announce(fakes.master);
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.master)));
@@ -157,17 +157,17 @@ describe('a client factory', () => {
   });
 
   it('never returns a client of a former master, even to a caller that was waiting for it', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes } = fixture;
     let finish = (): void => {};
-    scene.beforeCreate = () => new Promise((resolve) => (finish = resolve));
+    fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
     const waiting = clients.get(within(20_000));
     const first = finish;
     await eventually(() => expect(finish).not.toBe(first));
     const slow = finish;
-    scene.beforeCreate = () => {};
-    failOver(scene);
-    await eventually(() => expect(scene.resolver.topology.master).toEqual(addressOnly(fakes.replica)));
+    fixture.beforeCreate = () => {};
+    failOver(fixture);
+    await eventually(() => expect(fixture.resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     slow();
     expect((await waiting).address).toEqual(addressOnly(fakes.replica));
     await eventually(() => expect(made.filter(({ closed }) => closed)).toHaveLength(1));
@@ -175,8 +175,8 @@ describe('a client factory', () => {
   });
 
   it('waits while traffic is held', async () => {
-    await using scene = await settle();
-    const { clients, fakes, resolver } = scene;
+    await using fixture = await createFixture();
+    const { clients, fakes, resolver } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
@@ -186,8 +186,8 @@ describe('a client factory', () => {
   });
 
   it('keeps the client if the failover is aborted', async () => {
-    await using scene = await settle({ hold: { timeoutMs: 50 } });
-    const { clients, fakes, resolver } = scene;
+    await using fixture = await createFixture({ hold: { timeoutMs: 50 } });
+    const { clients, fakes, resolver } = fixture;
     const client = await clients.get(within(20_000));
     const held = new Promise<void>((resolve) => resolver.on('hold', () => resolve()));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
@@ -197,44 +197,44 @@ describe('a client factory', () => {
   });
 
   it('rethrows an error from create(), and retries on the next call', async () => {
-    await using scene = await settle();
-    const { clients } = scene;
+    await using fixture = await createFixture();
+    const { clients } = fixture;
     const boom = new Error('boom');
-    scene.beforeCreate = () => {
+    fixture.beforeCreate = () => {
       throw boom;
     };
     await expect(clients.get(within(20_000))).rejects.toBe(boom);
-    scene.beforeCreate = () => {};
+    fixture.beforeCreate = () => {};
     expect((await clients.get(within(20_000))).closed).toBe(false);
   });
 
   it('ignores an error from closing a client', async () => {
-    await using scene = await settle();
-    const { clients, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, fakes } = fixture;
     await clients.get(within(20_000));
-    scene.beforeClose = () => {
+    fixture.beforeClose = () => {
       throw new Error('boom');
     };
-    failOver(scene);
-    await eventually(() => expect(scene.resolver.topology.master).toEqual(addressOnly(fakes.replica)));
+    failOver(fixture);
+    await eventually(() => expect(fixture.resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
   });
 
   it('passes the mapped address to create()', async () => {
     const mapAddress = ({ port }: NodeAddress): NodeAddress => ({ host: 'localhost', port });
-    await using scene = await settle({ mapAddress }, '127.0.0.1');
-    expect((await scene.clients.get(within(20_000))).address).toEqual({
+    await using fixture = await createFixture({ mapAddress }, '127.0.0.1');
+    expect((await fixture.clients.get(within(20_000))).address).toEqual({
       host: 'localhost',
-      port: scene.fakes.master.port,
+      port: fixture.fakes.master.port,
     });
   });
 
   it('can be aborted while a client is being created, and the next caller gets that client', async () => {
-    await using scene = await settle();
-    const { clients, made } = scene;
+    await using fixture = await createFixture();
+    const { clients, made } = fixture;
     let finish = (): void => {};
-    scene.beforeCreate = () => new Promise((resolve) => (finish = resolve));
-    await scene.resolver.master(within(20_000));
+    fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
+    await fixture.resolver.master(within(20_000));
     await expect(clients.get(within(20))).rejects.toMatchObject({
       code: 'TIMED_OUT',
       cause: { name: 'TimeoutError' },
@@ -247,8 +247,8 @@ describe('a client factory', () => {
   });
 
   it('closes its client on close(), leaves the resolver open, and returns no more clients', async () => {
-    await using scene = await settle();
-    const { clients, resolver, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, resolver, fakes } = fixture;
     const client = await clients.get(within(20_000));
     await clients.close();
     expect(client.closed).toBe(true);
@@ -261,10 +261,10 @@ describe('a client factory', () => {
   });
 
   it('rejects pending calls on close(), and closes a client that is created afterwards', async () => {
-    await using scene = await settle();
-    const { clients, made } = scene;
+    await using fixture = await createFixture();
+    const { clients, made } = fixture;
     let finish: (() => void) | undefined;
-    scene.beforeCreate = () => new Promise((resolve) => (finish = resolve));
+    fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
     const waiting = clients.get(within(20_000));
     await eventually(() => expect(finish).toBeDefined());
     await clients.close();
@@ -275,8 +275,8 @@ describe('a client factory', () => {
   });
 
   it('creates no client for a call that was pending at close()', async () => {
-    await using scene = await settle();
-    const { clients, made, fakes, resolver } = scene;
+    await using fixture = await createFixture();
+    const { clients, made, fakes, resolver } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
@@ -288,8 +288,8 @@ describe('a client factory', () => {
   });
 
   it('rejects pending calls when its resolver is closed', async () => {
-    await using scene = await settle();
-    const { clients, resolver, fakes } = scene;
+    await using fixture = await createFixture();
+    const { clients, resolver, fakes } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
@@ -300,8 +300,8 @@ describe('a client factory', () => {
   });
 
   it('rejects an aborted signal and a closed resolver, even if it has a client', async () => {
-    await using scene = await settle();
-    const { clients, resolver } = scene;
+    await using fixture = await createFixture();
+    const { clients, resolver } = fixture;
     const client = await clients.get(within(20_000));
     const reason = new Error('changed my mind');
     await expect(clients.get({ signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
@@ -311,14 +311,14 @@ describe('a client factory', () => {
   });
 
   it('supports await using', async () => {
-    const scene = await settle();
+    const fixture = await createFixture();
     let client: Client | undefined;
     {
-      await using clients = scene.clients;
+      await using clients = fixture.clients;
       client = await clients.get(within(20_000));
     }
     expect(client.closed).toBe(true);
-    await scene[Symbol.asyncDispose]();
+    await fixture[Symbol.asyncDispose]();
   });
 });
 

@@ -74,7 +74,7 @@ const waits: Record<string, (fakes: Fakes, resolver: () => Resolver) => Promise<
 };
 
 /** Setups in which no call is waiting. */
-const goesOn: Record<string, (fakes: Fakes, resolver: Resolver) => Promise<void>> = {
+const idleStates: Record<string, (fakes: Fakes, resolver: Resolver) => Promise<void>> = {
   'everything is healthy': () => Promise.resolve(),
   'a move is provisional': async (fakes, resolver) => {
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
@@ -114,11 +114,11 @@ describe('close()', () => {
     );
   });
 
-  it.each(Object.keys(goesOn))('leaks nothing while %s', async (state) => {
+  it.each(Object.keys(idleStates))('leaks nothing while %s', async (state) => {
     await using fakes = await startFakes();
     const resolver = fastResolver({ sentinels: fakes.addresses, ...fastTimeouts });
     await resolver.master(within(20_000));
-    await goesOn[state]?.(fakes, resolver);
+    await idleStates[state]?.(fakes, resolver);
     await resolver.close();
     expect(resolver.topology.phase).toBe('closed');
     await eventually(() =>
@@ -139,7 +139,7 @@ describe('close()', () => {
   it('is final', async () => {
     await using fakes = await startFakes();
     const resolver = fastResolver({ sentinels: fakes.addresses });
-    const { calls: told, events } = new Recorder(resolver);
+    const { calls: reported, events } = new Recorder(resolver);
     await resolver.master(within(20_000));
     await Promise.all([resolver.close(), resolver.close()]);
     await resolver.close();
@@ -151,7 +151,7 @@ describe('close()', () => {
     expect(() => resolver.suspect(addressOnly(fakes.master))).not.toThrow();
     expect(events.topology.at(-1)).toMatchObject({ phase: 'closed', master: addressOnly(fakes.master) });
     expect(resolver.topology).toBe(events.topology.at(-1));
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
 
   it('leaves sockets from connect() open', async () => {
@@ -239,20 +239,20 @@ describe('a process', () => {
     'that waits in %s() without a signal stays alive until the call resolves',
     async (call) => {
       await using fakes = await startFakes({ sentinels: 1 });
-      await using door = await startFakeSentinel({ host: loopback, master: addressOnly(fakes.master) });
-      await door.refuse();
+      await using gateway = await startFakeSentinel({ host: loopback, master: addressOnly(fakes.master) });
+      await gateway.refuse();
       const child = run(
         `const resolver = createResolver(options);
        const found = await resolver.${call}();
        console.log('found', found.port ?? found.remotePort);
        found.destroy?.();`,
-        { name: 'mymaster', sentinels: [addressOnly(door), await deadAddress()], backoff: { maxMs: 50 } },
+        { name: 'mymaster', sentinels: [addressOnly(gateway), await deadAddress()], backoff: { maxMs: 50 } },
       );
       // By now the process has had enough time to exit.
-      await door.accept();
-      door.hang();
-      await eventually(() => expect(door.accepted).toBeGreaterThan(1), { timeoutMs: 20_000 });
-      door.resume();
+      await gateway.accept();
+      gateway.hang();
+      await eventually(() => expect(gateway.accepted).toBeGreaterThan(1), { timeoutMs: 20_000 });
+      gateway.resume();
       expect(await child.ended).toBe(0);
       expect(child.output).toEqual([`found ${fakes.master.port}`]);
     },

@@ -8,16 +8,16 @@ import {
   type ServerOptions,
 } from '../src/index.ts';
 
-const least = { name: 'm', sentinels: ['s1'] };
+const minimal = { name: 'm', sentinels: ['s1'] };
 
 /** Stands in for a cloud SDK function that returns a token. */
 declare function token(): Promise<string>;
 
 test('credentials can be static, or come from a sync or async function', () => {
-  createResolver({ ...least, node: { username: 'app', password: 'secret' } });
-  createResolver({ ...least, node: { credentials: () => ({ password: 'secret' }) } });
+  createResolver({ ...minimal, node: { username: 'app', password: 'secret' } });
+  createResolver({ ...minimal, node: { credentials: () => ({ password: 'secret' }) } });
   createResolver({
-    ...least,
+    ...minimal,
     sentinel: { credentials: async () => ({ username: 'app', password: await token() }) },
   });
   createSentinelSet({ sentinels: ['s1'], sentinel: { credentials: () => ({ password: 'secret' }) } });
@@ -31,19 +31,19 @@ test("node-redis' provider has a compatible type", () => {
     readonly credentials: () => Promise<{ username?: string; password?: string }>;
   } = { type: 'async-credentials-provider', credentials: async () => ({ password: await token() }) };
   expectTypeOf(provider.credentials).toExtend<CredentialsProvider>();
-  createResolver({ ...least, node: { credentials: () => provider.credentials() } });
+  createResolver({ ...minimal, node: { credentials: () => provider.credentials() } });
 });
 
 test('other shapes are type errors', () => {
   // @ts-expect-error a function is `credentials`
-  createResolver({ ...least, node: { password: () => 'secret' } });
+  createResolver({ ...minimal, node: { password: () => 'secret' } });
   // @ts-expect-error both, in an object
-  createResolver({ ...least, node: { credentials: () => 'secret' } });
+  createResolver({ ...minimal, node: { credentials: () => 'secret' } });
   // @ts-expect-error a function
-  createResolver({ ...least, node: { credentials: { password: 'secret' } } });
+  createResolver({ ...minimal, node: { credentials: { password: 'secret' } } });
   expectTypeOf<ServerOptions['password']>().toEqualTypeOf<string | undefined>();
   // @ts-expect-error texts
-  createResolver({ ...least, node: { credentials: () => ({ password: 5 }) } });
+  createResolver({ ...minimal, node: { credentials: () => ({ password: 5 }) } });
 });
 
 test('lookup has the same type as in net.connect()', () => {

@@ -25,7 +25,7 @@ assertNoLeaks();
 
 /** A credentials provider that counts its calls. */
 class Vault {
-  asked = 0;
+  queried = 0;
   current: Credentials;
 
   constructor(current: Credentials) {
@@ -33,7 +33,7 @@ class Vault {
   }
 
   readonly ask: CredentialsProvider = async () => {
-    this.asked += 1;
+    this.queried += 1;
     return await Promise.resolve(this.current);
   };
 }
@@ -68,21 +68,21 @@ describe('rotating credentials on real servers', () => {
   };
 
   it('are fetched for every connection, separately for sentinels and nodes', async () => {
-    onSentinels.asked = 0;
-    onNodes.asked = 0;
+    onSentinels.queried = 0;
+    onNodes.queried = 0;
     await using resolver = fastResolver(options());
     await resolver.master(within(20_000));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
     );
     // Concurrent connections share one call.
-    expect([1, 2, 3]).toContain(onSentinels.asked);
-    expect(onNodes.asked).toBe(1);
+    expect([1, 2, 3]).toContain(onSentinels.queried);
+    expect(onNodes.queried).toBe(1);
     (await resolver.connect(within(20_000))).destroy();
-    expect(onNodes.asked).toBe(2);
-    const before = onSentinels.asked;
+    expect(onNodes.queried).toBe(2);
+    const before = onSentinels.queried;
     await everywhere('sentinel', 'CLIENT', 'KILL', 'USER', 'watcher');
-    await eventually(() => expect(onSentinels.asked).toBeGreaterThan(before));
+    await eventually(() => expect(onSentinels.queried).toBeGreaterThan(before));
     await eventually(() =>
       expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual(Array(3).fill('connected')),
     );
@@ -129,14 +129,14 @@ describe('rotating credentials on real servers', () => {
   });
 
   it('also work for a shared sentinel set', async () => {
-    onSentinels.asked = 0;
+    onSentinels.queried = 0;
     await using set = createSentinelSet({
       sentinels: cluster.sentinels,
       sentinel: { credentials: onSentinels.ask },
     });
-    await using resolver = quickResolverOf(set);
+    await using resolver = resolverForSet(set);
     await resolver.master(within(20_000));
-    expect(onSentinels.asked).toBeGreaterThan(0);
+    expect(onSentinels.queried).toBeGreaterThan(0);
   });
 
   it('can rotate under traffic without lost writes or auth errors', async () => {
@@ -181,7 +181,7 @@ describe('rotating credentials on real servers', () => {
   });
 
   /** With a sentinel set, the sentinel options belong to the set and must be removed here. */
-  function quickResolverOf(sentinels: ReturnType<typeof createSentinelSet>): ReturnType<typeof fastResolver> {
+  function resolverForSet(sentinels: ReturnType<typeof createSentinelSet>): ReturnType<typeof fastResolver> {
     const own = { refreshIntervalMs: undefined, pingIntervalMs: undefined, backoff: undefined };
     return fastResolver({ ...options(), ...own, sentinel: undefined, sentinels });
   }
@@ -221,24 +221,27 @@ describe('a credentials provider', () => {
   ];
 
   describe.each(['sentinel', 'node'] as const)('for a %s', (kind) => {
-    it.each(bad)('that %s is reported, and called again until it succeeds', async (_, provider, says) => {
-      await using fakes = await startFakes({ [kind]: credentials });
-      let answer = provider;
-      await using resolver = fastResolver({
-        sentinels: fakes.addresses,
-        [kind]: { credentials: () => answer() as Credentials },
-        credentialsTimeoutMs: 100,
-      });
-      await eventually(() =>
-        expect(resolver.master(expiredSignal())).rejects.toMatchObject({
-          code: 'INVALID_OPTION',
-          message: expect.stringContaining(`\`${kind}.credentials()\` ${says}`) as string,
-        }),
-      );
-      answer = () => credentials;
-      expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
-      (await resolver.connect(within(20_000))).destroy();
-    });
+    it.each(bad)(
+      'that %s is reported, and called again until it succeeds',
+      async (_, provider, expectedMessage) => {
+        await using fakes = await startFakes({ [kind]: credentials });
+        let answer = provider;
+        await using resolver = fastResolver({
+          sentinels: fakes.addresses,
+          [kind]: { credentials: () => answer() as Credentials },
+          credentialsTimeoutMs: 100,
+        });
+        await eventually(() =>
+          expect(resolver.master(expiredSignal())).rejects.toMatchObject({
+            code: 'INVALID_OPTION',
+            message: expect.stringContaining(`\`${kind}.credentials()\` ${expectedMessage}`) as string,
+          }),
+        );
+        answer = () => credentials;
+        expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
+        (await resolver.connect(within(20_000))).destroy();
+      },
+    );
   });
 
   it('that fails temporarily does not affect open connections', async () => {
@@ -281,18 +284,18 @@ describe('a credentials provider', () => {
 
   it('that hangs does not block close()', async () => {
     await using fakes = await startFakes({ sentinel: credentials });
-    let asked = 0;
+    let queried = 0;
     const resolver = fastResolver({
       sentinels: fakes.addresses,
       sentinel: {
         credentials: () => {
-          asked += 1;
+          queried += 1;
           return new Promise(() => {});
         },
       },
     });
     const waiting = resolver.master().catch((error: unknown) => error);
-    await eventually(() => expect(asked).toBe(1));
+    await eventually(() => expect(queried).toBe(1));
     await resolver.close();
     expect(await waiting).toMatchObject({ code: 'CLOSED' });
     expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([0, 0, 0]);

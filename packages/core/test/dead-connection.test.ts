@@ -36,15 +36,15 @@ describe('a dead connection', () => {
     await using sentinel = await startFakeSentinel({ host: loopback, master });
     await using resolver = fastResolver({ sentinels: [sentinel], commandTimeoutMs: 4000 });
     const socket = await resolver.connect();
-    const asked = (): number => master.received.filter(({ text }) => text === 'ROLE').length;
+    const queried = (): number => master.received.filter(({ text }) => text === 'ROLE').length;
 
     master.hang('role');
-    const before = asked();
+    const before = queried();
     // One ROLE on the old connection, then one on a new connection after two seconds without a reply. The reply times
     // out two seconds later.
-    await eventually(() => expect(asked()).toBe(before + 2));
+    await eventually(() => expect(queried()).toBe(before + 2));
     master.resume();
-    await eventually(() => expect(asked()).toBeGreaterThan(before + 6));
+    await eventually(() => expect(queried()).toBeGreaterThan(before + 6));
 
     expect([socket.destroyed, resolver.topology.phase]).toEqual([false, 'following']);
     socket.destroy();

@@ -115,7 +115,7 @@ describe('a cold start', () => {
   });
 });
 
-interface Refusal {
+interface Rejection {
   readonly code: string;
   readonly message: string;
   /** Whether it failed before the timeout. */
@@ -126,11 +126,11 @@ interface Refusal {
  * Returns the error of `master()`: either an immediate one, or the one at a timeout once the expected error has
  * occurred.
  */
-async function refusal(
+async function rejection(
   sentinels: readonly NodeAddress[],
   expected: RegExp | 'at once',
   name = 'mymaster',
-): Promise<Refusal> {
+): Promise<Rejection> {
   await using resolver = fastResolver({ name, sentinels, ...fastTimeouts });
   const deadline = new AbortController();
   let early = false;
@@ -139,8 +139,8 @@ async function refusal(
     return error;
   });
   if (expected !== 'at once') {
-    const said = (): Promise<string> => resolver.master(expiredSignal()).then(formatAddress, String);
-    await eventually(async () => expected.test(await said()));
+    const text = (): Promise<string> => resolver.master(expiredSignal()).then(formatAddress, String);
+    await eventually(async () => expected.test(await text()));
     deadline.abort(expiredSignal().signal.reason);
   }
   const { code, message } = (await waiting) as SwitchmasterError;
@@ -150,10 +150,10 @@ async function refusal(
 describe('master() explains why there is no master', () => {
   it('immediately if the sentinels do not know the name', async () => {
     await using fakes = await startFakes();
-    const asked = fakes.addresses.map(({ port }) => `${loopback}:${port}`).join(', ');
-    expect(await refusal(fakes.addresses, 'at once', 'other')).toEqual({
+    const queried = fakes.addresses.map(({ port }) => `${loopback}:${port}`).join(', ');
+    expect(await rejection(fakes.addresses, 'at once', 'other')).toEqual({
       code: 'NAME_UNKNOWN',
-      message: `No master named 'other' is monitored by ${asked}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`,
+      message: `No master named 'other' is monitored by ${queried}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`,
       early: true,
     });
   });
@@ -162,7 +162,7 @@ describe('master() explains why there is no master', () => {
     await using fakes = await startFakes();
     await at(fakes.sentinels, 0).close();
     at(fakes.sentinels, 1).hang();
-    expect(await refusal(fakes.addresses, 'at once', 'other')).toMatchObject({
+    expect(await rejection(fakes.addresses, 'at once', 'other')).toMatchObject({
       code: 'NAME_UNKNOWN',
       early: true,
     });
@@ -178,7 +178,7 @@ describe('master() explains why there is no master', () => {
 
   it('at the timeout if no sentinel is reachable', async () => {
     const { host, port } = await deadAddress();
-    expect(await refusal([{ host, port }], /ECONNREFUSED/)).toEqual({
+    expect(await rejection([{ host, port }], /ECONNREFUSED/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
       message: `No sentinel replied for master 'mymaster' (tried ${loopback}:${port}). Sentinel ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. The call timed out.`,
       early: false,
@@ -188,7 +188,7 @@ describe('master() explains why there is no master', () => {
   it('at the timeout if all sentinels hang', async () => {
     await using fake = await startFakeSentinel({ host: loopback });
     fake.hang();
-    expect(await refusal([fake], /did not reply to HELLO/)).toEqual({
+    expect(await rejection([fake], /did not reply to HELLO/)).toEqual({
       code: 'SENTINELS_UNREACHABLE',
       message: `No sentinel replied for master 'mymaster' (tried ${loopback}:${fake.port}). Sentinel ${loopback}:${fake.port} did not reply to HELLO within 500 ms. The call timed out.`,
       early: false,
@@ -197,7 +197,7 @@ describe('master() explains why there is no master', () => {
 
   it('immediately if a Redis node was configured as a sentinel', async () => {
     await using node = await startFakeNode({ host: loopback });
-    expect(await refusal([node], 'at once')).toEqual({
+    expect(await rejection([node], 'at once')).toEqual({
       code: 'PROTOCOL_ERROR',
       message: `Sentinel ${loopback}:${node.port} is a Redis node, not a sentinel. Use the Sentinel port (26379 by default).`,
       early: true,
@@ -206,7 +206,7 @@ describe('master() explains why there is no master', () => {
 
   it('but keeps waiting if another sentinel may come back', async () => {
     await using node = await startFakeNode({ host: loopback });
-    expect(await refusal([node, await deadAddress()], /not a sentinel/)).toMatchObject({ early: false });
+    expect(await rejection([node, await deadAddress()], /not a sentinel/)).toMatchObject({ early: false });
   });
 
   it('but keeps waiting with waitForName', async () => {
@@ -221,7 +221,7 @@ describe('master() explains why there is no master', () => {
 
   it('at the timeout if the sentinel does not speak RESP', async () => {
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
-    expect(await refusal([web], /invalid RESP/)).toMatchObject({
+    expect(await rejection([web], /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
       message: expect.stringContaining(`Sentinel ${loopback}:${web.port} sent invalid RESP: `) as string,
     });
@@ -231,7 +231,7 @@ describe('master() explains why there is no master', () => {
     await using fakes = await startFakes();
     await fakes.master.close();
     const { port } = fakes.master;
-    expect(await refusal(fakes.addresses, /ECONNREFUSED/)).toEqual({
+    expect(await rejection(fakes.addresses, /ECONNREFUSED/)).toEqual({
       code: 'MASTER_UNREACHABLE',
       message: `The sentinels report ${loopback}:${port} as master 'mymaster', but it is unavailable. Node ${loopback}:${port} cannot be reached: connect ECONNREFUSED ${loopback}:${port}. If it has a different address from here (containers, NAT), set \`mapAddress\`. The call timed out.`,
       early: false,
@@ -241,7 +241,7 @@ describe('master() explains why there is no master', () => {
   it('at the timeout if the master is a replica', async () => {
     await using fakes = await startFakes();
     fakes.master.role = 'replica';
-    expect(await refusal(fakes.addresses, /but it is a replica/)).toEqual({
+    expect(await rejection(fakes.addresses, /but it is a replica/)).toEqual({
       code: 'ROLE_MISMATCH',
       message: `The sentinels report ${loopback}:${fakes.master.port} as master 'mymaster', but it is a replica. The call timed out.`,
       early: false,
@@ -252,7 +252,7 @@ describe('master() explains why there is no master', () => {
     await using fakes = await startFakes({ sentinels: 2 });
     const [one, other] = [at(fakes.sentinels, 0), at(fakes.sentinels, 1)];
     for (const fake of fakes.sentinels) fake.master = addressOnly(other);
-    expect(await refusal([one], /is a sentinel, not/)).toEqual({
+    expect(await rejection([one], /is a sentinel, not/)).toEqual({
       code: 'ROLE_MISMATCH',
       message: `Node ${loopback}:${other.port} is a sentinel, not a Redis node. The call timed out.`,
       early: false,
@@ -263,7 +263,7 @@ describe('master() explains why there is no master', () => {
     await using fakes = await startFakes();
     await using web = await startServer((socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     for (const fake of fakes.sentinels) fake.master = addressOnly(web);
-    expect(await refusal(fakes.addresses, /invalid RESP/)).toMatchObject({
+    expect(await rejection(fakes.addresses, /invalid RESP/)).toMatchObject({
       code: 'PROTOCOL_ERROR',
       message: expect.stringContaining(`Node ${loopback}:${web.port} sent invalid RESP: `) as string,
     });

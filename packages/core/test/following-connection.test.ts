@@ -7,17 +7,17 @@ import { at, assertNoLeaks, fastResolver, startFakes, within, type Fakes } from 
 
 assertNoLeaks();
 
-interface Scene extends AsyncDisposable {
+interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly connection: FollowingConnection;
   readonly calls: string[];
 }
 
-async function settle(
+async function createFixture(
   role: 'master' | 'replica' = 'master',
   options: Partial<ResolverOptions> & { readonly timeoutMs?: number } = {},
-): Promise<Scene> {
+): Promise<Fixture> {
   const { timeoutMs, ...own } = options;
   const fakes = await startFakes();
   const resolver = fastResolver({ sentinels: fakes.addresses, ...own });
@@ -42,7 +42,7 @@ async function settle(
 }
 
 /** The fakes reset open connections when they close. */
-async function open({ connection }: Scene): Promise<Socket> {
+async function open({ connection }: Fixture): Promise<Socket> {
   return (await connection.open()).on('error', () => {});
 }
 
@@ -50,18 +50,18 @@ const name = ({ host, port }: { readonly host: string; readonly port: number }):
 
 describe('FollowingConnection', () => {
   it('connects to the master and exposes its address', async () => {
-    await using scene = await settle();
-    expect(scene.connection.address).toBeUndefined();
-    const socket = await open(scene);
-    expect(socket.remotePort).toBe(scene.fakes.master.port);
-    expect(scene.connection.address).toMatchObject({ port: scene.fakes.master.port });
+    await using fixture = await createFixture();
+    expect(fixture.connection.address).toBeUndefined();
+    const socket = await open(fixture);
+    expect(socket.remotePort).toBe(fixture.fakes.master.port);
+    expect(fixture.connection.address).toMatchObject({ port: fixture.fakes.master.port });
     socket.destroy();
   });
 
   it('calls hold(), then reconnect() with the new master', async () => {
-    await using scene = await settle();
-    const { fakes, connection, calls } = scene;
-    const socket = await open(scene);
+    await using fixture = await createFixture();
+    const { fakes, connection, calls } = fixture;
+    const socket = await open(fixture);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold']));
     expect(connection.isHeld).toBe(true);
@@ -72,9 +72,9 @@ describe('FollowingConnection', () => {
   });
 
   it('keeps its socket when a failover is aborted', async () => {
-    await using scene = await settle();
-    const { fakes, calls } = scene;
-    const socket = await open(scene);
+    await using fixture = await createFixture();
+    const { fakes, calls } = fixture;
+    const socket = await open(fixture);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold']));
     fakes.abort(at(fakes.sentinels, 0));
@@ -83,13 +83,13 @@ describe('FollowingConnection', () => {
   });
 
   it('returns no socket during a hold, and then one for the new master', async () => {
-    await using scene = await settle();
-    const { fakes, resolver, connection, calls } = scene;
+    await using fixture = await createFixture();
+    const { fakes, resolver, connection, calls } = fixture;
     await resolver.master(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(calls).toEqual(['hold']));
     let socket: Socket | undefined;
-    const opening = open(scene).then((opened) => (socket = opened));
+    const opening = open(fixture).then((opened) => (socket = opened));
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await opening;
     expect(connection.address).toMatchObject({ port: fakes.replica.port });
@@ -97,10 +97,10 @@ describe('FollowingConnection', () => {
   });
 
   it('leaves a node that is no longer a replica, but not one that sentinels merely stop listing', async () => {
-    await using scene = await settle('replica');
-    const { fakes, connection, resolver, calls } = scene;
+    await using fixture = await createFixture('replica');
+    const { fakes, connection, resolver, calls } = fixture;
     await eventually(() => expect(resolver.replicas()).toHaveLength(1));
-    const socket = await open(scene);
+    const socket = await open(fixture);
     expect(connection.address).toMatchObject({ port: fakes.replica.port });
     for (const sentinel of fakes.sentinels) sentinel.replicas = [];
     await eventually(() => expect(resolver.replicas()).toHaveLength(0));
@@ -111,10 +111,10 @@ describe('FollowingConnection', () => {
   });
 
   it('moves from the master to a replica as soon as one is available', async () => {
-    await using scene = await settle('replica');
-    const { fakes, connection, calls } = scene;
+    await using fixture = await createFixture('replica');
+    const { fakes, connection, calls } = fixture;
     fakes.replica.link = 'sync';
-    const socket = await open(scene);
+    const socket = await open(fixture);
     expect(connection.address).toMatchObject({ port: fakes.master.port });
     fakes.replica.link = 'connected';
     await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
@@ -122,16 +122,16 @@ describe('FollowingConnection', () => {
   });
 
   it('reports why there is no connection after timeoutMs', async () => {
-    await using scene = await settle('master', { timeoutMs: 300 });
-    for (const sentinel of scene.fakes.sentinels) await sentinel.close();
-    await scene.fakes.master.close();
-    await expect(scene.connection.open()).rejects.toMatchObject({ name: 'SwitchmasterError' });
+    await using fixture = await createFixture('master', { timeoutMs: 300 });
+    for (const sentinel of fixture.fakes.sentinels) await sentinel.close();
+    await fixture.fakes.master.close();
+    await expect(fixture.connection.open()).rejects.toMatchObject({ name: 'SwitchmasterError' });
   });
 
   it('makes no calls after close()', async () => {
-    await using scene = await settle();
-    const { fakes, connection, resolver, calls } = scene;
-    const socket = await open(scene);
+    await using fixture = await createFixture();
+    const { fakes, connection, resolver, calls } = fixture;
+    const socket = await open(fixture);
     connection.close();
     fakes.announce(fakes.replica);
     fakes.replica.promote();
@@ -141,9 +141,9 @@ describe('FollowingConnection', () => {
   });
 
   it('rejects in open() if the resolver is closed', async () => {
-    await using scene = await settle();
-    await scene.resolver.close();
-    const late = new FollowingConnection(scene.resolver, { role: 'master' }, { reconnect() {} });
+    await using fixture = await createFixture();
+    await fixture.resolver.close();
+    const late = new FollowingConnection(fixture.resolver, { role: 'master' }, { reconnect() {} });
     await expect(late.open()).rejects.toMatchObject({ code: 'CLOSED' });
     late.close();
   });

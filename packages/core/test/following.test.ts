@@ -24,17 +24,17 @@ import {
 
 assertNoLeaks();
 
-interface Scene extends Fakes {
+interface Fixture extends Fakes {
   readonly resolver: Resolver;
   readonly calls: string[];
   readonly events: Recorder['events'];
 }
 
 /** Starts fake servers and a resolver that has discovered their master. */
-async function settle(
+async function createFixture(
   options: Partial<ResolverOptions> = {},
   fakesOptions: Parameters<typeof startFakes>[0] = {},
-): Promise<Scene> {
+): Promise<Fixture> {
   const fakes = await startFakes(fakesOptions);
   // The hold must not time out on a busy machine before the event that should end it.
   const resolver = fastResolver({ sentinels: fakes.addresses, hold: { timeoutMs: 20_000 }, ...options });
@@ -55,13 +55,13 @@ async function settle(
 
 describe('a planned failover', () => {
   it('causes a hold, then a move as soon as the candidate reports the role master', async () => {
-    await using scene = await settle();
-    const { resolver, calls, events, master, replica } = scene;
-    const leader = at(scene.sentinels, 0);
-    scene.select(leader, replica);
+    await using fixture = await createFixture();
+    const { resolver, calls, events, master, replica } = fixture;
+    const leader = at(fixture.sentinels, 0);
+    fixture.select(leader, replica);
     await eventually(() => expect(calls).toEqual(['hold failover']));
     expect(resolver.topology).toMatchObject({ phase: 'holding', candidate: addressOnly(replica) });
-    scene.promote(leader, replica);
+    fixture.promote(leader, replica);
     await eventually(() =>
       expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
     );
@@ -70,7 +70,7 @@ describe('a planned failover', () => {
       master: addressOnly(replica),
       verified: true,
     });
-    scene.announce(replica);
+    fixture.announce(replica);
     await eventually(() => expect(resolver.topology).toMatchObject({ phase: 'following', configEpoch: 2 }));
     expect(calls).toHaveLength(2);
     const name = 'mymaster';
@@ -81,11 +81,11 @@ describe('a planned failover', () => {
   });
 
   it('reports its phases in the switch event', async () => {
-    await using scene = await settle();
-    const { calls, events, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { calls, events, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     const { phases, at: now } = at(events.switch, -1);
     const { selectedAt = 0, heldAt = 0, promotedAt = 0, movedAt = 0 } = phases;
@@ -98,13 +98,13 @@ describe('a planned failover', () => {
   });
 
   it('makes master() and connect() wait until it is over', async () => {
-    await using scene = await settle();
-    const { resolver, calls, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { resolver, calls, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
     await expect(resolver.master(within(20))).rejects.toThrow('traffic is held (failover)');
     const waiting = Promise.all([resolver.master(within(20_000)), resolver.connect(within(20_000))]);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     const [address, socket] = await waiting;
     expect(address).toEqual(addressOnly(replica));
     expect(addressOf(socket)).toEqual(addressOnly(replica));
@@ -113,72 +113,72 @@ describe('a planned failover', () => {
   });
 
   it('back to a former master that some sentinels have not seen demoted moves at the announcement', async () => {
-    await using scene = await settle();
-    const { calls, replica, sentinels } = scene;
+    await using fixture = await createFixture();
+    const { calls, replica, sentinels } = fixture;
     for (const fake of sentinels.slice(1)) {
       const group = fake.group('mymaster');
       const fields = { 'role-reported': 'master', 'role-reported-time': 9000, 'info-refresh': 9000 };
       group.replicas = group.replicas.map((one) => ({ ...one, fields }));
     }
-    const asked = (server: FakeSentinel | FakeNode, what: string): number =>
+    const queried = (server: FakeSentinel | FakeNode, what: string): number =>
       server.received.filter(({ text }) => text === what).length;
-    const answers = sentinels.map((one) => asked(one, 'SENTINEL MASTER mymaster'));
-    scene.select(at(sentinels, 0), replica);
+    const answers = sentinels.map((one) => queried(one, 'SENTINEL MASTER mymaster'));
+    fixture.select(at(sentinels, 0), replica);
     await eventually(() => expect(calls).toEqual(['hold failover']));
     // Once the second reply is sent, the resolver has read the first. A real promotion would take another 100 ms; a
     // fake one is instant.
     await eventually(() => {
-      const since = sentinels.map((one, n) => asked(one, 'SENTINEL MASTER mymaster') - at(answers, n));
+      const since = sentinels.map((one, n) => queried(one, 'SENTINEL MASTER mymaster') - at(answers, n));
       expect(Math.min(...since)).toBeGreaterThan(1);
     });
-    scene.promote(at(sentinels, 0), replica);
-    const before = asked(replica, 'ROLE');
-    await eventually(() => expect(asked(replica, 'ROLE')).toBeGreaterThan(before + 3));
+    fixture.promote(at(sentinels, 0), replica);
+    const before = queried(replica, 'ROLE');
+    await eventually(() => expect(queried(replica, 'ROLE')).toBeGreaterThan(before + 3));
     expect(calls).toEqual(['hold failover']);
-    scene.announce(replica);
+    fixture.announce(replica);
     await eventually(() =>
       expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
     );
   });
 
   it('that is aborted releases traffic immediately', async () => {
-    await using scene = await settle();
-    const { resolver, calls, events, master, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { resolver, calls, events, master, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(resolver.topology.replicas[0]?.priority).toBe(promotedPriority));
-    scene.abort(at(scene.sentinels, 0));
+    fixture.abort(at(fixture.sentinels, 0));
     await eventually(() => expect(calls).toEqual(['hold failover', 'release aborted']));
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
     expect(events.release[0]?.heldMs).toBeGreaterThan(0);
   });
 
   it('that stalls releases traffic at the hold timeout', async () => {
-    await using scene = await settle({ hold: { timeoutMs: 150 } });
-    const { calls, events, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture({ hold: { timeoutMs: 150 } });
+    const { calls, events, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toEqual(['hold failover', 'release deadline']));
     expect(events.release[0]?.heldMs).toBeGreaterThanOrEqual(150);
   });
 
   it('causes no hold with hold: false', async () => {
-    await using scene = await settle({ hold: false });
-    const { calls, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
-    scene.promote(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture({ hold: false });
+    const { calls, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toEqual([`move ${formatAddress(replica)} promotion`]));
   });
 
   it("moves at the announcement with switchOn: 'announcement'", async () => {
-    await using scene = await settle({ switchOn: 'announcement' });
-    const { resolver, calls, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
-    scene.promote(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture({ switchOn: 'announcement' });
+    const { resolver, calls, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     // By now the candidate has reported the role master.
     await eventually(() =>
       expect(replica.received.filter(({ text }) => text === 'ROLE').length).toBeGreaterThan(3),
     );
     expect(calls).toEqual(['hold failover']);
-    scene.announce(replica, scene.sentinels.slice(1));
+    fixture.announce(replica, fixture.sentinels.slice(1));
     await eventually(() =>
       expect(calls).toEqual(['hold failover', `move ${formatAddress(replica)} announcement`]),
     );
@@ -186,19 +186,21 @@ describe('a planned failover', () => {
   });
 
   it('of another master name is ignored', async () => {
-    await using scene = await settle();
-    const { calls, events, master, replica } = scene;
-    for (const fake of scene.sentinels)
+    await using fixture = await createFixture();
+    const { calls, events, master, replica } = fixture;
+    for (const fake of fixture.sentinels)
       fake.monitor('other', { master: addressOnly(master), configEpoch: 1 });
-    for (const fake of scene.sentinels) {
+    for (const fake of fixture.sentinels) {
       fake.publishReplica('+selected-slave', replica, 'other');
       fake.publishReplica('+failover-state-wait-promotion', replica, 'other');
       fake.switchMaster(addressOnly(replica), 'other');
       fake.publishReplica('+slave', replica);
     }
-    const asked = scene.sentinels.map(({ received }) => received.length);
+    const queried = fixture.sentinels.map(({ received }) => received.length);
     await eventually(() =>
-      expect(scene.sentinels.every(({ received }, index) => received.length > at(asked, index))).toBe(true),
+      expect(fixture.sentinels.every(({ received }, index) => received.length > at(queried, index))).toBe(
+        true,
+      ),
     );
     expect(calls).toEqual([]);
     expect(events.switch).toHaveLength(1);
@@ -207,23 +209,23 @@ describe('a planned failover', () => {
 
 describe('a move at the promotion', () => {
   it('is held again if the leader is lost, until the other sentinels agree', async () => {
-    await using scene = await settle();
-    const { calls, replica } = scene;
-    scene.promote(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { calls, replica } = fixture;
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
-    await at(scene.sentinels, 0).close();
+    await at(fixture.sentinels, 0).close();
     await eventually(() => expect(calls.at(-1)).toBe('hold leader-lost'));
-    scene.announce(replica, scene.sentinels.slice(1));
+    fixture.announce(replica, fixture.sentinels.slice(1));
     await eventually(() => expect(calls.at(-1)).toBe('release confirmed'));
     expect(calls).toHaveLength(4);
   });
 
   it('is undone if the announcement is overdue and the other sentinels still report the old master', async () => {
-    await using scene = await settle();
-    const { calls, master, replica } = scene;
-    scene.promote(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { calls, master, replica } = fixture;
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
-    await at(scene.sentinels, 0).close();
+    await at(fixture.sentinels, 0).close();
     await eventually(() => expect(calls.at(-1)).toBe(`move ${formatAddress(master)} undone`));
     expect(calls.slice(2)).toEqual(['hold leader-lost', `move ${formatAddress(master)} undone`]);
   });
@@ -231,9 +233,9 @@ describe('a move at the promotion', () => {
 
 describe('after a move', () => {
   it('the old master is monitored and reported as long as it keeps the role master', async () => {
-    await using scene = await settle();
-    const { events, master, replica } = scene;
-    scene.announce(replica);
+    await using fixture = await createFixture();
+    const { events, master, replica } = fixture;
+    fixture.announce(replica);
     replica.promote();
     await eventually(() => expect(events['stale-master'].length).toBeGreaterThan(1));
     const [first, second] = events['stale-master'];
@@ -247,32 +249,32 @@ describe('after a move', () => {
     // The resolver disconnects from the old master once it is a replica.
     await eventually(() => expect(master.connections).toBe(0));
     const calls = events['stale-master'].length;
-    const asked = replica.received.length;
-    await eventually(() => expect(replica.received.length).toBeGreaterThan(asked));
+    const queried = replica.received.length;
+    await eventually(() => expect(replica.received.length).toBeGreaterThan(queried));
     expect(events['stale-master']).toHaveLength(calls);
   });
 });
 
 describe('suspect()', () => {
   it('triggers a check, and nothing moves if the master is healthy', async () => {
-    await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, calls, master, sentinels } = scene;
-    const asked = [master, ...sentinels].map(({ received }) => received.length);
+    await using fixture = await createFixture({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
+    const { resolver, calls, master, sentinels } = fixture;
+    const queried = [master, ...sentinels].map(({ received }) => received.length);
     resolver.suspect(addressOnly(master), new Error('READONLY'));
     await eventually(() =>
-      expect([master, ...sentinels].every(({ received }, index) => received.length > at(asked, index))).toBe(
-        true,
-      ),
+      expect(
+        [master, ...sentinels].every(({ received }, index) => received.length > at(queried, index)),
+      ).toBe(true),
     );
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(master));
     expect(calls).toEqual([]);
   });
 
   it('causes a move if the change is confirmed', async () => {
-    await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, calls, master, replica } = scene;
+    await using fixture = await createFixture({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
+    const { resolver, calls, master, replica } = fixture;
     replica.role = 'master';
-    for (const fake of scene.sentinels) {
+    for (const fake of fixture.sentinels) {
       fake.master = addressOnly(replica);
       fake.configEpoch = 2;
     }
@@ -281,12 +283,12 @@ describe('suspect()', () => {
   });
 
   it('with an unknown address triggers a harmless check', async () => {
-    await using scene = await settle({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
-    const { resolver, sentinels, calls } = scene;
-    const asked = sentinels.map(({ received }) => received.length);
+    await using fixture = await createFixture({ roleIntervalMs: 60_000, refreshIntervalMs: 60_000 });
+    const { resolver, sentinels, calls } = fixture;
+    const queried = sentinels.map(({ received }) => received.length);
     resolver.suspect({ host: 'nobody', port: 1 });
     await eventually(() =>
-      expect(sentinels.every(({ received }, index) => received.length > at(asked, index))).toBe(true),
+      expect(sentinels.every(({ received }, index) => received.length > at(queried, index))).toBe(true),
     );
     expect(calls).toEqual([]);
     expect(resolver.topology.verified).toBe(true);
@@ -295,8 +297,8 @@ describe('suspect()', () => {
 
 describe('master monitoring', () => {
   it('detects and follows an unannounced demotion', async () => {
-    await using scene = await settle({ refreshIntervalMs: 60_000 });
-    const { calls, master, replica } = scene;
+    await using fixture = await createFixture({ refreshIntervalMs: 60_000 });
+    const { calls, master, replica } = fixture;
     replica.role = 'master';
     master.role = 'replica';
     master.master = addressOnly(replica);
@@ -306,8 +308,8 @@ describe('master monitoring', () => {
   });
 
   it('does not return a hanging master until it recovers', async () => {
-    await using scene = await settle(fastTimeouts);
-    const { resolver, events, master, calls } = scene;
+    await using fixture = await createFixture(fastTimeouts);
+    const { resolver, events, master, calls } = fixture;
     master.hang();
     await eventually(() => expect(resolver.topology.verified).toBe(false));
     expect(events.error.at(-1)).toMatchObject({
@@ -321,13 +323,13 @@ describe('master monitoring', () => {
   });
 
   it('does not treat dropped connections as a fault, even during a role check', async () => {
-    await using scene = await settle();
-    const { resolver, events, master } = scene;
-    const asked = (): number => master.received.filter(({ text }) => text === 'ROLE').length;
-    const before = asked();
+    await using fixture = await createFixture();
+    const { resolver, events, master } = fixture;
+    const queried = (): number => master.received.filter(({ text }) => text === 'ROLE').length;
+    const before = queried();
     master.hang('role');
     resolver.suspect(master);
-    await eventually(() => expect(asked()).toBeGreaterThan(before));
+    await eventually(() => expect(queried()).toBeGreaterThan(before));
     master.dropConnections();
     master.resume('role');
     await eventually(() => expect(resolver.topology.verified).toBe(true));
@@ -336,8 +338,8 @@ describe('master monitoring', () => {
 });
 
 describe('while a majority of the sentinels is unreachable', () => {
-  const lose = async (scene: Scene): Promise<void> => {
-    for (const fake of scene.sentinels.slice(1)) {
+  const lose = async (fixture: Fixture): Promise<void> => {
+    for (const fake of fixture.sentinels.slice(1)) {
       await fake.refuse();
       fake.dropConnections();
     }
@@ -345,12 +347,12 @@ describe('while a majority of the sentinels is unreachable', () => {
 
   it("traffic continues and the topology reports the minority ('continue')", () =>
     retryOnStall(async () => {
-      await using scene = await settle(fastTimeouts);
-      const { resolver, calls, events } = scene;
-      await lose(scene);
+      await using fixture = await createFixture(fastTimeouts);
+      const { resolver, calls, events } = fixture;
+      await lose(fixture);
       await eventually(() => expect(resolver.topology.minority).toBe(true));
-      expect(await resolver.master(within(20_000))).toEqual(addressOnly(scene.master));
-      for (const fake of scene.sentinels.slice(1)) await fake.accept();
+      expect(await resolver.master(within(20_000))).toEqual(addressOnly(fixture.master));
+      for (const fake of fixture.sentinels.slice(1)) await fake.accept();
       await eventually(() => expect(resolver.topology.minority).toBe(false));
       expect(events.minority).toMatchObject([
         { name: 'mymaster', minority: true, reachable: 1, known: 3 },
@@ -361,36 +363,36 @@ describe('while a majority of the sentinels is unreachable', () => {
 
   it("traffic is held until they are back ('hold')", () =>
     retryOnStall(async () => {
-      await using scene = await settle({ ...fastTimeouts, onMinority: 'hold' });
-      const { resolver, calls } = scene;
-      await lose(scene);
+      await using fixture = await createFixture({ ...fastTimeouts, onMinority: 'hold' });
+      const { resolver, calls } = fixture;
+      await lose(fixture);
       await eventually(() => expect(calls).toEqual(['hold minority']));
       await expect(resolver.master(within(50))).rejects.toThrow('traffic is held (minority)');
-      for (const fake of scene.sentinels.slice(1)) await fake.accept();
+      for (const fake of fixture.sentinels.slice(1)) await fake.accept();
       await eventually(() => expect(calls).toEqual(['hold minority', 'release majority']));
-      expect(await resolver.master(within(20_000))).toEqual(addressOnly(scene.master));
+      expect(await resolver.master(within(20_000))).toEqual(addressOnly(fixture.master));
     }));
 });
 
 describe('followers', () => {
   it('that join during a hold receive it, and then only later calls', async () => {
-    await using scene = await settle();
-    const { resolver, calls, replica } = scene;
-    scene.select(at(scene.sentinels, 0), replica);
+    await using fixture = await createFixture();
+    const { resolver, calls, replica } = fixture;
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
     const late = new Recorder(resolver);
     expect(late.calls).toEqual([]);
     await Promise.resolve();
     expect(late.calls).toEqual(['hold failover']);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() =>
       expect(late.calls).toEqual(['hold failover', `move ${formatAddress(replica)} promotion`]),
     );
   });
 
   it('that throw are reported and do not affect others', async () => {
-    await using scene = await settle();
-    const { resolver, events, replica } = scene;
+    await using fixture = await createFixture();
+    const { resolver, events, replica } = fixture;
     const boom = new Error('boom');
     const broken: Follower = {
       hold: () => {
@@ -404,16 +406,16 @@ describe('followers', () => {
     resolver.follow(broken);
     const late = new Recorder(resolver);
     await Promise.resolve();
-    scene.select(at(scene.sentinels, 0), replica);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.select(at(fixture.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(late.calls).toHaveLength(2));
     expect(events.error.map(({ message }) => message)).toEqual(['boom', 'boom again']);
     expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', cause: boom });
   });
 
   it('that unfollow receive no more calls, even during a failover', async () => {
-    await using scene = await settle();
-    const { resolver, calls, replica } = scene;
+    await using fixture = await createFixture();
+    const { resolver, calls, replica } = fixture;
     const heard: string[] = [];
     const unfollow = resolver.follow({
       hold: () => {
@@ -424,15 +426,15 @@ describe('followers', () => {
       release: () => heard.push('release'),
     });
     await Promise.resolve();
-    scene.select(at(scene.sentinels, 0), replica);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.select(at(fixture.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual(['hold']);
   });
 
   it('can close the resolver during a call', async () => {
-    await using scene = await settle();
-    const { resolver, calls, replica } = scene;
+    await using fixture = await createFixture();
+    const { resolver, calls, replica } = fixture;
     const heard: string[] = [];
     resolver.follow({
       hold: () => {
@@ -443,7 +445,7 @@ describe('followers', () => {
       release: () => heard.push('release'),
     });
     await Promise.resolve();
-    scene.select(at(scene.sentinels, 0), replica);
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(resolver.topology.phase).toBe('closed'));
     expect(heard).toEqual(['hold']);
     expect(calls).toEqual(['hold failover']);
@@ -453,8 +455,8 @@ describe('followers', () => {
   });
 
   it('can call the resolver during a call', async () => {
-    await using scene = await settle();
-    const { resolver, replica } = scene;
+    await using fixture = await createFixture();
+    const { resolver, replica } = fixture;
     const seen: unknown[] = [];
     resolver.follow({
       hold: () => seen.push(resolver.topology.phase),
@@ -466,16 +468,16 @@ describe('followers', () => {
       release: () => {},
     });
     await Promise.resolve();
-    scene.select(at(scene.sentinels, 0), replica);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.select(at(fixture.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(seen).toEqual(['holding', addressOnly(replica), addressOnly(replica)]));
   });
 });
 
 describe('replicas', () => {
   it('lists only healthy replicas', async () => {
-    await using scene = await settle({}, { replicas: 2 });
-    const { resolver, sentinels, nodes } = scene;
+    await using fixture = await createFixture({}, { replicas: 2 });
+    const { resolver, sentinels, nodes } = fixture;
     const [, second, third] = nodes.map(addressOnly);
     await eventually(() => expect(resolver.replicas().map(addressOnly)).toEqual([second, third]));
     for (const fake of sentinels) {
@@ -502,8 +504,8 @@ describe('replicas', () => {
   });
 
   it('that have changed role are not used', async () => {
-    await using scene = await settle({}, { replicas: 2 });
-    const { resolver, nodes } = scene;
+    await using fixture = await createFixture({}, { replicas: 2 });
+    const { resolver, nodes } = fixture;
     at(nodes, 1).role = 'master';
     for (let times = 0; times < 5; times++) {
       const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
@@ -513,8 +515,8 @@ describe('replicas', () => {
   });
 
   it('that are disconnected from their master are used as a last resort', async () => {
-    await using scene = await settle({ ...fastTimeouts }, { replicas: 2 });
-    const { resolver, nodes, master } = scene;
+    await using fixture = await createFixture({ ...fastTimeouts }, { replicas: 2 });
+    const { resolver, nodes, master } = fixture;
     const lead = async (): Promise<unknown> => {
       const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
       socket.destroy();
@@ -536,8 +538,8 @@ describe('replicas', () => {
   ])(
     'are replaced by the master if %s',
     async (_, { replicas, flags, dead }: { replicas: number; flags?: string; dead?: boolean }) => {
-      await using scene = await settle({}, { replicas });
-      const { resolver, master, nodes, sentinels } = scene;
+      await using fixture = await createFixture({}, { replicas });
+      const { resolver, master, nodes, sentinels } = fixture;
       if (flags)
         for (const fake of sentinels) fake.replicas = [{ ...addressOnly(at(nodes, 1)), fields: { flags } }];
       if (dead) await at(nodes, 1).close();
@@ -549,13 +551,13 @@ describe('replicas', () => {
   );
 
   it('serve reads while traffic is held', async () => {
-    await using scene = await settle({}, { replicas: 2 });
-    const { resolver, calls, replica } = scene;
+    await using fixture = await createFixture({}, { replicas: 2 });
+    const { resolver, calls, replica } = fixture;
     await eventually(() => expect(resolver.replicas()).toHaveLength(2));
-    scene.select(at(scene.sentinels, 0), replica);
+    fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
     const socket = await resolver.connect({ role: 'replica', ...within(20_000) });
-    expect(addressOf(socket)).not.toEqual(addressOnly(scene.master));
+    expect(addressOf(socket)).not.toEqual(addressOnly(fixture.master));
     socket.destroy();
   });
 });
@@ -572,11 +574,11 @@ describe('observers', () => {
       subscribe(`switchmaster:${name}`, onMessage);
       undo.push(() => unsubscribe(`switchmaster:${name}`, onMessage));
     }
-    await using scene = await settle({ ...fastTimeouts, onMinority: 'hold' });
-    const { resolver, calls, events, replica, sentinels } = scene;
-    scene.select(at(sentinels, 0), replica);
-    scene.promote(at(sentinels, 0), replica);
-    scene.announce(replica);
+    await using fixture = await createFixture({ ...fastTimeouts, onMinority: 'hold' });
+    const { resolver, calls, events, replica, sentinels } = fixture;
+    fixture.select(at(sentinels, 0), replica);
+    fixture.promote(at(sentinels, 0), replica);
+    fixture.announce(replica);
     await eventually(() => expect(events['stale-master'].length).toBeGreaterThan(0));
     // Without the leader's announcement, losing the leader would cause a hold.
     await eventually(() => expect(resolver.topology.phase).toBe('following'));
@@ -595,15 +597,15 @@ describe('observers', () => {
   });
 
   it('of topology are notified only of changes', async () => {
-    await using scene = await settle();
-    const { resolver, events, sentinels, master } = scene;
+    await using fixture = await createFixture();
+    const { resolver, events, sentinels, master } = fixture;
     const before = events.topology.length;
     expect(before).toBeGreaterThan(0);
     expect(events.topology.at(-1)).toBe(resolver.topology);
-    const asked = [master, ...sentinels].map(({ received }) => received.length);
+    const queried = [master, ...sentinels].map(({ received }) => received.length);
     await eventually(() =>
       expect(
-        [master, ...sentinels].every(({ received }, index) => received.length > at(asked, index) + 4),
+        [master, ...sentinels].every(({ received }, index) => received.length > at(queried, index) + 4),
       ).toBe(true),
     );
     expect(events.topology).toHaveLength(before);
@@ -618,15 +620,15 @@ describe('observers', () => {
   });
 
   it('can be removed', async () => {
-    await using scene = await settle();
-    const { resolver, replica, calls } = scene;
+    await using fixture = await createFixture();
+    const { resolver, replica, calls } = fixture;
     const heard: string[] = [];
     const onSwitch = (): void => void heard.push('switch');
     const undoHold = resolver.on('hold', () => heard.push('hold'));
     resolver.on('switch', onSwitch);
     undoHold();
     resolver.off('switch', onSwitch);
-    scene.promote(at(scene.sentinels, 0), replica);
+    fixture.promote(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(2));
     expect(heard).toEqual([]);
   });
@@ -658,8 +660,8 @@ describe('an AbortSignal', () => {
   });
 
   it('cancels connect() while it is connecting', async () => {
-    await using scene = await settle({ roleIntervalMs: 60_000 });
-    const { resolver, master } = scene;
+    await using fixture = await createFixture({ roleIntervalMs: 60_000 });
+    const { resolver, master } = fixture;
     master.hang('role');
     const controller = new AbortController();
     const waiting = resolver.connect({ signal: controller.signal });

@@ -56,7 +56,7 @@ async function withConnected(
 }
 
 describe('a connected sentinel that', () => {
-  const harms: [does: string, harm: (bad: FakeSentinel) => void, code: string, says: string][] = [
+  const misbehaviors: [does: string, harm: (bad: FakeSentinel) => void, code: string, says: string][] = [
     [
       'floods events for our master',
       (bad) => {
@@ -113,13 +113,13 @@ describe('a connected sentinel that', () => {
     ],
   ];
 
-  it.each(harms)('%s is disconnected with one clear error', (_, harm, code, says) =>
+  it.each(misbehaviors)('%s is disconnected with one clear error', (_, misbehave, code, expectedMessage) =>
     withConnected(
       async ({ bad, resolver, recorder: { events } }) => {
-        harm(bad);
+        misbehave(bad);
         await eventually(() => expect(events.error).toHaveLength(1), { timeoutMs: 20_000 });
         expect(events.error).toMatchObject([
-          { name: 'SwitchmasterError', code, message: expect.stringContaining(says) as string },
+          { name: 'SwitchmasterError', code, message: expect.stringContaining(expectedMessage) as string },
         ]);
         expect(events.error[0]?.message).toMatch(new RegExp(`^sentinel ${formatAddress(bad)} `, 'i'));
         expect(resolver.topology.sentinels.map(({ state }) => state)).toEqual([
@@ -143,7 +143,7 @@ describe('a connected sentinel that', () => {
   ])('reports hosts %s has those addresses ignored', (_, host) =>
     withConnected(async ({ bad, fakes, resolver, recorder: { events } }) => {
       const named = { name: host, ip: host, port: '1', runid: host, ...healthy };
-      const asked = bad.received.length;
+      const queried = bad.received.length;
       bad.reply(
         'sentinel sentinels',
         rows(1, () => named),
@@ -153,7 +153,7 @@ describe('a connected sentinel that', () => {
         rows(2, (index) => (index === 0 ? named : { ...named, ip: '10.0.0.9' })),
       );
       bad.publish('+switch-master', `mymaster 10.0.0.1 1 ${host} 1`);
-      await eventually(() => expect(bad.received.length).toBeGreaterThan(asked + 12));
+      await eventually(() => expect(bad.received.length).toBeGreaterThan(queried + 12));
       const all = JSON.stringify([resolver.topology, events]);
       expect(all.length).toBeLessThan(20_000);
       expect(resolver.topology.sentinels).toHaveLength(3);
@@ -236,7 +236,7 @@ it('a sentinel that drops every connection is retried with increasing backoff', 
     state === 'connected' && index > 1 ? [at(times, index) - at(times, index - 2)] : [],
   );
   // Jitter removes up to half of each delay, and timers fire at most 1 ms early.
-  const least = pauses.map((_, index) => 5 * 2 ** index - 1);
-  expect(pauses.every((pause, index) => pause >= at(least, index))).toBe(true);
+  const minimal = pauses.map((_, index) => 5 * 2 ** index - 1);
+  expect(pauses.every((pause, index) => pause >= at(minimal, index))).toBe(true);
   expect(pauses.length).toBeGreaterThan(5);
 });

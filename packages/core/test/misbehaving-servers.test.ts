@@ -20,7 +20,7 @@ import {
 assertNoLeaks();
 
 /** Writes for as long as the client reads, and counts the bytes. */
-function pour(socket: Socket, chunk: Buffer, count: (bytes: number) => void): void {
+function flood(socket: Socket, chunk: Buffer, count: (bytes: number) => void): void {
   const more = (): void => {
     while (!socket.destroyed && socket.write(chunk)) count(chunk.length);
   };
@@ -28,91 +28,91 @@ function pour(socket: Socket, chunk: Buffer, count: (bytes: number) => void): vo
   more();
 }
 
-interface Hostile {
+interface BadPeer {
   readonly does: string;
   readonly serve: (socket: Socket, count: (bytes: number) => void) => void;
   readonly code: string;
-  readonly says: RegExp;
+  readonly expectedMessage: RegExp;
   /** The most bytes that the resolver may read before it closes the connection. */
   readonly maxBytes?: number;
 }
 
 /** The count includes bytes in kernel buffers. */
-const little = 8 * 1024 * 1024;
+const maxReadBytes = 8 * 1024 * 1024;
 const deadline = /did not reply to HELLO within 500 ms/;
-const noRedis = (why: string): RegExp => new RegExp(`sent invalid RESP: .*${why}`);
+const invalidResp = (why: string): RegExp => new RegExp(`sent invalid RESP: .*${why}`);
 
-const peers: readonly Hostile[] = [
-  { does: 'sends nothing', serve: () => {}, code: 'TIMED_OUT', says: deadline },
+const peers: readonly BadPeer[] = [
+  { does: 'sends nothing', serve: () => {}, code: 'TIMED_OUT', expectedMessage: deadline },
   {
     does: 'closes the connection immediately',
     serve: (socket) => socket.end(),
     code: 'SENTINELS_UNREACHABLE',
-    says: /disconnected: the server closed the connection\. If it expects TLS, set `sentinel.tls`/,
+    expectedMessage: /disconnected: the server closed the connection\. If it expects TLS, set `sentinel.tls`/,
   },
   {
     does: 'resets the connection',
     serve: (socket) => socket.resetAndDestroy(),
     code: 'SENTINELS_UNREACHABLE',
-    says: /(was lost|cannot be reached): /,
+    expectedMessage: /(was lost|cannot be reached): /,
   },
   {
     does: 'never ends a line',
-    serve: (socket, count) => pour(socket, Buffer.alloc(16_384, 'x'), count),
+    serve: (socket, count) => flood(socket, Buffer.alloc(16_384, 'x'), count),
     code: 'PROTOCOL_ERROR',
-    says: noRedis(''),
-    maxBytes: little,
+    expectedMessage: invalidResp(''),
+    maxBytes: maxReadBytes,
   },
   {
     does: 'never ends a simple string',
     serve: (socket, count) => {
       socket.write('+');
-      pour(socket, Buffer.alloc(16_384, 'x'), count);
+      flood(socket, Buffer.alloc(16_384, 'x'), count);
     },
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a line is longer than 65536 bytes'),
-    maxBytes: little,
+    expectedMessage: invalidResp('a line is longer than 65536 bytes'),
+    maxBytes: maxReadBytes,
   },
   {
     does: 'never ends an array',
     serve: (socket, count) => {
       socket.write('*60000\r\n');
-      pour(socket, Buffer.from(`$65000\r\n${'x'.repeat(65_000)}\r\n`), count);
+      flood(socket, Buffer.from(`$65000\r\n${'x'.repeat(65_000)}\r\n`), count);
     },
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a reply is longer than 4194304 bytes'),
-    maxBytes: 2 * little,
+    expectedMessage: invalidResp('a reply is longer than 4194304 bytes'),
+    maxBytes: 2 * maxReadBytes,
   },
   {
     does: 'nests arrays endlessly',
-    serve: (socket, count) => pour(socket, Buffer.from('*1\r\n'.repeat(100)), count),
+    serve: (socket, count) => flood(socket, Buffer.from('*1\r\n'.repeat(100)), count),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('nested deeper than 32'),
-    maxBytes: little,
+    expectedMessage: invalidResp('nested deeper than 32'),
+    maxBytes: maxReadBytes,
   },
   {
     does: 'declares a huge bulk string',
     serve: (socket) => void socket.write('$999999999999\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a bulk string is longer than 1048576 bytes'),
+    expectedMessage: invalidResp('a bulk string is longer than 1048576 bytes'),
   },
   {
     does: 'declares a huge array',
     serve: (socket) => void socket.write('*99999999\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('more than 65536 elements'),
+    expectedMessage: invalidResp('more than 65536 elements'),
   },
   {
     does: 'sends garbage',
     serve: (socket) => void socket.write(Buffer.concat([Buffer.from([0]), randomBytes(5000)])),
     code: 'PROTOCOL_ERROR',
-    says: noRedis(''),
+    expectedMessage: invalidResp(''),
   },
   {
     does: 'speaks HTTP',
     serve: (socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis(''),
+    expectedMessage: invalidResp(''),
   },
   {
     does: 'sends its reply very slowly',
@@ -123,13 +123,13 @@ const peers: readonly Hostile[] = [
       socket.on('close', () => clearInterval(timer));
     },
     code: 'TIMED_OUT',
-    says: deadline,
+    expectedMessage: deadline,
   },
   {
     does: 'sends an unsolicited reply',
     serve: (socket) => void socket.write('+OK\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n'),
     code: 'PROTOCOL_ERROR',
-    says: noRedis('a reply arrived with no command pending'),
+    expectedMessage: invalidResp('a reply arrived with no command pending'),
   },
   {
     does: 'sends unsolicited push messages endlessly',
@@ -139,7 +139,7 @@ const peers: readonly Hostile[] = [
       socket.on('close', () => clearInterval(timer));
     },
     code: 'TIMED_OUT',
-    says: deadline,
+    expectedMessage: deadline,
   },
 ];
 
@@ -158,7 +158,7 @@ describe('a sentinel that', () => {
     const { events } = new Recorder(resolver);
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     await eventually(() => expect(events.error).toHaveLength(1));
-    expect(events.error[0]?.message).toMatch(peer.says);
+    expect(events.error[0]?.message).toMatch(peer.expectedMessage);
     expect(events.error[0]).toMatchObject({ name: 'SwitchmasterError', code: peer.code });
     expect(events.sentinel.filter(({ state }) => state === 'lost')).toMatchObject([
       { address: addressOnly(bad), error: { code: peer.code } },
@@ -173,9 +173,9 @@ describe('a sentinel that', () => {
       'declares a huge bulk string',
       'sentinel master',
       '$999999999999\r\n',
-      noRedis('a bulk string is longer'),
+      invalidResp('a bulk string is longer'),
     ],
-    ['nests too deeply', 'sentinel replicas', '*1\r\n'.repeat(40), noRedis('nested deeper')],
+    ['nests too deeply', 'sentinel replicas', '*1\r\n'.repeat(40), invalidResp('nested deeper')],
     [
       'replies with the wrong type',
       'sentinel master',
@@ -208,14 +208,14 @@ describe('a sentinel that', () => {
     ],
     ['replies to SUBSCRIBE with an error', 'subscribe', '-BUSY no\r\n', /rejected the connection: BUSY no/],
   ];
-  it.each(table)('%s (command: %s) is ignored', async (_, command, reply, says) => {
+  it.each(table)('%s (command: %s) is ignored', async (_, command, reply, expectedMessage) => {
     await using fakes = await startFakes();
     at(fakes.sentinels, 0).reply(command, reply);
     await using resolver = fastResolver({ sentinels: fakes.addresses });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
     // The sentinel is queried repeatedly, and accepted as soon as its reply is valid.
     await using alone = fastResolver({ sentinels: fakes.addresses.slice(0, 1) });
-    await eventually(() => expect(alone.master(expiredSignal())).rejects.toThrow(says));
+    await eventually(() => expect(alone.master(expiredSignal())).rejects.toThrow(expectedMessage));
     at(fakes.sentinels, 0).reply(command, undefined);
     expect(await alone.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });
@@ -250,10 +250,10 @@ describe('events', () => {
     await resolver.master(within(20_000));
     for (const fake of fakes.sentinels) fake.publish(channel, payload);
     // Later replies on the same connections prove that these messages were read.
-    const asked = fakes.sentinels.map(({ received }) => received.length);
+    const queried = fakes.sentinels.map(({ received }) => received.length);
     for (const fake of fakes.sentinels) fake.publishReplica('+slave', fakes.replica);
     await eventually(() =>
-      expect(fakes.sentinels.every(({ received }, index) => received.length > at(asked, index))).toBe(true),
+      expect(fakes.sentinels.every(({ received }, index) => received.length > at(queried, index))).toBe(true),
     );
     expect(calls).toEqual([]);
     expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
@@ -294,14 +294,14 @@ describe('events', () => {
 
 describe('a node that', () => {
   it.each<[string, string, RegExp]>([
-    ['declares a huge bulk string', '$999999999999\r\n', noRedis('a bulk string is longer')],
+    ['declares a huge bulk string', '$999999999999\r\n', invalidResp('a bulk string is longer')],
     ['replies with the wrong type', '+master\r\n', /ROLE failed on node \S+: /],
     ['replies with an error', '-LOADING Redis is loading\r\n', /ROLE failed on node \S+: LOADING/],
-  ])('%s is not accepted as the master', async (_, reply, says) => {
+  ])('%s is not accepted as the master', async (_, reply, expectedMessage) => {
     await using fakes = await startFakes();
     fakes.master.reply('role', reply);
     await using resolver = fastResolver({ sentinels: fakes.addresses });
-    await eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(says));
+    await eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(expectedMessage));
     fakes.master.reply('role', undefined);
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(fakes.master));
   });

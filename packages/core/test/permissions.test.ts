@@ -84,7 +84,7 @@ describe('the documented least-privilege users', () => {
   });
 
   /** The expected error for a user without this rule. After NOPERM, it names the rule. */
-  const complaint = (kind: 'sentinel' | 'node', rule: string): RegExp => {
+  const expectedError = (kind: 'sentinel' | 'node', rule: string): RegExp => {
     if (!rule.startsWith('+'))
       return new RegExp(
         `^${kind === 'node' ? 'Node' : 'Sentinel'} \\S+ rejected the connection: WRONGPASS. Check `,
@@ -103,7 +103,7 @@ describe('the documented least-privilege users', () => {
       await using resolver = fastResolver(options());
       await expect(resolver.master(within(20_000))).rejects.toMatchObject({
         code: 'AUTH_REFUSED',
-        message: expect.stringMatching(complaint(kind, rule)) as string,
+        message: expect.stringMatching(expectedError(kind, rule)) as string,
       });
       await setUser(kind, 'reset', ...rules);
       await eventually(() => expect(resolver.topology.verified).toBe(true));
@@ -122,10 +122,10 @@ describe('the documented least-privilege users', () => {
       const { events } = new Recorder(resolver);
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
       await eventually(() => expect(events.restricted).toHaveLength(1));
-      const [told] = events.restricted;
-      expect(told).toMatchObject({ name: 'mymaster', server: kind });
-      expect(told?.right?.split(' ')).toContain(rule);
-      expect(told?.message).toContain(`Grant \`${told?.right}\` to the ACL user.`);
+      const [reported] = events.restricted;
+      expect(reported).toMatchObject({ name: 'mymaster', server: kind });
+      expect(reported?.right?.split(' ')).toContain(rule);
+      expect(reported?.message).toContain(`Grant \`${reported?.right}\` to the ACL user.`);
       expect(events.error).toEqual([]);
     } finally {
       await setUser(kind, 'reset', ...rules);
@@ -161,9 +161,9 @@ it('an unusable reply is reported once, even if it recurs with different text', 
   await using resolver = fastResolver({ sentinels: [fake] });
   const { events } = new Recorder(resolver);
   await resolver.master(within(20_000));
-  let asked = 0;
-  fake.reply('sentinel get-master-addr-by-name', () => `-ERR no luck ${++asked}\r\n`);
-  await eventually(() => expect(asked).toBeGreaterThan(4));
+  let queried = 0;
+  fake.reply('sentinel get-master-addr-by-name', () => `-ERR no luck ${++queried}\r\n`);
+  await eventually(() => expect(queried).toBeGreaterThan(4));
   expect(events.error.map(({ code, message }) => [code, message])).toEqual([
     [
       'PROTOCOL_ERROR',

@@ -7,7 +7,7 @@ export function aclRulesOf(kind: 'sentinel' | 'node'): readonly string[] {
   const line = page.split(`<!-- rights: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
   const [user, name, ...rules] = line.split(' ');
   if (user !== 'user' || name !== 'app')
-    throw new Error(`the page on security has no rights on a ${kind}: ${line}`);
+    throw new Error(`docs/security.md has no ACL rules for a ${kind}: ${line}`);
   return rules;
 }
 

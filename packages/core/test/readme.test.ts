@@ -121,10 +121,10 @@ describe('the options table', () => {
     };
     for (const [index, name] of names.entries()) {
       const [output = ''] = [...rows.values()][index] ?? [];
-      const given = /^('.*'|\d+)$/.test(output)
+      const input = /^('.*'|\d+)$/.test(output)
         ? JSON.stringify(defaults[name])?.replaceAll('"', "'")
         : output;
-      expect(`${name}: ${output}`).toBe(`${name}: ${given}`);
+      expect(`${name}: ${output}`).toBe(`${name}: ${input}`);
     }
   });
 

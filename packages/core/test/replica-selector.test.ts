@@ -40,19 +40,19 @@ it('a client returns to its zone when the zone recovers', async () => {
   here.zone = 'a';
   await here.refuse();
   await using resolver = fastResolver({ sentinels: fakes.addresses, prefer: sameZone('a') });
-  const told: string[] = [];
-  const leave = (to: NodeAddress | undefined): void => void told.push(`leave for ${to?.port}`);
+  const reported: string[] = [];
+  const leave = (to: NodeAddress | undefined): void => void reported.push(`leave for ${to?.port}`);
   const reader = new FollowingConnection(
     resolver,
     { role: 'replica' },
-    { hold: () => told.push('hold'), reconnect: leave },
+    { hold: () => reported.push('hold'), reconnect: leave },
   );
   const socket = await reader.open();
   expect([there, third].map(addressOnly)).toContainEqual(addressOnly(reader.address ?? here));
   await here.accept();
   // Any topology change makes the client choose again.
   for (const sentinel of fakes.sentinels) sentinel.replicas = sentinel.replicas.slice(0, 2);
-  await eventually(() => expect(told).toEqual(['hold', `leave for ${here.port}`]));
+  await eventually(() => expect(reported).toEqual(['hold', `leave for ${here.port}`]));
   reader.close();
   socket.destroy();
 });

@@ -14,7 +14,7 @@ import {
   at,
   assertNoLeaks,
   expiredSignal,
-  quick,
+  fastIntervals,
   Recorder,
   startFakes,
   startServer,
@@ -114,11 +114,16 @@ describe('no secret appears in any event, error or inspected object', () => {
   };
 
   it.each(Object.keys(cases))('when %s', async (situation) => {
-    const told: unknown[] = [];
-    const onMessage = (message: unknown): void => void told.push(message);
+    const reported: unknown[] = [];
+    const onMessage = (message: unknown): void => void reported.push(message);
     subscribe('switchmaster:sentinel', onMessage);
     subscribe('switchmaster:switch', onMessage);
-    const options = { name: 'mymaster', ...quick, sentinels: cluster.sentinels, ...cases[situation]?.() };
+    const options = {
+      name: 'mymaster',
+      ...fastIntervals,
+      sentinels: cluster.sentinels,
+      ...cases[situation]?.(),
+    };
     await using resolver = createResolver(options);
     const { events } = new Recorder(resolver);
     const clients = createClientFactory(resolver, { create: (address) => address, close: () => {} });
@@ -130,10 +135,10 @@ describe('no secret appears in any event, error or inspected object', () => {
       ),
       await clients.get(within(300)).catch((error: unknown) => error),
     ].filter((result) => result instanceof Error || (result as { host?: unknown }).host !== undefined);
-    await eventually(() => expect(told).not.toEqual([]));
+    await eventually(() => expect(reported).not.toEqual([]));
     unsubscribe('switchmaster:sentinel', onMessage);
     unsubscribe('switchmaster:switch', onMessage);
-    const seen = [resolver, resolver.topology, clients, events, told, ...results];
+    const seen = [resolver, resolver.topology, clients, events, reported, ...results];
     expect(leaked(seen)).toEqual([]);
     await clients.close();
   });
@@ -221,7 +226,7 @@ describe('no secret appears in any event, error or inspected object', () => {
       at(fakes.sentinels, 0).reply(command, answer(secrets.sentinelPassword));
       fakes.master.reply(command, answer(secrets.nodePassword));
       await using resolver = createResolver({
-        ...{ name: 'mymaster', ...quick, sentinels: fakes.addresses },
+        ...{ name: 'mymaster', ...fastIntervals, sentinels: fakes.addresses },
         sentinel: { password: secrets.sentinelPassword },
         node: { credentials: () => ({ password: secrets.nodePassword }) },
       });
@@ -240,7 +245,13 @@ describe('no secret appears in any event, error or inspected object', () => {
         socket.write(known ? "-ERR unknown command 'HELLO'\r\n" : `-ERR what is ${said}?\r\n`);
       }),
     );
-    await using resolver = createResolver({ name: 'mymaster', ...quick, sentinels: [echo], sentinel, node });
+    await using resolver = createResolver({
+      name: 'mymaster',
+      ...fastIntervals,
+      sentinels: [echo],
+      sentinel,
+      node,
+    });
     const { events } = new Recorder(resolver);
     const error: unknown = await resolver.master(within(200)).catch((reason: unknown) => reason);
     await eventually(() => expect(events.error.length).toBeGreaterThan(0));
@@ -249,18 +260,18 @@ describe('no secret appears in any event, error or inspected object', () => {
 
   it('when certificates and keys are configured', async () => {
     const { key, cert, ca } = selfSignedCertificate();
-    const told: unknown[] = [];
-    const onMessage = (message: unknown): void => void told.push(message);
+    const reported: unknown[] = [];
+    const onMessage = (message: unknown): void => void reported.push(message);
     subscribe('switchmaster:sentinel', onMessage);
     await using resolver = createResolver({
       name: 'mymaster',
       sentinels: ['127.0.0.1:1'],
       sentinel: { tls: { key, cert, ca } },
     });
-    await eventually(() => expect(told).not.toEqual([]));
+    await eventually(() => expect(reported).not.toEqual([]));
     unsubscribe('switchmaster:sentinel', onMessage);
     const error: unknown = await resolver.master(expiredSignal()).catch((reason: unknown) => reason);
-    const seen = [resolver, error, resolver.topology, told].map(printed).join();
+    const seen = [resolver, error, resolver.topology, reported].map(printed).join();
     const [, ofKey = ''] = key.split('\n');
     expect(ofKey.length).toBeGreaterThan(20);
     for (const part of ['PRIVATE KEY', ofKey]) expect(seen).not.toContain(part);

@@ -15,7 +15,7 @@ import {
   fastTimeouts,
   assertNoLeaks,
   loopback,
-  quick,
+  fastIntervals,
   fastResolver,
   Recorder,
   startFakes,
@@ -51,7 +51,7 @@ const rounds = (received: FakeSentinel['received']): number =>
   received.filter(({ text }) => text.startsWith('SENTINEL SENTINELS')).length;
 
 /** Waits for one more reply from each sentinel, which proves that their earlier messages were read. */
-async function haveSaidSo(fakes: readonly FakeSentinel[]): Promise<void> {
+async function waitForNextReplies(fakes: readonly FakeSentinel[]): Promise<void> {
   const before = fakes.map(({ received }) => received.length);
   await eventually(() => {
     const since = fakes.map(({ received }, index) => rounds(received.slice(at(before, index))));
@@ -65,21 +65,24 @@ async function stop(fake: FakeSentinel): Promise<void> {
 }
 
 const forSet = {
-  pingIntervalMs: quick.pingIntervalMs,
-  refreshIntervalMs: quick.refreshIntervalMs,
-  backoff: quick.backoff,
+  pingIntervalMs: fastIntervals.pingIntervalMs,
+  refreshIntervalMs: fastIntervals.refreshIntervalMs,
+  backoff: fastIntervals.backoff,
 };
-const forShared = { roleIntervalMs: quick.roleIntervalMs, discoveryTimeoutMs: quick.discoveryTimeoutMs };
+const forShared = {
+  roleIntervalMs: fastIntervals.roleIntervalMs,
+  discoveryTimeoutMs: fastIntervals.discoveryTimeoutMs,
+};
 
-const quickResolverOf = (name: string, sentinels: SentinelSet): Resolver =>
+const resolverForSet = (name: string, sentinels: SentinelSet): Resolver =>
   createResolver({ ...forShared, name, sentinels });
 
 describe('periodic refreshes', () => {
   /** The master names that a sentinel was queried for, in order. */
-  const asked = ({ received }: FakeSentinel): string[] =>
+  const queried = ({ received }: FakeSentinel): string[] =>
     received.flatMap(({ text }) => /^SENTINEL MASTER (.+)$/.exec(text)?.[1] ?? []);
   const times = (fake: FakeSentinel, name: string): number =>
-    asked(fake).filter((one) => one === name).length;
+    queried(fake).filter((one) => one === name).length;
 
   it('are scheduled per name, for all sentinels together', async () => {
     await using fakes = await startFakes();
@@ -89,8 +92,8 @@ describe('periodic refreshes', () => {
         fake.monitor(name, { master: addressOnly(fakes.master), others: fake.others });
     }
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    const resolvers = names.map((name) => quickResolverOf(name, sentinels));
-    const lastRound = (fake: FakeSentinel): string[] => [...new Set(asked(fake).toReversed())].toReversed();
+    const resolvers = names.map((name) => resolverForSet(name, sentinels));
+    const lastRound = (fake: FakeSentinel): string[] => [...new Set(queried(fake).toReversed())].toReversed();
     await eventually(() => {
       const [first, ...others] = fakes.sentinels.map(lastRound);
       expect(first).toHaveLength(names.length);
@@ -106,20 +109,20 @@ describe('periodic refreshes', () => {
     const only = at(fakes.sentinels, 0);
     only.monitor('other', { master: addressOnly(fakes.master) });
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    await using stays = quickResolverOf('mymaster', sentinels);
+    await using stays = resolverForSet('mymaster', sentinels);
     await stays.master(within(20_000));
-    const first = quickResolverOf('other', sentinels);
+    const first = resolverForSet('other', sentinels);
     const last = createResolver({ name: 'other', sentinels });
-    const askedMore = async (name: string, more: number): Promise<void> => {
+    const queriedMore = async (name: string, more: number): Promise<void> => {
       const goal = times(only, name) + more;
       await eventually(() => expect(times(only, name)).toBeGreaterThanOrEqual(goal));
     };
     await first.close();
-    await askedMore('other', 3);
+    await queriedMore('other', 3);
     await last.close();
-    await askedMore('mymaster', 2);
+    await queriedMore('mymaster', 2);
     const before = times(only, 'other');
-    await askedMore('mymaster', 2);
+    await queriedMore('mymaster', 2);
     expect(times(only, 'other')).toBe(before);
   });
 
@@ -127,8 +130,8 @@ describe('periodic refreshes', () => {
     await using fakes = await startFakes({ sentinels: 1 });
     const only = at(fakes.sentinels, 0);
     await using sentinels = createSentinelSet({ sentinels: fakes.addresses, refreshIntervalMs: 60_000 });
-    await using unknown = quickResolverOf('unknown', sentinels);
-    await using known = quickResolverOf('mymaster', sentinels);
+    await using unknown = resolverForSet('unknown', sentinels);
+    await using known = resolverForSet('mymaster', sentinels);
     await known.master(within(20_000));
     await eventually(() => expect(times(only, 'unknown')).toBeGreaterThanOrEqual(5));
     expect(unknown.topology.master).toBeUndefined();
@@ -149,7 +152,7 @@ describe('a shared sentinel set', () => {
       }
     }
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    const resolvers = names.map((name) => quickResolverOf(name, sentinels));
+    const resolvers = names.map((name) => resolverForSet(name, sentinels));
     const found = await Promise.all(resolvers.map((resolver) => resolver.master(within(20_000))));
     expect(found).toEqual(masters.map(addressOnly));
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1, 1, 1]));
@@ -163,8 +166,8 @@ describe('a shared sentinel set', () => {
       fake.monitor('other', { master: addressOnly(fakes.master), others: fake.others, configEpoch: 1 });
     }
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    await using mine = quickResolverOf('mymaster', sentinels);
-    await using other = quickResolverOf('other', sentinels);
+    await using mine = resolverForSet('mymaster', sentinels);
+    await using other = resolverForSet('other', sentinels);
     const [a, b] = [new Recorder(mine), new Recorder(other)];
     await Promise.all([mine.master(within(20_000)), other.master(within(20_000))]);
     for (const fake of fakes.sentinels) fake.switchMaster(addressOnly(fakes.replica), 'other');
@@ -178,10 +181,10 @@ describe('a shared sentinel set', () => {
   it('stays open when a resolver is closed', async () => {
     await using fakes = await startFakes();
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    const first = quickResolverOf('mymaster', sentinels);
+    const first = resolverForSet('mymaster', sentinels);
     await first.master(within(20_000));
     await first.close();
-    await using second = quickResolverOf('mymaster', sentinels);
+    await using second = resolverForSet('mymaster', sentinels);
     await second.master(within(20_000));
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]));
   });
@@ -189,7 +192,7 @@ describe('a shared sentinel set', () => {
   it('accepts no new resolvers after close(), while existing ones keep their topology', async () => {
     await using fakes = await startFakes();
     const sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
-    await using resolver = quickResolverOf('mymaster', sentinels);
+    await using resolver = resolverForSet('mymaster', sentinels);
     await resolver.master(within(20_000));
     await sentinels.close();
     await sentinels.close();
@@ -197,7 +200,7 @@ describe('a shared sentinel set', () => {
     expect(sentinels.sentinels).toEqual([]);
     expect(await resolver.master()).toEqual(addressOnly(fakes.master));
     (await resolver.connect(within(20_000))).destroy();
-    expect(() => quickResolverOf('mymaster', sentinels)).toThrow(
+    expect(() => resolverForSet('mymaster', sentinels)).toThrow(
       expect.objectContaining({
         code: 'CLOSED',
         message: 'The sentinel set passed as `sentinels` is closed. Create a new one.',
@@ -210,7 +213,7 @@ describe('a shared sentinel set', () => {
     await using sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses.slice(0, 1) });
     const heard: string[] = [];
     const undo = sentinels.on('sentinel', ({ address, state }) => heard.push(`${address.port} ${state}`));
-    await using resolver = quickResolverOf('mymaster', sentinels);
+    await using resolver = resolverForSet('mymaster', sentinels);
     await resolver.master(within(20_000));
     const [first, second] = fakes.addresses.map(({ port }) => port);
     await eventually(() =>
@@ -275,7 +278,7 @@ describe('sentinels are discovered', () => {
       current = [...current.filter((one) => one !== old), next];
       introduce(current);
       await eventually(() => expect(states(resolver)).toContain(`${loopback}:${next.port} learnt connected`));
-      await haveSaidSo(current);
+      await waitForNextReplies(current);
       await stop(old);
     }
     await eventually(() =>
@@ -305,7 +308,7 @@ describe('sentinels are discovered', () => {
     const gone = at(fakes.sentinels, 2);
     const left = fakes.sentinels.slice(0, 2);
     introduce(left);
-    await haveSaidSo(left);
+    await waitForNextReplies(left);
     await stop(gone);
     await eventually(() => expect(states(resolver)).toContain(`${loopback}:${gone.port} learnt lost`));
     // Removal takes one minute, or two if the sentinel was listed again in between.
@@ -337,11 +340,11 @@ describe('sentinels are discovered', () => {
 });
 
 describe('one sentinel with two addresses', () => {
-  const twins = (fakes: Fakes): string[] => fakes.addresses.map(({ port }) => `localhost:${port}`);
+  const aliasAddresses = (fakes: Fakes): string[] => fakes.addresses.map(({ port }) => `localhost:${port}`);
 
   it('keeps one connection if both are configured', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
-    await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
+    await using resolver = fastResolver({ sentinels: [...aliasAddresses(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
     await eventually(() => expect(resolver.topology.sentinels).toHaveLength(1));
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1]));
@@ -349,16 +352,18 @@ describe('one sentinel with two addresses', () => {
 
   it('keeps the configured address if the other is discovered', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1' });
-    await using resolver = fastResolver({ sentinels: twins(fakes) });
+    await using resolver = fastResolver({ sentinels: aliasAddresses(fakes) });
     await resolver.master(within(20_000));
     await eventually(() =>
-      expect(states(resolver)).toEqual(twins(fakes).map((address) => `${address} configured connected`)),
+      expect(states(resolver)).toEqual(
+        aliasAddresses(fakes).map((address) => `${address} configured connected`),
+      ),
     );
     await eventually(() => expect(connections(fakes.sentinels)).toEqual([1, 1, 1]));
     // This holds whichever addresses the sentinels report.
-    const asked = fakes.sentinels.map(({ received }) => received.length);
+    const queried = fakes.sentinels.map(({ received }) => received.length);
     await eventually(() =>
-      expect(fakes.sentinels.every(({ received }, index) => received.length > at(asked, index) + 4)).toBe(
+      expect(fakes.sentinels.every(({ received }, index) => received.length > at(queried, index) + 4)).toBe(
         true,
       ),
     );
@@ -367,7 +372,7 @@ describe('one sentinel with two addresses', () => {
 
   it('is retried at both after a disconnect, and keeps one connection when it is back', async () => {
     await using fakes = await startFakes({ host: '127.0.0.1', sentinels: 1 });
-    await using resolver = fastResolver({ sentinels: [...twins(fakes), ...fakes.addresses] });
+    await using resolver = fastResolver({ sentinels: [...aliasAddresses(fakes), ...fakes.addresses] });
     await resolver.master(within(20_000));
     await eventually(() => expect(resolver.topology.sentinels).toHaveLength(1));
     const only = at(fakes.sentinels, 0);
@@ -462,8 +467,8 @@ describe('a disconnected sentinel', () => {
       expect(resolver.topology.sentinels[2]).toMatchObject({ master: addressOnly(fakes.master) }),
     );
     // The old master still reports the role master too.
-    const asked = fakes.master.received.length;
-    await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(asked));
+    const queried = fakes.master.received.length;
+    await eventually(() => expect(fakes.master.received.length).toBeGreaterThan(queried));
     expect(calls).toEqual(after);
     expect(resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.replica) });
   });
@@ -487,9 +492,9 @@ describe('when all sentinels are down', () => {
     const waiting = resolver.connect(within(20_000));
     await expect(resolver.master(within(100))).rejects.toMatchObject({ code: 'SENTINELS_UNREACHABLE' });
     await fakes.master.accept();
-    const asked = fakes.master.received.length;
+    const queried = fakes.master.received.length;
     const socket = await waiting;
-    expect(fakes.master.received.slice(asked).map(({ text }) => text)).toContain('ROLE');
+    expect(fakes.master.received.slice(queried).map(({ text }) => text)).toContain('ROLE');
     expect(socket.remotePort).toBe(fakes.master.port);
     socket.destroy();
     expect(calls).toEqual([]);

@@ -47,11 +47,11 @@ describe('a connection to one server', () => {
   it('receives published messages', async () => {
     const servers = serversOf(cluster);
     using listener = await servers.connect('node', at(cluster.nodes, 0));
-    using speaker = await servers.connect('node', at(cluster.nodes, 0));
-    const heard: string[] = [];
-    await listener.subscribe(['news'], (channel, payload) => heard.push(`${channel}: ${payload}`));
-    await speaker.request('PUBLISH', 'news', 'good');
-    await eventually(() => expect(heard).toEqual(['news: good']));
+    using publisher = await servers.connect('node', at(cluster.nodes, 0));
+    const received: string[] = [];
+    await listener.subscribe(['news'], (channel, payload) => received.push(`${channel}: ${payload}`));
+    await publisher.request('PUBLISH', 'news', 'good');
+    await eventually(() => expect(received).toEqual(['news: good']));
   });
 
   it('reports when it closes, and does not reconnect', async () => {

@@ -13,7 +13,7 @@ import {
   at,
   type Fakes,
   assertNoLeaks,
-  quick,
+  fastIntervals,
   Recorder,
   startFakes,
   within,
@@ -21,19 +21,19 @@ import {
 
 assertNoLeaks();
 
-const { connectTimeoutMs, commandTimeoutMs, pingIntervalMs, refreshIntervalMs, backoff } = quick;
+const { connectTimeoutMs, commandTimeoutMs, pingIntervalMs, refreshIntervalMs, backoff } = fastIntervals;
 const forSet = { connectTimeoutMs, commandTimeoutMs, pingIntervalMs, refreshIntervalMs, backoff };
 const forResolver = { name: 'mymaster', roleIntervalMs: 100, discoveryTimeoutMs: 150 };
 
 type Member = Recorder & { readonly resolver: Resolver };
 
-interface Stage extends AsyncDisposable {
+interface Harness extends AsyncDisposable {
   readonly fakes: Fakes;
   /** A resolver on the shared set, and its events. */
   readonly join: (options?: Partial<ResolverOptions>) => Member;
 }
 
-async function setUp(): Promise<Stage> {
+async function setUp(): Promise<Harness> {
   const fakes = await startFakes();
   const sentinels = createSentinelSet({ ...forSet, sentinels: fakes.addresses });
   const resolvers: AsyncDisposable[] = [sentinels, fakes];
@@ -51,15 +51,15 @@ async function setUp(): Promise<Stage> {
 }
 
 /** Counts monitoring connections, which are the only ones that send `ROLE`. */
-const watchers = ({ master }: Fakes): number => master.connections;
+const monitorConnections = ({ master }: Fakes): number => master.connections;
 
 describe('resolvers with the same set, name and settings', () => {
   it('monitor the master over one connection, and move in the same tick', async () => {
-    await using stage = await setUp();
-    const { fakes, join } = stage;
+    await using createHarness = await setUp();
+    const { fakes, join } = createHarness;
     const members = Array.from({ length: 50 }, () => join());
     await Promise.all(members.map(({ resolver }) => resolver.master(within(20_000))));
-    expect(watchers(fakes)).toBe(1);
+    expect(monitorConnections(fakes)).toBe(1);
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(at(members, 0).calls).toHaveLength(2));
@@ -74,8 +74,8 @@ describe('resolvers with the same set, name and settings', () => {
     const note = (message: unknown): void => void published.push(message);
     subscribe('switchmaster:switch', note);
     try {
-      await using stage = await setUp();
-      const members = Array.from({ length: 3 }, () => stage.join());
+      await using createHarness = await setUp();
+      const members = Array.from({ length: 3 }, () => createHarness.join());
       await Promise.all(members.map(({ resolver }) => resolver.master(within(20_000))));
       expect(published).toEqual(at(members, 0).events.switch);
     } finally {
@@ -84,27 +84,27 @@ describe('resolvers with the same set, name and settings', () => {
   });
 
   it('have their own followers and listeners, and close independently', async () => {
-    await using stage = await setUp();
-    const { fakes, join } = stage;
+    await using createHarness = await setUp();
+    const { fakes, join } = createHarness;
     const [one, other] = [join(), join()];
     await other.resolver.master(within(20_000));
     await one.resolver.close();
     expect(one.resolver.topology).toMatchObject({ phase: 'closed', master: addressOnly(fakes.master) });
     await expect(one.resolver.master()).rejects.toThrow(expect.objectContaining({ code: 'CLOSED' }) as Error);
-    const heard = Object.values(one.events).flat().length;
-    expect(watchers(fakes)).toBe(1);
+    const received = Object.values(one.events).flat().length;
+    expect(monitorConnections(fakes)).toBe(1);
     fakes.announce(fakes.replica);
     fakes.replica.promote();
     await eventually(() => expect(at(other.events.switch, -1).to).toEqual(addressOnly(fakes.replica)));
     expect(one.calls).toEqual([]);
-    expect(Object.values(one.events).flat()).toHaveLength(heard);
+    expect(Object.values(one.events).flat()).toHaveLength(received);
     await other.resolver.close();
     await eventually(() => expect(fakes.nodes.map(({ connections }) => connections)).toEqual([0, 0]));
   });
 
   it('receive the state that was known before they joined', async () => {
-    await using stage = await setUp();
-    const { fakes, join } = stage;
+    await using createHarness = await setUp();
+    const { fakes, join } = createHarness;
     await join().resolver.master(within(20_000));
     const late = join();
     expect(late.resolver.topology).toMatchObject({ phase: 'following', master: addressOnly(fakes.master) });
@@ -124,8 +124,8 @@ describe('resolvers with the same set, name and settings', () => {
   });
 
   it('receive a hold that is active when they join, and its end', async () => {
-    await using stage = await setUp();
-    const { fakes, join } = stage;
+    await using createHarness = await setUp();
+    const { fakes, join } = createHarness;
     const early = join();
     await early.resolver.master(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
@@ -140,8 +140,8 @@ describe('resolvers with the same set, name and settings', () => {
   });
 
   it('can be created and closed from a listener of one of them', async () => {
-    await using stage = await setUp();
-    const { fakes, join } = stage;
+    await using createHarness = await setUp();
+    const { fakes, join } = createHarness;
     const first = join();
     const second = join();
     const made: Member[] = [];
@@ -159,11 +159,11 @@ describe('resolvers with the same set, name and settings', () => {
 });
 
 it('resolvers with different settings have separate monitors', async () => {
-  await using stage = await setUp();
-  const { fakes, join } = stage;
+  await using createHarness = await setUp();
+  const { fakes, join } = createHarness;
   const members = [join(), join({ switchOn: 'announcement' }), join({ node: { lookup: () => {} } })];
   await Promise.all(members.map(({ resolver }) => resolver.master(within(20_000))));
-  expect(watchers(fakes)).toBe(3);
+  expect(monitorConnections(fakes)).toBe(3);
   fakes.select(at(fakes.sentinels, 0), fakes.replica);
   fakes.promote(at(fakes.sentinels, 0), fakes.replica);
   await eventually(() => expect(at(members, 0).calls).toHaveLength(2));
@@ -171,18 +171,18 @@ it('resolvers with different settings have separate monitors', async () => {
 });
 
 describe('resolvers created from addresses', () => {
-  const given = ({ addresses }: Fakes): ResolverOptions => ({
-    ...quick,
+  const input = ({ addresses }: Fakes): ResolverOptions => ({
+    ...fastIntervals,
     name: 'mymaster',
     sentinels: addresses,
   });
 
   it('share their sentinel connections until the last one closes', async () => {
     await using fakes = await startFakes();
-    const resolvers = Array.from({ length: 20 }, () => createResolver(given(fakes)));
+    const resolvers = Array.from({ length: 20 }, () => createResolver(input(fakes)));
     await Promise.all(resolvers.map((resolver) => resolver.master(within(20_000))));
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([1, 1, 1]));
-    expect(watchers(fakes)).toBe(1);
+    expect(monitorConnections(fakes)).toBe(1);
     const [first, ...others] = resolvers;
     const connected = Array(3).fill('connected');
     await eventually(() => expect(first?.topology.sentinels.map(({ state }) => state)).toEqual(connected));
@@ -200,21 +200,21 @@ describe('resolvers created from addresses', () => {
     const checking = (isPinned: boolean): ResolverOptions => {
       const checkServerIdentity = (): Error | undefined => (isPinned ? undefined : new Error('not pinned'));
       const server = { tls: { ca: tls.ca, checkServerIdentity } };
-      return { ...given(fakes), sentinel: server, node: server };
+      return { ...input(fakes), sentinel: server, node: server };
     };
-    await using trusting = createResolver(checking(true));
-    await trusting.master(within(20_000));
-    await using doubting = createResolver(checking(false));
-    await eventually(() => expect(doubting.diagnose()?.message).toContain('not pinned'));
-    expect(doubting.topology.master).toBeUndefined();
-    const socket = await trusting.connect(within(20_000));
+    await using accepting = createResolver(checking(true));
+    await accepting.master(within(20_000));
+    await using rejecting = createResolver(checking(false));
+    await eventually(() => expect(rejecting.diagnose()?.message).toContain('not pinned'));
+    expect(rejecting.topology.master).toBeUndefined();
+    const socket = await accepting.connect(within(20_000));
     socket.on('error', () => {}).destroy();
   });
 
   it('open new connections after all were closed', async () => {
     await using fakes = await startFakes();
     for (const round of [1, 2]) {
-      await using resolver = createResolver(given(fakes));
+      await using resolver = createResolver(input(fakes));
       await resolver.master(within(20_000));
       await eventually(() =>
         expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([round, round, round]),
@@ -224,8 +224,8 @@ describe('resolvers created from addresses', () => {
 
   it('do not share connections if their settings differ', async () => {
     await using fakes = await startFakes();
-    await using one = createResolver(given(fakes));
-    await using other = createResolver({ ...given(fakes), pingIntervalMs: 150 });
+    await using one = createResolver(input(fakes));
+    await using other = createResolver({ ...input(fakes), pingIntervalMs: 150 });
     await Promise.all([one.master(within(20_000)), other.master(within(20_000))]);
     await eventually(() => expect(fakes.sentinels.map(({ accepted }) => accepted)).toEqual([2, 2, 2]));
   });

@@ -29,7 +29,7 @@ assertNoLeaks();
 const set = '*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$5\r\nvalue';
 
 /** Opens a connection the way adapters do. */
-async function openPatiently(resolver: Resolver): Promise<void> {
+async function openConnection(resolver: Resolver): Promise<void> {
   const connection = new FollowingConnection(
     resolver,
     { role: 'master', timeoutMs: 600_000 },
@@ -54,7 +54,7 @@ async function write(resolver: Resolver): Promise<string | undefined> {
   }
 }
 
-const refusal = (reason: string) => (): string =>
+const rejection = (reason: string) => (): string =>
   `-NOPERM User default has no permissions to run ${reason}\r\n`;
 
 describe('a standalone node', () => {
@@ -82,7 +82,7 @@ describe('a standalone node', () => {
 
   it.each([['ROLE'], ['ROLE', 'INFO']])('works if it denies %s', async (...refused) => {
     await using node = await startFakeNode({ host: loopback });
-    for (const command of refused) node.reply(command, refusal(command));
+    for (const command of refused) node.reply(command, rejection(command));
     await using resolver = createResolver({ nodes: [addressOnly(node)] });
     expect(await write(resolver)).toBe(formatAddress(node));
   });
@@ -103,8 +103,8 @@ describe('a standalone node', () => {
     node.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
     await using loading = createResolver({ ...quick, nodes: [addressOnly(node)] });
     await using away = createResolver({ ...quick, nodes: [await deadAddress()] });
-    const opening = openPatiently(loading);
-    await expect(openPatiently(away)).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
+    const opening = openConnection(loading);
+    await expect(openConnection(away)).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
     node.reply('ping', undefined);
     await opening;
   });
@@ -113,13 +113,13 @@ describe('a standalone node', () => {
     await using node = await startFakeNode({ host: loopback });
     const options = { ...quick, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
     await using resolver = createResolver(options);
-    await expect(openPatiently(resolver)).rejects.toThrow('remove `node.tls`');
+    await expect(openConnection(resolver)).rejects.toThrow('remove `node.tls`');
   });
 
   it('fails a connection attempt if it is a sentinel', async () => {
     await using sentinel = await startFakeSentinel({ master: { host: loopback, port: 1 } });
     await using resolver = createResolver({ ...quick, nodes: [addressOnly(sentinel)] });
-    await expect(openPatiently(resolver)).rejects.toThrow('is a sentinel, not a Redis node');
+    await expect(openConnection(resolver)).rejects.toThrow('is a sentinel, not a Redis node');
   });
 });
 
@@ -163,13 +163,13 @@ describe('the endpoint of a managed service', () => {
     const hosts = [loopback, loopback.replace(/\d+$/, '2')] as const;
     await using old = await startFakeNode({ host: hosts[0] });
     await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
-    let leadsTo: string = hosts[0];
-    const lookup: LookupFunction = (_name, _options, callback) => callback(null, leadsTo, 4);
+    let connectedAddress: string = hosts[0];
+    const lookup: LookupFunction = (_name, _options, callback) => callback(null, connectedAddress, 4);
     await using resolver = createResolver({ ...quick, nodes: `cache.test:${old.port}`, node: { lookup } });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
     next.promote();
     demote(old, next);
-    leadsTo = hosts[1];
+    connectedAddress = hosts[1];
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(next)));
     expect(await write(resolver)).toBe(formatAddress(next));
   });

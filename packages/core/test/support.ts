@@ -41,7 +41,7 @@ export const fastTimeouts: Pick<ResolverOptions, 'connectTimeoutMs' | 'commandTi
 };
 
 /** Short intervals and backoff. Timeouts stay long enough for a busy machine. */
-export const quick: Omit<ResolverOptions, 'sentinels'> = {
+export const fastIntervals: Omit<ResolverOptions, 'sentinels'> = {
   connectTimeoutMs: 10_000,
   commandTimeoutMs: 10_000,
   pingIntervalMs: 100,
@@ -53,7 +53,7 @@ export const quick: Omit<ResolverOptions, 'sentinels'> = {
 
 /** A resolver for `mymaster` with short intervals. */
 export function fastResolver(options: ResolverOptions): Resolver {
-  return createResolver({ name: 'mymaster', ...quick, ...options });
+  return createResolver({ name: 'mymaster', ...fastIntervals, ...options });
 }
 
 /** A resolver for a real cluster, with default options. */

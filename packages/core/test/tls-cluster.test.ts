@@ -70,16 +70,16 @@ describe('an invalid certificate on real servers', () => {
     await writeFile(certFile, cert);
     await writeFile(keyFile, key);
   };
-  const shown = (kind: 'sentinel' | 'node', address: NodeAddress, says: RegExp): RegExp =>
+  const shown = (kind: 'sentinel' | 'node', address: NodeAddress, expectedMessage: RegExp): RegExp =>
     new RegExp(
-      `^${kind} ${formatAddress(address)} failed certificate verification: .*(${says.source}).*\\. ` +
+      `^${kind} ${formatAddress(address)} failed certificate verification: .*(${expectedMessage.source}).*\\. ` +
         `Check \`ca\` and \`servername\` in \`${kind}.tls\``,
       'i',
     );
 
   it.each(certificates)(
     '%s on a sentinel causes one clear error, without affecting the others',
-    async (_, bad, says) => {
+    async (_, bad, expectedMessage) => {
       const sentinel = at(cluster.sentinels, 0);
       await put(bad);
       await cluster.restart(sentinel);
@@ -97,7 +97,7 @@ describe('an invalid certificate on real servers', () => {
       expect(events.error).toMatchObject([
         {
           code: 'PROTOCOL_ERROR',
-          message: expect.stringMatching(shown('sentinel', sentinel, says)) as string,
+          message: expect.stringMatching(shown('sentinel', sentinel, expectedMessage)) as string,
         },
       ]);
       // If there is no other sentinel, a pending call gets this error.
@@ -116,7 +116,7 @@ describe('an invalid certificate on real servers', () => {
 
   it.each(certificates)(
     '%s on the master causes one clear error, until it is replaced',
-    async (_, bad, says) => {
+    async (_, bad, expectedMessage) => {
       const master = await cluster.master();
       const [certFile] = files();
       const show = async (certificate: ClusterTls): Promise<void> => {
@@ -130,7 +130,7 @@ describe('an invalid certificate on real servers', () => {
       try {
         await using resolver = fastResolver({ ...options(), roleIntervalMs: 150 });
         const { events } = new Recorder(resolver);
-        const message = expect.stringMatching(shown('node', master, says)) as string;
+        const message = expect.stringMatching(shown('node', master, expectedMessage)) as string;
         await eventually(() =>
           expect(resolver.master(expiredSignal())).rejects.toMatchObject({ code: 'PROTOCOL_ERROR', message }),
         );

@@ -106,7 +106,7 @@ function callMap(map: (address: NodeAddress) => unknown, { host, port }: NodeAdd
   try {
     return map({ host, port });
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
-    throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${why}`, { cause });
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    throw new SwitchmasterError('INVALID_OPTION', `\`${call}\` threw: ${reason}`, { cause });
   }
 }

@@ -4,7 +4,7 @@ import { createSentinelSet, isSentinelSet } from '../index.ts';
 import type { ResolverOptions, SentinelSetOptions } from './types.ts';
 import { parseResolverOptions, parseSetOptions } from './deployment.ts';
 
-const least = { name: 'mymaster', sentinels: ['s1'] };
+const minimal = { name: 'mymaster', sentinels: ['s1'] };
 
 /** Accepts invalid types, as a JavaScript caller could pass them. */
 const check = (options: object): ReturnType<typeof parseResolverOptions> =>
@@ -12,7 +12,7 @@ const check = (options: object): ReturnType<typeof parseResolverOptions> =>
 const checkSet = (options: object): ReturnType<typeof parseSetOptions> =>
   parseSetOptions(options as SentinelSetOptions);
 
-function refusalOf(run: () => unknown): string {
+function rejectionOf(run: () => unknown): string {
   try {
     run();
   } catch (error) {
@@ -23,12 +23,12 @@ function refusalOf(run: () => unknown): string {
 }
 
 it('whitespace around a name is trimmed', () => {
-  expect(check({ ...least, name: ' mymaster\r\n' }).name).toBe('mymaster');
+  expect(check({ ...minimal, name: ' mymaster\r\n' }).name).toBe('mymaster');
 });
 
 describe('defaults', () => {
   it('of a resolver', () => {
-    const { source, mapAddress, ...options } = check(least);
+    const { source, mapAddress, ...options } = check(minimal);
     expect(options).toEqual({
       name: 'mymaster',
       node: { credentials: {}, tls: undefined, lookup: undefined },
@@ -76,7 +76,7 @@ describe('defaults', () => {
       'roleIntervalMs',
     ];
     const undefinedOnes = Object.fromEntries(names.map((option) => [option, undefined]));
-    expect(JSON.stringify(check({ ...least, ...undefinedOnes }))).toBe(JSON.stringify(check(least)));
+    expect(JSON.stringify(check({ ...minimal, ...undefinedOnes }))).toBe(JSON.stringify(check(minimal)));
   });
 
   it('raise backoff.maxMs to at least backoff.initialMs', () => {
@@ -183,7 +183,7 @@ describe('a deployment without Sentinel', () => {
       '`url`: expected a URL that ends with a database number (a master name requires redis+sentinel://), got a different path or query',
     ],
   ])('%o is rejected', (options, message) => {
-    expect(refusalOf(() => check(options))).toBe(message);
+    expect(rejectionOf(() => check(options))).toBe(message);
   });
 });
 
@@ -222,7 +222,7 @@ describe('a URL', () => {
   });
 
   it.each(['redis+sentinel://s1', 'redis+sentinel://s1/'])('%s has no database', (url) => {
-    expect(refusalOf(() => check({ sentinels: url }))).toMatch(/^`name`: expected .* got undefined$/);
+    expect(rejectionOf(() => check({ sentinels: url }))).toMatch(/^`name`: expected .* got undefined$/);
   });
 
   it('uses the option name if it contains no name', () => {
@@ -259,7 +259,7 @@ describe('server options', () => {
     ['with TLS options', { tls: { servername: 'r1' } }, { credentials: {}, tls: { servername: 'r1' } }],
     ['without TLS', { tls: false }, { credentials: {}, tls: undefined }],
   ])('%s', (_, server, expected) => {
-    const checked = check({ ...least, node: server, sentinel: server });
+    const checked = check({ ...minimal, node: server, sentinel: server });
     expect(checked.node).toEqual(expected);
     expect(checked.source).toMatchObject({ server: expected });
   });
@@ -400,7 +400,7 @@ describe('invalid options are rejected with a clear message', () => {
       'unknown option `wrong` in createResolver(); valid options: sentinels, mapAddress, connectTimeoutMs, commandTimeoutMs, credentialsTimeoutMs, sentinel, pingIntervalMs, refreshIntervalMs, backoff, name, node, switchOn, hold, onMinority, roleIntervalMs, discoveryTimeoutMs, guard, prefer, nodes, url',
     ],
   ])('%o', (options, message) => {
-    expect(refusalOf(() => check({ ...least, ...options }))).toBe(message);
+    expect(rejectionOf(() => check({ ...minimal, ...options }))).toBe(message);
   });
 
   it.each([
@@ -414,7 +414,7 @@ describe('invalid options are rejected with a clear message', () => {
       "`url`: expected a URL, such as 'redis://localhost:6379', got an invalid string (not shown, as it may contain a password)",
     ],
   ])('%o instead of an options object', (options, message) => {
-    expect(refusalOf(() => check(options as unknown as object))).toBe(message);
+    expect(rejectionOf(() => check(options as unknown as object))).toBe(message);
   });
 
   it.each<[object, string]>([
@@ -423,7 +423,7 @@ describe('invalid options are rejected with a clear message', () => {
     [{ nodes: undefined }, "`nodes`: expected one or more node addresses, such as ['localhost:6379'], got"],
     [{}, '`sentinels`: expected one or more sentinel addresses'],
   ])('%o, which has no address', (options, message) => {
-    expect(refusalOf(() => check({ name: 'mymaster', ...options }))).toContain(message);
+    expect(rejectionOf(() => check({ name: 'mymaster', ...options }))).toContain(message);
   });
 
   it.each([
@@ -435,9 +435,9 @@ describe('invalid options are rejected with a clear message', () => {
     ['db', 'pass it to the client instead'],
     ['maxRetriesPerRequest', 'pass it to the client instead'],
     ['sentinelRetryStrategy', 'use `backoff`'],
-  ])('%s, which belongs in another option or on the client', (option, cure) => {
-    const message = refusalOf(() => check({ ...least, [option]: 'hunter2' }));
-    expect(message).toBe(`unknown option \`${option}\` in createResolver(); ${cure}`);
+  ])('%s, which belongs in another option or on the client', (option, hint) => {
+    const message = rejectionOf(() => check({ ...minimal, [option]: 'hunter2' }));
+    expect(message).toBe(`unknown option \`${option}\` in createResolver(); ${hint}`);
   });
 
   it.each([
@@ -448,20 +448,20 @@ describe('invalid options are rejected with a clear message', () => {
     ['s1:26379,s2:26379', 'a string with whitespace or a comma. Pass each address separately'],
     ['s1/mymaster', 'a string with "/"'],
     ['x'.repeat(256), 'a string with more than 255 characters'],
-  ])('the host %s', (host, flaw) => {
-    expect(refusalOf(() => check({ ...least, sentinels: [{ host, port: 26379 }] }))).toBe(
-      `\`sentinels[0].host\`: expected a host name or IP address, got ${flaw}`,
+  ])('the host %s', (host, problem) => {
+    expect(rejectionOf(() => check({ ...minimal, sentinels: [{ host, port: 26379 }] }))).toBe(
+      `\`sentinels[0].host\`: expected a host name or IP address, got ${problem}`,
     );
   });
 
   it('a top-level password for a sentinel set', () => {
-    expect(refusalOf(() => checkSet({ sentinels: ['s1'], password: 'hunter2' }))).toBe(
+    expect(rejectionOf(() => checkSet({ sentinels: ['s1'], password: 'hunter2' }))).toBe(
       'unknown option `password` in createSentinelSet(); use `sentinel.password`',
     );
   });
 
   it('a name for a sentinel set', () => {
-    expect(refusalOf(() => checkSet({ sentinels: ['s1'], name: 'mymaster' }))).toMatch(
+    expect(rejectionOf(() => checkSet({ sentinels: ['s1'], name: 'mymaster' }))).toMatch(
       /^unknown option `name` in createSentinelSet\(\); valid options: sentinels, /,
     );
   });
@@ -470,7 +470,7 @@ describe('invalid options are rejected with a clear message', () => {
     '%s together with an existing sentinel set',
     async (option) => {
       await using set = createSentinelSet({ sentinels: ['127.0.0.1:1'] });
-      expect(refusalOf(() => check({ name: 'm', sentinels: set, [option]: {} }))).toBe(
+      expect(rejectionOf(() => check({ name: 'm', sentinels: set, [option]: {} }))).toBe(
         `\`${option}\` cannot be set when \`sentinels\` is a sentinel set. Pass it to createSentinelSet().`,
       );
     },
@@ -479,7 +479,7 @@ describe('invalid options are rejected with a clear message', () => {
 
 describe('the result of mapAddress is validated on use', () => {
   const map = (to: unknown): (() => unknown) => {
-    const { mapAddress } = check({ ...least, mapAddress: () => to });
+    const { mapAddress } = check({ ...minimal, mapAddress: () => to });
     return () => mapAddress({ host: 'r1', port: 6379 });
   };
 
@@ -489,7 +489,7 @@ describe('the result of mapAddress is validated on use', () => {
     [{ host: 'x', port: 0 }, '`mapAddress(r1:6379).port`: expected a port from 1 to 65535, got 0'],
     ['x:0', '`mapAddress(r1:6379)`: expected a port from 1 to 65535, got 0 in "x:0"'],
   ])('%o', (to, message) => {
-    expect(refusalOf(map(to))).toBe(message);
+    expect(rejectionOf(map(to))).toBe(message);
   });
 
   it('an error that it throws becomes the cause', () => {
@@ -497,7 +497,7 @@ describe('the result of mapAddress is validated on use', () => {
     const mapAddress = (): never => {
       throw cause;
     };
-    const checked = check({ ...least, mapAddress }).mapAddress;
+    const checked = check({ ...minimal, mapAddress }).mapAddress;
     expect(() => checked({ host: 'r1', port: 6379 })).toThrow(
       expect.objectContaining({
         code: 'INVALID_OPTION',
@@ -510,7 +510,7 @@ describe('the result of mapAddress is validated on use', () => {
   it('it cannot modify the announced address', () => {
     const announced = Object.freeze({ host: 'r1', port: 6379 });
     const { mapAddress } = check({
-      ...least,
+      ...minimal,
       mapAddress: (address: { host: string; port: number }) => Object.assign(address, { port: 7 }),
     });
     expect(mapAddress(announced)).toEqual({ host: 'r1', port: 7 });
@@ -538,7 +538,7 @@ describe('no message shows a secret', () => {
     ['a password instead of TLS options', { sentinel: { tls: secret } }],
     ['a username without a password', { sentinel: { username: secret } }],
   ])('for %s', (_, options) => {
-    const message = refusalOf(() => check({ ...least, ...options }));
+    const message = rejectionOf(() => check({ ...minimal, ...options }));
     expect(message).not.toBe('none');
     expect(message).not.toContain(secret);
   });

@@ -61,9 +61,10 @@ export function parseServerOptions(
     throw invalid(`${option}.lookup`, 'a function like dns.lookup()', kindOf(lookup));
   const parsed = parseCredentials(server, option, url);
   const origin = credentialOrigins.get(server);
-  const own = origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
+  const explicit =
+    origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
   return {
-    credentials: url && isEmpty(own) && !isEmpty(url.credentials) ? url.credentials : own,
+    credentials: url && isEmpty(explicit) && !isEmpty(url.credentials) ? url.credentials : explicit,
     tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
   };
@@ -112,7 +113,7 @@ function parseTls(tls: ServerOptions['tls'], option: ServerKind): ConnectionOpti
     return tls;
   } catch (error) {
     // Node.js appends the received value, which may be a key, to its message.
-    const why = (error as Error).message.replace(/\.? Received\b[^]*/, '');
-    throw invalid(`${option}.tls`, 'options that tls.connect() can use', `'${why}'`);
+    const reason = (error as Error).message.replace(/\.? Received\b[^]*/, '');
+    throw invalid(`${option}.tls`, 'options that tls.connect() can use', `'${reason}'`);
   }
 }

@@ -75,8 +75,8 @@ export function tls(
 }
 
 /** Reads a text file. */
-export function file(given: string, name: string): string {
-  const checked = path(given, name);
+export function file(value: string, name: string): string {
+  const checked = path(value, name);
   try {
     return decode(readFileSync(checked));
   } catch (cause) {

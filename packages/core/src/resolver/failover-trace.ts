@@ -39,9 +39,9 @@ export class FailoverTrace {
     this.#end({});
   }
 
-  #end(how: Pick<FailoverMessage, 'switch' | 'release'>): void {
+  #end(outcome: Pick<FailoverMessage, 'switch' | 'release'>): void {
     if (!this.#current) return;
-    const message = Object.assign(this.#current, how);
+    const message = Object.assign(this.#current, outcome);
     this.#current = undefined;
     channels.asyncStart.publish(message);
     channels.asyncEnd.publish(message);

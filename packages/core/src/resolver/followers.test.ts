@@ -6,7 +6,7 @@ const hold = { type: 'hold', reason: 'failover' } as const;
 const move = { type: 'move', to: { host: 'B', port: 6379 }, reason: 'promotion' } as const;
 const release = { type: 'release', reason: 'aborted' } as const;
 
-interface Stage {
+interface Harness {
   readonly followers: Followers;
   readonly calls: string[];
   readonly errors: unknown[];
@@ -14,7 +14,7 @@ interface Stage {
   readonly follower: (who: string, meanwhile?: (what: string) => void) => Follower;
 }
 
-function stage(): Stage {
+function createHarness(): Harness {
   const calls: string[] = [];
   const errors: unknown[] = [];
   return {
@@ -36,14 +36,14 @@ function stage(): Stage {
 }
 
 /** Waits for the microtask in which added followers join. */
-const turn = (): Promise<void> => Promise.resolve();
+const flushMicrotasks = (): Promise<void> => Promise.resolve();
 
 describe('followers', () => {
   it('each receive every call in order', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.add(follower('a'));
     followers.add(follower('b'));
-    await turn();
+    await flushMicrotasks();
     for (const call of [hold, release, hold, move]) followers.notify(call);
     expect(calls).toEqual([
       ...['a: hold failover', 'b: hold failover', 'a: release aborted', 'b: release aborted'],
@@ -57,62 +57,62 @@ describe('followers', () => {
     ['after a move', [hold, move], []],
     ['before any call', [], []],
   ] as const)('that join %s receive only a hold that is still active', async (_, earlier, expected) => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     for (const call of earlier) followers.notify(call);
     followers.add(follower('late'));
     expect(calls).toEqual([]);
-    await turn();
+    await flushMicrotasks();
     expect(calls).toEqual(expected);
   });
 
   it('that join in the same tick as a hold receive it once', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.add(follower('a'));
     followers.notify(hold);
-    await turn();
+    await flushMicrotasks();
     expect(calls).toEqual(['a: hold failover']);
   });
 
   it('receive nothing after removal, even in the tick in which they joined', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.notify(hold);
     followers.add(follower('a'))();
-    await turn();
+    await flushMicrotasks();
     followers.notify(release);
     expect(calls).toEqual([]);
   });
 
   it('can remove themselves during a call', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     const stop = followers.add(follower('a', () => stop()));
     followers.add(follower('b'));
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     followers.notify(move);
     expect(calls).toEqual(['a: hold failover', 'b: hold failover', 'b: move B promotion']);
   });
 
   it('can remove another follower during a call, which then misses that call', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.add(follower('a', () => stopB()));
     const stopB = followers.add(follower('b'));
     followers.add(follower('c'));
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     expect(calls).toEqual(['a: hold failover', 'c: hold failover']);
   });
 
   it('can add another follower during a call, which then receives the active hold', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.add(follower('a', (what) => what.startsWith('hold') && followers.add(follower('b'))));
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
-    await turn();
+    await flushMicrotasks();
     expect(calls).toEqual(['a: hold failover', 'b: hold failover']);
   });
 
   it('that throw are reported, and all followers still get later calls', async () => {
-    const { followers, calls, errors, follower } = stage();
+    const { followers, calls, errors, follower } = createHarness();
     const boom = new Error('boom');
     followers.add(
       follower('a', (what) => {
@@ -120,7 +120,7 @@ describe('followers', () => {
       }),
     );
     followers.add(follower('b'));
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     followers.notify(release);
     expect(errors).toEqual([boom]);
@@ -133,11 +133,11 @@ describe('followers', () => {
   });
 
   it('that are added twice are called twice and removed separately', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     const a = follower('a');
     const stop = followers.add(a);
     followers.add(a);
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     stop();
     stop();
@@ -146,11 +146,11 @@ describe('followers', () => {
   });
 
   it('report their held commands while traffic is held', async () => {
-    const { followers, errors, follower } = stage();
+    const { followers, errors, follower } = createHarness();
     const boom = new Error('boom');
     followers.add(follower('silent'));
     followers.notify(hold);
-    await turn();
+    await flushMicrotasks();
     expect(followers.waiting).toBeUndefined();
     for (const commands of [1, 2])
       followers.add({ ...follower('said'), waiting: { commands, bytes: 10 * commands } });
@@ -160,7 +160,7 @@ describe('followers', () => {
         throw boom;
       },
     });
-    await turn();
+    await flushMicrotasks();
     expect(followers.waiting).toEqual({ commands: 3, bytes: 30 });
     expect(errors).toEqual([boom]);
     followers.notify(release);
@@ -168,7 +168,7 @@ describe('followers', () => {
   });
 
   it('are called as methods of the follower object', async () => {
-    const { followers } = stage();
+    const { followers } = createHarness();
     class Client implements Follower {
       held = 0;
       hold(): void {
@@ -179,20 +179,20 @@ describe('followers', () => {
     }
     const client = new Client();
     followers.add(client);
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     expect(client.held).toBe(1);
   });
 
   it('receive nothing after clear(), including those added in the same tick', async () => {
-    const { followers, calls, follower } = stage();
+    const { followers, calls, follower } = createHarness();
     followers.add(follower('a'));
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     followers.add(follower('b'));
     followers.clear();
     followers.notify(move);
-    await turn();
+    await flushMicrotasks();
     followers.notify(hold);
     expect(calls).toEqual(['a: hold failover']);
   });

@@ -78,6 +78,6 @@ export class Followers {
   }
 }
 
-function sum(all: readonly HeldCommands[], what: keyof HeldCommands): number {
-  return all.reduce((total, one) => total + one[what], 0);
+function sum(all: readonly HeldCommands[], field: keyof HeldCommands): number {
+  return all.reduce((total, one) => total + one[field], 0);
 }

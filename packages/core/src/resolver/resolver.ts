@@ -95,8 +95,8 @@ class MasterResolver implements Resolver {
         prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
         emit: (name, event) => this.#emitter.emit(name, event),
         onNodeUnreachable: (error) => this.#reportStartupError(error),
-        onStaleSockets: (address, why) =>
-          why === 'address-reused'
+        onStaleSockets: (address, reason) =>
+          reason === 'address-reused'
             ? this.#sockets.destroyAll(address)
             : this.#sockets.destroyIdle(address, options.commandTimeoutMs / 2),
         onUpdate: () => this.#waiters.check(),

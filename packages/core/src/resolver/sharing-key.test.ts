@@ -7,7 +7,7 @@ const sentinels = ['s1', 's2'];
 const base = { name: 'mymaster', sentinels };
 const mapped = (): NonNullable<ResolverOptions['mapAddress']> => (address) => address;
 const map = mapped();
-const given = (): { password: string } => ({ password: 'now' });
+const provider = (): { password: string } => ({ password: 'now' });
 const lookup = (): void => {};
 const check = (): undefined => {};
 const ca = Buffer.from('no certificate, and never looked at');
@@ -29,10 +29,10 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   [true, 'the same password', { node: { password: 'a' } }, { node: { password: 'a' } }],
   [false, 'another password', { node: { password: 'a' } }, { node: { password: 'b' } }],
   [false, 'another user', { node: { username: 'u', password: 'a' } }, { node: { password: 'a' } }],
-  [true, 'the same provider', { node: { credentials: given } }, { node: { credentials: given } }],
-  [false, 'another provider', { node: { credentials: given } }, { node: { credentials: () => given() } }],
-  [false, 'a provider and a password', { node: { credentials: given } }, { node: { password: 'now' } }],
-  [false, 'a password and a provider', { node: { password: 'now' } }, { node: { credentials: given } }],
+  [true, 'the same provider', { node: { credentials: provider } }, { node: { credentials: provider } }],
+  [false, 'another provider', { node: { credentials: provider } }, { node: { credentials: () => provider() } }],
+  [false, 'a provider and a password', { node: { credentials: provider } }, { node: { password: 'now' } }],
+  [false, 'a password and a provider', { node: { password: 'now' } }, { node: { credentials: provider } }],
   [true, 'the same lookup', { node: { lookup } }, { node: { lookup } }],
   [false, 'no lookup', { node: { lookup } }, { node: {} }],
   [

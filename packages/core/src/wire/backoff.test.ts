@@ -11,10 +11,18 @@ describe('backoff', () => {
   it.each([
     { is: 'doubles up to the limit', options: { jitter: 0 }, expected: [100, 200, 400, 800, 1000, 1000] },
     { is: 'grows by its factor', options: { jitter: 0, factor: 3 }, expected: [100, 300, 900, 1000] },
-    { is: 'stays with a factor of 1', options: { jitter: 0, factor: 1 }, expected: [100, 100, 100] },
-    { is: 'starts at the limit at most', options: { jitter: 0, initialMs: 5000 }, expected: [1000, 1000] },
-    { is: 'is whole before jitter', options: { random: () => 0 }, expected: [100, 200, 400, 800, 1000] },
-    { is: 'loses half to jitter at most', options: { random: () => 1 }, expected: [50, 100, 200, 400, 500] },
+    { is: 'is constant with a factor of 1', options: { jitter: 0, factor: 1 }, expected: [100, 100, 100] },
+    { is: 'never starts above the maximum', options: { jitter: 0, initialMs: 5000 }, expected: [1000, 1000] },
+    {
+      is: 'is the full delay with no jitter',
+      options: { random: () => 0 },
+      expected: [100, 200, 400, 800, 1000],
+    },
+    {
+      is: 'is reduced by at most half by jitter',
+      options: { random: () => 1 },
+      expected: [50, 100, 200, 400, 500],
+    },
     {
       is: 'may be all jitter',
       options: { jitter: 1, random: () => 0.75 },

@@ -48,20 +48,20 @@ export class CommandFallbacks {
    */
   async run(connection: QueryConnection, queries: readonly Query[]): Promise<(Reply | undefined)[]> {
     const results: (Reply | undefined)[] = queries.map(() => undefined);
-    for (let open = [...queries.keys()]; open.length > 0;) {
-      const asked = open.flatMap((index) => {
+    for (let remaining = [...queries.keys()]; remaining.length > 0;) {
+      const batch = remaining.flatMap((index) => {
         const query = queries[index];
         const command = query && this.commandFor(query);
         return command ? [{ index, question: query, command }] : [];
       });
-      const replies = asked.length > 0 ? await connection.requestAll(asked.map((one) => one.command)) : [];
-      open = [];
-      for (const [at, { index, question: query, command }] of asked.entries()) {
+      const replies = batch.length > 0 ? await connection.requestAll(batch.map((one) => one.command)) : [];
+      remaining = [];
+      for (const [at, { index, question: query, command }] of batch.entries()) {
         const reply = replies[at];
         if (query.degradation === undefined || !isUnsupportedOrDenied(reply)) results[index] = reply;
         else {
           this.markDenied(connection, query, command, reply);
-          open.push(index);
+          remaining.push(index);
         }
       }
     }

@@ -33,12 +33,12 @@ test('chunks of different sockets do not overwrite each other', async () => {
 test('bytes pushed before there is a listener are buffered and delivered first', async () => {
   const stream = new Readable({ read() {} }).resume();
   pushChunk(stream, Buffer.from('first '));
-  const heard: string[] = [];
-  stream.on('data', (chunk) => heard.push(String(chunk)));
+  const received: string[] = [];
+  stream.on('data', (chunk) => received.push(String(chunk)));
   pushChunk(stream, Buffer.from('second'));
   stream.push(null);
   await once(stream, 'end');
-  expect(heard.join('')).toBe('first second');
+  expect(received.join('')).toBe('first second');
 });
 
 test('a slow reader receives a large stream complete and in order', async () => {

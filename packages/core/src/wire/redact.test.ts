@@ -10,7 +10,7 @@ describe('redactServerText()', () => {
     ['ERR app-user may not', 'ERR *** may not'],
     ['ERR \u001b[2Jgone\r', 'ERR ?[2Jgone?'],
     [`ERR ${'x'.repeat(500)}`, `ERR ${'x'.repeat(196)}...`],
-  ])('turns %j into %j', (text, told) => expect(redactServerText(text, credentials)).toBe(told));
+  ])('turns %j into %j', (text, reported) => expect(redactServerText(text, credentials)).toBe(reported));
 
   it.each([{}, { password: '' }, { username: undefined, password: undefined }])(
     'leaves the text unchanged if there is nothing to hide (%o)',
@@ -24,7 +24,7 @@ describe('redactDecoderError()', () => {
     ['unknown RESP type: "hunter2-secret\\r"...', 'unknown RESP type'],
     ['unknown RESP type: "xxxxxxxxxxxxhunt"...', 'unknown RESP type'],
     ['a reply arrived with no command pending', 'a reply arrived with no command pending'],
-  ])('turns %s into %s', (text, told) => expect(redactDecoderError(text, credentials)).toBe(told));
+  ])('turns %s into %s', (text, reported) => expect(redactDecoderError(text, credentials)).toBe(reported));
 
   it('leaves the text unchanged if a short password does not occur in it', () => {
     expect(redactDecoderError('not a length: "x"', { password: 'abc' })).toBe('not a length: "x"');
