@@ -4,7 +4,7 @@ const page: string = await readFile(new URL('../../../docs/security.md', import.
 
 /** The ACL rules that docs/security.md recommends for a sentinel or a node: `on`, a password, channels and commands. */
 export function aclRulesOf(kind: 'sentinel' | 'node'): readonly string[] {
-  const line = page.split(`<!-- rights: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
+  const line = page.split(`<!-- acl: ${kind} -->\n\n`)[1]?.split('\n')[1] ?? '';
   const [user, name, ...rules] = line.split(' ');
   if (user !== 'user' || name !== 'app')
     throw new Error(`docs/security.md has no ACL rules for a ${kind}: ${line}`);

@@ -30,7 +30,12 @@ it.each<[boolean, string, Partial<ResolverOptions>, Partial<ResolverOptions>]>([
   [false, 'another password', { node: { password: 'a' } }, { node: { password: 'b' } }],
   [false, 'another user', { node: { username: 'u', password: 'a' } }, { node: { password: 'a' } }],
   [true, 'the same provider', { node: { credentials: provider } }, { node: { credentials: provider } }],
-  [false, 'another provider', { node: { credentials: provider } }, { node: { credentials: () => provider() } }],
+  [
+    false,
+    'another provider',
+    { node: { credentials: provider } },
+    { node: { credentials: () => provider() } },
+  ],
   [false, 'a provider and a password', { node: { credentials: provider } }, { node: { password: 'now' } }],
   [false, 'a password and a provider', { node: { password: 'now' } }, { node: { credentials: provider } }],
   [true, 'the same lookup', { node: { lookup } }, { node: { lookup } }],
