@@ -39,3 +39,23 @@ test('a resolver works under jsdom, whose timers are numbers and which has no se
   `);
   expect(text).toBe('lost');
 });
+
+test.each(['before', 'after'])(
+  'callbacks still run if fake timers are installed %s the import',
+  async (when) => {
+    const fake = `
+    process.nextTick = Object.assign(() => {}, { clock: {} });
+    globalThis.queueMicrotask = () => {};
+  `;
+    const output = await run(`
+    const real = process.nextTick;
+    ${when === 'before' ? fake : ''}
+    const { microtask, nextTick } = await import('./clock.ts');
+    ${when === 'after' ? fake : ''}
+    await Promise.all([new Promise(nextTick), new Promise(microtask)]);
+    process.nextTick = real;
+    console.log('done');
+  `);
+    expect(output).toBe('done');
+  },
+);
