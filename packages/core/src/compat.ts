@@ -114,7 +114,8 @@ export const check: typeof internal.validate = internal.validate;
 export const setting: typeof internal.parseSetting = internal.parseSetting;
 /** @deprecated Not public API. Moved to `parseSetting` in `@switchmaster/core/internal`. */
 export declare namespace setting {
-  export type ServerSettings = internal.parseSetting.ServerSettings;
+  // Refers to the type by its other name. The same name would be circular in the bundled declarations.
+  export type ServerSettings = internal.ServerEnvironment;
 }
 /** @deprecated Not public API. Moved to `SentinelPause` in `@switchmaster/core/internal`. */
 export type SentinelPause = internal.SentinelPause;

@@ -64,7 +64,9 @@ describe('the option and member names of earlier releases', () => {
 
   it('work in Outlet, ScanCursors and DurableWrites', async () => {
     const outlet = new Outlet(() => {});
-    expect([Outlet.leastPart, outlet.room, outlet.isInTime]).toEqual([1000, 1000, true]);
+    expect(Outlet.leastPart).toBe(1000);
+    // Both are off for a moment after an event-loop stall.
+    await eventually(() => expect([outlet.room, outlet.isInTime]).toEqual([1000, true]));
     const cursors = new ScanCursors({ remoteAddress: '10.0.0.1', remotePort: 6379 });
     expect(cursors.toSend(cursors.toReturn('17', '0'))).toBe('17');
     const client = { connection: 1, wait: () => Promise.resolve(1) };

@@ -19,7 +19,7 @@ import {
   assertNoLeaks,
   loopback,
   expiredSignal,
-  quick,
+  fastIntervals,
   Recorder,
   within,
 } from './support.ts';
@@ -89,7 +89,7 @@ describe('a standalone node', () => {
 
   it('is awaited while it starts', async () => {
     const address = await deadAddress();
-    await using resolver = createResolver({ ...quick, nodes: [address] });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [address] });
     await eventually(() =>
       expect(resolver.master(within(300))).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' }),
     );
@@ -101,8 +101,8 @@ describe('a standalone node', () => {
   it('fails a connection attempt if it is down, but not while it loads its dataset', async () => {
     await using node = await startFakeNode({ host: loopback });
     node.reply('ping', '-LOADING Redis is loading the dataset in memory\r\n');
-    await using loading = createResolver({ ...quick, nodes: [addressOnly(node)] });
-    await using away = createResolver({ ...quick, nodes: [await deadAddress()] });
+    await using loading = createResolver({ ...fastIntervals, nodes: [addressOnly(node)] });
+    await using away = createResolver({ ...fastIntervals, nodes: [await deadAddress()] });
     const opening = openConnection(loading);
     await expect(openConnection(away)).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
     node.reply('ping', undefined);
@@ -111,14 +111,14 @@ describe('a standalone node', () => {
 
   it('fails a connection attempt if it is found to be unreachable only later', async () => {
     await using node = await startFakeNode({ host: loopback });
-    const options = { ...quick, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
+    const options = { ...fastIntervals, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
     await using resolver = createResolver(options);
     await expect(openConnection(resolver)).rejects.toThrow('remove `node.tls`');
   });
 
   it('fails a connection attempt if it is a sentinel', async () => {
     await using sentinel = await startFakeSentinel({ master: { host: loopback, port: 1 } });
-    await using resolver = createResolver({ ...quick, nodes: [addressOnly(sentinel)] });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [addressOnly(sentinel)] });
     await expect(openConnection(resolver)).rejects.toThrow('is a sentinel, not a Redis node');
   });
 });
@@ -127,7 +127,7 @@ describe('several nodes', () => {
   it('are queried for the master, and a manual failover is followed', async () => {
     await using a = await startFakeNode({ host: loopback });
     await using b = await startFakeNode({ host: loopback, role: 'replica', master: a });
-    await using resolver = createResolver({ ...quick, nodes: [formatAddress(b), formatAddress(a)] });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [formatAddress(b), formatAddress(a)] });
     const seen = new Recorder(resolver);
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(a));
     await eventually(() => expect(resolver.replicas()).toMatchObject([addressOnly(b)]));
@@ -146,7 +146,7 @@ describe('several nodes', () => {
   it('report an error if none is the master', async () => {
     await using a = await startFakeNode({ host: loopback, role: 'replica', master: await deadAddress() });
     a.link = 'connect';
-    await using resolver = createResolver({ ...quick, ...fastTimeouts, nodes: [addressOnly(a)] });
+    await using resolver = createResolver({ ...fastIntervals, ...fastTimeouts, nodes: [addressOnly(a)] });
     await eventually(() =>
       expect(resolver.master(within(300))).rejects.toThrow(
         `None of the nodes is a master: ${formatAddress(a)} is a replica`,
@@ -165,7 +165,7 @@ describe('the endpoint of a managed service', () => {
     await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
     let connectedAddress: string = hosts[0];
     const lookup: LookupFunction = (_name, _options, callback) => callback(null, connectedAddress, 4);
-    await using resolver = createResolver({ ...quick, nodes: `cache.test:${old.port}`, node: { lookup } });
+    await using resolver = createResolver({ ...fastIntervals, nodes: `cache.test:${old.port}`, node: { lookup } });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
     next.promote();
     demote(old, next);
@@ -178,7 +178,7 @@ describe('the endpoint of a managed service', () => {
     const tls = selfSignedCertificate({ hosts: ['cache.test'] });
     await using node = await startFakeNode({ host: loopback, tls });
     const lookup: LookupFunction = (_name, _options, callback) => callback(null, loopback, 4);
-    const options = { node: { lookup, tls: { ca: tls.ca } }, ...quick };
+    const options = { node: { lookup, tls: { ca: tls.ca } }, ...fastIntervals };
     await using resolver = createResolver({ ...options, url: `rediss://cache.test:${node.port}` });
     expect(await write(resolver)).toBe(formatAddress(node));
     await using other = createResolver({ ...options, url: `rediss://other.test:${node.port}` });
@@ -191,7 +191,7 @@ describe('the endpoint of a managed service', () => {
     await using old = await startFakeNode({ host: loopback });
     await using next = await startFakeNode({ host: loopback });
     await using balancer = await startProxy({ host: loopback, to: addressOnly(old) });
-    await using resolver = createResolver({ ...quick, nodes: [addressOnly(balancer)] });
+    await using resolver = createResolver({ ...fastIntervals, nodes: [addressOnly(balancer)] });
     const socket = await resolver.connect(within(20_000));
     const ended = once(socket, 'error', within(20_000));
     balancer.to = addressOnly(next);
