@@ -111,7 +111,12 @@ describe('a standalone node', () => {
 
   it('fails a connection attempt if it is found to be unreachable only later', async () => {
     await using node = await startFakeNode({ host: loopback });
-    const options = { ...fastIntervals, nodes: [addressOnly(node)], node: { tls: true }, connectTimeoutMs: 700 };
+    const options = {
+      ...fastIntervals,
+      nodes: [addressOnly(node)],
+      node: { tls: true },
+      connectTimeoutMs: 700,
+    };
     await using resolver = createResolver(options);
     await expect(openConnection(resolver)).rejects.toThrow('remove `node.tls`');
   });
@@ -165,7 +170,11 @@ describe('the endpoint of a managed service', () => {
     await using next = await startFakeNode({ host: hosts[1], port: old.port, role: 'replica', master: old });
     let connectedAddress: string = hosts[0];
     const lookup: LookupFunction = (_name, _options, callback) => callback(null, connectedAddress, 4);
-    await using resolver = createResolver({ ...fastIntervals, nodes: `cache.test:${old.port}`, node: { lookup } });
+    await using resolver = createResolver({
+      ...fastIntervals,
+      nodes: `cache.test:${old.port}`,
+      node: { lookup },
+    });
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(old));
     next.promote();
     demote(old, next);
