@@ -2,7 +2,7 @@ import { createResolver, isResolver, SwitchmasterError, type Resolver } from '@s
 import { validate } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
-import { isLasting, whyNoMaster } from './why-no-master.ts';
+
 import { Entries, type Write } from './entries.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import { Journal } from './journal/journal.ts';
@@ -94,7 +94,7 @@ export class SwitchmasterStore {
           if (state === 'closed') memory?.clear();
           this.#emitter.emit('state', state);
         },
-        error: (error) => void this.#report(error),
+        error: (error) => this.#report(error),
       },
     );
     this.#entries = new Entries({
@@ -305,13 +305,16 @@ export class SwitchmasterStore {
     }
   }
 
-  async #report(error: SwitchmasterError): Promise<void> {
+  #report(error: SwitchmasterError): void {
     const rejection = rejectionCodeOf(error.cause);
     if (rejection) this.#warn(error, rejection);
-    const cause = error instanceof NotSentError && this.#resolver && (await whyNoMaster(this.#resolver));
+    const cause = error instanceof NotSentError && this.#resolver?.diagnose();
     if (!cause) return this.#emitter.emit('error', error);
-    const explained = new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, { cause });
-    if (isLasting(cause)) this.#warn(explained);
+    const explained = new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, {
+      cause,
+      permanent: cause.permanent,
+    });
+    if (cause.permanent) this.#warn(explained);
     this.#emitter.emit('error', explained);
   }
 

@@ -51,8 +51,8 @@ export class ProtectedConnection {
   #lastReplyAt = 0;
   /** The connection was lost or moved since the breaker last closed. */
   #mayHaveNewMaster = false;
-  /** A lossless failover happened since the breaker last closed, so the new master has every acknowledged write. */
-  #wasLossless = false;
+  /** Whether all failovers since the breaker last closed were lossless. `undefined` if there was none. */
+  #wasLossless: boolean | undefined;
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
   #isDisconnected = false;
@@ -169,13 +169,16 @@ export class ProtectedConnection {
   #follow(resolver: Resolver): readonly (() => void)[] {
     const follower: Follower = {
       hold: () => this.#dispatch('hold'),
-      move: () => this.#dispatch('move'),
+      move: () => {
+        this.queue.masterChanged();
+        this.#dispatch('move');
+      },
       release: () => this.#dispatch('release'),
     };
     return [
       resolver.follow(follower),
-      resolver.on('switch', ({ phases }) => {
-        this.#wasLossless = phases.heldAt !== undefined && phases.downAt === undefined;
+      resolver.on('switch', ({ from, lossless = false }) => {
+        if (from) this.#wasLossless = lossless && this.#wasLossless !== false;
       }),
     ];
   }
@@ -222,7 +225,10 @@ export class ProtectedConnection {
     this.#schedule();
     if (this.#breaker.state !== before.state) this.#listener.state(this.#breaker.state);
     if (this.#breaker.state === 'recovering') void this.#recover();
-    if (this.isAvailable) this.#mayHaveNewMaster = this.#wasLossless = false;
+    if (this.isAvailable) {
+      this.#mayHaveNewMaster = false;
+      this.#wasLossless = undefined;
+    }
     this.queue.hold(!this.isAvailable);
   }
 
@@ -233,7 +239,7 @@ export class ProtectedConnection {
     if (attempt !== this.#attempt) return;
     const { journal } = this.#options;
     if (this.#mayHaveNewMaster)
-      journal.requeueRecentDeletes(this.#lastReplyAt, this.#wasLossless ? 'kept' : 'unsure');
+      journal.requeueRecentDeletes(this.#lastReplyAt, this.#wasLossless === true ? 'kept' : 'unsure');
     const isReplayed = await this.#replayer.replay({ probe: true });
     // A newer attempt may have closed the breaker. If this one failed, its keys are back in the journal and need a
     // flush.

@@ -18,7 +18,7 @@ export interface RequestQueueListener {
 /** The command was never sent, so the server still has the old value. */
 export class NotSentError extends SwitchmasterError {}
 
-/** The number of values in flight on one connection. Replaced when the connection is lost. */
+/** The number of values in flight to one master. Replaced when the connection is lost or the master changes. */
 interface ConnectionLoad {
   inFlightValues: number;
 }
@@ -35,6 +35,8 @@ interface Request extends Indexed {
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: unknown) => void;
   wasSent: boolean;
+  /** The reply to a write that is being repeated. The caller gets this one, since a second `UNLINK` finds no keys. */
+  firstReply: unknown;
   isSettled: boolean;
 }
 
@@ -78,6 +80,11 @@ export class RequestQueue {
     return this.#current?.keyPrefix ?? '';
   }
 
+  /** Changes whenever commands may start going to another master. */
+  get generation(): object {
+    return this.#load;
+  }
+
   /** The number of values per batch that leaves capacity for a second batch. */
   get batchSize(): number {
     return Math.ceil(this.#window.values / 2);
@@ -107,6 +114,11 @@ export class RequestQueue {
   hold(isHeld: boolean): void {
     this.#isHeld = isHeld;
     if (!isHeld) this.#drain();
+  }
+
+  /** Marks the writes in flight as unconfirmed: their replies may come from the old master, so they are sent again. */
+  masterChanged(): void {
+    this.#load = { inFlightValues: 0 };
   }
 
   /** Resolves once the client is connected. */
@@ -143,6 +155,7 @@ export class RequestQueue {
         resolve,
         reject,
         wasSent: false,
+        firstReply: undefined,
         isSettled: false,
         index: -1,
       };
@@ -193,7 +206,10 @@ export class RequestQueue {
     this.#window.recordReply(request.values, [request.command, reply]);
     this.#inactivity.reset();
     if (request.isSettled) this.#listener.late();
-    else this.#finish(request).resolve(reply);
+    else if (load !== this.#load && isWrite(request) && !this.#closed) {
+      request.firstReply ??= reply;
+      this.#requeue(request);
+    } else this.#finish(request).resolve(isSingle(request.command) ? (request.firstReply ?? reply) : reply);
     this.#drain();
   }
 
@@ -203,12 +219,14 @@ export class RequestQueue {
     if (request.isSettled) return;
     // The command may have run, but cache commands are idempotent, so it is resent while its caller is still waiting.
     const shouldResend = !isServerError(error) && this.#current?.isReady !== true && !this.#closed;
-    if (!shouldResend) this.#finish(request).reject(error);
-    else {
-      this.#inFlight.delete(request);
-      (request.isUrgent ? this.#urgent : this.#waiting).putBack(request, isOlder);
-    }
+    if (shouldResend) this.#requeue(request);
+    else this.#finish(request).reject(error);
     this.#drain();
+  }
+
+  #requeue(request: Request): void {
+    this.#inFlight.delete(request);
+    (request.isUrgent ? this.#urgent : this.#waiting).putBack(request, isOlder);
   }
 
   #finish(request: Request): Request {
@@ -236,6 +254,8 @@ export class RequestQueue {
   }
 
   #becameReady(): void {
+    // A client can move to another master without reporting a lost connection.
+    this.#lost();
     this.#wasReady = true;
     this.#inactivity.reset();
     this.#ready.resolve();
@@ -248,7 +268,7 @@ export class RequestQueue {
     // Before the first connection, commands wait instead of opening the breaker.
     if (!this.#wasReady) return;
     this.#wasReady = false;
-    this.#load = { inFlightValues: 0 };
+    this.masterChanged();
     this.#ready = createDeferred();
     this.#listener.lost();
   }
@@ -279,8 +299,18 @@ function sendAll(
   return Promise.all(commands.map((command) => connection.send(command).then(replied, failed)));
 }
 
-function timeoutError({ command, timeoutMs, wasSent }: Request): SwitchmasterError {
-  const name = (isSingle(command) ? command : command[0])?.[0];
+function nameOf({ command }: Request): string | undefined {
+  return (isSingle(command) ? command : command[0])?.[0];
+}
+
+function isWrite(request: Request): boolean {
+  const name = nameOf(request);
+  return name === 'SET' || name === 'UNLINK';
+}
+
+function timeoutError(request: Request): SwitchmasterError {
+  const { timeoutMs, wasSent } = request;
+  const name = nameOf(request);
   return wasSent
     ? new SwitchmasterError('TIMED_OUT', `Redis did not reply to ${name} within ${timeoutMs} ms`)
     : new NotSentError('TIMED_OUT', `${name} could not be sent within ${timeoutMs} ms`);

@@ -3,7 +3,7 @@ import type { Layout } from '../layout/layout.ts';
 import type { RequestQueue } from './request-queue.ts';
 
 export interface ScanOptions {
-  readonly queue: Pick<RequestQueue, 'request' | 'keyPrefix'>;
+  readonly queue: Pick<RequestQueue, 'request' | 'keyPrefix' | 'generation'>;
   readonly layout: Layout;
   readonly timeoutMs: number;
 }
@@ -30,8 +30,12 @@ export async function* scan(
   } while (cursor !== '0');
 }
 
-/** Deletes all of the cache's keys under `prefix`, in batches. */
+/** Deletes all of the cache's keys under `prefix`, in batches. Starts over if the master changed in the meantime. */
 export async function clear(prefix: string, options: ScanOptions): Promise<void> {
   const { queue, timeoutMs } = options;
-  for await (const keys of scan(prefix, options)) await queue.request(['UNLINK', ...keys], timeoutMs);
+  let generation: object;
+  do {
+    ({ generation } = queue);
+    for await (const keys of scan(prefix, options)) await queue.request(['UNLINK', ...keys], timeoutMs);
+  } while (generation !== queue.generation);
 }

@@ -1,0 +1,112 @@
+import type { Follower, Resolver, SwitchEvent } from '@switchmaster/core';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { SwitchmasterStore } from './store.ts';
+
+/** Two servers behind one client. The test decides when the replies arrive and when the store learns of the failover. */
+class Deployment {
+  readonly old = new Map<string, string>([['cache::a', 'old value']]);
+  readonly promoted = new Map(this.old);
+  readonly store: SwitchmasterStore;
+  #target = this.old;
+  #delayed: (() => void)[] | undefined;
+  #follower: Follower | undefined;
+  #onSwitch: ((event: Partial<SwitchEvent>) => void) | undefined;
+
+  constructor() {
+    const resolver = {
+      [Symbol.for('switchmaster.resolver')]: true,
+      follow: (follower: Follower) => ((this.#follower = follower), () => {}),
+      on: (_: string, listener: (event: Partial<SwitchEvent>) => void) => (
+        (this.#onSwitch = listener),
+        () => {}
+      ),
+    } as unknown as Resolver;
+    const client = {
+      isOpen: true,
+      isReady: true,
+      sendCommand: (args: readonly string[]) => this.#send(args),
+      connect: async () => {},
+      destroy() {},
+      on() {},
+    };
+    const timeouts = { readTimeoutMs: 20_000, writeTimeoutMs: 20_000, clearTimeoutMs: 20_000 };
+    this.store = new SwitchmasterStore({ client, resolver, ...timeouts });
+    onTestFinished(() => this.store.disconnect());
+  }
+
+  delayReplies(): void {
+    this.#delayed = [];
+  }
+
+  deliverReplies(): void {
+    for (const deliver of this.#delayed ?? []) deliver();
+    this.#delayed = undefined;
+  }
+
+  /** Resolves after the store has started its recovery. */
+  async failover(lossless: boolean): Promise<void> {
+    const address = { host: 'promoted', port: 1 };
+    this.#target = this.promoted;
+    this.#follower?.hold('failover');
+    this.#follower?.move(address, 'promotion');
+    this.#onSwitch?.({ from: address, lossless, phases: { heldAt: 0 } });
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  #send([name, key = '', value = '']: readonly string[]): Promise<unknown> {
+    const data = this.#target;
+    const replies: Record<string, () => unknown> = {
+      GET: () => data.get(key) ?? null,
+      SET: () => data.set(key, value) && 'OK',
+      UNLINK: () => Number(data.delete(key)),
+      SCAN: () => ['0', [...data.keys()]],
+    };
+    const reply = replies[name ?? '']?.();
+    return new Promise((resolve) => {
+      if (this.#delayed) this.#delayed.push(() => resolve(reply));
+      else resolve(reply);
+    });
+  }
+}
+
+test.each<[string, (store: SwitchmasterStore) => Promise<unknown>, unknown, string | undefined]>([
+  ['delete()', (store) => store.delete('a'), true, undefined],
+  ['set()', (store) => store.set('a', 'new value'), true, 'new value'],
+  ['setMany()', (store) => store.setMany([{ key: 'a', value: 'new value' }]), [true], 'new value'],
+])('%s is repeated if the old master replies after the failover', async (_, change, result, value) => {
+  const deployment = new Deployment();
+  deployment.delayReplies();
+  const changed = change(deployment.store);
+  await deployment.failover(false);
+  deployment.deliverReplies();
+  expect(await changed).toEqual(result);
+  expect(deployment.promoted.get('cache::a')).toBe(value);
+});
+
+test('clear() starts over if it scanned the old master', async () => {
+  const deployment = new Deployment();
+  deployment.old.clear();
+  deployment.delayReplies();
+  const cleared = deployment.store.clear();
+  await deployment.failover(false);
+  deployment.deliverReplies();
+  await cleared;
+  expect(deployment.promoted.size).toBe(0);
+});
+
+test.each([
+  [[false], undefined],
+  [[false, true], undefined],
+  [[true], 'old value'],
+])(
+  'after failovers with lossless = %j, a key that was deleted and rewritten reads as %s',
+  async (failovers, value) => {
+    const deployment = new Deployment();
+    await deployment.store.delete('a');
+    await deployment.store.set('a', 'new value');
+    await Promise.all(failovers.map((lossless) => deployment.failover(lossless)));
+    await vi.waitUntil(() => deployment.store.state === 'closed');
+    // The fake servers do not replicate, so the old value shows that the key was left alone.
+    expect(await deployment.store.get('a')).toBe(value);
+  },
+);
