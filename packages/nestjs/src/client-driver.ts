@@ -1,21 +1,28 @@
-import type { Resolver } from '@switchmaster/core';
+import type { Credentials, Resolver, ServerOptions } from '@switchmaster/core';
 
 /**
- * How to make a client of some library, and how to end it. `ioredis()` of `@switchmaster/nestjs/ioredis` and
- * `nodeRedis()` of `@switchmaster/nestjs/node-redis` return one. For another library, write these six members.
+ * Tells the module how to create, connect and close the clients of a library. `ioredis()` from
+ * `@switchmaster/nestjs/ioredis` and `nodeRedis()` from `@switchmaster/nestjs/node-redis` return a driver. Implement
+ * this interface to use another library.
  */
 export interface ClientDriver<Client extends object = object> {
   /** The library's name, for logs and errors. */
   readonly library: string;
-  /** Makes the client. From the next tick on, its `error` event has a listener. */
+  /** The credentials and TLS settings in the client's options. The resolver uses them unless it has its own. */
+  readonly nodeOptions?: ServerOptions | undefined;
+  /** Returns the credentials that `client` uses now. The resolver calls it for each connection, to follow a rotation. */
+  credentialsOf?(client: Client): Partial<Credentials> | undefined;
+  /** Creates a client. The module calls `onError()` in the same tick. */
   create(resolver: Resolver): Client;
-  /** Resolves when the client can be used, however long that takes. Rejects if it never will. */
+  /** Resolves when the client is ready, with no timeout of its own. Rejects if it never will be. */
   connect(client: Client): Promise<void>;
-  /** Calls `listener` at each error that the client reports and survives. */
+  /** Subscribes `listener` to the client's non-fatal errors. */
   onError(client: Client, listener: (error: unknown) => void): void;
-  /** Waits for the answers to sent commands, and closes. It needs no limit of its own: `destroy` ends the wait. */
+  /**
+   * Closes the client after its in-flight commands have finished. If that takes too long, the module calls `destroy()`.
+   */
   close(client: Client): Promise<void>;
-  /** Closes at once, in every state of the client. Nothing of it may keep the process alive afterwards. */
+  /** Closes the client immediately, whatever its state. It must not keep the process alive afterwards. */
   destroy(client: Client): Promise<void> | void;
 }
 

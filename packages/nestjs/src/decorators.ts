@@ -1,13 +1,13 @@
 import { Inject } from '@nestjs/common';
 import { getRedisToken, getResolverToken, type RedisReference } from './tokens.ts';
 
-/** A decorator for a parameter of a constructor, or for a property. */
+/** A decorator for a constructor parameter or a property. */
 export type InjectDecorator = PropertyDecorator & ParameterDecorator;
 
 /**
- * Injects a client, of the type that its library gives it.
+ * Injects a Redis client.
  *
- * @param redis The connection's name, or which client of which connection. Default: the default connection's.
+ * @param redis A connection name, or a reference to a client of `forFeature()`. Default: the default connection.
  *
  * @example
  * class Counter {
@@ -22,10 +22,10 @@ export function InjectRedis(redis?: string | RedisReference): InjectDecorator {
 }
 
 /**
- * Injects the resolver, which knows the master and tells of failovers.
+ * Injects a connection's resolver, which tracks the master and emits failover events.
  *
  * @example
- * class Deployment {
+ * class FailoverMonitor {
  *   constructor(@InjectResolver() private readonly resolver: Resolver) {}
  * }
  */

@@ -13,5 +13,7 @@ export {
   type SwitchmasterModuleOptions,
   type SwitchmasterOptionsFactory,
 } from './module/switchmaster.module.ts';
+export { SwitchmasterService } from './switchmaster.service.ts';
 export { getRedisToken, getResolverToken, type RedisReference } from './tokens.ts';
-export type * from './compat.ts';
+// oxlint-disable-next-line typescript/no-deprecated -- released names
+export type { ClientRecipe, SwitchmasterOptionsAnywhere } from './compat.ts';

@@ -9,52 +9,56 @@ import {
 import { validate } from '@switchmaster/core/internal';
 import { isClientDriver, type ClientDriver } from './client-driver.ts';
 import type { EventSink } from './connection/events.ts';
-import { defaultConnectionName } from './tokens.ts';
+import { defaultConnectionName, type RedisReference } from './tokens.ts';
 
 /**
- * What an application does until its client is connected for the first time.
+ * How startup waits for the first connection.
  *
- * - `background`: it starts at once. Commands wait in the client.
- * - `wait`: it waits for at most `startupTimeoutMs`, then says so in the log and starts all the same. It does not start
- *   where servers that come back would not help: with a `name` that no sentinel knows by then, a refused password, or a
- *   certificate that is not accepted.
- * - `require`: as `wait`, but it never starts without Redis.
+ * - `background`: start at once. Commands are queued in the client.
+ * - `wait`: wait up to `startupTimeoutMs`, then log a warning and start anyway. Configuration errors still fail the
+ *   startup: an unknown master `name`, a rejected password or an untrusted certificate.
+ * - `require`: like `wait`, but fail the startup if Redis is unavailable.
  */
 export type Startup = 'background' | 'wait' | 'require';
 
-/** Options of a connection: those of `createResolver()`, and those of Nest. */
+/** The options of a connection: those of `createResolver()` plus those of the module. */
 export interface SwitchmasterOptions extends ResolverOptions {
   /**
-   * The client to inject: `ioredis({ … })` of `@switchmaster/nestjs/ioredis`, `nodeRedis({ … })` of
-   * `@switchmaster/nestjs/node-redis`, or `false` for a resolver alone.
+   * The client to inject: `ioredis({ … })` from `@switchmaster/nestjs/ioredis`, `nodeRedis({ … })` from
+   * `@switchmaster/nestjs/node-redis`, or `false` to provide only the resolver.
    */
   readonly client: ClientDriver | false;
-  /** Default: `'wait'`. */
+  /** Whether startup waits for Redis. Default: `'wait'`. */
   readonly startup?: Startup | undefined;
   /** How long `startup` waits, in milliseconds. Default: 5000. */
   readonly startupTimeoutMs?: number | undefined;
-  /**
-   * How long a client may take to answer its last commands when the application stops, in milliseconds. Then it is
-   * destroyed. Default: 2000.
-   */
+  /** How long shutdown waits for in-flight commands before it destroys a client, in milliseconds. Default: 2000. */
   readonly shutdownTimeoutMs?: number | undefined;
-  /** Whether failovers and errors go to Nest's `Logger`. Default: `true`. */
+  /** Whether to log failovers and errors with Nest's `Logger`. Default: `true`. */
   readonly logger?: boolean | undefined;
   /**
-   * Where `switchmaster.hold`, `switchmaster.switch` and the others of {@link SwitchmasterEvents} go: something with
-   * `emit()`, or its injection token, such as the class `EventEmitter2` of `@nestjs/event-emitter`. Default: nowhere.
+   * The emitter for {@link SwitchmasterEvents}: an object with `emit()` or its injection token, such as the
+   * `EventEmitter2` class from `@nestjs/event-emitter`. By default, no events are emitted.
    */
   readonly events?: EventSink | InjectionToken<EventSink> | undefined;
+  /**
+   * Called with each new client of this connection, including those of `forFeature()`, before it is injected. Use it to
+   * add listeners or define commands. The client is still connecting. A returned promise is awaited as part of `startup`.
+   *
+   * @example
+   * onClientCreated: (redis: Redis) => redis.defineCommand('echoKey', { numberOfKeys: 1, lua: 'return KEYS[1]' }),
+   */
+  onClientCreated?(this: void, client: object, reference: RedisReference): unknown;
 }
 
-/** The same without Sentinel, or with one URL: `nodes` or `url` in the place of `sentinels`. */
+/** {@link SwitchmasterOptions}, or the same with `nodes` or `url` instead of `sentinels`. */
 export type SwitchmasterConnectionOptions = SwitchmasterOptions | WithNodesOrUrl<SwitchmasterOptions>;
 
-/** Options that Nest needs before the others are known. */
+/** The options that Nest needs synchronously. With `forRootAsync()`, they go next to the factory. */
 export interface SwitchmasterExtras {
-  /** Default: `'default'`. */
+  /** The name to pass to `@InjectRedis()` and `@InjectResolver()`. Default: `'default'`. */
   readonly connectionName?: string | undefined;
-  /** Whether every module sees the client and the resolver without importing anything. Default: `true`. */
+  /** Whether every module can inject the client and the resolver without an import. Default: `true`. */
   readonly isGlobal?: boolean | undefined;
 }
 
@@ -66,19 +70,33 @@ export interface ParsedOptions {
   readonly shutdownTimeoutMs: number;
   readonly logger: boolean;
   readonly events: EventSink | InjectionToken<EventSink> | undefined;
+  readonly onClientCreated: SwitchmasterOptions['onClientCreated'];
 }
 
-/** `createResolver()` checks its own options. */
+/** Validates the module's options. `createResolver()` validates the rest. */
 export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOptions {
-  // A factory may give a URL, and it may have a password.
+  // Show only the type: a factory may have returned a URL that contains a password.
   if (typeof options !== 'object' || (options as object | null) === null)
     throw validate.invalid(
       'options',
       'an object, such as { url, client: ioredis() }',
       validate.kindOf(options),
     );
-  const { client, startup, startupTimeoutMs, shutdownTimeoutMs, logger, events, ...resolver } = options;
-  if (client !== false) checkDriver(client, 'client', ', or false for a resolver alone');
+  const {
+    client,
+    startup,
+    startupTimeoutMs,
+    shutdownTimeoutMs,
+    logger,
+    events,
+    onClientCreated,
+    ...resolver
+  } = options;
+  rejectExtras(resolver);
+  if (onClientCreated !== undefined && typeof onClientCreated !== 'function') {
+    throw validate.invalid('onClientCreated', 'a function', validate.kindOf(onClientCreated));
+  }
+  if (client !== false) checkDriver(client, 'client', ', or false for only a resolver');
   return {
     resolver,
     client,
@@ -87,17 +105,28 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
     shutdownTimeoutMs: validate.duration(shutdownTimeoutMs, 'shutdownTimeoutMs', 2000),
     logger: validate.flag(logger, 'logger', true),
     events,
+    onClientCreated,
   };
+}
+
+/** `forRoot()` removes these options, so they can only have come from a factory. */
+function rejectExtras(options: object): void {
+  const name = ['connectionName', 'isGlobal'].find((extra) => extra in options);
+  if (name === undefined) return;
+  throw new SwitchmasterError(
+    'INVALID_OPTION',
+    `\`${name}\` cannot come from the factory, because Nest needs it before the factory runs. Move it: forRootAsync({ ${name}, useFactory }).`,
+  );
 }
 
 export function checkDriver(driver: unknown, option: string, or = ''): void {
   if (isClientDriver(driver)) return;
   const libraries =
-    'ioredis() of @switchmaster/nestjs/ioredis or nodeRedis() of @switchmaster/nestjs/node-redis';
+    'ioredis() from @switchmaster/nestjs/ioredis or nodeRedis() from @switchmaster/nestjs/node-redis';
   throw validate.invalid(option, libraries + or, validate.kindOf(driver));
 }
 
-/** The clients that `forFeature()` takes. */
+/** Validates the argument of `forFeature()`. */
 export function checkClients(clients: unknown): void {
   const isDriver = isClientDriver(clients);
   if (typeof clients === 'object' && clients !== null && !Array.isArray(clients) && !isDriver) return;
@@ -107,21 +136,23 @@ export function checkClients(clients: unknown): void {
 
 export function checkName(name: unknown, option: string): void {
   if (typeof name === 'string' && /^[^\s:]+$/.test(name)) return;
-  throw validate.invalid(option, 'a name without colons and spaces', validate.show(name));
+  throw validate.invalid(option, 'a name without colons or whitespace', validate.show(name));
 }
 
-/** The error for a connection name that no module has registered. */
 export function unknownConnectionMessage(connectionName: string = defaultConnectionName): string {
   const options = connectionName === defaultConnectionName ? '…' : `connectionName: '${connectionName}', …`;
-  return `there is no connection '${connectionName}': import SwitchmasterModule.forRoot({ ${options} }) in the application's module`;
+  return `There is no connection '${connectionName}'. Import SwitchmasterModule.forRoot({ ${options} }) in the root module.`;
 }
 
-/** Adds the origin of the options, since an application may have many. */
+/** Prefixes errors with `where`, because an application can have many connections. */
 export function withErrorContext<T>(where: string, attempt: () => T): T {
   try {
     return attempt();
   } catch (error) {
     if (!isSwitchmasterError(error)) throw error;
-    throw new SwitchmasterError(error.code, `${where}: ${error.message}`, { cause: error });
+    throw new SwitchmasterError(error.code, `${where}: ${error.message}`, {
+      cause: error,
+      permanent: error.permanent,
+    });
   }
 }

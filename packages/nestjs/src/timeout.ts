@@ -1,4 +1,4 @@
-/** Resolves with the result of `work`, or rejects with `late()` after `ms`. The process stays alive meanwhile. */
+/** Settles like `work`, or rejects with `createError()` after `ms`. The timer keeps the process alive. */
 export async function withTimeout<T>(work: Promise<T>, ms: number, createError: () => Error): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {

@@ -1,17 +1,17 @@
 export const defaultConnectionName = 'default';
 
-/** Names a client: the one of a connection, or one that was registered with `forFeature()`. */
+/** Identifies a client: the default client of a connection, or one registered with `forFeature()`. */
 export interface RedisReference {
-  /** As in `forRoot()`. Default: `'default'`. */
+  /** The `connectionName` passed to `forRoot()`. Default: `'default'`. */
   readonly connectionName?: string | undefined;
-  /** As in `forFeature()`. Default: the client of `forRoot()`. */
+  /** The client's key in `forFeature()`. Default: the client of `forRoot()`. */
   readonly client?: string | undefined;
 }
 
 /**
  * The injection token of a client, for `inject: […]` and `overrideProvider(…)`.
  *
- * @param redis The connection's name, or which client of which connection. Default: the default connection's.
+ * @param redis A connection name, or a reference to a client of `forFeature()`. Default: the default connection.
  *
  * @example
  * const module = await Test.createTestingModule({ imports: [AppModule] })
@@ -36,19 +36,15 @@ export function getResolverToken(connectionName?: string): string {
   return token('resolver', connectionName);
 }
 
-/**
- * The token of the object that makes and closes a connection's clients. It is known everywhere in an application,
- * whatever `isGlobal` is.
- */
+/** The token of a `Connection`. It is always global, regardless of `isGlobal`. */
 export function getConnectionToken(connectionName?: string): string {
   return token('connection', connectionName);
 }
 
-/** The token of the object that has all connections of an application. */
+/** The token of the application's `Connections`. */
 export const connectionsToken = 'switchmaster:connections';
 
-// Tokens are texts, so that two copies of this package in one process agree, and Nest's messages about them can be
-// read.
+// Tokens are strings, so that two copies of this package agree on them and Nest's errors are readable.
 function token(kind: string, connectionName: string = defaultConnectionName): string {
   return `switchmaster:${kind}:${connectionName}`;
 }

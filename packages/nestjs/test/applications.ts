@@ -3,8 +3,8 @@ import type { DynamicModule, LoggerService, ModuleMetadata } from '@nestjs/commo
 import { Test, type TestingModule, type TestingModuleBuilder } from '@nestjs/testing';
 import type { ClientDriver } from '../src/index.ts';
 
-/** The log lines of our part of an application. */
-export class Lines implements LoggerService {
+/** Collects the module's log lines. */
+export class LogCollector implements LoggerService {
   readonly all: string[] = [];
   log = (...line: unknown[]): void => this.#add('log', line);
   warn = (...line: unknown[]): void => this.#add('warn', line);
@@ -21,7 +21,7 @@ export interface Application extends AsyncDisposable {
   readonly lines: string[];
 }
 
-/** A started application, stopped with `await using`. */
+/** Starts an application. Use it with `await using`. */
 export async function start(
   imports: NonNullable<ModuleMetadata['imports']>,
   options: {
@@ -29,7 +29,7 @@ export async function start(
     override?: (builder: TestingModuleBuilder) => void;
   } = {},
 ): Promise<Application> {
-  const logger = new Lines();
+  const logger = new LogCollector();
   const builder = Test.createTestingModule({ imports, providers: options.providers ?? [] }).setLogger(logger);
   options.override?.(builder);
   const app = await builder.compile();
@@ -37,12 +37,12 @@ export async function start(
   return { app, lines: logger.all, [Symbol.asyncDispose]: () => app.close() };
 }
 
-/** A module of the application itself. */
+/** Creates an application module. */
 export function moduleOf(metadata: ModuleMetadata): DynamicModule {
   return { module: class OwnModule extends Object {}, ...metadata };
 }
 
-/** A client that does nothing, for tests of other things. */
+/** A client that does nothing, for tests that need no Redis commands. */
 export class InertClient {
   isClosed = false;
 }

@@ -15,11 +15,11 @@ class Doubler extends WorkerHost {
 }
 Processor('numbers')(Doubler);
 
-test('jobs are done before and after a planned failover, by a worker that waited longer than requests may', async () => {
+test("a worker processes jobs across a planned failover, regardless of the default client's commandTimeout", async () => {
   const before = snapshotHandles();
   await using cluster = await startCluster({ replicas: 1 });
   const { name, sentinels } = cluster;
-  // Shorter than the failover, so the worker waits through it.
+  // Shorter than the failover. It must not apply to the worker's client.
   const client = ioredis({ commandTimeout: 200 });
   const queues = SwitchmasterModule.forFeature({ bullmq: ioredis({ maxRetriesPerRequest: null }) });
   const { app } = await start(
@@ -54,45 +54,42 @@ test('jobs are done before and after a planned failover, by a worker that waited
   await expectNoLeaks(before);
 });
 
-test.each([0, 1, 2])(
-  'an application closes while a job runs, whatever it imports first (%i)',
-  async (first) => {
-    const before = snapshotHandles();
-    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
-    const { name, sentinels } = cluster;
-    const clients = SwitchmasterModule.forFeature({ bullmq: ioredis({ maxRetriesPerRequest: null }) });
-    const modules = [
-      BullModule.registerQueue({ name: 'letters' }),
-      SwitchmasterModule.forRoot({ name, sentinels, client: ioredis() }),
-      BullModule.forRootAsync({
-        imports: [clients],
-        inject: [getRedisToken({ client: 'bullmq' })],
-        useFactory: (connection: Redis) => ({ connection }),
-      }),
-    ];
-    let began = (): void => {};
-    const working = new Promise<void>((resolve) => (began = resolve));
-    let end = (): void => {};
-    const mayEnd = new Promise<void>((resolve) => (end = resolve));
-    class Letters extends WorkerHost {
-      override async process(): Promise<string> {
-        began();
-        await mayEnd;
-        return 'sent';
-      }
+test.each([0, 1, 2])('an application closes during a job, with import order %i', async (first) => {
+  const before = snapshotHandles();
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  const { name, sentinels } = cluster;
+  const clients = SwitchmasterModule.forFeature({ bullmq: ioredis({ maxRetriesPerRequest: null }) });
+  const modules = [
+    BullModule.registerQueue({ name: 'letters' }),
+    SwitchmasterModule.forRoot({ name, sentinels, client: ioredis() }),
+    BullModule.forRootAsync({
+      imports: [clients],
+      inject: [getRedisToken({ client: 'bullmq' })],
+      useFactory: (connection: Redis) => ({ connection }),
+    }),
+  ];
+  let began = (): void => {};
+  const working = new Promise<void>((resolve) => (began = resolve));
+  let end = (): void => {};
+  const mayEnd = new Promise<void>((resolve) => (end = resolve));
+  class Letters extends WorkerHost {
+    override async process(): Promise<string> {
+      began();
+      await mayEnd;
+      return 'sent';
     }
-    Processor('letters')(Letters);
-    const { app } = await start([...modules.slice(first), ...modules.slice(0, first)], {
-      providers: [Letters],
-    });
-    const done = once(app.get(Letters).worker, 'completed');
-    await app.get<Queue>(getQueueToken('letters'), { strict: false }).add('letter', {});
-    await working;
-    const closed = app.close();
-    setImmediate(end);
-    const [job] = (await done) as [Job];
-    expect(job.returnvalue).toBe('sent');
-    await closed;
-    await expectNoLeaks(before);
-  },
-);
+  }
+  Processor('letters')(Letters);
+  const { app } = await start([...modules.slice(first), ...modules.slice(0, first)], {
+    providers: [Letters],
+  });
+  const done = once(app.get(Letters).worker, 'completed');
+  await app.get<Queue>(getQueueToken('letters'), { strict: false }).add('letter', {});
+  await working;
+  const closed = app.close();
+  setImmediate(end);
+  const [job] = (await done) as [Job];
+  expect(job.returnvalue).toBe('sent');
+  await closed;
+  await expectNoLeaks(before);
+});

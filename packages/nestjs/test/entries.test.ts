@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 
-/** The packages that an entry of ours imports at run time, directly or through other files of ours. */
+/** The packages that an entry point imports at run time, directly or indirectly. */
 async function imports(file: URL, seen = new Set<string>()): Promise<Set<string>> {
   const code = await readFile(file, 'utf8');
   for (const [, name = ''] of code.matchAll(/^(?:import|export) (?!type )(?:[^;]*? from )?'(.*?)';$/gm)) {
@@ -27,7 +27,7 @@ test.each([
   ['terminus/index', ['@nestjs/terminus']],
   ['microservices/index', ['@nestjs/microservices', '@switchmaster/ioredis']],
   ['testing/index', []],
-])('%s imports no optional package but its own', async (entry, own) => {
+])('%s imports only its own optional peers', async (entry, own) => {
   const found = await imports(new URL(`../src/${entry}.ts`, import.meta.url));
   const foreign = [...found].filter((name) => !name.startsWith('node:') && !nest.has(name));
   expect(foreign.sort()).toEqual(own);

@@ -12,7 +12,7 @@ import { start } from './applications.ts';
 import { libraries, pool, type Library } from './libraries.ts';
 
 const before = snapshotHandles();
-/** Each test but the last one leaves the deployment whole. */
+/** Every test except the last restores the deployment. */
 let cluster: Cluster;
 beforeAll(async () => {
   cluster = await startCluster();
@@ -22,7 +22,7 @@ afterAll(async () => {
   await expectNoLeaks(before);
 });
 
-/** Increments the key of its library until it is stopped, and counts what was acknowledged. */
+/** Increments a key until it is stopped, and counts the results. */
 class Writer {
   acknowledged = 0;
   failed = 0;
@@ -49,11 +49,10 @@ class Writer {
 interface Started {
   readonly library: Library;
   readonly client: object;
-  /** The log lines of its module. */
   readonly lines: readonly string[];
 }
 
-/** An application for each library, on a deployment without data. */
+/** Runs `body` with one application per library, on an empty database. */
 async function withApplications(body: (applications: readonly Started[]) => Promise<void>): Promise<void> {
   const master = await cluster.settled();
   await master.command('FLUSHALL');
@@ -73,8 +72,8 @@ async function withApplications(body: (applications: readonly Started[]) => Prom
   }
 }
 
-describe('a client of each library', () => {
-  test('loses nothing and fails nothing in a planned failover', () =>
+describe('every client library', () => {
+  test('loses no write and fails no command in a planned failover', () =>
     retryOnStall(() =>
       withApplications(async (applications) => {
         const writers = applications.map(({ library, client }) => new Writer(library, client));
@@ -98,16 +97,16 @@ describe('a client of each library', () => {
         // Nest has one logger for all applications of a process.
         const lines = applications.flatMap((one) => one.lines);
         const held = lines.filter((line) =>
-          /^warn mymaster: commands for .* are held \(failover\)$/.test(line),
+          /^warn mymaster: holding commands for .* \(failover\)$/.test(line),
         );
         const moved = lines.filter((line) =>
-          /^log mymaster: moved from .* \(promotion, held for \d+ ms\)$/.test(line),
+          /^log mymaster: the master changed from .* \(promotion, held for \d+ ms\)$/.test(line),
         );
         expect([held.length, moved.length]).toEqual([applications.length, applications.length]);
       }),
     ));
 
-  test.each(['kill', 'freeze'] as const)('goes on at the new master after a %s', async (fault) => {
+  test.each(['kill', 'freeze'] as const)('continues on the new master after a %s', async (fault) => {
     await withApplications(async (applications) => {
       for (const { library, client } of applications)
         expect(await library.increment(client, library.name)).toBe(1);
@@ -123,7 +122,7 @@ describe('a client of each library', () => {
     });
   });
 
-  test('goes on without sentinels', async () => {
+  test('keeps working while all sentinels are down', async () => {
     await withApplications(async (applications) => {
       await Promise.all(cluster.sentinels.map((_, index) => cluster.stopSentinel(index)));
       for (const { library, client } of applications)

@@ -4,11 +4,11 @@ import type { ClientDriver } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 
-/** The methods that tests use of a client, in both libraries. */
+/** A common interface over the client libraries. */
 export interface Library {
   readonly name: string;
   readonly driver: () => ClientDriver;
-  /** Blocks for good. */
+  /** Sends a command that blocks forever. */
   block(client: object): Promise<unknown>;
   increment(client: object, key: string): Promise<number>;
   count(client: object, key: string): Promise<number>;
@@ -39,12 +39,11 @@ const nodeRedisLibrary: Library = {
   isClosed: (client) => !(client as RedisClientType).isOpen,
 };
 
-/** A pool, of which tests use less. */
 export const pool: Library = {
   ...nodeRedisLibrary,
-  name: 'a pool of node-redis',
+  name: 'node-redis pool',
   driver: () => nodeRedisPool({}, { minimum: 2, maximum: 10 }),
-  // A pool does not tell.
+  // A pool has no `isReady`.
   isReady: () => false,
   isClosed: (client) => !(client as RedisClientPoolType).isOpen,
 };

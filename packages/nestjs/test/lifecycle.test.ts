@@ -5,22 +5,25 @@ import { expect, test } from 'vitest';
 import { destroy, close } from '../src/ioredis/lifecycle.ts';
 
 test.each([
-  ['end', close],
+  ['close', close],
   ['destroy', destroy],
-])('%s: an ioredis client between two attempts ends, and settles its queue', async (_, finish) => {
-  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
-  await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-  const redis = createRedis(resolver, { maxRetriesPerRequest: null });
-  redis.on('error', () => {});
-  await redis.ping();
-  const finished = new Promise<unknown>((resolve, reject) => {
-    redis.once('reconnecting', () => {
-      expect(redis.status).toBe('reconnecting');
-      const waiting = redis.ping().catch((error: unknown) => error);
-      finish(redis).then(() => resolve(waiting), reject);
+])(
+  '%s: an ioredis client that is between reconnect attempts ends and rejects its queued commands',
+  async (_, finish) => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    const redis = createRedis(resolver, { maxRetriesPerRequest: null });
+    redis.on('error', () => {});
+    await redis.ping();
+    const finished = new Promise<unknown>((resolve, reject) => {
+      redis.once('reconnecting', () => {
+        expect(redis.status).toBe('reconnecting');
+        const waiting = redis.ping().catch((error: unknown) => error);
+        finish(redis).then(() => resolve(waiting), reject);
+      });
     });
-  });
-  await cluster.kill(await cluster.master());
-  expect(await finished).toBeInstanceOf(Error);
-  expect(redis.status).toBe('end');
-});
+    await cluster.kill(await cluster.master());
+    expect(await finished).toBeInstanceOf(Error);
+    expect(redis.status).toBe('end');
+  },
+);

@@ -1,4 +1,4 @@
-import { Controller, Module } from '@nestjs/common';
+import { Controller, Logger, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import {
   ClientProxyFactory,
@@ -17,13 +17,14 @@ import {
   type Cluster,
   type ClusterNode,
 } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
 import { firstValueFrom, timeout } from 'rxjs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sentinelTransport } from '../src/microservices/index.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { sentinelTransport, type SentinelTransportOptions } from '../src/microservices/index.ts';
 import 'reflect-metadata';
 
 const before = snapshotHandles();
-/** Each test leaves the deployment whole. */
+/** Every test restores the deployment. */
 let cluster: Cluster;
 beforeAll(async () => {
   cluster = await startCluster();
@@ -49,14 +50,14 @@ interface Running extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-async function run({ name, sentinels }: Cluster): Promise<Running> {
+async function run({ name, sentinels }: Cluster, options: SentinelTransportOptions = {}): Promise<Running> {
   const resolver = createResolver({ name, sentinels });
   const server = await NestFactory.createMicroservice<MicroserviceOptions>(DoublerModule, {
-    ...sentinelTransport(resolver),
+    ...sentinelTransport(resolver, options),
     logger: false,
   });
   await server.listen();
-  const proxy = ClientProxyFactory.create(sentinelTransport(resolver));
+  const proxy = ClientProxyFactory.create(sentinelTransport(resolver, options));
   const close = async (): Promise<void> => {
     await Promise.allSettled([proxy.close(), server.close()]);
     await resolver.close();
@@ -68,13 +69,13 @@ function double(proxy: ClientProxy, number: number, timeoutMs = 20_000): Promise
   return firstValueFrom(proxy.send<number>('double', number).pipe(timeout(timeoutMs)));
 }
 
-const faults: [what: string, bring: (master: ClusterNode) => Promise<void>][] = [
+const faults: [title: string, bring: (master: ClusterNode) => Promise<void>][] = [
   ['a planned failover', () => cluster.failover()],
   ['a killed master', (master) => cluster.kill(master)],
   ['a frozen master', (master) => cluster.freeze(master)],
 ];
 
-test.each(faults)('requests are answered again after %s', async (_, inject) => {
+test.each(faults)('requests succeed again after %s', async (_, inject) => {
   await cluster.settled();
   await using running = await run(cluster);
   expect(await double(running.proxy, 1)).toBe(2);
@@ -90,18 +91,35 @@ test.each(faults)('requests are answered again after %s', async (_, inject) => {
   if (old.state !== 'running') await cluster.restart(old);
 });
 
-test('the channel of replies is kept, for to leave it late would be to leave it under another request', async () => {
+test('stays subscribed to the reply channel between requests', async () => {
   await cluster.settled();
   await using running = await run(cluster);
   const master = await cluster.master();
   await master.command('CONFIG', 'RESETSTAT');
   for (const number of [1, 2, 3]) expect(await double(running.proxy, number)).toBe(2 * number);
   expect(await master.command('PUBSUB', 'NUMSUB', 'double.reply')).toEqual(['double.reply', 1]);
-  // By now, all commands before the last SUBSCRIBE have been carried out.
+  // Any UNSUBSCRIBE would have run before the last SUBSCRIBE.
   expect(await master.command('INFO', 'commandstats')).not.toContain('cmdstat_unsubscribe');
 });
 
-test('a name that no sentinel knows is what requests and listen() fail with', async () => {
+test('logs the reconnect attempts of an outage once per kind', async () => {
+  await using small = await startCluster({ replicas: 0, sentinels: 1 });
+  await using running = await run(small, { retryDelay: 1, connectTimeout: 200 });
+  expect(await double(running.proxy, 1)).toBe(2);
+  const lines: unknown[] = [];
+  const record = (line: unknown): void => void lines.push(line);
+  Logger.overrideLogger({ log: record, warn: record, error: record });
+  onTestFinished(() => void Logger.overrideLogger(false));
+  let attempts = 0;
+  for (const client of running.proxy.unwrap<Redis[]>()) client.on('reconnecting', () => attempts++);
+  await small.kill(await small.master());
+  await eventually(() => attempts >= 24);
+  // Nest alone logs about 100 lines by now. The client and the server each log one reconnect and a few kinds of error.
+  expect(lines.length).toSatisfy((count: number) => count >= 2 && count <= 8);
+  expect(running.proxy.unwrap<Redis[]>()[0]?.listenerCount('error')).toBeLessThan(5);
+});
+
+test('requests and listen() report an unknown master name', async () => {
   await using sentinel = await startFakeSentinel();
   const transport = sentinelTransport({ name: 'mymastr', sentinels: [sentinel] });
   const server = await NestFactory.createMicroservice<MicroserviceOptions>(DoublerModule, {
@@ -118,14 +136,14 @@ test('a name that no sentinel knows is what requests and listen() fail with', as
 });
 
 test.each(['freeze', 'kill'] as const)(
-  'after a %s of every server, requests fail in time, and closing ends',
+  'after a %s of every server, requests time out and close() resolves',
   async (fault) => {
     await using small = await startCluster({ replicas: 0, sentinels: 1 });
     const running = await run(small);
     expect(await double(running.proxy, 1)).toBe(2);
     await Promise.all([...small.nodes, ...small.sentinelHandles].map((server) => small[fault](server)));
     await expect(double(running.proxy, 2, 500)).rejects.toThrow(/Timeout|Connection/);
-    running.proxy.emit('news', 1).subscribe({ error: () => {} });
+    running.proxy.emit('event', 1).subscribe({ error: () => {} });
     await running.close();
   },
 );

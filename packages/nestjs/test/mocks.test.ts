@@ -1,4 +1,5 @@
 import { Socket } from 'node:net';
+
 import { BullModule } from '@nestjs/bullmq';
 import type { DynamicModule } from '@nestjs/common';
 import { ClientsModule, type ClientProxy } from '@nestjs/microservices';
@@ -16,15 +17,20 @@ import { start, type Application } from './applications.ts';
 const hint = 'Use replaceRedis(builder, { master })';
 const mock = (): object => ({ incr: async () => 42 });
 
-// Sockets are stubbed, so that a regression cannot reach a real server.
+// Connections to the default ports are blocked, so that a regression cannot reach a real server.
 beforeEach(() => {
-  const connect = vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket) {
-    return this.destroy(new Error('the test opened a socket'));
+  const blocked: unknown[] = [];
+  const original = Reflect.get(Socket.prototype, 'connect');
+  const connect = vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket, ...args) {
+    const target: unknown = (args as unknown[]).flat()[0];
+    const port = Number((target as { port?: unknown }).port ?? target);
+    if (![6379, 6380, 6381, 26_379].includes(port)) return original.apply(this, args);
+    blocked.push(port);
+    return this.destroy(new Error('blocked by the test'));
   });
   return () => {
-    const { calls } = connect.mock;
     connect.mockRestore();
-    if (calls.length > 0) throw new Error(`the test opened ${calls.length} sockets`);
+    if (blocked.length > 0) throw new Error(`The test tried to connect to the ports ${blocked.join(', ')}.`);
   };
 });
 

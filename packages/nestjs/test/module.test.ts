@@ -17,6 +17,7 @@ import {
   InjectRedis,
   InjectResolver,
   SwitchmasterModule,
+  SwitchmasterService,
   type SwitchmasterEvents,
   type SwitchmasterOptions,
   type SwitchmasterOptionsFactory,
@@ -46,18 +47,18 @@ class Users {
   }
 }
 
-/** A module of the application that imports nothing of ours. */
+/** An application module that does not import SwitchmasterModule. */
 const usersModule: DynamicModule = moduleOf({ providers: [Users], exports: [Users] });
 
 describe('forRoot', () => {
-  test('without Sentinel the same application runs on one plain node', async () => {
+  test('works with a standalone server', async () => {
     const { host, port } = await cluster.master();
     const root = SwitchmasterModule.forRoot({ url: `redis://${host}:${port}/1`, client: ioredis() });
     await using started = await start([root, usersModule]);
     expect(await started.app.get(Users).redis.set('users', 'few')).toBe('OK');
   });
 
-  test('every module can inject the client, connected, and the resolver', async () => {
+  test('every module can inject the connected client and the resolver', async () => {
     await using started = await start([SwitchmasterModule.forRoot(options()), usersModule]);
     const { redis, resolver } = started.app.get(Users);
     expect(redis.status).toBe('ready');
@@ -68,7 +69,7 @@ describe('forRoot', () => {
     );
   });
 
-  test('with a client of iovalkey', async () => {
+  test('works with iovalkey', async () => {
     await using started = await start([
       SwitchmasterModule.forRoot(options({ client: ioredis({ client: Valkey }) })),
     ]);
@@ -77,7 +78,7 @@ describe('forRoot', () => {
     expect(await valkey.ping()).toBe('PONG');
   });
 
-  test('with isGlobal: false only those who import it can', async () => {
+  test('with isGlobal: false, only importing modules can inject the client', async () => {
     const root = SwitchmasterModule.forRoot({ ...options({ client: inert() }), isGlobal: false });
     await expect(start([usersModule, moduleOf({ imports: [root] })])).rejects.toThrow(
       /can't resolve dependencies of the Users .*switchmaster:redis:default/,
@@ -94,14 +95,14 @@ describe('forRoot', () => {
     await expect(start([root, usersModule])).rejects.toThrow(/can't resolve dependencies of the Users/);
   });
 
-  test('takes a URL', async () => {
+  test('accepts a Sentinel URL', async () => {
     const hosts = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
     const root = SwitchmasterModule.forRoot({ sentinels: `redis+sentinel://${hosts}/cache`, client: false });
     await using started = await start([root]);
     expect(started.app.get<Resolver>(getResolverToken()).name).toBe('cache');
   });
 
-  test('what it closed is closed: clients and resolver, and nothing twice', async () => {
+  test('closes the client and the resolver, and can be closed twice', async () => {
     const { app } = await start([SwitchmasterModule.forRoot(options()), usersModule]);
     const { redis, resolver } = app.get(Users);
     await app.close();
@@ -110,7 +111,7 @@ describe('forRoot', () => {
     await app.close();
   });
 
-  test('hooks of other providers have their client to the end', async () => {
+  test('keeps the client open for the shutdown hooks of other providers', async () => {
     const seen: unknown[] = [];
     @Injectable()
     class ShutdownWriter {
@@ -154,7 +155,15 @@ describe('forRootAsync', () => {
     expect(await started.app.get(Users).redis.ping()).toBe('PONG');
   });
 
-  test('connectionName and isGlobal are given beside the factory', async () => {
+  test.each(['connectionName', 'isGlobal'])(
+    'explains where %s belongs if the factory returns it',
+    async (name) => {
+      const root = SwitchmasterModule.forRootAsync({ useFactory: () => ({ ...options(), [name]: 'jobs' }) });
+      await expect(start([root])).rejects.toThrow(`Move it: forRootAsync({ ${name}, useFactory })`);
+    },
+  );
+
+  test('accepts connectionName and isGlobal next to the factory', async () => {
     const root = SwitchmasterModule.forRootAsync({
       connectionName: 'other',
       isGlobal: false,
@@ -166,10 +175,10 @@ describe('forRootAsync', () => {
 });
 
 describe('several connections', () => {
-  test('each name has its master, and they share the sockets to the sentinels', async () => {
+  test('have their own masters and share the sentinel sockets', async () => {
     const before = new Set(await sentinelClients());
-    // No other test has this interval, so these sockets are new: applications that do not start leave a connection
-    // behind.
+    // A unique interval forces new sockets. Other tests leave a connection open when Nest fails to resolve a
+    // dependency.
     const pingIntervalMs = 503;
     const root = (name: string): DynamicModule =>
       SwitchmasterModule.forRoot({ ...options({ name, pingIntervalMs }), connectionName: name });
@@ -183,7 +192,7 @@ describe('several connections', () => {
     expect(await sentinelClients(before)).toHaveLength(cluster.sentinels.length);
   });
 
-  test('connections with other options for their sentinels do not', async () => {
+  test('share no sockets if their sentinel options differ', async () => {
     const before = new Set(await sentinelClients());
     const root = (name: string, pingIntervalMs: number): DynamicModule =>
       SwitchmasterModule.forRoot({
@@ -196,11 +205,11 @@ describe('several connections', () => {
     expect(await sentinelClients(before)).toHaveLength(2 * cluster.sentinels.length);
   });
 
-  test('the same name twice is an error that names it', async () => {
+  test('must have unique names', async () => {
     const root = SwitchmasterModule.forRoot(options({ client: inert() }));
     const again = SwitchmasterModule.forRoot(options({ client: inert() }));
     await expect(start([root, again])).rejects.toThrow(
-      /`connectionName`: expected another name .* got 'default' twice/,
+      /`connectionName`: expected a unique name .* got 'default' twice/,
     );
   });
 
@@ -216,7 +225,7 @@ describe('several connections', () => {
 });
 
 describe('forFeature', () => {
-  test('further clients of a connection, closed with it', async () => {
+  test('adds clients that are closed with the connection', async () => {
     @Injectable()
     class Consumer {
       readonly subscriber: Redis;
@@ -242,7 +251,7 @@ describe('forFeature', () => {
     expect([subscriber.status, replica.status]).toEqual(['end', 'end']);
   });
 
-  test('of a connection that is not global', async () => {
+  test('works with a connection that is not global', async () => {
     const root = SwitchmasterModule.forRoot({ ...options(), connectionName: 'c', isGlobal: false });
     const feature = SwitchmasterModule.forFeature({ blocking: ioredis() }, 'c');
     await using started = await start([root, feature]);
@@ -250,14 +259,71 @@ describe('forFeature', () => {
     expect(await blocking.blpop('nothing', 0.01)).toBeNull();
   });
 
-  test('of a connection that there is not', async () => {
+  test('rejects an unknown connection', async () => {
     await expect(start([SwitchmasterModule.forFeature({ blocking: inert() }, 'c')])).rejects.toThrow(
-      "forFeature(), client 'blocking': there is no connection 'c'",
+      "forFeature(), client 'blocking': There is no connection 'c'",
     );
   });
 });
 
-describe('bad options stop the application with an error that names them', () => {
+describe('SwitchmasterService', () => {
+  const modules = (): DynamicModule[] => [
+    SwitchmasterModule.forRoot(options({ client: false })),
+    SwitchmasterModule.forRoot({ ...options({ client: inert() }), connectionName: 'c', isGlobal: false }),
+    SwitchmasterModule.forFeature({ blocking: inert() }, 'c'),
+  ];
+
+  test('looks up clients and resolvers by name', async () => {
+    await using started = await start(modules());
+    const service = started.app.get(SwitchmasterService);
+    for (const reference of ['c', { connectionName: 'c', client: 'blocking' }]) {
+      expect(service.getClient(reference)).toBe(started.app.get(getRedisToken(reference)));
+    }
+    expect(service.getResolver('c')).toBe(started.app.get(getResolverToken('c')));
+    expect(service.findClient('typo')).toBeUndefined();
+    expect(() => service.getClient('typo')).toThrow("There is no connection 'typo'");
+    expect(() => service.getResolver('typo')).toThrow("There is no connection 'typo'");
+    expect(() => service.getClient()).toThrow("The connection 'default' has no client");
+    expect(() => service.getClient({ connectionName: 'c', client: 'typo' })).toThrow(
+      "({ typo: ioredis() }, 'c')",
+    );
+  });
+
+  test('explains a lookup that comes before the client exists', async () => {
+    const useFactory = (service: SwitchmasterService): object => service.getClient('c');
+    const providers = [{ provide: 'early', inject: [SwitchmasterService], useFactory }];
+    await expect(start(modules(), { providers })).rejects.toThrow('Look it up in onModuleInit() or later');
+  });
+});
+
+describe('onClientCreated', () => {
+  test('gets every client before it connects, and is awaited', async () => {
+    const calls: string[] = [];
+    const onClientCreated: SwitchmasterOptions['onClientCreated'] = async (
+      redis: Redis,
+      { client = 'default' },
+    ) => {
+      redis.once('ready', () => calls.push(`${client} ready`));
+      calls.push(`${client} ${await redis.ping()}`);
+    };
+    const root = SwitchmasterModule.forRoot(options({ onClientCreated, startupTimeoutMs: 20_000 }));
+    await using _ = await start([root, SwitchmasterModule.forFeature({ extra: ioredis() })]);
+    expect(calls.toSorted()).toEqual(['default PONG', 'default ready', 'extra PONG', 'extra ready']);
+  });
+
+  test('fails the startup and closes the client if it throws', async () => {
+    const clients: InertClient[] = [];
+    const onClientCreated = (client: InertClient): never => {
+      clients.push(client);
+      throw new Error('hook failed');
+    };
+    const root = SwitchmasterModule.forRoot(options({ client: inert(), onClientCreated }));
+    await expect(start([root])).rejects.toThrow('hook failed');
+    expect(clients).toMatchObject([{ isClosed: true }]);
+  });
+});
+
+describe('invalid options fail the startup with an error that names them', () => {
   const cases: [option: string, bad: object][] = [
     ['client', { client: undefined }],
     ['client', { client: 'ioredis' }],
@@ -265,6 +331,7 @@ describe('bad options stop the application with an error that names them', () =>
     ['startupTimeoutMs', { startupTimeoutMs: 0 }],
     ['shutdownTimeoutMs', { shutdownTimeoutMs: '1' }],
     ['logger', { logger: 'no' }],
+    ['onClientCreated', { onClientCreated: true }],
     ['name', { name: '' }],
     ['sentinels', { sentinels: [] }],
     ['sentinels[0].port', { sentinels: [{ host: 's1', port: 0 }] }],
@@ -291,13 +358,13 @@ describe('bad options stop the application with an error that names them', () =>
     ],
     ['connectionName', () => SwitchmasterModule.forFeature({ blocking: inert() }, 'redis://:s3cret@h')],
     ['clients', () => SwitchmasterModule.forFeature({ 'redis://:s3cret@h': inert() })],
-  ])('%s: a URL is not shown', async (option, root) => {
+  ])('%s: does not print the password of a URL', async (option, root) => {
     const error = await start([root()]).catch((reason: unknown) => reason);
     expect(error).toHaveProperty('message', expect.stringContaining(`\`${option}\`: expected`));
     expect(String(error)).not.toContain('s3cret');
   });
 
-  test('nothing is left of the other connections', async () => {
+  test('the other connections are closed', async () => {
     const before = snapshotHandles();
     const root = (connectionName: string, more: object): DynamicModule =>
       SwitchmasterModule.forRoot({ ...options(), connectionName, ...more });
@@ -306,17 +373,17 @@ describe('bad options stop the application with an error that names them', () =>
     await expectNoLeaks(before);
   });
 
-  test.each<[what: string, clients: unknown, got: string]>([
+  test.each<[title: string, clients: unknown, got: string]>([
     ['a client', inert(), 'a client without a name'],
     ['a list', [inert()], 'an array'],
     ['nothing', undefined, 'undefined'],
-  ])('%s in place of the clients of forFeature()', (_, clients, got) => {
+  ])('forFeature() with %s instead of named clients', (_, clients, got) => {
     expect(() => SwitchmasterModule.forFeature(clients as never)).toThrow(
       `SwitchmasterModule.forFeature(): \`clients\`: expected clients by name, such as { blocking: ioredis() }, got ${got}`,
     );
   });
 
-  test('a recipe of forFeature()', async () => {
+  test('an invalid driver in forFeature()', async () => {
     const feature = SwitchmasterModule.forFeature({ blocking: 'ioredis' as never });
     await expect(start([SwitchmasterModule.forRoot(options({ client: false })), feature])).rejects.toThrow(
       "forFeature(), client 'blocking': `blocking`: expected ioredis()",
@@ -333,8 +400,8 @@ describe('events', () => {
   }
 
   test.each([
-    ['an emitter', new Sink()],
-    ['its token', Sink],
+    ['are forwarded to an emitter', new Sink()],
+    ['are forwarded to the provider of a token', Sink],
   ])('%s', async (_, events) => {
     seen.length = 0;
     await using started = await start([SwitchmasterModule.forRoot(options({ client: false, events }))], {
@@ -345,7 +412,7 @@ describe('events', () => {
     expect(seen).toContainEqual(['switchmaster.switch', expect.objectContaining(discovery)]);
   });
 
-  test('EventEmitter2', async () => {
+  test('are forwarded to EventEmitter2', async () => {
     const root = SwitchmasterModule.forRoot(options({ client: false, events: EventEmitter2 }));
     await using started = await start([EventEmitterModule.forRoot(), root]);
     const states: string[] = [];
@@ -356,9 +423,9 @@ describe('events', () => {
     await cluster.startSentinel(2);
   });
 
-  test('a token that nobody provides is told once, and does no harm', async () => {
+  test('an unknown token is logged once', async () => {
     await using started = await start([SwitchmasterModule.forRoot(options({ client: false, events: Sink }))]);
-    expect(started.lines.filter((line) => line.startsWith('error `events`'))).toHaveLength(1);
+    expect(started.lines.filter((line) => line.startsWith('error Could not emit'))).toHaveLength(1);
   });
 });
 
@@ -371,7 +438,7 @@ async function allConnected({ app }: Application, connectionNames: readonly stri
   }
 }
 
-/** The clients of all sentinels that were not there before. Each socket of ours is one. */
+/** Lists our connections on all sentinels, except those in `before`. */
 async function sentinelClients(before: ReadonlySet<string> = new Set()): Promise<string[]> {
   const lists = await Promise.all(
     cluster.sentinels.map(async ({ port }, index) => {

@@ -1,10 +1,20 @@
+import type { EventEmitter } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { getQueueToken } from '@nestjs/bullmq';
-import type { Type } from '@nestjs/common';
+import {
+  Controller,
+  Get,
+  type INestApplication,
+  type ModuleMetadata,
+  type Type,
+  type WebSocketAdapter,
+} from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import type { ClientProxy } from '@nestjs/microservices';
-import type { TestingModule } from '@nestjs/testing';
+import { HealthCheckService } from '@nestjs/terminus';
+import { Test, type TestingModule } from '@nestjs/testing';
+import { WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
 import type { Resolver } from '@switchmaster/core';
 import {
   parseExamples,
@@ -12,21 +22,22 @@ import {
   type Example,
   type ExampleResult,
 } from '@switchmaster/test-support/readme';
-import { startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { firstValueFrom, timeout } from 'rxjs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { sentinelTransport } from '../src/microservices/index.ts';
+
 import { SwitchmasterHealthIndicator } from '../src/terminus/index.ts';
 import { start } from './applications.ts';
 
 const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const inAnyModule = { strict: false };
-/** The first example is a program, and all others are parts of one. */
+/** The first example is a complete program. The others are fragments. */
 const bootstrapCall = 'void bootstrap();';
 
 interface Cache {
@@ -42,7 +53,7 @@ afterAll(() => cluster.stop());
 
 const executed = new Set<Example>();
 
-/** Runs the example that has `words` in it, with `append` behind it. */
+/** Runs the example that contains `snippet`, followed by the code in `append`. */
 async function run(snippet: string, append: string, before = ''): Promise<ExampleResult> {
   const example = examples.find(({ code }) => code.includes(snippet));
   if (!example) throw new Error(`no example has ${snippet}`);
@@ -52,9 +63,8 @@ async function run(snippet: string, append: string, before = ''): Promise<Exampl
     { ...example, code },
     {
       from: import.meta.url,
-      // Packages that only the store needs are those of the store.
-      alsoFrom: [here('../../cache-manager/package.json')],
-      // Beside the tests, where the compiler options are those of an application.
+
+      // This folder's compiler options enable Nest's decorators.
       inside: here('.'),
       sentinels: cluster.sentinels,
       append,
@@ -71,7 +81,7 @@ test('the program counts visits', async () => {
   expect((await run(bootstrapCall, 'await bootstrap();')).output).toEqual(examples[0]?.expectedOutput);
 });
 
-test('the cache keeps a value', async () => {
+test('the cache stores a value', async () => {
   await using running = await start([
     await moduleOf(bootstrapCall),
     await moduleOf('createStore', 'CachingModule'),
@@ -81,9 +91,68 @@ test('the cache keeps a value', async () => {
   expect(await cache.get('user:1')).toBe('Ada');
 });
 
-test('the connection of forRootAsync() reaches Redis', async () => {
-  await using running = await start([await moduleOf('forRootAsync', 'connection')]);
+test('forRootAsync() reads its options from ConfigService', async () => {
+  const hosts = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
+  vi.stubEnv('REDIS_URL', `redis+sentinel://${hosts}/mymaster`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await using running = await start([await moduleOf('ConfigService', 'connection')]);
   expect(await running.app.get<Redis>(getRedisToken(), inAnyModule).ping()).toBe('PONG');
+});
+
+@Controller()
+class Hello {
+  @Get()
+  hello(): string {
+    return 'hello';
+  }
+}
+
+/** Starts an HTTP application that is closed when the test ends. */
+async function listen(
+  metadata: ModuleMetadata,
+  prepare?: (app: INestApplication) => void,
+): Promise<INestApplication> {
+  const testing = await Test.createTestingModule(metadata).compile();
+  const app = testing.createNestApplication({ logger: false });
+  onTestFinished(() => app.close());
+  prepare?.(app);
+  await app.listen(0, '127.0.0.1');
+  return app;
+}
+
+test('the throttler counts requests across applications', async () => {
+  const imports = [await moduleOf(bootstrapCall), await moduleOf('ThrottlerModule', 'RateLimitModule')];
+  const apps = [
+    await listen({ imports, controllers: [Hello] }),
+    await listen({ imports, controllers: [Hello] }),
+  ];
+  const responses: Response[] = [];
+  for (let i = 0; i < 6; i++) for (const app of apps) responses.push(await fetch(await app.getUrl()));
+  expect(responses.map(({ status }) => status)).toEqual([...Array<number>(10).fill(200), 429, 429]);
+  expect(Number(responses.at(-1)?.headers.get('retry-after'))).toSatisfy((s: number) => s > 0 && s <= 60);
+});
+
+@WebSocketGateway()
+class Gateway {
+  @WebSocketServer() server!: Pick<EventEmitter, 'on'> & { serverSideEmit(event: string): void };
+}
+
+test('the socket.io adapter delivers events between applications', async () => {
+  const { exports } = await run('createAdapter', 'export { RedisIoAdapter, socketClients };');
+  const Adapter = exports['RedisIoAdapter'] as new (app: INestApplication) => WebSocketAdapter;
+  const metadata = {
+    imports: [await moduleOf(bootstrapCall), exports['socketClients'] as Type],
+    providers: [Gateway],
+  };
+  const startServer = async (): Promise<Gateway['server']> =>
+    (await listen(metadata, (app) => app.useWebSocketAdapter(new Adapter(app)))).get(Gateway).server;
+  const [sender, receiver] = [await startServer(), await startServer()];
+  let received = 0;
+  receiver.on('hello', () => received++);
+  await eventually(() => {
+    sender.serverSideEmit('hello');
+    expect(received).toBeGreaterThan(0);
+  });
 });
 
 test('clients of one connection share its data', async () => {
@@ -93,7 +162,7 @@ test('clients of one connection share its data', async () => {
   expect(await running.app.get<Redis>(blocking, inAnyModule).blpop('queue', 1)).toEqual(['queue', 'a job']);
 });
 
-test('the queue takes a job', async () => {
+test('the queue accepts a job', async () => {
   await using running = await start([
     await moduleOf(bootstrapCall),
     await moduleOf('BullModule', 'QueueModule'),
@@ -104,12 +173,25 @@ test('the queue takes a job', async () => {
   expect(await job.getState()).toBe('waiting');
 });
 
-test('the health check says up', async () => {
+test('the health check reports up, also for a named connection', async () => {
   const { sentinels } = cluster;
   const connection = SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: ioredis() });
-  await using running = await start([connection, await moduleOf('HealthCheck', 'HealthModule')]);
-  const { redis } = await running.app.get(SwitchmasterHealthIndicator, inAnyModule).pingCheck('redis');
-  expect(redis.status).toBe('up');
+  const jobs = SwitchmasterModule.forRoot({
+    name: 'jobs',
+    connectionName: 'jobs',
+    sentinels,
+    client: ioredis(),
+  });
+  const { exports } = await run('HealthCheck', 'export { HealthModule, ReadinessController };');
+  // What `emitDecoratorMetadata` adds in an application.
+  const parameters = [HealthCheckService, SwitchmasterHealthIndicator];
+  Reflect.defineMetadata('design:paramtypes', parameters, exports['ReadinessController'] as Type);
+  const app = await listen({ imports: [connection, jobs, exports['HealthModule'] as Type] });
+  const response = await fetch(`${await app.getUrl()}/ready`);
+  const { address } = await cluster.master('jobs');
+  expect(await response.json()).toMatchObject({
+    details: { redis: { status: 'up' }, jobs: { status: 'up', master: address } },
+  });
 });
 
 test('the microservice adds', async () => {
@@ -131,13 +213,13 @@ test('the application is tested without Redis', async () => {
   expect(output).toEqual(['42']);
 });
 
-test('a test plays a failover', async () => {
+test('a test simulates a failover', async () => {
   const { exports } = await run('FakeResolver', 'export { testing };');
   const testing = exports['testing'] as TestingModule;
   expect(testing.get<Resolver>(getResolverToken()).topology.master?.port).toBe(6380);
   await testing.close();
 });
 
-test('every example was played', () => {
+test('every example was run', () => {
   expect(examples.filter((example) => !executed.has(example))).toEqual([]);
 });

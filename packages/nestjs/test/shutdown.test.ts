@@ -29,15 +29,15 @@ interface Running {
   readonly client: object;
 }
 
-/** What happens to the deployment, and then to each client. After the last state, the deployment is of no more use. */
-const states: [what: string, bring: (running: readonly Running[]) => Promise<unknown>][] = [
+/** The states in which to shut down. The last one destroys the deployment. */
+const states: [title: string, bring: (running: readonly Running[]) => Promise<unknown>][] = [
   ['ready', async () => {}],
   [
-    'ended by the application',
+    'closed by the application',
     (running) => Promise.all(running.map(({ library, client }) => library.driver().close(client))),
   ],
   [
-    'with a command under way',
+    'with a command in flight',
     async (running) => running.forEach(({ library, client }) => ignoreRejection(library.block(client))),
   ],
   [
@@ -48,7 +48,7 @@ const states: [what: string, bring: (running: readonly Running[]) => Promise<unk
     },
   ],
   [
-    'on a frozen master, with a command under way',
+    'on a frozen master, with a command in flight',
     async (running) => {
       const master = await cluster.master();
       await cluster.freeze(master);
@@ -57,7 +57,7 @@ const states: [what: string, bring: (running: readonly Running[]) => Promise<unk
     },
   ],
   [
-    'with nothing to connect to, and a command waiting',
+    'disconnected, with a queued command',
     async (running) => {
       await Promise.all([...cluster.nodes, ...cluster.sentinels].map((member) => cluster.kill(member)));
       await eventually(() => running.every(({ library, client }) => !library.isReady(client)));
@@ -66,7 +66,7 @@ const states: [what: string, bring: (running: readonly Running[]) => Promise<unk
   ],
 ];
 
-test.each(states)('clients %s: shutdown is bounded and leaves nothing', async (_, prepare) => {
+test.each(states)('shutdown closes clients that are %s', async (_, prepare) => {
   await cluster.settled();
   const { name, sentinels } = cluster;
   const applications = await Promise.all(
@@ -77,13 +77,13 @@ test.each(states)('clients %s: shutdown is bounded and leaves nothing', async (_
     }),
   );
   await prepare(applications);
-  // Without a limit, a command whose answer never comes would not end.
+  // This would hang without `shutdownTimeoutMs`.
   await Promise.all(applications.map(({ app }) => app.close()));
   const open = applications.filter(({ library, client }) => !library.isClosed(client));
   expect(open.map(({ library }) => library.name)).toEqual([]);
 });
 
-test('a hook that waits for an answer does not keep an application from closing, where there is no Redis', async () => {
+test('a shutdown hook that waits for Redis does not block shutdown during an outage', async () => {
   await using small = await startCluster({ replicas: 0, sentinels: 1 });
   const { name, sentinels } = small;
   const client = ioredis({ maxRetriesPerRequest: null });
@@ -103,7 +103,6 @@ function ping(running: readonly Running[]): void {
   for (const { library, client } of running) ignoreRejection(library.ping(client));
 }
 
-/** The test is not about this promise, but it must not stay unsettled. */
 function ignoreRejection(command: Promise<unknown>): void {
   command.catch(() => {});
 }

@@ -35,16 +35,13 @@ function root(more: Overrides): ReturnType<typeof SwitchmasterModule.forRoot> {
   });
 }
 
-describe('with Redis there', () => {
-  test.each(['wait', 'require'] as const)(
-    '%s: the client is ready when the application is',
-    async (startup) => {
-      await using started = await start([root({ startup, startupTimeoutMs: 20_000 })]);
-      expect(started.app.get<Redis>(getRedisToken()).status).toBe('ready');
-    },
-  );
+describe('with Redis available', () => {
+  test.each(['wait', 'require'] as const)('%s: the client is ready after startup', async (startup) => {
+    await using started = await start([root({ startup, startupTimeoutMs: 20_000 })]);
+    expect(started.app.get<Redis>(getRedisToken()).status).toBe('ready');
+  });
 
-  test('background: it will be', async () => {
+  test('background: the client connects after startup', async () => {
     await using sentinel = await startFakeSentinel({ name: cluster.name, master: await cluster.master() });
     sentinel.hang();
     await using started = await start([root({ sentinels: [sentinel], startup: 'background' })]);
@@ -54,7 +51,7 @@ describe('with Redis there', () => {
     expect(await redis.ping()).toBe('PONG');
   });
 
-  test('nobody waits for a lazy client', async () => {
+  test('does not wait for a lazyConnect client', async () => {
     await using started = await start([root({ client: ioredis({ lazyConnect: true }) })]);
     const redis = started.app.get<Redis>(getRedisToken());
     expect(redis.status).toBe('wait');
@@ -63,7 +60,7 @@ describe('with Redis there', () => {
 });
 
 describe('without Redis', () => {
-  const cases: [what: string, given: () => Overrides, why: string][] = [
+  const cases: [title: string, given: () => Overrides, code: string][] = [
     ['no sentinel', () => ({ sentinels: nowhere }), 'SENTINELS_UNREACHABLE'],
     [
       'a client that is never ready',
@@ -85,18 +82,18 @@ describe('without Redis', () => {
   ];
 
   test.each(cases)('background, %s: starts at once', async (_, overrides) => {
-    // If the application waited, it would do so for longer than the test may take.
+    // Longer than the test timeout, so waiting would fail the test.
     const startupTimeoutMs = 600_000;
     await using started = await start([root({ ...overrides(), startup: 'background', startupTimeoutMs })]);
-    expect(started.lines).not.toContainEqual(expect.stringMatching(/^warn starts without Redis: /));
+    expect(started.lines).not.toContainEqual(expect.stringMatching(/^warn Starting without Redis: /));
   });
 
-  test.each(cases)('wait, %s: says why and starts', async (_, overrides) => {
+  test.each(cases)('wait, %s: logs the cause and starts', async (_, overrides) => {
     await using started = await start([root(overrides())]);
-    expect(started.lines).toContainEqual(expect.stringMatching(/^warn starts without Redis: /));
+    expect(started.lines).toContainEqual(expect.stringMatching(/^warn Starting without Redis: /));
   });
 
-  test.each(cases)('require, %s: does not start, and leaves nothing behind', async (_, overrides, code) => {
+  test.each(cases)('require, %s: fails the startup and leaks no handles', async (_, overrides, code) => {
     const before = snapshotHandles();
     const other = SwitchmasterModule.forRoot({
       name: cluster.name,
@@ -115,7 +112,7 @@ describe('without Redis', () => {
     await expectNoLeaks(before);
   });
 
-  test('a name that no sentinel knows yet is waited for', async () => {
+  test('waits for a name that the sentinels do not know yet', async () => {
     await using sentinel = await startFakeSentinel({ name: 'another' });
     const overrides = { name: 'late', sentinels: [sentinel], startupTimeoutMs: 60_000 };
     const starting = start([root(overrides)]);
@@ -129,55 +126,51 @@ describe('without Redis', () => {
     expect(started.app.get<Redis>(getRedisToken()).status).toBe('ready');
   });
 
-  test('what was not there at the start is found later', async () => {
+  test('connects to a sentinel that starts later', async () => {
     await using late = await startCluster({ sentinels: 1, replicas: 0 });
     await late.stopSentinel(0);
     await using started = await start([root({ name: late.name, sentinels: late.sentinels })]);
     const redis = started.app.get<Redis>(getRedisToken());
-    const answer = redis.ping();
+    const reply = redis.ping();
     await late.startSentinel(0);
-    expect(await answer).toBe('PONG');
+    expect(await reply).toBe('PONG');
     await eventually(() => expect(redis.status).toBe('ready'));
   });
 });
 
-describe('what no server mends stops the application, and the first words say what it is', () => {
+describe('configuration errors fail the startup, with the cause first', () => {
   let secured: Cluster;
   beforeAll(async () => {
     secured = await startCluster({
       replicas: 0,
       sentinels: 1,
-      nodePassword: 'of the node',
-      sentinelPassword: 'of the sentinel',
+      nodePassword: 'node-secret',
+      sentinelPassword: 'sentinel-secret',
     });
   });
   afterAll(() => secured?.stop());
 
-  const node = { password: 'of the node' };
-  const sentinel = { password: 'of the sentinel' };
+  const node = { password: 'node-secret' };
+  const sentinel = { password: 'sentinel-secret' };
   const wrong = { password: 'wrong' };
-  const cases: [what: string, given: Overrides, message: RegExp][] = [
-    [
-      'name',
-      { name: 'mymastr', startupTimeoutMs: 300 },
-      /^No master named 'mymastr' is monitored by .* Check that `name`/,
-    ],
-    ['password of the sentinels', { sentinel: wrong }, /^sentinel .* WRONGPASS: check .*`sentinel.password`/],
-    ['password of the nodes', { node: wrong }, /^node .* WRONGPASS: check .*`node.password`/],
+  const cases: [title: string, overrides: Overrides, message: RegExp][] = [
+    ['name', { name: 'mymastr', startupTimeoutMs: 300 }, /^No master named 'mymastr' .* Check that `name`/],
+    ['the sentinel password', { sentinel: wrong }, /^sentinel .* WRONGPASS.* check .*`sentinel.password`/i],
+    ['the node password', { node: wrong }, /^node .* WRONGPASS.* check .*`node.password`/i],
     [
       "ioredis' own password",
       { client: ioredis(wrong) },
-      /^the master refused the client \(ioredis\) .*WRONGPASS/,
+      /^The master rejected the ioredis client: WRONGPASS/,
     ],
     [
       "node-redis' own password",
       { client: nodeRedis(wrong) },
-      /^the master refused the client \(node-redis\) .*WRONGPASS/,
+      /^The master rejected the node-redis client: WRONGPASS/,
     ],
   ];
   test.each(cases)('%s', async (_, overrides, message) => {
     const { name, sentinels } = secured;
-    // If the application waited for a refused password, it would do so for longer than the test may take.
+    // Longer than the test timeout, so waiting on a rejected password would fail the test.
     const all = { name, sentinels, node, sentinel, startupTimeoutMs: 600_000, ...overrides };
     const error = await start([root(all)]).catch((reason: unknown) => reason);
     expect(error).toHaveProperty('message', expect.stringMatching(message));

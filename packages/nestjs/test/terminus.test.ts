@@ -16,13 +16,13 @@ function indicator({ app }: Application): SwitchmasterHealthIndicator {
   return app.get(SwitchmasterHealthIndicator);
 }
 
-/** A check. Without a limit, it would not end if Redis never answers. */
+/** Returns the status of a health check. */
 async function check(application: Application): Promise<string | undefined> {
   const result = await indicator(application).pingCheck('redis', { timeoutMs });
   return result.redis.status;
 }
 
-test('up, degraded without a majority, stale without a sentinel, and down without Redis, always bounded', async () => {
+test('reports up, then degraded as sentinels fail, then down without a master', async () => {
   await using cluster = await startCluster();
   const { name, sentinels } = cluster;
   const root = SwitchmasterModule.forRoot({
@@ -67,7 +67,7 @@ test('up, degraded without a majority, stale without a sentinel, and down withou
   expect(await check(started)).toBe('down');
 });
 
-test('a connection without a master says why there is none', async () => {
+test('reports why there is no master', async () => {
   await using sentinel = await startFakeSentinel();
   const root = SwitchmasterModule.forRoot({
     name: 'mymastr',
@@ -86,7 +86,7 @@ test('a connection without a master says why there is none', async () => {
   });
 });
 
-test('a failover under way is degraded, while PING waits and after', async () => {
+test('a PING timeout is degraded during a failover, and down after it', async () => {
   const resolver = new FakeResolver();
   resolver.know({
     sentinels: [
@@ -106,7 +106,7 @@ test('a failover under way is degraded, while PING waits and after', async () =>
   expect(await check(started)).toBe('up');
 });
 
-test('a connection without a client is as well as its resolver', async () => {
+test('a connection without a client reports the state of its resolver', async () => {
   await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
   const { name, sentinels } = cluster;
   const root = SwitchmasterModule.forRoot({ name, sentinels, client: false });
@@ -116,7 +116,7 @@ test('a connection without a client is as well as its resolver', async () => {
   await eventually(async () => expect(await check(started)).toBe('down'));
 });
 
-test('Terminus 11 is told of what is degraded as it is wished', async () => {
+test('Terminus 11 gets the status from degradedAs', async () => {
   const resolver = new FakeResolver();
   resolver.know({ phase: 'provisional' });
   await using started = await start([SwitchmasterTestingModule.forRoot({ resolver })]);
@@ -130,21 +130,21 @@ test('Terminus 11 is told of what is degraded as it is wished', async () => {
   expect(await redis.pingCheck('redis', { degradedAs: 'down' })).toMatchObject({ redis: { status: 'down' } });
 });
 
-test('what there is not is down, and the message has the cure', async () => {
+test('an unknown client or connection is down, with a hint', async () => {
   await using started = await start([SwitchmasterTestingModule.forRoot(), SwitchmasterHealthModule]);
   for (const [options, message] of [
     [
       { client: 'typo' },
-      "there is no client 'typo': import SwitchmasterModule.forFeature({ typo: ioredis() })",
+      "There is no client 'typo'. Import SwitchmasterModule.forFeature({ typo: ioredis() })",
     ],
-    [{ connectionName: 'typo' }, "there is no connection 'typo': import SwitchmasterModule.forRoot({"],
+    [{ connectionName: 'typo' }, "There is no connection 'typo'. Import SwitchmasterModule.forRoot({"],
   ] as const) {
     const { redis } = await indicator(started).pingCheck('redis', options);
     expect(redis).toMatchObject({ status: 'down', message: expect.stringContaining(message) as string });
   }
 });
 
-test('the options that an application gives to Terminus count, wherever it imports it', async () => {
+test('the options of TerminusModule.forRoot() apply in any import order', async () => {
   const logged: string[] = [];
   class OwnLogger extends ConsoleLogger {
     override error(message: string): void {

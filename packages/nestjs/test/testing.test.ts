@@ -23,7 +23,7 @@ InjectRedis()(Reader, undefined, 0);
 
 const fake = { get: async (key: string) => `the ${key}` };
 
-/** Counts its callers, and returns nothing. */
+/** The number of connections to a server that never replies. */
 let connections = 0;
 const silent = createServer(() => {
   connections += 1;
@@ -39,13 +39,13 @@ beforeAll(async () => {
     sentinels,
     client: ioredis(),
     startup: 'require',
-    // If the application waited for Redis, it would do so for longer than the test may take.
+    // Longer than the test timeout, so waiting would fail the test.
     startupTimeoutMs: 600_000,
   });
 });
 afterAll(() => silent.close());
 
-test('the tokens of an application can be overridden, and then nobody is dialled', async () => {
+test('overriding both tokens opens no sockets', async () => {
   const resolver = new FakeResolver();
   await using started = await start([production], {
     providers: [Reader],
@@ -61,7 +61,7 @@ test('the tokens of an application can be overridden, and then nobody is dialled
   expect(connections).toBe(0);
 });
 
-test('the client alone can be overridden, and nobody waits for Redis', async () => {
+test('overriding only the client skips the wait for Redis', async () => {
   await using started = await start([production], {
     providers: [Reader],
     override: (builder) => builder.overrideProvider(getRedisToken()).useValue(fake),
@@ -69,7 +69,7 @@ test('the client alone can be overridden, and nobody waits for Redis', async () 
   expect(await started.app.get(Reader).redis.get('key')).toBe('the key');
 });
 
-test('the testing module stands in for forRoot(), clients of forFeature() included', async () => {
+test('the testing module replaces forRoot() and the clients of forFeature()', async () => {
   const feature = SwitchmasterModule.forFeature({ subscriber: ioredis() });
   const subscriber = { subscribe: async () => 1 };
   const testing = SwitchmasterTestingModule.forRoot({ client: fake, clients: { subscriber } });
@@ -81,7 +81,7 @@ test('the testing module stands in for forRoot(), clients of forFeature() includ
   await expect(start([SwitchmasterTestingModule.forRoot(), feature])).rejects.toThrow('`clients.subscriber`');
 });
 
-describe('one call replaces the Redis of a complete application', () => {
+describe('replaceRedis()', () => {
   /** Nothing listens there. */
   const sentinels = [{ host: '127.0.0.1', port: 1 }];
   const root = (connectionName: string): DynamicModule =>
@@ -101,7 +101,7 @@ describe('one call replaces the Redis of a complete application', () => {
     getRedisToken({ connectionName: 'other', client: 'queue' }),
   ];
 
-  test('by what a function makes for each client', async () => {
+  test('creates one mock per client with a function', async () => {
     await using started = await start(application, {
       override: (builder) => replaceRedis(builder, { client: (redis) => ({ redis }) }),
     });
@@ -113,7 +113,7 @@ describe('one call replaces the Redis of a complete application', () => {
     expect(started.app.get(getResolverToken('other'))).toBeInstanceOf(FakeResolver);
   });
 
-  test('but not by a URL alone, which is not shown', () => {
+  test('rejects a bare URL without printing it', () => {
     const builder = Test.createTestingModule({ imports: application });
     const url = 'redis://:s3cret@localhost';
     expect(() => replaceRedis(builder, url as never)).toThrow(
@@ -121,7 +121,7 @@ describe('one call replaces the Redis of a complete application', () => {
     );
   });
 
-  test('by one Redis without sentinels, queues included', async () => {
+  test('connects all clients and queues to one standalone server', async () => {
     await using one = await startCluster({ replicas: 0, sentinels: 1, nodePassword: 'secret' });
     const master = await one.master();
     const bull = BullModule.forRootAsync({
@@ -148,7 +148,7 @@ describe('one call replaces the Redis of a complete application', () => {
   });
 });
 
-test('a real client follows the failover that a test plays', async () => {
+test('a real client follows a simulated failover', async () => {
   await using one = await startCluster({ replicas: 0, sentinels: 1, names: ['a', 'b'] });
   const [master, replica] = [await one.master('a'), await one.master('b')];
   const resolver = new FakeResolver({ master, replicas: [replica] });
@@ -161,7 +161,7 @@ test('a real client follows the failover that a test plays', async () => {
   await redis.quit();
 });
 
-test('replaceRedis() replaces the connections of another copy of the package, and refuses where there are none', async () => {
+test('replaceRedis() works across copies of the package, and throws if there is nothing to replace', async () => {
   vi.resetModules();
   const copy = await import('../src/index.ts');
   expect(copy.SwitchmasterModule).not.toBe(SwitchmasterModule);
@@ -179,10 +179,10 @@ test('replaceRedis() replaces the connections of another copy of the package, an
   }
   expect(connections).toBe(before);
   const nothing = start([], { override: (builder) => replaceRedis(builder, { client: fake }) });
-  await expect(nothing).rejects.toThrow('replaceRedis() has replaced nothing');
+  await expect(nothing).rejects.toThrow('replaceRedis() found nothing to replace');
 });
 
-test('two connections of one name are refused, be they of two copies of the package', async () => {
+test('a duplicate connection name is rejected, also across copies of the package', async () => {
   vi.resetModules();
   const copy = await import('../src/index.ts');
   const options = {

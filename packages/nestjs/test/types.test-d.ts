@@ -3,18 +3,31 @@ import type { Redis } from 'ioredis';
 import { Redis as Valkey } from 'iovalkey';
 import type { RedisClientPoolType, RedisClientType } from 'redis';
 import { expectTypeOf, test } from 'vitest';
-import { SwitchmasterModule, type ClientDriver } from '../src/index.ts';
+import {
+  SwitchmasterModule,
+  type ClientDriver,
+  type ClientRecipe,
+  type SwitchmasterConnectionOptions,
+  type SwitchmasterOptionsAnywhere,
+} from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { nodeRedis, nodeRedisPool } from '../src/node-redis/index.ts';
 
 const sentinels = ['s1'];
 
-test('recipes say what they make', () => {
+test('drivers carry the type of their client', () => {
   expectTypeOf(ioredis()).toEqualTypeOf<ClientDriver<Redis>>();
   expectTypeOf(ioredis({ client: Valkey })).toEqualTypeOf<ClientDriver<Valkey>>();
   expectTypeOf(nodeRedis()).toEqualTypeOf<ClientDriver<RedisClientType>>();
   expectTypeOf(nodeRedisPool()).toEqualTypeOf<ClientDriver<RedisClientPoolType>>();
 });
+
+/* oxlint-disable typescript/no-deprecated -- the aliases are under test */
+test('the deprecated names are aliases', () => {
+  expectTypeOf<ClientRecipe<Redis>>().toEqualTypeOf<ClientDriver<Redis>>();
+  expectTypeOf<SwitchmasterOptionsAnywhere>().toEqualTypeOf<SwitchmasterConnectionOptions>();
+});
+/* oxlint-enable typescript/no-deprecated */
 
 test('options are checked', () => {
   const options = { name: 'n', sentinels, client: ioredis({ keyPrefix: 'a' }) };
@@ -24,17 +37,17 @@ test('options are checked', () => {
     useFactory: async () => ({ sentinels, client: false }),
   });
   SwitchmasterModule.forFeature({ pool: nodeRedisPool() });
-  // @ts-expect-error -- a client, or false
+  // @ts-expect-error -- `client` is required
   SwitchmasterModule.forRoot({ name: 'n', sentinels });
-  // @ts-expect-error -- the resolver says where to connect
+  // @ts-expect-error -- the resolver selects the server
   ioredis({ host: 's1' });
-  // @ts-expect-error -- the same
+  // @ts-expect-error -- the resolver selects the server
   nodeRedis({ url: 'redis://s1' });
   // @ts-expect-error -- no such startup
   SwitchmasterModule.forRoot({ name: 'n', sentinels, client: ioredis(), startup: 'maybe' });
 });
 
-test('credentials that change are options of the resolver', () => {
+test('dynamic credentials are resolver options', () => {
   const token = (): Promise<string> => Promise.resolve('token');
   const module = SwitchmasterModule.forRoot({
     ...{ name: 'n', sentinels, client: ioredis() },
@@ -44,7 +57,7 @@ test('credentials that change are options of the resolver', () => {
   expectTypeOf(module).toEqualTypeOf<DynamicModule>();
   SwitchmasterModule.forRoot({
     ...{ name: 'n', sentinels, client: ioredis() },
-    // @ts-expect-error -- a function is `credentials`
+    // @ts-expect-error -- a function belongs in `credentials`
     node: { password: token },
   });
 });

@@ -2,40 +2,46 @@ import { isSwitchmasterError, SwitchmasterError, type Resolver } from '@switchma
 import type { ClientDriver } from '../client-driver.ts';
 import { forwardEvents, type EventSink } from './events.ts';
 import { ManagedClient } from './managed-client.ts';
-import type { Factories } from './factories.ts';
+import type { RedisReference } from '../tokens.ts';
 import { withErrorContext, type ParsedOptions } from '../options.ts';
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
 import { logEvents } from './log-events.ts';
-import { messageOf, isLasting, untilReady } from './startup.ts';
+import { messageOf, untilReady } from './startup.ts';
 
-/** The parts of the application that a connection uses. */
+/** Creates the resolver and chooses the client drivers of a connection. `replaceRedis()` substitutes its own. */
+export interface Factories {
+  /** @param client Returns the connection's default client, once it exists. */
+  resolver(options: ParsedOptions, connectionName: string, client: () => object | undefined): Resolver;
+  client(driver: ClientDriver, redis: RedisReference): ClientDriver;
+  /** Mocks are not passed to `onClientCreated`. */
+  readonly createsMocks?: boolean;
+}
+
 export interface ConnectionDeps {
   readonly factories: Factories;
   readonly log: RateLimitedLogger;
   readonly emit: EventSink['emit'];
 }
 
-/** The part of a connection that its providers use. */
+/** The interface through which providers use a connection. The testing module implements it with mocks. */
 export interface ClientSource {
   readonly name: string;
-  /** The recipe of the connection's own client, if it has one. */
+  /** The driver of the connection's default client, or `false` if it has none. */
   readonly driver: ClientDriver | false;
   readonly resolver: Resolver;
-  /**
-   * A client for the application, once it is as ready as the option `startup` asks for. Clients of `forFeature()`
-   * have a name.
-   */
+  /** Creates a client and waits for it as the `startup` option requires. Clients of `forFeature()` have a `name`. */
   client(driver: ClientDriver, resolver: Resolver, name?: string): Promise<object>;
-  /** Waits for the master and the client, as the option `startup` says. */
+  /** Waits for the master as the `startup` option requires. */
   waitForStartup(resolver: Resolver): Promise<void>;
 }
 
-/** The resolver and the clients of one master name in an application. They end together. */
+/** The resolver and the clients of one master in an application. They are closed together. */
 export class Connection implements ClientSource {
   readonly name: string;
   readonly #options: ParsedOptions;
   readonly #deps: ConnectionDeps;
   readonly #clients = new Set<ManagedClient>();
+  #defaultClient: object | undefined;
   #resolver: Resolver | undefined;
   #unsubscribe: (() => void)[] = [];
   #closing: Promise<void> | undefined;
@@ -50,7 +56,7 @@ export class Connection implements ClientSource {
     return this.#options.client;
   }
 
-  /** Made on first use. So a test that overrides the token connects to nobody. */
+  /** Created on first use, so that a test that overrides the resolver's token opens no sockets. */
   get resolver(): Resolver {
     this.#throwIfClosed();
     this.#resolver ??= this.#open();
@@ -61,11 +67,14 @@ export class Connection implements ClientSource {
     this.#throwIfClosed();
     const { log, factories } = this.#deps;
     const label = name ?? this.name;
-    const used = factories.client(driver, { connectionName: this.name, client: name });
-    const client = new ManagedClient(used, resolver, (error) => {
-      log.limited('warn', `client ${label}`, `client '${label}' (${driver.library}): ${messageOf(error)}`);
+    const reference = { connectionName: this.name, client: name };
+    const client = new ManagedClient(factories.client(driver, reference), resolver, (error) => {
+      log.limited('warn', `client ${label}`, `Client '${label}' (${driver.library}): ${messageOf(error)}`);
     });
     this.#clients.add(client);
+    if (name === undefined) this.#defaultClient = client.instance;
+    if (!factories.createsMocks)
+      client.initialize((instance) => this.#options.onClientCreated?.(instance, reference));
     await this.waitForStartup(resolver, client);
     return client.instance;
   }
@@ -76,18 +85,19 @@ export class Connection implements ClientSource {
     try {
       await untilReady(resolver, client, startupTimeoutMs);
     } catch (error) {
-      if (startup === 'require' || isLasting(error)) throw this.#startupError(error);
-      if (!this.#closing) this.#deps.log.write('warn', `starts without Redis: ${messageOf(error)}`);
+      if (startup === 'require' || (isSwitchmasterError(error) && error.permanent))
+        throw this.#startupError(error);
+      if (!this.#closing) this.#deps.log.write('warn', `Starting without Redis: ${messageOf(error)}`);
     }
   }
 
-  /** Ends the resolver and the clients that were made here. A test's replacements stay open. */
+  /** Closes the resolver and the clients that this connection created. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
   }
 
-  /** Without a master, the resolver is closed when the time for the client's last answers is over. */
+  /** Closes the connection if no master is available within `shutdownTimeoutMs`. */
   async closeIfNoMaster(): Promise<void> {
     const signal = AbortSignal.timeout(this.#options.shutdownTimeoutMs);
     await this.#resolver?.master({ signal }).catch(() => this.close());
@@ -95,7 +105,7 @@ export class Connection implements ClientSource {
 
   async #close(): Promise<void> {
     const { shutdownTimeoutMs } = this.#options;
-    // From now on, lost connections are expected.
+    // Disconnects are expected from here on, so stop logging them.
     for (const off of this.#unsubscribe) off();
     await Promise.all([...this.#clients].map((client) => client.close(shutdownTimeoutMs)));
     await this.#resolver?.close();
@@ -104,22 +114,22 @@ export class Connection implements ClientSource {
   #open(): Resolver {
     const { factories, log, emit } = this.#deps;
     const resolver = withErrorContext(`SwitchmasterModule, connection '${this.name}'`, () =>
-      factories.resolver(this.#options.resolver, this.name),
+      factories.resolver(this.#options, this.name, () => this.#defaultClient),
     );
     this.#unsubscribe = [logEvents(resolver, log), forwardEvents(resolver, this.name, emit)];
     return resolver;
   }
 
-  /** The reason comes first, because people read the first words of a failed start. */
+  /** The cause comes first, because it is what people look for when a startup fails. */
   #startupError(error: unknown): Error {
-    const [code, cause] = isSwitchmasterError(error)
-      ? [error.code, error.cause]
-      : (['MASTER_UNREACHABLE', error] as const);
     const message = `${messageOf(error)} (SwitchmasterModule, connection '${this.name}', \`startup: '${this.#options.startup}'\`)`;
-    return new SwitchmasterError(code, message, { cause });
+    if (!isSwitchmasterError(error))
+      return new SwitchmasterError('MASTER_UNREACHABLE', message, { cause: error });
+    return new SwitchmasterError(error.code, message, { cause: error.cause, permanent: error.permanent });
   }
 
   #throwIfClosed(): void {
-    if (this.#closing) throw new SwitchmasterError('CLOSED', `connection '${this.name}' was closed`);
+    if (this.#closing)
+      throw new SwitchmasterError('CLOSED', `The Redis connection '${this.name}' is closed.`);
   }
 }

@@ -7,7 +7,8 @@ import {
 import type { ModuleRef, ModulesContainer } from '@nestjs/core';
 import { SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
-import { Connection } from './connection.ts';
+import { Connection, type Factories } from './connection.ts';
+import { createConnectionResolver } from './create-resolver.ts';
 import type { EventSink } from './events.ts';
 import {
   checkName,
@@ -16,11 +17,16 @@ import {
   type ParsedOptions,
   type SwitchmasterConnectionOptions,
 } from '../options.ts';
-import { defaultFactories, type Factories } from './factories.ts';
+
 import { RateLimitedLogger } from './rate-limited-logger.ts';
 import { defaultConnectionName, getConnectionToken } from '../tokens.ts';
 
-/** The connections of one application. Each application has its own. */
+const defaultFactories: Factories = {
+  resolver: (options, _, client) => createConnectionResolver(options, client),
+  client: (driver) => driver,
+};
+
+/** Owns the connections of one application, and closes them at shutdown. */
 export class Connections implements BeforeApplicationShutdown, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
   readonly #modules: ModulesContainer;
@@ -36,14 +42,14 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
 
   add(name: string, options: SwitchmasterConnectionOptions): Connection {
     const where = `SwitchmasterModule, connection ${validate.show(name)}`;
-    // If one connection fails, Nest still makes the others.
+    // Nest keeps creating the other connections after one has failed.
     if (this.#isClosed) throw new SwitchmasterError('CLOSED', `${where}: the application is closed`);
     const parsed = withErrorContext(where, () => {
       checkName(name, 'connectionName');
       return parseOptions(options);
     });
     if (this.#isTaken(name)) {
-      const message = `${where}: \`connectionName\`: expected another name for each forRoot() or forRootAsync(), got '${name}' twice`;
+      const message = `${where}: \`connectionName\`: expected a unique name for each forRoot() or forRootAsync(), got '${name}' twice`;
       throw new SwitchmasterError('INVALID_OPTION', message);
     }
     const log = new RateLimitedLogger(parsed.logger ? logger(name) : undefined);
@@ -56,7 +62,9 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
     return connection;
   }
 
-  /** Part of the application's start: if the start fails, our connections end with it. */
+  /**
+   * Runs a startup step, and closes all connections if it fails. Nest calls no shutdown hooks after a failed startup.
+   */
   async closeOnFailure<T>(work: () => T | Promise<T>): Promise<T> {
     try {
       return await work();
@@ -66,18 +74,20 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
     }
   }
 
-  /** Our hook runs last, and the hooks of others may wait for answers that never come, as BullMQ's does. */
+  /**
+   * Without a master, shutdown hooks that wait for Redis, such as BullMQ's, would hang before our own hook could run.
+   */
   beforeApplicationShutdown(): void {
     for (const connection of this.#connections) void connection.closeIfNoMaster();
   }
 
-  /** The last step of an application's end: open requests and the hooks of others still need their client. */
+  /** Runs last, because open requests and other shutdown hooks may still need their clients. */
   async onApplicationShutdown(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#connections.map((connection) => connection.close()));
   }
 
-  /** Registered by another module, even one of another copy of this package. */
+  /** Whether another module registers the same name, possibly through another copy of this package. */
   #isTaken(name: string): boolean {
     const token = getConnectionToken(name);
     return [...this.#modules.values()].filter(({ providers }) => providers.has(token)).length > 1;
@@ -89,12 +99,16 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
       try {
         this.#sink(events).emit(name, payload);
       } catch (error) {
-        log.limited('error', 'events', `\`events\`: ${name} could not be emitted: ${String(error)}`);
+        log.limited(
+          'error',
+          'events',
+          `Could not emit ${name}; check the \`events\` option: ${String(error)}`,
+        );
       }
     };
   }
 
-  /** Looked up by its token only now, since its provider may be made after us. */
+  /** Resolved on each event, because the emitter's provider may be created after the connection. */
   #sink(events: EventSink | InjectionToken<EventSink>): EventSink {
     if (typeof events === 'object' && 'emit' in events) return events;
     return this.#moduleRef.get<EventSink>(events, { strict: false });

@@ -10,18 +10,18 @@ import type {
   SwitchEvent,
 } from '@switchmaster/core';
 
-/** The part of an event emitter that is used, such as that of `@nestjs/event-emitter`. */
+/** Any object with an `emit()` method, such as `EventEmitter2` from `@nestjs/event-emitter`. */
 export interface EventSink {
   emit(event: string, payload: unknown): unknown;
 }
 
-/** The connection of an event. */
+/** The field that is added to every event to identify its connection. */
 export interface OfConnection {
   readonly connectionName: string;
 }
 
 /**
- * The events that go to the option `events`, by name.
+ * The payloads of the events that are forwarded to the `events` option, by event name.
  *
  * @example
  * @OnEvent('switchmaster.switch')
@@ -40,7 +40,7 @@ export interface SwitchmasterEvents {
 
 const names = ['hold', 'switch', 'release', 'stale-master', 'loss', 'minority', 'guard', 'sentinel'] as const;
 
-/** Passes a resolver's events on until the returned function is called. */
+/** Forwards a resolver's events to `emit`, and returns a function that stops it. */
 export function forwardEvents(
   resolver: Resolver,
   connectionName: string,

@@ -7,21 +7,21 @@ import {
 } from '@switchmaster/core';
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
 
-/** Writes the events of a resolver to the log, until the returned function is called. */
+/** Logs a resolver's events, and returns a function that stops it. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
   const unsubscribe = [
     resolver.on('hold', ({ name, reason, master }) => {
-      log.write('warn', `${name}: commands for ${formatAddress(master)} are held (${reason})`);
+      log.write('warn', `${name}: holding commands for ${formatAddress(master)} (${reason})`);
     }),
     resolver.on('switch', (event) => log.write('log', formatSwitch(event))),
     resolver.on('release', (event) => log.write('log', formatRelease(event))),
     resolver.on('minority', ({ name, minority, reachable, known }) => {
-      const seen = `${reachable} of ${known} sentinels are in sight`;
-      if (minority) log.write('warn', `${name}: ${seen}, so that its master may be the wrong one`);
+      const seen = `${reachable} of ${known} sentinels are reachable`;
+      if (minority) log.write('warn', `${name}: only ${seen}, so the known master may be outdated`);
       else log.write('log', `${name}: ${seen} again`);
     }),
     resolver.on('stale-master', ({ name, address, master }) => {
-      const text = `${name}: ${formatAddress(address)} still says that it is the master, which ${formatAddress(master)} is: what others write there will be lost`;
+      const text = `${name}: ${formatAddress(address)} still reports the master role, but the master is ${formatAddress(master)}. Writes that other clients send to it will be lost.`;
       log.limited('warn', `stale-master ${formatAddress(address)}`, text);
     }),
     resolver.on('loss', (event) => {
@@ -37,15 +37,15 @@ function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
   const { heldAt, movedAt } = phases;
   const held =
     heldAt !== undefined && movedAt !== undefined ? `, held for ${Math.round(movedAt - heldAt)} ms` : '';
-  return `${name}: moved from ${formatAddress(from)} to ${formatAddress(to)} (${reason}${held})`;
+  return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)} (${reason}${held})`;
 }
 
 function formatLoss({ name, from, bytes }: LossEvent): string {
   const old = formatAddress(from);
-  if (bytes === undefined) return `${name}: nobody can say whether writes that only ${old} had are lost`;
-  return `${name}: ${bytes} bytes of writes that only ${old} had are lost`;
+  if (bytes === undefined) return `${name}: cannot determine whether unreplicated writes on ${old} were lost`;
+  return `${name}: ${bytes} bytes of unreplicated writes on ${old} were lost`;
 }
 
 function formatRelease({ name, reason, master, heldMs }: ReleaseEvent): string {
-  return `${name}: goes on at ${formatAddress(master)} after ${Math.round(heldMs)} ms (${reason})`;
+  return `${name}: resuming commands on ${formatAddress(master)} after ${Math.round(heldMs)} ms (${reason})`;
 }

@@ -2,20 +2,21 @@ import { SwitchmasterError, type Resolver } from '@switchmaster/core';
 import type { ClientDriver } from '../client-driver.ts';
 import { withTimeout } from '../timeout.ts';
 
-/** How long a destroyed client may take to end. It usually takes milliseconds. */
+/** The maximum wait for `destroy()`, which normally takes a few milliseconds. */
 const destroyTimeoutMs = 1000;
 
-/** A client, from its making to its end. */
+/** Manages the lifecycle of one client. */
 export class ManagedClient {
   readonly instance: object;
-  /** Rejects if the client will never be ready, as with a wrong password. */
-  readonly connected: Promise<void>;
-  /** The last error of the client. */
+  /** Resolves when the client is ready. Rejects if it never will be, for example with a wrong password. */
+  connected: Promise<unknown>;
   lastError: unknown;
   readonly #driver: ClientDriver;
+  readonly #onError: (error: unknown) => void;
 
   constructor(driver: ClientDriver, resolver: Resolver, onError: (error: unknown) => void) {
     this.#driver = driver;
+    this.#onError = onError;
     this.instance = driver.create(resolver);
     const rejected = new Promise<never>((_, reject) => {
       driver.onError(this.instance, (error) => {
@@ -26,14 +27,22 @@ export class ManagedClient {
       });
     });
     this.connected = Promise.race([driver.connect(this.instance), rejected]);
-    // Callers that wait for the client get the error. If nobody waits, the client's listeners have the error already.
+    // Avoid an unhandled rejection if nobody waits. The client's error listener has already seen the error.
     this.connected.catch(() => {});
   }
 
-  /** Ends the client within a limit, in every state, and leaves nothing of it. */
+  /** Runs `hook`. If it is asynchronous, the client counts as connected only after it has finished. */
+  initialize(hook: (instance: object) => unknown): void {
+    const initialized = Promise.resolve(hook(this.instance));
+    initialized.catch(this.#onError);
+    this.connected = Promise.all([this.connected, initialized]);
+    this.connected.catch(() => {});
+  }
+
+  /** Closes the client gracefully, or destroys it after `timeoutMs`. */
   async close(timeoutMs: number): Promise<void> {
     try {
-      const timeoutError = (): Error => new Error(`the client was not closed after ${timeoutMs} ms`);
+      const timeoutError = (): Error => new Error(`The client did not close within ${timeoutMs} ms.`);
       await withTimeout(this.#driver.close(this.instance), timeoutMs, timeoutError);
     } catch {
       await this.#destroy();
@@ -43,18 +52,18 @@ export class ManagedClient {
   async #destroy(): Promise<void> {
     try {
       const timeoutError = (): Error =>
-        new Error(`the client was not destroyed after ${destroyTimeoutMs} ms`);
+        new Error(`The client was not destroyed within ${destroyTimeoutMs} ms.`);
       await withTimeout(Promise.resolve(this.#driver.destroy(this.instance)), destroyTimeoutMs, timeoutError);
     } catch {
-      // The client has ended already, or nothing more can be done.
+      // Shutdown must continue, and there is nothing left to try.
     }
   }
 }
 
-/** A refused password: the client would try the same one again for ever. */
+/** Recognizes rejected credentials, which the client would otherwise retry forever. */
 function toAuthError(library: string, cause: unknown): SwitchmasterError | undefined {
   const code = cause instanceof Error && /^(WRONGPASS|NOAUTH|ERR invalid password)/.exec(cause.message)?.[0];
   if (!code) return undefined;
-  const message = `the master refused the client (${library}) with ${code}: check \`username\` and \`password\` in its own options`;
+  const message = `The master rejected the ${library} client: ${code}. Check \`username\` and \`password\` in the client's options.`;
   return new SwitchmasterError('AUTH_REFUSED', message, { cause });
 }

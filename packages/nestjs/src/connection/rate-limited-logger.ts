@@ -2,19 +2,21 @@ import type { LoggerService } from '@nestjs/common';
 
 type Level = 'log' | 'warn' | 'error';
 
-interface Line {
+interface LastMessage {
   readonly at: number;
   readonly suppressed: number;
 }
 
-/** Writes the first line of a kind at once, then at most one line in ten seconds, with a count of the skipped lines. */
+/**
+ * Logs the first message of each kind at once, then at most one per interval, with the number of suppressed messages.
+ */
 export class RateLimitedLogger {
   readonly #logger: Pick<LoggerService, Level> | undefined;
   readonly #intervalMs: number;
   readonly #now: () => number;
-  readonly #last = new Map<string, Line>();
+  readonly #last = new Map<string, LastMessage>();
 
-  /** @param logger `undefined` for silence */
+  /** @param logger `undefined` disables logging. */
   constructor(
     logger: Pick<LoggerService, Level> | undefined,
     intervalMs = 10_000,
@@ -25,12 +27,12 @@ export class RateLimitedLogger {
     this.#now = now;
   }
 
-  /** Writes a line that is never left out. */
+  /** Logs without a rate limit. */
   write(level: Level, message: string): void {
     this.#logger?.[level](message);
   }
 
-  /** Writes a line that may come often. Lines of one `kind` share a limit. */
+  /** Logs with a rate limit that all messages of the same `kind` share. */
   limited(level: Level, kind: string, message: string): void {
     const last = this.#last.get(kind);
     if (last && this.#now() - last.at < this.#intervalMs) {
@@ -38,7 +40,7 @@ export class RateLimitedLogger {
       return;
     }
     this.#last.set(kind, { at: this.#now(), suppressed: 0 });
-    const more = last && last.suppressed > 0 ? ` (${last.suppressed} more like it since the last one)` : '';
+    const more = last && last.suppressed > 0 ? ` (${last.suppressed} similar messages suppressed)` : '';
     this.write(level, message + more);
   }
 }

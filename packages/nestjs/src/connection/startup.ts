@@ -1,10 +1,11 @@
-import { formatAddress, isSwitchmasterError, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { formatAddress, SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { withTimeout } from '../timeout.ts';
 import type { ManagedClient } from './managed-client.ts';
 
 /**
- * Resolves when the master is known and the client, if there is one, can be used.
- * @throws SwitchmasterError That says what is wrong: after `timeoutMs`, or at once where a password is refused.
+ * Resolves when the master is known and the client, if any, is ready.
+ *
+ * @throws SwitchmasterError With the cause, after `timeoutMs` or as soon as a password is rejected.
  */
 export async function untilReady(
   resolver: Resolver,
@@ -12,27 +13,16 @@ export async function untilReady(
   timeoutMs: number,
 ): Promise<void> {
   const deadline = performance.now() + timeoutMs;
-  // The resolver has the best explanation. At a start, the name may be about to be set up.
+  // Wait for the resolver first, because its errors are more precise. At startup, the sentinels may not know the name
+  // yet.
   const master = await resolver.master({ signal: AbortSignal.timeout(timeoutMs), waitForName: true });
   if (!client) return;
   const timeoutError = (): Error => {
     const last = client.lastError === undefined ? '' : `: ${messageOf(client.lastError)}`;
-    const message = `the master is ${formatAddress(master)}, and the client is not ready after ${timeoutMs} ms${last}`;
+    const message = `The client did not connect to the master ${formatAddress(master)} within ${timeoutMs} ms${last}`;
     return new SwitchmasterError('TIMED_OUT', message);
   };
   await withTimeout(client.connected, Math.max(1, deadline - performance.now()), timeoutError);
-}
-
-const lasting: ReadonlySet<string> = new Set([
-  'INVALID_OPTION',
-  'NAME_UNKNOWN',
-  'AUTH_REFUSED',
-  'PROTOCOL_ERROR',
-]);
-
-/** Whether only a change of the options can end the error. */
-export function isLasting(error: unknown): boolean {
-  return isSwitchmasterError(error) && lasting.has(error.code);
 }
 
 export function messageOf(error: unknown): string {

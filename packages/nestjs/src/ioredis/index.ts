@@ -9,8 +9,8 @@ import type { ClientDriver } from '../client-driver.ts';
 import { destroy, close, waitUntilReady, type Closable } from './lifecycle.ts';
 
 /**
- * An ordinary ioredis client for the option `client`, with any option of ioredis that does not say where to connect.
- * With `lazyConnect` the application does not wait for it at its start.
+ * The `client` option for ioredis or iovalkey. It accepts all ioredis options except those that select a server. With
+ * `lazyConnect`, startup does not wait for the client.
  *
  * @example
  * SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: ioredis({ keyPrefix: 'app:' }) });
@@ -24,8 +24,12 @@ export function ioredis<Instance extends Client>(
 ): ClientDriver<Instance>;
 export function ioredis(options?: FollowingOptions): ClientDriver<Redis>;
 export function ioredis(options: FollowingOptions = {}): ClientDriver<never> {
+  const { username, password, tls } = options;
   const driver: ClientDriver<Client & Closable> = {
     library: 'ioredis',
+    // Only ioredis understands the name of a TLS profile.
+    nodeOptions: { username, password, tls: typeof tls === 'string' ? undefined : tls },
+    credentialsOf: (client) => client.options,
     create: (resolver) => createRedis(resolver, options),
     connect: async (client) => {
       if (client.status !== 'wait') await waitUntilReady(client);
@@ -37,7 +41,7 @@ export function ioredis(options: FollowingOptions = {}): ClientDriver<never> {
   return driver as unknown as ClientDriver<never>;
 }
 
-/** The members that {@link Client} leaves out, since the adapter does not use them. */
+/** {@link Client} does not declare the `error` event. */
 interface ErrorEmitter {
   on(event: 'error', listener: (error: unknown) => void): unknown;
 }

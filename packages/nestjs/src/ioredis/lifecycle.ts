@@ -1,4 +1,4 @@
-/** The part of a client that starting and ending it needs. ioredis 5 and 6 and iovalkey all have it. */
+/** The lifecycle members that ioredis 5, ioredis 6 and iovalkey have in common. */
 export interface Closable {
   readonly status: string;
   readonly stream?: { destroy(): unknown };
@@ -7,12 +7,12 @@ export interface Closable {
   disconnect(): void;
 }
 
-/** Waits for the answers to sent commands, and closes. */
+/** Closes the client after its in-flight commands have finished. */
 export async function close(
   client: Closable,
   quit: () => Promise<unknown> = () => client.quit(),
 ): Promise<void> {
-  // Commands that wait for a connection would make `quit()` wait as well.
+  // Without a connection, `quit()` would wait in the offline queue.
   if (client.status === 'ready') await quit();
   else await disconnect(client);
   await waitForStatus(client, 'end');
@@ -26,19 +26,16 @@ export async function destroy(client: Closable): Promise<void> {
 
 export async function waitUntilReady(client: Closable): Promise<void> {
   await waitForStatus(client, 'ready');
-  if (client.status === 'end') throw new Error('the client was closed before it was ready');
+  if (client.status === 'end') throw new Error('The client was closed before it was ready.');
 }
 
-/**
- * A client that is disconnected between two attempts would never report its end, nor settle the commands that wait in
- * it.
- */
+/** If ioredis is disconnected between two reconnect attempts, it never emits `end` or rejects its queued commands. */
 async function disconnect(client: Closable): Promise<void> {
   if (client.status === 'reconnecting') await waitForStatus(client, 'connecting');
   client.disconnect();
 }
 
-/** The client's end also ends the wait. */
+/** Resolves when the client reaches `status`, or ends. */
 function waitForStatus(client: Closable, status: 'connecting' | 'ready' | 'end'): Promise<void> {
   return new Promise((resolve) => {
     if (client.status === status || client.status === 'end') return resolve();

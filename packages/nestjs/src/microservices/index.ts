@@ -5,30 +5,30 @@ import { SentinelClient, SentinelServer } from './transports.ts';
 
 type TransportOptions = NonNullable<RedisOptions['options']>;
 
-/** Options that belong to the resolver, and that no client may set. */
+/** Options that select a server, which is the resolver's job. */
 type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'sentinels' | 'name' | 'role';
 
-/** Options of Nest's Redis transport and of its ioredis clients, without those that say where to connect. */
+/** The options of Nest's Redis transport and its ioredis clients, except those that select a server. */
 export type SentinelTransportOptions = Omit<TransportOptions, AddressOption>;
 
-/** The option of Nest for a client of a microservice as well as for its server. */
+/** Nest's microservice options, for both a client and a server. */
 export interface SentinelTransport extends RedisOptions {
   readonly transport: Transport.REDIS;
   readonly options: TransportOptions;
-  /** The class of clients: Nest's own `ClientRedis`, which can be closed in every state. */
+  /** Nest's `ClientRedis`, extended so that it closes in any state. */
   readonly customClass: typeof SentinelClient;
-  /** The server: Nest's own `ServerRedis`, a new one at each reading. */
+  /** Nest's `ServerRedis`, extended likewise. Each access creates a new instance. */
   readonly strategy: SentinelServer;
 }
 
 /**
- * Nest's Redis transport, following the master: for `createMicroservice()`, `connectMicroservice()` and
- * `ClientsModule.register()`. It reconnects for as long as it is not closed.
+ * Nest's Redis transport with Sentinel failover, for `createMicroservice()`, `connectMicroservice()` and
+ * `ClientsModule.register()`. It reconnects until it is closed.
  *
- * Like any Redis Pub/Sub it delivers a message at most once: what is published while the other side reconnects is lost,
- * and `timeout()` tells a caller so.
+ * Redis Pub/Sub delivers a message at most once, and messages published while the other side is reconnecting are lost.
+ * Add `timeout()` to requests.
  *
- * With resolver options in place of a resolver, the resolver is closed with the last client made from the result.
+ * If you pass resolver options instead of a resolver, the resolver is closed with the last client that uses it.
  *
  * @example
  * const app = await NestFactory.createMicroservice(AppModule, sentinelTransport({ name: 'mymaster', sentinels }));
@@ -55,11 +55,11 @@ export function sentinelTransport(
 }
 
 const defaults: TransportOptions = {
-  // Without attempts, Nest gives up at the first lost connection.
+  // By default, Nest gives up after the first disconnect.
   retryAttempts: Number.MAX_SAFE_INTEGER,
   retryDelay: 250,
-  // A message that waits for a connection is sent late rather than dropped, since callers have their own deadlines.
+  // Send queued messages late rather than dropping them. Callers have their own timeouts.
   maxRetriesPerRequest: null,
-  // Limits how long Nest waits at its start.
+  // Limits how long `listen()` and the first request wait for a connection.
   connectTimeout: 2000,
 };

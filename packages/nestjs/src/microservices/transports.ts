@@ -1,29 +1,42 @@
 import { isSwitchmasterError } from '@switchmaster/core';
+import type { LoggerService } from '@nestjs/common';
 import { ClientRedis, ServerRedis } from '@nestjs/microservices';
+import { RateLimitedLogger } from '../connection/rate-limited-logger.ts';
 import { withTimeout } from '../timeout.ts';
 import { destroy, close, type Closable } from '../ioredis/lifecycle.ts';
 
-/** How long Nest waits for a client's last answers when it closes. */
+/** How long closing waits for in-flight commands. */
 const quitTimeoutMs = 1000;
 
 export class SentinelClient extends ClientRedis {
+  constructor(options: ConstructorParameters<typeof ClientRedis>[0]) {
+    super(options);
+    limitConnectionLogs(this.logger);
+  }
   override createClient(): ReturnType<ClientRedis['createClient']> {
     return patchWhenCreated(super.createClient());
   }
 
-  /** Requests fail with the error of this function. Nest's own is "Connection is closed.", whatever the reason. */
+  /** Rejects with the actual cause. Nest would report "Connection is closed." for every failure. */
   override async connect(): Promise<unknown> {
     try {
       return (await super.connect()) as unknown;
     } catch (error) {
-      throw lastErrorOf(this.pubClient) ?? lastErrorOf(this.subClient) ?? error;
+      const cause = lastErrorOf(this.pubClient) ?? lastErrorOf(this.subClient) ?? error;
+      if ('connection' in this) this.#discardClients();
+      throw cause;
     }
   }
 
+  /** Nest 10 caches a failed first connection forever, so make the next request start over. */
+  #discardClients(): void {
+    for (const client of [this.pubClient, this.subClient] as (Closable | null)[]) client?.disconnect();
+    Object.assign(this, { pubClient: null, subClient: null });
+  }
+
   /**
-   * Stays subscribed to each pattern's reply channel. Nest would unsubscribe after the last request. Without a
-   * connection, ioredis sends that `UNSUBSCRIBE` only after reconnecting, when another request may need the channel.
-   * That request would get no reply.
+   * Stays subscribed to each pattern's reply channel. Nest unsubscribes after the last request, but during an outage
+   * ioredis sends that `UNSUBSCRIBE` only after reconnecting, and a newer request would then miss its reply.
    */
   protected override unsubscribeFromChannel(channel: string): void {
     const count = this.subscriptionsCount.get(channel) ?? 0;
@@ -32,6 +45,10 @@ export class SentinelClient extends ClientRedis {
 }
 
 export class SentinelServer extends ServerRedis {
+  constructor(options: ConstructorParameters<typeof ServerRedis>[0]) {
+    super(options);
+    limitConnectionLogs(this.logger);
+  }
   override createRedisClient(): ReturnType<ServerRedis['createRedisClient']> {
     return patchWhenCreated(super.createRedisClient());
   }
@@ -47,15 +64,37 @@ interface Command {
   readonly promise?: Promise<unknown>;
 }
 
-/** Why clients have no connection. ioredis tells its listeners, and rejects commands with "Connection is closed.". */
+/** The last connection error of each client. ioredis emits it, but rejects commands with a generic error. */
 const lastErrors = new WeakMap<object, unknown>();
 
-/** Nest has no client before the first connection, nor after the last. */
+/** `client` is `null` or `undefined` before the first connection and after closing. */
 function lastErrorOf(client: unknown): unknown {
   return lastErrors.get(client as object);
 }
 
-/** Nest 12 makes clients asynchronously, Nest 11 does not. */
+/** The errors that clients have emitted, as opposed to errors of message handlers. */
+const connectionErrors = new WeakSet<Error>();
+
+/** Nest logs every reconnect attempt of every client. Other messages are not limited. */
+function limitConnectionLogs(logger: LoggerService): void {
+  const original = {
+    log: logger.log.bind(logger),
+    warn: logger.warn.bind(logger),
+    error: logger.error.bind(logger),
+  };
+  const limiter = new RateLimitedLogger(original);
+  logger.error = (error: unknown, ...rest: unknown[]): void => {
+    if (!(error instanceof Error && connectionErrors.has(error))) original.error(error, ...rest);
+    else limiter.limited('error', 'code' in error ? String(error.code) : error.message, error.message);
+  };
+  logger.log = (message: unknown, ...rest: unknown[]): void => {
+    if (typeof message === 'string' && message.startsWith('Reconnecting'))
+      limiter.limited('log', message, message);
+    else original.log(message, ...rest);
+  };
+}
+
+/** Nest 12 creates clients asynchronously; earlier versions do not. */
 function patchWhenCreated<Created>(created: Created): Created {
   if (created instanceof Promise)
     return created.then((client: TransportClient) => patchClient(client)) as Created;
@@ -63,28 +102,27 @@ function patchWhenCreated<Created>(created: Created): Created {
   return created;
 }
 
-/** ioredis would wait for the sentinels to learn the name. In an application, an unknown name is usually misspelt. */
-function unknownName(client: TransportClient): Promise<never> {
-  return new Promise((_, reject) => {
-    client.on('error', (error) => {
-      if (isSwitchmasterError(error) && ['NAME_UNKNOWN', 'INVALID_OPTION'].includes(error.code))
-        reject(error);
-    });
-  });
-}
-
 /**
- * Nest does not handle the promises of the messages that it publishes: a rejected one would end the process. And it
- * waits for `quit()`, which a dead server never answers.
+ * Works around two problems in Nest: it ignores the promises of some commands, so a rejection would crash the process,
+ * and it awaits `quit()`, which never resolves if the server is down.
  */
 function patchClient(client: TransportClient): TransportClient {
   const [sendCommand, quit] = [client.sendCommand.bind(client), client.quit.bind(client)];
   const connect = client.connect.bind(client);
-  client.on('error', (error) => lastErrors.set(client, error));
+  let failConnect: ((error: Error) => void) | undefined;
+  client.on('error', (error) => {
+    lastErrors.set(client, error);
+    // ioredis would retry forever, even with a misspelled master name.
+    if (isSwitchmasterError(error) && error.permanent) failConnect?.(error);
+    if (error instanceof Error) connectionErrors.add(error);
+  });
   client.on('ready', () => lastErrors.delete(client));
   return Object.assign(client, {
     connect: () =>
-      Promise.race([connect(), unknownName(client)]).catch((error: unknown) => {
+      new Promise<void>((resolve, reject) => {
+        failConnect = reject;
+        connect().then(resolve, reject);
+      }).catch((error: unknown) => {
         throw lastErrorOf(client) ?? error;
       }),
     sendCommand: (command: Command, ...rest: unknown[]) => {
@@ -92,7 +130,7 @@ function patchClient(client: TransportClient): TransportClient {
       return sendCommand(command, ...rest);
     },
     quit: async () => {
-      const timeoutError = (): Error => new Error('no answer to QUIT');
+      const timeoutError = (): Error => new Error('Redis did not reply to QUIT.');
       await withTimeout(close(client, quit), quitTimeoutMs, timeoutError).catch(() => destroy(client));
       return 'OK';
     },

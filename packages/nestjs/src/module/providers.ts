@@ -1,5 +1,6 @@
 import type { FactoryProvider } from '@nestjs/common';
-import { check, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { ClientDriver } from '../client-driver.ts';
 import type { ClientSource } from '../connection/connection.ts';
 import type { Connections } from '../connection/connections.ts';
@@ -50,12 +51,12 @@ export function featureProvider(reference: RedisReference, driver: ClientDriver)
     inject: [
       connectionsToken,
       optional(getConnectionToken(connectionName)),
-      // The resolver is found here if the connection is global. A test may have overridden it.
+      // Visible only if the connection is global. It is preferred because a test may have overridden it.
       optional(getResolverToken(connectionName)),
     ],
     useFactory: (connections: Connections, connection?: ClientSource, resolver?: Resolver): Promise<object> =>
       connections.closeOnFailure(() => {
-        const where = `SwitchmasterModule.forFeature(), client ${check.show(client)}`;
+        const where = `SwitchmasterModule.forFeature(), client ${validate.show(client)}`;
         withErrorContext(where, () => {
           checkName(client, 'clients');
           checkName(connectionName, 'connectionName');

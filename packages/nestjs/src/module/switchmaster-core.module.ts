@@ -1,18 +1,23 @@
+import * as common from '@nestjs/common';
 import { Global, Inject, Module } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
 import { Connections } from '../connection/connections.ts';
+import { SwitchmasterService } from '../switchmaster.service.ts';
 import { connectionsToken } from '../tokens.ts';
 
-/** The objects that an application has once, however many connections it has. */
+/**
+ * Nest 11, which introduced `IntrinsicException`, shuts modules down by increasing distance from the root. Nest 10 uses
+ * the opposite order.
+ */
+const lastToShutDown = 'IntrinsicException' in common ? Infinity : -Infinity;
+
+/** The providers that exist once per application, however many connections it has. */
 // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class SwitchmasterCoreModule {
-  /**
-   * Nest ends the modules from the nearest to the most distant one, and global ones in the order of their imports.
-   * This module ends last, since the hooks of others may need their clients.
-   */
+  /** Makes this module shut down last, because the hooks of other modules may need their clients. */
   constructor(modules: ModulesContainer) {
     for (const module of modules.values()) {
-      if (module.metatype === SwitchmasterCoreModule) module.distance = Infinity;
+      if (module.metatype === SwitchmasterCoreModule) module.distance = lastToShutDown;
     }
   }
 }
@@ -22,10 +27,15 @@ Global()(SwitchmasterCoreModule);
 Module({
   providers: [
     {
+      provide: SwitchmasterService,
+      inject: [ModuleRef],
+      useFactory: (moduleRef: ModuleRef) => new SwitchmasterService(moduleRef),
+    },
+    {
       provide: connectionsToken,
       inject: [ModuleRef, ModulesContainer],
       useFactory: (moduleRef: ModuleRef, modules: ModulesContainer) => new Connections(moduleRef, modules),
     },
   ],
-  exports: [connectionsToken],
+  exports: [connectionsToken, SwitchmasterService],
 })(SwitchmasterCoreModule);

@@ -24,7 +24,7 @@ const host: ConfigurableModuleHost<SwitchmasterConnectionOptions, Method, Factor
     .setExtras<Extras>({ connectionName: defaultConnectionName }, withConnection)
     .build();
 
-/** Makes a {@link Connection} of options that may come later, and provides it to the whole application. */
+/** The base class of the global module that creates a {@link Connection} from static or asynchronous options. */
 export const ConnectionModuleClass: ConfigurableModuleCls<
   SwitchmasterConnectionOptions,
   Method,

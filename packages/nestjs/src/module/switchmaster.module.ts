@@ -1,6 +1,6 @@
 import { Module, type ConfigurableModuleAsyncOptions, type DynamicModule } from '@nestjs/common';
 import type { ClientDriver } from '../client-driver.ts';
-import type { Elsewhere } from '@switchmaster/core';
+import type { WithNodesOrUrl } from '@switchmaster/core';
 import {
   checkClients,
   withErrorContext,
@@ -31,7 +31,7 @@ class SwitchmasterConnectionModule extends ConnectionModuleClass {}
 Module({})(SwitchmasterConnectionModule);
 
 /**
- * Redis clients for a Nest application that follow the master of a Sentinel deployment.
+ * Provides Redis clients that follow the master of a Sentinel deployment.
  *
  * @example
  * SwitchmasterModule.forRoot({
@@ -43,12 +43,14 @@ Module({})(SwitchmasterConnectionModule);
 // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class SwitchmasterModule {
   /**
-   * A connection. With a `connectionName` each, there may be several. Those with the same sentinels and options share
-   * one socket to each sentinel.
+   * Registers a connection. To register several, give each a `connectionName`. Connections with the same sentinels and
+   * options share one socket per sentinel.
    */
-  static forRoot(options: SwitchmasterModuleOptions | Elsewhere<SwitchmasterModuleOptions>): DynamicModule {
+  static forRoot(
+    options: SwitchmasterModuleOptions | WithNodesOrUrl<SwitchmasterModuleOptions>,
+  ): DynamicModule {
     const { connectionName, isGlobal, ...rest } = options;
-    // Nest itself has to report an injected client that does not exist.
+    // Without a client there is no provider, so Nest reports any attempt to inject one.
     return assemble(SwitchmasterConnectionModule.forRoot({ ...rest, connectionName }), {
       connectionName,
       isGlobal,
@@ -57,8 +59,8 @@ export class SwitchmasterModule {
   }
 
   /**
-   * A connection whose options come from other providers. With `client: false` among them, {@link InjectRedis} injects
-   * `undefined`.
+   * Registers a connection whose options come from other providers. If they include `client: false`, {@link
+   * InjectRedis} injects `undefined`.
    *
    * @example
    * SwitchmasterModule.forRootAsync({
@@ -73,9 +75,10 @@ export class SwitchmasterModule {
   }
 
   /**
-   * Further clients of a connection, for subscriptions, blocking commands, or reads from replicas. The module that
-   * imports them sees them.
-   * @param clients By the name that {@link InjectRedis} takes.
+   * Adds clients to a connection, for example for subscriptions, blocking commands or replica reads. They are visible
+   * to the importing module.
+   *
+   * @param clients The drivers, keyed by the name to pass to {@link InjectRedis}.
    *
    * @example
    * @Module({

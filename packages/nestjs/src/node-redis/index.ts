@@ -1,10 +1,12 @@
+import type { ServerOptions } from '@switchmaster/core';
+import { providerCredentials } from '@switchmaster/core/adapter';
 import { createClient, createClientPool, type FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisClientPoolType, RedisClientType, RedisPoolOptions } from 'redis';
 import type { ClientDriver } from '../client-driver.ts';
 
 /**
- * An ordinary node-redis client, of the package `redis`, for the option `client`, with any option of its own that does
- * not say where to connect. It is connected when it is injected, unless there is no Redis (see the option `startup`).
+ * The `client` option for node-redis (the `redis` package). It accepts all node-redis options except those that select
+ * a server. The module connects the client, and the `startup` option decides whether to wait for it.
  *
  * @example
  * SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: nodeRedis({ database: 1 }) });
@@ -12,12 +14,13 @@ import type { ClientDriver } from '../client-driver.ts';
 export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): ClientDriver<RedisClientType> {
   return {
     library: 'node-redis',
+    nodeOptions: nodeOptionsOf(options),
     create: (resolver) => createClient(resolver, options),
+    credentialsOf: (client) => client.options,
     connect: async (client) => void (await client.connect()),
     onError: (client, listener) => void client.on('error', listener),
     close: async (client) => {
-      // The server answers it after all earlier commands. The client's own `close()` could not be cut short in
-      // version 5.
+      // PING is answered after all earlier commands. In node-redis 5, `close()` cannot be interrupted by `destroy()`.
       if (client.isReady) await client.ping();
       destroy(client);
     },
@@ -26,7 +29,7 @@ export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): C
 }
 
 /**
- * An ordinary pool of such clients, for the option `client`.
+ * The `client` option for a node-redis connection pool.
  *
  * @example
  * SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: nodeRedisPool({}, { maximum: 10 }) });
@@ -37,12 +40,22 @@ export function nodeRedisPool(
 ): ClientDriver<RedisClientPoolType> {
   return {
     library: 'node-redis',
+    nodeOptions: nodeOptionsOf(options),
     create: (resolver) => createClientPool(resolver, options, poolOptions),
     connect: async (pool) => void (await pool.connect()),
     onError: (pool, listener) => void pool.on('error', listener),
     close: (pool) => pool.close(),
     destroy: (pool) => pool.destroy(),
   };
+}
+
+function nodeOptionsOf({
+  username,
+  password,
+  credentialsProvider: provider,
+}: FollowingOptions<RedisClientOptions>): ServerOptions {
+  if (provider?.type !== 'async-credentials-provider') return { username, password };
+  return { credentials: providerCredentials(provider, 'credentialsProvider') };
 }
 
 function destroy(client: RedisClientType): void {

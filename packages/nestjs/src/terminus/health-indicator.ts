@@ -1,16 +1,19 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, Optional } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { HealthIndicatorService, type HealthIndicatorResult } from '@nestjs/terminus';
-import type { Resolver, TopologySnapshot } from '@switchmaster/core';
+import * as terminus from '@nestjs/terminus';
+import type { TopologySnapshot } from '@switchmaster/core';
 import { withTimeout } from '../timeout.ts';
-import { unknownConnectionMessage } from '../options.ts';
-import { getRedisToken, getResolverToken, type RedisReference } from '../tokens.ts';
+import { SwitchmasterService } from '../switchmaster.service.ts';
+import type { RedisReference } from '../tokens.ts';
 import { evaluateHealth, type Health } from './health.ts';
 
+/** The client to check, and how. */
 export interface PingCheckOptions extends RedisReference {
-  /** How long the ping, and so the check, may take, in milliseconds. Default: 1000. */
+  /** The timeout of the check, in milliseconds. Default: 1000. */
   readonly timeoutMs?: number | undefined;
-  /** The status for Terminus 11, which has no `degraded`. Default: `'up'`, with a `message` that gives the reason. */
+  /**
+   * The status to report instead of `degraded` on Terminus 10 and 11, which lack it. Default: `'up'`, with a `message`.
+   */
   readonly degradedAs?: 'up' | 'down' | undefined;
 }
 
@@ -19,15 +22,21 @@ interface CheckResult {
   readonly data: Record<string, unknown>;
 }
 
+/** `HealthIndicatorService` was added in Terminus 11, and `HealthCheckError` was removed in 12. */
+const exported: {
+  readonly HealthIndicatorService?: typeof terminus.HealthIndicatorService;
+  readonly HealthCheckError?: new (message: string, causes: object) => Error;
+} = { ...terminus };
+
 interface Pingable {
   ping(): Promise<unknown>;
 }
 
 /**
- * Tells Terminus how a connection is: `up`, `degraded` while it works but not as it should (a failover is under way, a
- * majority of the sentinels is out of sight, what is known of the topology may be stale) or `down`.
+ * A Terminus health indicator. It reports `up`, `down`, or `degraded` if a failover is in progress, a majority of the
+ * sentinels is unreachable, or the topology may be stale.
  *
- * For readiness. A liveness probe that asks it has every process restarted at each failover.
+ * Use it for readiness only. In a liveness probe, it would restart every process at each failover.
  *
  * @example
  * @Get('ready')
@@ -36,75 +45,69 @@ interface Pingable {
  * }
  */
 export class SwitchmasterHealthIndicator {
-  readonly #service: HealthIndicatorService;
-  readonly #moduleRef: ModuleRef;
+  readonly #service: terminus.HealthIndicatorService | undefined;
+  readonly #lookup: SwitchmasterService;
 
-  constructor(service: HealthIndicatorService, moduleRef: ModuleRef) {
+  constructor(service: terminus.HealthIndicatorService | undefined, moduleRef: ModuleRef) {
     this.#service = service;
-    this.#moduleRef = moduleRef;
+    this.#lookup = new SwitchmasterService(moduleRef);
   }
 
-  /** Pings through the injected client. Never rejects, and never takes longer than `timeoutMs`. */
+  /**
+   * Sends `PING` through the injected client, and never takes longer than `timeoutMs`. It rejects only on Terminus 10,
+   * which expects a `HealthCheckError` for `down`.
+   */
   async pingCheck<const Key extends string>(
     key: Key,
     options: PingCheckOptions = {},
-  ): Promise<HealthIndicatorResult<Key>> {
+  ): Promise<terminus.HealthIndicatorResult<Key>> {
     const { state, data } = await this.#evaluate(options);
-    const session = this.#service.check(key);
-    if (state === 'up') return session.up(data);
-    if (state === 'down') return session.down(data);
-    // Terminus 11 has no `degraded`.
-    if (typeof session.degraded === 'function') return session.degraded(data);
-    const flagged = { ...data, degraded: true };
-    return options.degradedAs === 'down' ? session.down(flagged) : session.up(flagged);
+    const hasDegraded = typeof this.#service?.check(key).degraded === 'function';
+    const result =
+      state !== 'degraded' || hasDegraded
+        ? { ...data, status: state }
+        : { ...data, degraded: true, status: options.degradedAs ?? 'up' };
+    if (result.status === 'down' && !exported.HealthIndicatorService && exported.HealthCheckError) {
+      throw new exported.HealthCheckError('Redis is down', { [key]: result });
+    }
+    return { [key]: result } as terminus.HealthIndicatorResult<Key>;
   }
 
   async #evaluate(options: PingCheckOptions): Promise<CheckResult> {
     try {
-      const resolver = this.#resolver(options);
+      const resolver = this.#lookup.getResolver(options.connectionName);
       const client = this.#client(options);
       const failure = client
         ? await ping(client, options.timeoutMs ?? 1000)
         : unverifiedError(resolver.topology);
-      return evaluateHealth(resolver.topology, failure, await whyNoMaster(resolver));
+      return evaluateHealth(resolver.topology, failure, resolver.diagnose()?.message);
     } catch (error) {
       return { state: 'down', data: { message: asError(error).message } };
     }
   }
 
-  #resolver({ connectionName }: PingCheckOptions): Resolver {
-    try {
-      return this.#moduleRef.get<Resolver>(getResolverToken(connectionName), inAnyModule);
-    } catch (cause) {
-      throw new Error(unknownConnectionMessage(connectionName), { cause });
-    }
-  }
-
-  /** A connection may have no client, and a client of the user's own may have no `ping()`. */
+  /** A connection may have no client, and a custom client may have no `ping()`. */
   #client(options: PingCheckOptions): Pingable | undefined {
-    try {
-      const client = this.#moduleRef.get<Partial<Pingable> | undefined>(getRedisToken(options), inAnyModule);
-      return typeof client?.ping === 'function' ? (client as Pingable) : undefined;
-    } catch (cause) {
-      const { client, connectionName } = options;
-      if (client === undefined) return undefined;
-      const of = connectionName === undefined ? '' : `, '${connectionName}'`;
-      const hint = `import SwitchmasterModule.forFeature({ ${client}: ioredis() }${of})`;
-      throw new Error(`there is no client '${client}': ${hint}`, { cause });
-    }
+    const client =
+      options.client === undefined
+        ? this.#lookup.findClient<Partial<Pingable>>(options)
+        : this.#lookup.getClient<Partial<Pingable>>(options);
+    return typeof client?.ping === 'function' ? (client as Pingable) : undefined;
   }
 }
 
 Injectable()(SwitchmasterHealthIndicator);
-Inject(HealthIndicatorService)(SwitchmasterHealthIndicator, undefined, 0);
+Inject(exported.HealthIndicatorService ?? 'HealthIndicatorService')(
+  SwitchmasterHealthIndicator,
+  undefined,
+  0,
+);
+Optional()(SwitchmasterHealthIndicator, undefined, 0);
 Inject(ModuleRef)(SwitchmasterHealthIndicator, undefined, 1);
-
-/** The injected client, fakes included, of any module. */
-const inAnyModule = { strict: false };
 
 async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefined> {
   try {
-    const timeoutError = (): Error => new Error(`no answer to PING after ${timeoutMs} ms`);
+    const timeoutError = (): Error => new Error(`no reply to PING within ${timeoutMs} ms`);
     await withTimeout(Promise.resolve(client.ping()), timeoutMs, timeoutError);
     return undefined;
   } catch (error) {
@@ -112,18 +115,9 @@ async function ping(client: Pingable, timeoutMs: number): Promise<Error | undefi
   }
 }
 
-/** Without a ping, the resolver's last answer counts: it asked the master for its role a moment ago. */
+/** Without a client to ping, rely on the resolver, which checks the master's role regularly. */
 function unverifiedError({ verified }: TopologySnapshot): Error | undefined {
-  return verified ? undefined : new Error('no answer to ROLE');
-}
-
-/** The reason: the name, a password or the network. The resolver gives it when a wait for the master ends. */
-async function whyNoMaster(resolver: Resolver): Promise<string | undefined> {
-  if (resolver.topology.phase !== 'discovering') return undefined;
-  return resolver.master({ signal: AbortSignal.timeout(1) }).then(
-    () => undefined,
-    (error: unknown) => asError(error).message,
-  );
+  return verified ? undefined : new Error('no reply to ROLE');
 }
 
 function asError(error: unknown): Error {

@@ -14,7 +14,9 @@ import { SwitchmasterHealthIndicator } from './health-indicator.ts';
 // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class SwitchmasterHealthModule {}
 
-/** Without it, our `TerminusModule` would hide one that the application has made with `forRoot()`, and its options. */
+/**
+ * Delegates to the application's `TerminusModule.forRoot()`, if any. Our plain import would otherwise hide its options.
+ */
 const healthCheckService: FactoryProvider<Pick<HealthCheckService, 'check'>> = {
   provide: HealthCheckService,
   inject: [ModulesContainer],
@@ -23,7 +25,7 @@ const healthCheckService: FactoryProvider<Pick<HealthCheckService, 'check'>> = {
   }),
 };
 
-/** Looked up at each check, since all modules are made by then. */
+/** Resolved on each check, because the other modules may not exist yet when the provider is created. */
 function serviceOf(modules: ModulesContainer): HealthCheckService {
   const all = [...modules.values()];
   const ours = all.find(({ metatype }) => metatype === SwitchmasterHealthModule);

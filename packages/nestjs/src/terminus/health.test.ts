@@ -17,21 +17,27 @@ const healthy: TopologySnapshot = {
   minority: false,
 };
 const pong = undefined;
-const timeout = new Error('no answer');
+const timeout = new Error('timed out');
 const candidate = { host: 'c', port: 2 };
 
 const cases: [
-  what: string,
+  title: string,
   seen: Partial<TopologySnapshot>,
   ping: Error | undefined,
   state: Health['state'],
-  why: string,
+  message: string,
 ][] = [
-  ['all is well', {}, pong, 'up', ''],
-  ['there are no sentinels', { sentinels: [] }, pong, 'up', ''],
-  ['no answer', {}, timeout, 'down', 'no answer'],
+  ['healthy', {}, pong, 'up', ''],
+  ['standalone', { sentinels: [] }, pong, 'up', ''],
+  ['PING times out', {}, timeout, 'down', 'timed out'],
   ['a sentinel is lost', { sentinels: [one, one, lost] }, pong, 'up', ''],
-  ['a minority', { sentinels: [one, lost, lost], minority: true }, pong, 'degraded', 'majority'],
+  [
+    'only a minority of the sentinels is reachable',
+    { sentinels: [one, lost, lost], minority: true },
+    pong,
+    'degraded',
+    'majority',
+  ],
   [
     'all sentinels are lost',
     { sentinels: [lost, lost, lost], minority: true },
@@ -40,17 +46,23 @@ const cases: [
     'may be stale',
   ],
   [
-    'all is lost',
+    'the master and all sentinels are lost',
     { sentinels: [lost, lost, lost], minority: true },
     timeout,
     'down',
-    'no answer; no sentinel',
+    'timed out; no sentinel',
   ],
-  ['held, answered', { phase: 'holding', candidate }, pong, 'degraded', 'failover'],
-  ['held', { phase: 'holding', candidate }, timeout, 'degraded', 'no answer; a failover'],
-  ['held for want of a majority', { phase: 'holding', minority: true }, timeout, 'down', 'majority'],
+  ['a hold, and PING succeeds', { phase: 'holding', candidate }, pong, 'degraded', 'failover'],
+  [
+    'a hold, and PING times out',
+    { phase: 'holding', candidate },
+    timeout,
+    'degraded',
+    'timed out; a failover',
+  ],
+  ['a hold for lack of a majority', { phase: 'holding', minority: true }, timeout, 'down', 'majority'],
   ['provisional', { phase: 'provisional' }, pong, 'degraded', 'failover'],
-  ['the master is silent', { verified: false }, pong, 'degraded', 'has not confirmed'],
+  ['the master is unverified', { verified: false }, pong, 'degraded', 'has not confirmed'],
   ['the master is dead', { verified: false }, timeout, 'down', 'has not confirmed'],
   [
     'no master yet',
@@ -62,13 +74,13 @@ const cases: [
   ['closed', { phase: 'closed' }, pong, 'down', 'closed'],
 ];
 
-test.each(cases)('%s', (_, seen, ping, state, why) => {
+test.each(cases)('%s', (_, seen, ping, state, message) => {
   const health = evaluateHealth({ ...healthy, ...seen }, ping);
   expect(health.state).toBe(state);
-  expect(health.data.message ?? '').toContain(why);
+  expect(health.data.message ?? '').toContain(message);
 });
 
-test('the data says where the master is and how many sentinels are connected', () => {
+test('reports the master and the number of connected sentinels', () => {
   expect(evaluateHealth({ ...healthy, sentinels: [one, lost] }, undefined).data).toEqual({
     master: 'm:1',
     phase: 'following',

@@ -1,6 +1,6 @@
 import { formatAddress, type TopologySnapshot } from '@switchmaster/core';
 
-/** The answer of a health check. */
+/** The result of a health check. */
 export interface Health {
   readonly state: 'up' | 'degraded' | 'down';
   readonly data: HealthData;
@@ -12,14 +12,14 @@ export interface HealthData {
   readonly phase: TopologySnapshot['phase'];
   /** How many of the known sentinels are connected, such as `3 of 3`. */
   readonly sentinels: string;
-  /** The reason why it is not `up`. */
+  /** Why the state is not `up`. */
   readonly message?: string;
 }
 
 /**
- * Judges a connection by what its resolver knows and by what became of a ping through its client.
+ * Derives the health of a connection from its topology and the error of a `PING`, if any.
  *
- * @param noMasterReason What the resolver says where it knows no master.
+ * @param noMasterReason The resolver's explanation, used while no master is known.
  */
 export function evaluateHealth(
   topology: TopologySnapshot,
@@ -42,7 +42,7 @@ export function evaluateHealth(
   return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: problems.join('; ') } };
 }
 
-/** During a hold, commands wait for a moment. Without a majority of the sentinels, nobody knows for how long. */
+/** A hold is normally brief. A hold for lack of a sentinel majority is not, so it does not count as a failover. */
 function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
   return phase === 'provisional' || candidate !== undefined || (phase === 'holding' && !minority);
 }
@@ -50,13 +50,13 @@ function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
 function problemsOf(topology: TopologySnapshot, connected: number, noMasterReason: string): string[] {
   const { phase, verified, minority } = topology;
   const problems: string[] = [];
-  if (phase === 'closed') problems.push('the resolver was closed');
+  if (phase === 'closed') problems.push('the resolver is closed');
   if (phase === 'discovering') problems.push(noMasterReason);
-  if (isFailover(topology)) problems.push('a failover is under way');
-  // Without Sentinel there are none.
+  if (isFailover(topology)) problems.push('a failover is in progress');
+  // A standalone deployment has no sentinels.
   if (connected === 0 && topology.sentinels.length > 0)
     problems.push('no sentinel is connected: the topology may be stale');
-  else if (minority) problems.push('a majority of the sentinels is out of sight');
-  if (phase === 'following' && !verified) problems.push('the master has not confirmed that it is one');
+  else if (minority) problems.push('a majority of the sentinels is unreachable');
+  if (phase === 'following' && !verified) problems.push('the master has not confirmed its role');
   return problems;
 }

@@ -11,7 +11,7 @@ function createFake(): FakeResolver {
   return new FakeResolver({ name: 'n', master: a, replicas: [b] });
 }
 
-/** The calls that a follower gets, in words. */
+/** Registers a follower and records its calls. */
 async function follow(resolver: FakeResolver): Promise<{ calls: string[]; unfollow: () => void }> {
   const calls: string[] = [];
   const follower: Follower = {
@@ -24,12 +24,12 @@ async function follow(resolver: FakeResolver): Promise<{ calls: string[]; unfoll
   return { calls, unfollow };
 }
 
-test('it is a resolver for every adapter', () => {
+test('passes isResolver()', () => {
   expect(isResolver(createFake())).toBe(true);
 });
 
 describe('followers', () => {
-  test('are told of a failover that a test plays', async () => {
+  test('are notified of a failover', async () => {
     const resolver = createFake();
     const { calls } = await follow(resolver);
     expect(await resolver.failover()).toEqual(b);
@@ -37,7 +37,7 @@ describe('followers', () => {
     expect(resolver.topology).toMatchObject({ phase: 'following', master: b, replicas: [a], configEpoch: 1 });
   });
 
-  test('are told of one that is called off', async () => {
+  test('are notified once of an aborted failover', async () => {
     const resolver = createFake();
     const { calls } = await follow(resolver);
     resolver.hold();
@@ -48,7 +48,7 @@ describe('followers', () => {
     expect(resolver.topology.master).toEqual(a);
   });
 
-  test('who joins during a hold is told, and who has left is not', async () => {
+  test('are notified of a hold when they join, and of nothing after they leave', async () => {
     const resolver = createFake();
     resolver.hold('demoted');
     const { calls, unfollow } = await follow(resolver);
@@ -70,7 +70,7 @@ test('master() waits for the end of a hold', async () => {
   expect(await waiting).toEqual(b);
 });
 
-test('listeners hear what a real one would tell', async () => {
+test('emits the same events as a real resolver', async () => {
   const resolver = createFake();
   const events: unknown[] = [];
   resolver.on('hold', ({ master, candidate }) => events.push([master.host, candidate?.host]));
@@ -87,13 +87,13 @@ test('listeners hear what a real one would tell', async () => {
   ]);
 });
 
-test('suspicions are there to be looked at', () => {
+test('records suspect() calls', () => {
   const resolver = createFake();
   resolver.suspect(a, 'READONLY');
   expect(resolver.suspicions).toEqual([{ address: a, error: 'READONLY' }]);
 });
 
-test('after close() it is closed', async () => {
+test('rejects calls after close()', async () => {
   const resolver = createFake();
   resolver.hold();
   const waiting = resolver.master();

@@ -20,8 +20,9 @@ import { needsRealRedis } from './guard-mock.ts';
 /** A reserved name that never resolves, for clients that connect to the master's address by themselves. */
 export const unresolvableHost = 'switchmaster-mock.invalid';
 
+/** The initial topology of a {@link FakeResolver}. */
 export interface FakeResolverOptions {
-  /** Default: `'mymaster'`. */
+  /** The master name. Default: `'mymaster'`. */
   readonly name?: string | undefined;
   /** A server that clients may connect to. The default, `127.0.0.1:6379`, is only a label: `connect()` rejects it. */
   readonly master?: NodeAddress | undefined;
@@ -31,13 +32,13 @@ export interface FakeResolverOptions {
 
 type Listener<Name extends keyof ResolverEvents> = (event: ResolverEvents[Name]) => void;
 
-/** The symbols by which every copy of core recognises its own objects. */
+/** Every copy of core recognizes resolvers and their sockets by these symbols. */
 const resolverBrand = Symbol.for('switchmaster.resolver');
 const addressMark = Symbol.for('switchmaster.address');
 
 /**
- * A resolver without sentinels, whose failovers a test plays. Clients of `@switchmaster/ioredis` and
- * `@switchmaster/node-redis` follow it as they do a real one, to whatever listens at its addresses.
+ * A resolver whose failovers are triggered by the test. If you give it the addresses of real servers, the clients of
+ * `@switchmaster/ioredis` and `@switchmaster/node-redis` follow it like a real resolver.
  *
  * @example
  * const resolver = new FakeResolver();
@@ -47,7 +48,7 @@ const addressMark = Symbol.for('switchmaster.address');
  */
 export class FakeResolver implements Resolver {
   readonly name: string;
-  /** The arguments of all calls of `suspect()`. */
+  /** The arguments of every `suspect()` call. */
   readonly suspicions: { readonly address: NodeAddress; readonly error: unknown }[] = [];
   readonly #followers = new Set<Follower>();
   readonly #listeners = new Map<string, Set<(event: never) => void>>();
@@ -81,7 +82,7 @@ export class FakeResolver implements Resolver {
     return this.#topology;
   }
 
-  /** Plays the start of a failover: followers hold. */
+  /** Simulates the start of a failover: followers hold their commands. */
   hold(reason: HoldReason = 'failover'): void {
     if (this.#hold || this.#isClosed) return;
     const [candidate] = this.#topology.replicas;
@@ -103,29 +104,42 @@ export class FakeResolver implements Resolver {
   }
 
   /**
-   * Plays the end of a failover: followers move.
+   * Simulates the end of a failover: followers move to the new master.
    *
-   * @param to Default: the first replica. The old master becomes the last one.
+   * @param to Default: the first replica. The old master becomes the last replica.
    */
   move(
     to: NodeAddress | undefined = this.#topology.replicas[0],
     reason: MoveReason = 'promotion',
   ): NodeAddress {
-    if (!to) throw new Error('there is no replica to move to: give an address, or the option `replicas`');
+    if (!to)
+      throw new Error(
+        'The FakeResolver has no replica to promote. Pass an address to move(), or set `replicas`.',
+      );
     if (this.#isClosed) throw this.#closedError();
     const from = this.#master();
+    const lossless = this.#hold?.reason === 'failover';
     const master = address(to);
-    const others = this.#topology.replicas.filter((one) => !sameAddress(one, to));
+    const others = this.#topology.replicas.filter((other) => !sameAddress(other, to));
     const phases = { ...(this.#hold && { heldAt: this.#hold.at }), movedAt: Date.now() };
     this.#settle({ master, replicas: Object.freeze([...others, replica(from)]) });
     for (const follower of [...this.#followers]) follower.move(master, reason);
     const { configEpoch } = this.#topology;
-    this.#emit('switch', { name: this.name, from, to: master, reason, configEpoch, phases, at: Date.now() });
+    this.#emit('switch', {
+      name: this.name,
+      from,
+      to: master,
+      reason,
+      configEpoch,
+      phases,
+      lossless,
+      at: Date.now(),
+    });
     this.#wake();
     return master;
   }
 
-  /** Plays the end of a failover that was called off: followers are released. */
+  /** Simulates an aborted failover: followers resume on the same master. */
   release(reason: ReleaseReason = 'aborted'): void {
     if (!this.#hold) return;
     const heldMs = Date.now() - this.#hold.at;
@@ -135,14 +149,14 @@ export class FakeResolver implements Resolver {
     this.#wake();
   }
 
-  /** Plays a whole failover: holds, lets all other code have a turn, and moves. */
+  /** Simulates a whole failover: holds, waits one event-loop iteration, and moves. */
   async failover(to?: NodeAddress): Promise<NodeAddress> {
     this.hold();
     await new Promise((resolve) => setImmediate(resolve));
     return this.move(to);
   }
 
-  /** Changes `topology`, such as `{ minority: true }`. Only listeners to `topology` are told. */
+  /** Overrides fields of `topology`, such as `{ minority: true }`. Only the `topology` event is emitted. */
   know(topology: Partial<TopologySnapshot>): void {
     this.#change(topology);
   }
@@ -183,7 +197,7 @@ export class FakeResolver implements Resolver {
       return Object.assign(socket, { [addressMark]: address(to) });
     } catch (cause) {
       socket.destroy();
-      throw new SwitchmasterError('MASTER_UNREACHABLE', `nothing listens at ${to.host}:${to.port}`, {
+      throw new SwitchmasterError('MASTER_UNREACHABLE', `Could not connect to ${to.host}:${to.port}.`, {
         cause,
       });
     }
@@ -235,7 +249,7 @@ export class FakeResolver implements Resolver {
 
   #master(): NodeAddress {
     const { master } = this.#topology;
-    if (!master) throw new Error('this FakeResolver was told that it knows no master');
+    if (!master) throw new Error('The FakeResolver has no master. Set one with know({ master }).');
     return master;
   }
 
@@ -280,7 +294,9 @@ export class FakeResolver implements Resolver {
 function abortError(name: string, signal: AbortSignal | undefined): Error {
   const reason = signal?.reason as Error;
   if (reason.name !== 'TimeoutError') return reason;
-  return new SwitchmasterError('TIMED_OUT', `no verified master '${name}' yet`, { cause: reason });
+  return new SwitchmasterError('TIMED_OUT', `Timed out waiting for a verified master for '${name}'.`, {
+    cause: reason,
+  });
 }
 
 function address({ host, port }: NodeAddress): NodeAddress {

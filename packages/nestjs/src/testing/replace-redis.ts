@@ -1,14 +1,9 @@
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import {
-  check,
-  createResolver,
-  SwitchmasterError,
-  type NodeAddress,
-  type ServerOptions,
-} from '@switchmaster/core';
+import { createResolver, SwitchmasterError, type NodeAddress, type ServerOptions } from '@switchmaster/core';
+import { validate } from '@switchmaster/core/internal';
 import type { ClientDriver } from '../client-driver.ts';
 import { Connections } from '../connection/connections.ts';
-import type { Factories } from '../connection/factories.ts';
+import type { Factories } from '../connection/connection.ts';
 import { connectionsToken, type RedisReference } from '../tokens.ts';
 import { FakeResolver, unresolvableHost } from './fake-resolver.ts';
 import { guardMock } from './guard-mock.ts';
@@ -18,13 +13,13 @@ type ClientFactory = (redis: RedisReference) => object;
 /** The replacement for an application's Redis: either `client` or `master`. */
 export type Replacement =
   | {
-      /** The object to inject for each client, or a function that makes it. */
+      /** The mock to inject for every client, or a function that creates one per client. */
       readonly client: object | ClientFactory;
     }
   | {
       /**
-       * A Redis without sentinels, which the application's own clients connect to: a URL such as
-       * `'redis://:password@localhost:6379'`, or an address, where the password is that of the option `node`.
+       * A standalone Redis server for the application's real clients: a URL such as
+       * `'redis://:password@localhost:6379'`, or an address, in which case the application's own password is used.
        */
       readonly master: NodeAddress | string;
     };
@@ -41,9 +36,9 @@ interface Builder {
 }
 
 /**
- * Replaces the Redis of all connections of an application, further clients included, however many there are. With
- * `client`, each resolver is a {@link FakeResolver}. `compile()` rejects if there was nothing to replace, so that no test
- * writes to a real Redis.
+ * Replaces every connection of an application, including the clients of `forFeature()`. With `client`, each resolver is
+ * a {@link FakeResolver} and no sockets are opened. `compile()` rejects if there was nothing to replace, so that a test
+ * cannot write to a real Redis by accident.
  *
  * @example
  * const builder = Test.createTestingModule({ imports: [AppModule] });
@@ -56,7 +51,7 @@ export function replaceRedis<TestBuilder extends Builder>(
   builder: TestBuilder,
   replacement: Replacement,
 ): TestBuilder {
-  check.knownKeys(replacement, 'replaceRedis()', ['client', 'master']);
+  validate.knownKeys(replacement, 'replaceRedis()', ['client', 'master']);
   const factories =
     'master' in replacement ? singleServerFactories(replacement.master) : mockFactories(replacement.client);
   let isReplaced = false;
@@ -78,37 +73,43 @@ export function replaceRedis<TestBuilder extends Builder>(
 }
 
 const nothingReplaced =
-  'replaceRedis() has replaced nothing: expected a module that imports SwitchmasterModule.forRoot() or forRootAsync()';
+  'replaceRedis() found nothing to replace. The module under test must import SwitchmasterModule.forRoot() or forRootAsync().';
 
 function singleServerFactories(master: NodeAddress | string): Factories {
   return {
-    resolver: ({ name, node }, connectionName) =>
+    resolver: ({ resolver: { name, node }, client }, connectionName) =>
       createResolver({
         name: name ?? connectionName,
-        ...(typeof master === 'string' ? { url: master } : { nodes: [master], node: passwordOf(node) }),
+        ...(typeof master === 'string'
+          ? { url: master }
+          : {
+              nodes: [master],
+              node: passwordOf(node) ?? passwordOf(client ? client.nodeOptions : undefined),
+            }),
       }),
     client: (driver) => driver,
   };
 }
 
-/** Neither TLS nor `credentials()`, which may ask a service of the deployment. */
+/** Leaves out TLS and `credentials()`, which may call a production service. */
 function passwordOf({ username, password }: ServerOptions = {}): ServerOptions | undefined {
-  return password === undefined ? undefined : { username, password };
+  return password ? { username, password } : undefined;
 }
 
 function mockFactories(client: object | ClientFactory): Factories {
   const create = typeof client === 'function' ? (client as ClientFactory) : () => client;
   return {
-    resolver: ({ name }, connectionName) =>
+    resolver: ({ resolver: { name } }, connectionName) =>
       new FakeResolver({ name: name ?? connectionName, master: { host: unresolvableHost, port: 6379 } }),
+    createsMocks: true,
     client: (_, redis) => mockDriver(() => guardMock(create(redis))),
   };
 }
 
-/** The client belongs to the test, so it is neither connected nor closed here. */
+/** The test owns the mock, so it is neither connected nor closed here. */
 function mockDriver(create: () => object): ClientDriver {
   return {
-    library: 'a test',
+    library: 'mock',
     create,
     connect: async () => {},
     onError: () => {},

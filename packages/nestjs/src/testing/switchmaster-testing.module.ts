@@ -6,19 +6,20 @@ import { getConnectionToken, getRedisToken, getResolverToken } from '../tokens.t
 import { FakeResolver } from './fake-resolver.ts';
 import { guardMock } from './guard-mock.ts';
 
+/** The mocks that {@link SwitchmasterTestingModule} provides. */
 export interface SwitchmasterTestingOptions {
-  /** What {@link InjectRedis} injects. */
+  /** The mock for `@InjectRedis()`. */
   readonly client?: object | undefined;
-  /** The replacements for the clients of `forFeature()`, by name. */
+  /** The mocks for the clients of `forFeature()`, by name. */
   readonly clients?: Readonly<Record<string, object>> | undefined;
-  /** What {@link InjectResolver} injects. Default: a {@link FakeResolver}. */
+  /** The resolver for `@InjectResolver()`. Default: a {@link FakeResolver}. */
   readonly resolver?: Resolver | undefined;
-  /** Default: `'default'`. */
+  /** The connection to replace. Default: `'default'`. */
   readonly connectionName?: string | undefined;
 }
 
 /**
- * Stands in for `SwitchmasterModule.forRoot()` in tests: the same tokens, with fakes behind them.
+ * Replaces `SwitchmasterModule.forRoot()` in tests. It provides mocks under the same tokens.
  *
  * @example
  * const module = await Test.createTestingModule({
@@ -54,7 +55,10 @@ function mockSource(resolver: Resolver, clients: Readonly<Record<string, object>
     waitForStartup: async () => {},
     client: async (_driver, _resolver, name = '') => {
       const fake = clients[name];
-      if (!fake) throw new Error(`SwitchmasterTestingModule.forRoot() has no \`clients.${name}\` to inject`);
+      if (!fake)
+        throw new Error(
+          `There is no mock for the client '${name}'. Set \`clients.${name}\` in SwitchmasterTestingModule.forRoot().`,
+        );
       return guardMock(fake);
     },
   };
