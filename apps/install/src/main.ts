@@ -21,7 +21,14 @@ import { expectExamples, expectLine } from './expect.ts';
 import { TempProject } from './temp-project.ts';
 import { fromTarballs, guides, extract, readDoc } from './docs.ts';
 import { expectPods } from './kubernetes-check.ts';
-import { cacheApp, failoverApp, pingApp, unmodifiedApps, missingPeersApp } from './sample-apps.ts';
+import {
+  cacheApp,
+  failoverApp,
+  legacyCacheApp,
+  pingApp,
+  unmodifiedApps,
+  missingPeersApp,
+} from './sample-apps.ts';
 
 const filters = process.argv.slice(2);
 const allNames: string[] = [];
@@ -94,6 +101,27 @@ for (const install of ['npm install', 'pnpm add']) {
   });
 }
 
+// npm rejects a peer dependency conflict, where pnpm only warns. The checks above use the latest versions.
+for (const [label, page, dependencies] of [
+  ['Nest 10', 'nestjs', ['@nestjs/common@10', '@nestjs/core@10', 'reflect-metadata', 'rxjs']],
+  ['Nest 11', 'nestjs', ['@nestjs/common@11', '@nestjs/core@11', 'reflect-metadata', 'rxjs']],
+  ['cache-manager 6 and Keyv 6', 'cache-manager', ['cache-manager@6', 'keyv@6']],
+] as const) {
+  await check(`supported majors: ${label}`, async () => {
+    const guide = guides().find((candidate) => candidate.page === `packages/${page}/README.md`);
+    ok(guide);
+    await using project = await TempProject.create(dependencies);
+    await project.shell(guide.install);
+    await expectExamples(project, guide, cluster);
+  });
+}
+
+await check('supported majors: cache-manager 5', async () => {
+  await using project = await TempProject.create(['cache-manager@5']);
+  await project.shell(extract('packages/cache-manager/README.md', /^npm install .*/m));
+  expectLine(await project.runFile('legacy.mjs', withClusterAddresses(legacyCacheApp)), 'cached: value');
+});
+
 await check('pnpm add, from git: single packages by path', async () => {
   await using project = await TempProject.create();
   await project.shell(extract('docs/versions.md', /^pnpm add .*#path:.*/m));
@@ -109,9 +137,7 @@ await check('pnpm add: the doctor', async () => {
 await check('npm install, without a client: messages name the package to install', async () => {
   await using project = await TempProject.create();
   const names = ['core', 'ioredis', 'node-redis', 'cache-manager', 'telemetry', 'nestjs'];
-  await project.shell(
-    fromTarballs(`npm install ${names.map((name) => `@switchmaster/${name}`).join(' ')} keyv@5`),
-  );
+  await project.shell(fromTarballs(`npm install ${names.map((name) => `@switchmaster/${name}`).join(' ')}`));
   const output = await project.runFile('missing.mjs', withClusterAddresses(missingPeersApp));
   for (const name of ['ioredis', '@switchmaster/node-redis redis']) expectLine(output, `npm install ${name}`);
   for (const name of [

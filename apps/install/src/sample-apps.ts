@@ -90,3 +90,14 @@ export const missingPeersApp = `
   }
   process.exit();
 `;
+export const legacyCacheApp = `
+  import { createLegacyStore } from '@switchmaster/cache-manager';
+  import { caching } from 'cache-manager';
+
+  const store = createLegacyStore({ resolver: { name: 'mymaster', sentinels: ['s1:26379'] }, ttlMs: 60_000 });
+  const cache = await caching(store);
+  await store.adapter.ready();
+  await cache.set('key', 'value');
+  console.log('cached:', await cache.get('key'));
+  await store.disconnect();
+`;

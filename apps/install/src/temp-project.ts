@@ -24,10 +24,17 @@ export class TempProject {
     this.path = path;
   }
 
-  /** Lists `packages` as dependencies, so that the first install command also installs them. */
+  /**
+   * Lists `packages` (`name` or `name@range`) as dependencies, so that the first install command also installs them.
+   */
   static async create(packages: readonly string[] = []): Promise<TempProject> {
     const project = new TempProject(await mkdtemp(join(tmpdir(), 'switchmaster-install-')));
-    const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
+    const dependencies = Object.fromEntries(
+      packages.map((spec) => {
+        const [name, range = '*'] = spec.split(/(?<=.)@/);
+        return [name ?? spec, range];
+      }),
+    );
     await project.write('package.json', JSON.stringify({ private: true, dependencies }));
     return project;
   }

@@ -2,20 +2,20 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The application as a process of its own, and its answers over HTTP. */
+/** Runs the application as a child process, and sends HTTP requests to it. */
 export class ApplicationProcess {
   output = '';
   bootMs = 0;
   #child;
   #url = '';
 
-  static async start(folder, env, deadlineMs) {
+  static async start(folder, env, timeoutMs) {
     const application = new ApplicationProcess();
-    await application.#start(folder, env, deadlineMs);
+    await application.#start(folder, env, timeoutMs);
     return application;
   }
 
-  async #start(folder, env, deadlineMs) {
+  async #start(folder, env, timeoutMs) {
     const startedAt = performance.now();
     this.#child = spawn(process.execPath, ['dist/main.js'], {
       cwd: folder,
@@ -25,7 +25,7 @@ export class ApplicationProcess {
     this.#child.stdout.on('data', (chunk) => (this.output += chunk));
     this.#child.stderr.on('data', (chunk) => (this.output += chunk));
     const ready = once(this.#child, 'message').then(([port]) => port);
-    const port = await Promise.race([ready, once(this.#child, 'exit').then(() => 0), late(deadlineMs)]);
+    const port = await Promise.race([ready, once(this.#child, 'exit').then(() => 0), timeout(timeoutMs)]);
     this.bootMs = performance.now() - startedAt;
     if (!port) {
       this.#child.kill('SIGKILL');
@@ -34,16 +34,16 @@ export class ApplicationProcess {
     this.#url = `http://127.0.0.1:${port}`;
   }
 
-  /** Status, body and duration of a request; a status of 0 if there was no answer in time. */
-  async request(method, path, deadlineMs = 5000) {
+  /** Returns the status, body and duration of a request. The status is 0 after a timeout. */
+  async request(method, path, timeoutMs = 5000) {
     const startedAt = performance.now();
-    const answer = await this.#fetch(method, path, deadlineMs);
-    return { ...answer, tookMs: performance.now() - startedAt };
+    const result = await this.#fetch(method, path, timeoutMs);
+    return { ...result, tookMs: performance.now() - startedAt };
   }
 
-  async #fetch(method, path, deadlineMs) {
+  async #fetch(method, path, timeoutMs) {
     try {
-      const response = await fetch(this.#url + path, { method, signal: AbortSignal.timeout(deadlineMs) });
+      const response = await fetch(this.#url + path, { method, signal: AbortSignal.timeout(timeoutMs) });
       return { status: response.status, body: await response.json() };
     } catch (error) {
       return { status: 0, body: String(error) };
@@ -54,12 +54,12 @@ export class ApplicationProcess {
     return this.#child.exitCode === null && this.#child.signalCode === null;
   }
 
-  /** Sends `SIGTERM`, as an orchestrator does. Returns how long the process took to end well, or `Infinity`. */
-  async stop(deadlineMs) {
+  /** Sends `SIGTERM`, and returns the duration of a clean exit, or `Infinity`. */
+  async stop(timeoutMs) {
     const startedAt = performance.now();
     const exited = once(this.#child, 'exit');
     this.#child.kill('SIGTERM');
-    const [code, signal] = (await Promise.race([exited, late(deadlineMs)])) ?? [];
+    const [code, signal] = (await Promise.race([exited, timeout(timeoutMs)])) ?? [];
     return code === 0 || signal === 'SIGTERM' ? performance.now() - startedAt : Infinity;
   }
 
@@ -68,6 +68,6 @@ export class ApplicationProcess {
   }
 }
 
-function late(ms) {
+function timeout(ms) {
   return sleep(ms, undefined, { ref: false });
 }

@@ -1,12 +1,17 @@
-// pnpm --filter @switchmaster/nestjs e2e [nest-11|nest-12]: packs what was built, installs it with npm into fresh
-// folders beside Nest 11 (CommonJS) and Nest 12 (ESM), and takes both applications through every fault with both
-// clients. Needs a build, redis-server and the network. The last line says how many scenarios passed and failed.
+// pnpm --filter @switchmaster/nestjs e2e [--quick] [nest-10|nest-11|nest-12]: installs the built packages with npm next
+// to each Nest major, and runs the application through every fault with both clients. With --quick, it runs only a
+// planned failover with one client. Needs a build, redis-server and the network.
 
 import { rm } from 'node:fs/promises';
+import { parseArgs } from 'node:util';
 import { install, pack, run } from './install.mjs';
 import { scenariosOf } from './scenarios.mjs';
 
-const applications = process.argv.length > 2 ? process.argv.slice(2) : ['nest-11', 'nest-12'];
+const { values, positionals } = parseArgs({
+  options: { quick: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const applications = positionals.length > 0 ? positionals : ['nest-10', 'nest-11', 'nest-12'];
 let passed = 0;
 let failed = 0;
 
@@ -14,7 +19,7 @@ function print(line) {
   process.stdout.write(`${line}\n`);
 }
 
-async function attempt(name, work) {
+async function check(name, work) {
   try {
     const result = await work();
     passed += 1;
@@ -29,16 +34,17 @@ const { folder: packed, tarballs } = await pack();
 try {
   for (const application of applications) {
     let folder;
-    await attempt(`${application}: npm install and tsc`, async () => {
+    await check(`${application}: npm install and tsc`, async () => {
       folder = await install(application, tarballs);
     });
     if (!folder) continue;
-    for (const library of ['ioredis', 'node-redis']) {
-      for (const [name, play] of scenariosOf(folder, library))
-        await attempt(`${application}, ${library}: ${name}`, play);
+    const quickLibrary = application === 'nest-11' ? 'node-redis' : 'ioredis';
+    for (const library of values.quick ? [quickLibrary] : ['ioredis', 'node-redis']) {
+      for (const [name, scenario] of scenariosOf(folder, library).slice(0, values.quick ? 1 : undefined))
+        await check(`${application}, ${library}: ${name}`, scenario);
     }
-    if (application === 'nest-11') {
-      await attempt('nest-11: Jest', async () => {
+    if (application !== 'nest-12') {
+      await check(`${application}: Jest`, async () => {
         const output = await run('node', ['node_modules/jest/bin/jest.js', '--rootDir=dist', '--ci'], folder);
         return /Tests: .*/.exec(output)?.[0];
       });

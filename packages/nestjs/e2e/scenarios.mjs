@@ -3,14 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, startCluster } from '@switchmaster/testing';
 import { ApplicationProcess } from './process.mjs';
 
-/** The limit for a request: the application's own deadline for commands, and some room. */
+/** The maximum duration of a request: the application's command timeout plus a margin. */
 const requestMs = 3000;
-/** The same for health checks, whose own deadline is 500 ms. */
+/** Likewise for health checks, whose timeout is 500 ms. */
 const healthMs = 1000;
 const shutdownMs = 5000;
 const bootMs = 8000;
 
-/** Requests increments, health and doubles until it is stopped, and keeps the answers. */
+/** Sends requests to every route until it is stopped, and records the responses. */
 function startLoad(application, users = 20) {
   const [increments, checks, doubles] = [[], [], []];
   const stopping = new AbortController();
@@ -48,7 +48,7 @@ async function during(cluster, application, fault) {
   } finally {
     await load.stop();
   }
-  assert.ok(application.isRunning, `the application ended\n${application.output}`);
+  assert.ok(application.isRunning, `the application exited\n${application.output}`);
   assert.ok(longest(load.increments) < requestMs, `a request took ${longest(load.increments)} ms`);
   assert.ok(longest(load.checks) < healthMs, `a health check took ${longest(load.checks)} ms`);
   assert.ok(
@@ -58,14 +58,14 @@ async function during(cluster, application, fault) {
   return load;
 }
 
-/** Resolves when every route answers again. */
-async function works(application) {
+/** Resolves when every route waitUntilHealthy again. */
+async function waitUntilHealthy(application) {
   const check = async () => {
     assert.equal((await application.request('POST', '/counter')).status, 201);
     assert.equal((await application.request('GET', '/doubles/21')).body, 42);
     assert.equal((await application.request('GET', '/ready')).status, 200);
   };
-  await eventually(check, { timeoutMs: 5000, what: 'everything to answer again' });
+  await eventually(check, { timeoutMs: 5000, what: 'every route to work again' });
 }
 
 async function failover(cluster, application, fault) {
@@ -73,7 +73,7 @@ async function failover(cluster, application, fault) {
   const load = await during(cluster, application, async () => {
     await fault(old);
     await cluster.masterAfter(old);
-    await works(application);
+    await waitUntilHealthy(application);
   });
   const master = await cluster.masterAfter(old);
   const count = Number(await master.command('GET', 'count'));
@@ -83,6 +83,8 @@ async function failover(cluster, application, fault) {
 const scenarios = {
   'planned failover': async (cluster, application) => {
     const old = await cluster.master();
+    const cached = async () => (await application.request('GET', '/cache')).body;
+    assert.deepEqual([await cached(), await cached()], [1, 1], 'wrap() did not hit');
     let worked = 0;
     const load = await during(cluster, application, async (running) => {
       await cluster.failover();
@@ -94,7 +96,14 @@ const scenarios = {
     const count = Number(await master.command('GET', 'count'));
     assert.equal(acknowledged(load), load.increments.length, 'a request failed');
     assert.equal(count, acknowledged(load), 'an acknowledged write was lost');
-    await works(application);
+    await waitUntilHealthy(application);
+    assert.equal(await cached(), 1, 'the cache lost its entry');
+    assert.ok(
+      (await master.command('PTTL', 'cache::calls')) > 500_000,
+      'the entry is not in Redis with its TTL',
+    );
+    await application.request('DELETE', '/cache');
+    assert.equal(await cached(), 2, 'del() had no effect');
     return `${count} writes, none lost, none failed, the longest ${longest(load.increments)} ms`;
   },
   'killed master': async (cluster, application) => {
@@ -105,7 +114,7 @@ const scenarios = {
     const { load, count } = await failover(cluster, application, (old) => cluster.freeze(old));
     return summary(load, count);
   },
-  'all sentinels dead, then everything, and back': async (cluster, application) => {
+  'all sentinels die, then all nodes, then everything restarts': async (cluster, application) => {
     const sentinels = [...cluster.sentinels.keys()];
     const load = await during(cluster, application, async (running) => {
       await Promise.all(sentinels.map((index) => cluster.stopSentinel(index)));
@@ -117,7 +126,7 @@ const scenarios = {
       await sleep(requestMs);
       await Promise.all(cluster.nodes.map((node) => cluster.restart(node)));
       for (const index of sentinels) await cluster.startSentinel(index);
-      await works(application);
+      await waitUntilHealthy(application);
     });
     return `${acknowledged(load)} writes, the longest request ${longest(load.increments)} ms, the longest check ${longest(load.checks)} ms`;
   },
@@ -125,18 +134,19 @@ const scenarios = {
 
 function summary(load, count) {
   const failed = load.increments.length - acknowledged(load);
-  return `${acknowledged(load)} acknowledged, ${failed} failed, ${count} there, the longest ${longest(load.increments)} ms`;
+  return `${acknowledged(load)} acknowledged, ${failed} failed, ${count} stored, the longest ${longest(load.increments)} ms`;
 }
 
-/** Starts the application, plays, and stops it. If anything is wrong, the error has its log. */
-async function withApplication(cluster, folder, library, play) {
+/** Starts the application, runs `body`, and stops it. On failure, the error includes the application's log. */
+async function withApplication(cluster, folder, library, body) {
   const env = { LIBRARY: library, SENTINELS: JSON.stringify(cluster.sentinels) };
   const application = await ApplicationProcess.start(folder, env, bootMs);
   try {
-    const result = await play(application);
+    const result = await body(application);
     const tookMs = await application.stop(shutdownMs);
     assert.ok(tookMs < shutdownMs, `shutdown took longer than ${shutdownMs} ms`);
     assert.doesNotMatch(application.output, /unhandled/i);
+    assert.match(application.output, /PING at shutdown: PONG/);
     return `${result}boot ${Math.round(application.bootMs)} ms, shutdown ${Math.round(tookMs)} ms`;
   } catch (error) {
     throw new Error(`${error.message}\n${application.output.slice(-2000)}`, { cause: error });
@@ -145,22 +155,22 @@ async function withApplication(cluster, folder, library, play) {
   }
 }
 
-async function scenario(folder, library, play) {
+async function scenario(folder, library, body) {
   const cluster = await startCluster();
   try {
     return await withApplication(
       cluster,
       folder,
       library,
-      async (application) => `${await play(cluster, application)}; `,
+      async (application) => `${await body(cluster, application)}; `,
     );
   } finally {
     await cluster.stop();
   }
 }
 
-/** Starts without any sentinel, and finds the sentinels when they start. */
-async function bootAlone(folder, library) {
+/** Starts while all sentinels are down, and connects when they come up. */
+async function bootWithoutSentinels(folder, library) {
   const cluster = await startCluster();
   const sentinels = [...cluster.sentinels.keys()];
   try {
@@ -173,8 +183,8 @@ async function bootAlone(folder, library) {
       assert.equal(request.status, 500);
       assert.ok(request.tookMs < requestMs, `the request took ${request.tookMs} ms`);
       for (const index of sentinels) await cluster.startSentinel(index);
-      const answered = async () => assert.equal((await application.request('POST', '/counter')).status, 201);
-      await eventually(answered, { timeoutMs: 5000, what: 'a request to be answered' });
+      const succeeds = async () => assert.equal((await application.request('POST', '/counter')).status, 201);
+      await eventually(succeeds, { timeoutMs: 5000, what: 'a request to succeed' });
       return '';
     });
   } finally {
@@ -182,11 +192,11 @@ async function bootAlone(folder, library) {
   }
 }
 
-/** The scenarios by name. Each resolves with its findings, or rejects. */
+/** Returns the scenarios by name, the planned failover first. Each resolves with a summary, or rejects. */
 export function scenariosOf(folder, library) {
-  const played = Object.entries(scenarios).map(([name, play]) => [
+  const faults = Object.entries(scenarios).map(([name, body]) => [
     name,
-    () => scenario(folder, library, play),
+    () => scenario(folder, library, body),
   ]);
-  return [...played, ['boot without sentinels', () => bootAlone(folder, library)]];
+  return [...faults, ['boot without sentinels', () => bootWithoutSentinels(folder, library)]];
 }

@@ -1,22 +1,47 @@
+import { CacheModule } from '@nestjs/cache-manager';
 import { Module } from '@nestjs/common';
 import { ClientsModule } from '@nestjs/microservices';
+import { createLegacyStore, createStore, type CacheClient } from '@switchmaster/cache-manager';
 import type { NodeAddress, Resolver } from '@switchmaster/core';
-import { getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
+import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
 import { sentinelTransport } from '@switchmaster/nestjs/microservices';
 import { nodeRedis } from '@switchmaster/nestjs/node-redis';
 import { SwitchmasterHealthModule } from '@switchmaster/nestjs/terminus';
+import * as cacheManager from 'cache-manager';
+import { CacheController } from './cache.controller.js';
 import { CounterController } from './counter.controller.js';
 import { DoublerController } from './doubler.controller.js';
 import { HealthController } from './health.controller.js';
+import { ShutdownProbe } from './shutdown-probe.js';
 
-/** The longest time that a request waits for Redis. */
-const deadlineMs = 2000;
+const commandTimeoutMs = 2000;
 
 const clients = {
-  ioredis: () => ioredis({ commandTimeout: deadlineMs }),
-  'node-redis': () => nodeRedis({ commandOptions: { timeout: deadlineMs } }),
+  ioredis: () => ioredis({ commandTimeout: commandTimeoutMs }),
+  'node-redis': () => nodeRedis({ commandOptions: { timeout: commandTimeoutMs } }),
 };
+
+const inject = [getRedisToken(), getResolverToken()];
+const timeouts = { readTimeoutMs: commandTimeoutMs, writeTimeoutMs: commandTimeoutMs };
+
+// Only cache-manager 5 exports `caching()`.
+const cacheModule =
+  'caching' in cacheManager
+    ? CacheModule.registerAsync({
+        inject,
+        useFactory: (client: CacheClient, resolver: Resolver) => ({
+          store: createLegacyStore({ client, resolver, ...timeouts }),
+          ttl: 600_000,
+        }),
+      })
+    : CacheModule.registerAsync({
+        inject,
+        useFactory: (client: CacheClient, resolver: Resolver) => ({
+          stores: [createStore({ client, resolver, ...timeouts })],
+          ttl: 600_000,
+        }),
+      });
 
 @Module({
   imports: [
@@ -36,9 +61,11 @@ const clients = {
         useFactory: (resolver: Resolver) => sentinelTransport(resolver),
       },
     ]),
+    cacheModule,
     SwitchmasterHealthModule,
   ],
-  controllers: [CounterController, DoublerController, HealthController],
+  controllers: [CacheController, CounterController, DoublerController, HealthController],
+  providers: [ShutdownProbe],
 })
 // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module is a class
 export class AppModule {}

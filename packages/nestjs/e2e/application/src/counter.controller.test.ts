@@ -32,7 +32,7 @@ for (const client of [ioredis(), nodeRedis()]) {
   });
 }
 
-test('the testing module, and a failover that the test plays', async () => {
+test('the testing module with a simulated failover', async () => {
   const app = await Test.createTestingModule({
     imports: [SwitchmasterTestingModule.forRoot({ client: fake })],
     controllers: [CounterController],

@@ -1,4 +1,4 @@
-/* oxlint-disable typescript/consistent-type-imports -- Nest injects by the classes that it finds at run time */
+/* oxlint-disable typescript/consistent-type-imports -- dependency injection needs the classes at run time */
 import { Controller, Get, Inject, Param } from '@nestjs/common';
 import { ClientProxy, MessagePattern, Payload } from '@nestjs/microservices';
 import { timeout, type Observable } from 'rxjs';
@@ -9,7 +9,7 @@ export class DoublerController {
   constructor(@Inject('DOUBLER') private readonly doubler: ClientProxy) {}
 
   @Get(':number')
-  ask(@Param('number') number: string): Observable<number> {
+  request(@Param('number') number: string): Observable<number> {
     return this.doubler.send<number>('double', Number(number)).pipe(timeout(1000));
   }
 

@@ -1,4 +1,4 @@
-/* oxlint-disable typescript/consistent-type-imports -- Nest injects by the classes that it finds at run time */
+/* oxlint-disable typescript/consistent-type-imports -- dependency injection needs the classes at run time */
 import { Controller, Get } from '@nestjs/common';
 import { HealthCheck, HealthCheckService, type HealthCheckResult } from '@nestjs/terminus';
 import { SwitchmasterHealthIndicator } from '@switchmaster/nestjs/terminus';

@@ -15,8 +15,8 @@ async function bootstrap(): Promise<void> {
   app.connectMicroservice(sentinelTransport(app.get<Resolver>(getResolverToken())));
   const started = app
     .startAllMicroservices()
-    .catch((error: unknown) => new Logger('main').warn(`serves HTTP alone: ${String(error)}`));
-  // The transport waits until Redis is there. HTTP is served meanwhile.
+    .catch((error: unknown) => new Logger('main').warn(`Serving HTTP only: ${String(error)}`));
+  // Serve HTTP even if the transport is still waiting for Redis.
   await Promise.race([started, setTimeout(2000)]);
   await app.listen(0, '127.0.0.1');
   process.send?.(((app.getHttpServer() as Server).address() as AddressInfo).port);
