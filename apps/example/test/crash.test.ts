@@ -42,7 +42,7 @@ test.each(faults)('$fault: the switchmaster lanes continue on a new master', asy
   expect(topology.nodes.find(({ address }) => address === before.master)).toMatchObject(state);
   const lanes = await switchmasterLanes(page);
   // These clients reject in-flight commands, and a frozen master leaves all commands in flight.
-  const mayFail: ReadonlySet<string> = new Set(['node-redis', 'valkey-glide']);
+  const mayFail: ReadonlySet<string> = new Set(['valkey-glide', 'custom-client']);
   expect(lanes.filter(({ name, sinceFault }) => !mayFail.has(name) && sinceFault.failed > 0)).toEqual([]);
   for (const { sinceFault } of lanes) {
     expect(sinceFault.failed).toBeLessThan((ratePerSecond * (sinceFault.longestGapMs + 1000)) / 1000);

@@ -11,6 +11,7 @@ export const switchmasterLaneNames: readonly LaneName[] = [
   'nestjs',
   'cache-manager',
   'bullmq',
+  'custom-client',
 ];
 
 /** Operations per second in each lane. A busy machine cannot sustain more. */

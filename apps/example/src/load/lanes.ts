@@ -3,6 +3,7 @@ import type { Cluster } from '@switchmaster/testing';
 import type { EmailsProcessor } from '../features/emails/emails.processor.ts';
 import type { EmailsService } from '../features/emails/emails.service.ts';
 import type { SettingsService } from '../features/settings/settings.service.ts';
+import { openCustomClient } from '../lanes/custom-client.ts';
 import { openIoredisSentinel } from '../lanes/ioredis-sentinel.ts';
 import { openIoredis } from '../lanes/ioredis.ts';
 import type { LaneInfo, WriteClient } from '../lanes/lane.ts';
@@ -54,6 +55,10 @@ export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload
     [
       ours('bullmq', 'BullMQ', 'A queue and its worker, on an injected client.'),
       queueWorkload(emails, emailsProcessor),
+    ],
+    [
+      ours('custom-client', 'Custom client', 'A minimal client on createFailoverStream() from core.'),
+      writeWorkload('custom-client', () => openCustomClient(resolver)),
     ],
     [
       baselineFor('ioredis', 'Built-in Sentinel support: new Redis({ sentinels }).'),

@@ -42,6 +42,7 @@ export type LaneName =
   | 'nestjs'
   | 'cache-manager'
   | 'bullmq'
+  | 'custom-client'
   | 'ioredis-sentinel'
   | 'node-redis-sentinel';
 
