@@ -144,3 +144,18 @@ describe('the guard, with down-after-milliseconds at 30 s', () => {
     await eventually(() => expect(events.error[0]?.message).toContain('Grant `+sentinel|failover`'));
   });
 });
+
+it('reports a failover that promotes no replica because CONFIG is renamed', async () => {
+  await using cluster = await startCluster({ downAfterMs: 30_000, failoverTimeoutMs: 1000, replicas: 1 });
+  const { name, sentinels } = cluster;
+  // The sentinels then send a command that the nodes do not know, which aborts the promotion.
+  for (const sentinel of cluster.sentinelHandles)
+    await sentinel.command('SENTINEL', 'SET', name, 'rename-command', 'CONFIG', 'RENAMED');
+  await using resolver = createResolver({ name, sentinels, guard: true });
+  const { events } = new Recorder(resolver);
+  await resolver.master(within(20_000));
+  await eventually(() => expect(resolver.topology.sentinels.every(({ master }) => master)).toBe(true));
+  await cluster.kill(await cluster.master());
+  const messages = (): string => events.error.map(({ message }) => message).join('\n');
+  await eventually(() => expect(messages()).toContain('did not promote a replica'));
+});

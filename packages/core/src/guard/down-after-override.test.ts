@@ -3,38 +3,38 @@ import { ReplyError, type Reply } from '../wire/resp/reply.ts';
 import type { GuardContext } from './types.ts';
 import { DownAfterOverride, decodeRaisedDownAfter, encodeRaisedDownAfter } from './down-after-override.ts';
 
-/** A sentinel, as far as it matters here. */
-class Sentinel {
+/** A fake sentinel that supports `SENTINEL MASTER` and `SENTINEL SET`. */
+class FakeSentinel {
   downAfterMs = 600;
   flags = 'master,disconnected';
-  asked = 0;
-  readonly mayBeSet: boolean;
+  setCalls = 0;
+  readonly allowsSet: boolean;
 
-  constructor(mayBeSet = true) {
-    this.mayBeSet = mayBeSet;
+  constructor(allowsSet = true) {
+    this.allowsSet = allowsSet;
   }
 
-  answer([, verb, , , value = '']: readonly (string | number)[]): Reply {
+  reply([, verb, , , value = '']: readonly (string | number)[]): Reply {
     if (verb === 'MASTER') {
       const { flags, downAfterMs } = this;
       return ['flags', flags, 'last-ok-ping-reply', 20, 'down-after-milliseconds', downAfterMs];
     }
-    this.asked++;
-    if (!this.mayBeSet) return new ReplyError('NOPERM');
+    this.setCalls++;
+    if (!this.allowsSet) return new ReplyError('NOPERM');
     this.downAfterMs = Number(value);
     return 'OK';
   }
 }
 
-function contextOf(sentinels: Readonly<Record<string, Sentinel>>): GuardContext {
+function contextOf(sentinels: Readonly<Record<string, FakeSentinel>>): GuardContext {
   return {
     name: 'mymaster',
     settings: { graceMs: 200, silentMs: undefined, dryRun: false },
     sentinels: () => new Map(),
     request: (key, commands) =>
-      Promise.resolve(commands.map((command) => sentinels[key]?.answer(command) ?? null)),
+      Promise.resolve(commands.map((command) => sentinels[key]?.reply(command) ?? null)),
     endpoint: () => {
-      throw new Error('nobody is dialled');
+      throw new Error('unexpected connection attempt');
     },
     emit: () => {},
     fail: () => {},
@@ -46,46 +46,46 @@ test.each([
   [200, 2201, 200],
   [333, 2341, 340],
   [999, 3001, 1000],
-])('%i is raised to %i, which stands for %i', (before, raised, kept) => {
+])('%i is raised to %i, which decodes to %i', (before, raised, kept) => {
   expect(encodeRaisedDownAfter(before)).toBe(raised);
   expect(decodeRaisedDownAfter(raised)).toBe(kept);
 });
 
-test.each([1000, 2000, 2001, 2500, 3000, 3011, 5000, 20_001, 30_000])('%i is no raised value', (value) => {
+test.each([1000, 2000, 2001, 2500, 3000, 3011, 5000, 20_001, 30_000])('%i is not a raised value', (value) => {
   expect(decodeRaisedDownAfter(value)).toBeUndefined();
 });
 
-test('a sentinel that is too quick waits until it has heard the new master, though the guard has died meanwhile', async () => {
-  const quick = new Sentinel();
-  const slow = new Sentinel();
-  slow.downAfterMs = 5000;
-  const context = contextOf({ quick, slow });
+test('another guard restores a raised value, once the sentinel has connected to the new master', async () => {
+  const short = new FakeSentinel();
+  const long = new FakeSentinel();
+  long.downAfterMs = 5000;
+  const context = contextOf({ short, long });
   const first = new DownAfterOverride(context);
-  first.raise('quick', 600);
-  first.raise('slow', 5000);
+  first.raise('short', 600);
+  first.raise('long', 5000);
   await new Promise(setImmediate);
-  expect([quick.downAfterMs, slow.downAfterMs]).toEqual([2601, 5000]);
+  expect([short.downAfterMs, long.downAfterMs]).toEqual([2601, 5000]);
   first.close();
 
   const next = new DownAfterOverride(context);
-  next.restore(['quick', 'slow']);
+  next.restore(['short', 'long']);
   await new Promise(setImmediate);
-  expect(quick.downAfterMs).toBe(2601);
-  quick.flags = 'master';
-  await vi.waitFor(() => expect(quick.downAfterMs).toBe(600), 10_000);
-  expect(slow).toMatchObject({ downAfterMs: 5000, asked: 0 });
+  expect(short.downAfterMs).toBe(2601);
+  short.flags = 'master';
+  await vi.waitFor(() => expect(short.downAfterMs).toBe(600), 10_000);
+  expect(long).toMatchObject({ downAfterMs: 5000, setCalls: 0 });
   next.close();
 });
 
-test('one that may not be set is asked once', async () => {
-  const strict = new Sentinel(false);
-  const patience = new DownAfterOverride(contextOf({ strict }));
-  for (let look = 0; look < 2; look++) {
-    patience.raise('strict', 600);
+test('a sentinel that rejects SENTINEL SET is not retried', async () => {
+  const denying = new FakeSentinel(false);
+  const override = new DownAfterOverride(contextOf({ denying }));
+  for (let poll = 0; poll < 2; poll++) {
+    override.raise('denying', 600);
     await new Promise(setImmediate);
   }
-  patience.restore(['strict']);
+  override.restore(['denying']);
   await new Promise(setImmediate);
-  expect(strict).toMatchObject({ asked: 1, downAfterMs: 600 });
-  patience.close();
+  expect(denying).toMatchObject({ setCalls: 1, downAfterMs: 600 });
+  override.close();
 });

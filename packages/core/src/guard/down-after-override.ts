@@ -5,37 +5,37 @@ import { asMap, ReplyError } from '../wire/resp/reply.ts';
 import { minDownAfterMs } from './blockers.ts';
 import type { GuardContext } from './types.ts';
 
-/** Longer than a sentinel needs to dial a new master, even on a busy machine. */
+/** Longer than a sentinel needs to connect to a new master, even on a busy machine. */
 const raiseByMs = 2000;
 const roundToMs = 10;
-/** How often to look whether a sentinel has heard the new master. */
+/** How often to check whether a sentinel has connected to the new master. */
 const pollMs = 200;
-/** When to stop trying to restore. The raised value does no harm, and the next guard restores it. */
+/** When to give up restoring. The raised value is harmless, and the next guard restores it. */
 const restoreTimeoutMs = 30_000;
 
 /**
- * The raised `down-after-milliseconds`. The number encodes the old value, since the guard may die before it restores
- * that value: 2601 stands for 600. Nobody else would choose such a number.
+ * The raised `down-after-milliseconds`. It encodes the original, because the guard may die before restoring it:
+ * 2601 stands for 600. The final 1 distinguishes it from values that users choose.
  */
 export function encodeRaisedDownAfter(downAfterMs: number): number {
   return raiseByMs + Math.ceil(downAfterMs / roundToMs) * roundToMs + 1;
 }
 
-/** The old `down-after-milliseconds`; `undefined` if no guard has raised it. */
+/** The original `down-after-milliseconds`, or `undefined` if the value was not raised by a guard. */
 export function decodeRaisedDownAfter(downAfterMs: number): number | undefined {
   const before = downAfterMs - raiseByMs - 1;
   return before > 0 && before <= minDownAfterMs && before % roundToMs === 0 ? before : undefined;
 }
 
 /**
- * Raises a short `down-after-milliseconds` during a failover. Otherwise the sentinels would take the new master for
- * dead before they dial it. A guard without the right to raise the value orders no failover.
+ * Raises a short `down-after-milliseconds` during a failover. Otherwise the sentinels would mark the new master as
+ * down before they connect to it. A guard that may not run `SENTINEL SET` starts no failover in that case.
  */
 export class DownAfterOverride {
   readonly #context: GuardContext;
-  /** Sentinels that refuse `SENTINEL SET`. */
+  /** Sentinels that rejected `SENTINEL SET`. */
   readonly #denied = new Set<string>();
-  /** Sentinels that may have to be set back, and until when to try. */
+  /** Sentinels whose value may need restoring, each with a deadline. */
   readonly #pendingRestores = new Map<string, number>();
   #cancel: () => void = () => {};
 
@@ -43,13 +43,13 @@ export class DownAfterOverride {
     this.#context = context;
   }
 
-  /** Called with each sentinel's `down-after-milliseconds` while the master is lost. */
+  /** Called with each sentinel's `down-after-milliseconds` during an outage. */
   raise(sentinel: string, downAfterMs: number): void {
     if (downAfterMs >= minDownAfterMs || downAfterMs <= 0 || this.#denied.has(sentinel)) return;
     this.#set(sentinel, encodeRaisedDownAfter(downAfterMs)).catch(() => {});
   }
 
-  /** Restores the value that any guard has raised, as soon as the master answers the sentinel. */
+  /** Restores a value raised by any guard, as soon as the sentinel is connected to a master again. */
   restore(sentinels: Iterable<string>): void {
     for (const sentinel of sentinels) this.#pendingRestores.set(sentinel, now() + restoreTimeoutMs);
     this.#poll();

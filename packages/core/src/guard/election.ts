@@ -2,17 +2,20 @@ import { leave, wait, type Decision } from './types.ts';
 import type { Outage } from './outage.ts';
 import type { LeaderCandidate } from './leader-choice.ts';
 
-/** A vote takes one round trip. If more time has passed, this process stood still. */
+/**
+ * A vote takes one round trip. After this long, the votes are outdated, for example because of an event-loop
+ * stall.
+ */
 const voteTimeoutMs = 300;
-/** How long another elected sentinel has to begin, before there is a new election. */
+/** How long a different winner has to start its failover before the guard holds a new election. */
 const nextVoteMs = 2000;
 
 /**
- * `SENTINEL FAILOVER` begins a failover without a vote. So the guard first holds an election, with the command that
- * sentinels use among themselves. A sentinel has one vote in an epoch, and begins no failover for some time after
- * voting.
+ * `SENTINEL FAILOVER` skips the election, so two leaders could promote two replicas. The guard therefore holds the
+ * election itself, with the command that sentinels use among themselves. A sentinel votes once per epoch, and
+ * starts no failover of its own for some time after voting.
  */
-export function election(
+export function nextElectionStep(
   outage: Outage,
   { key, id }: LeaderCandidate,
   needed: number,
@@ -26,10 +29,10 @@ export function election(
   const won = votes.filter((vote) => vote?.id === id && vote.epoch >= ballot.epoch).length;
   const isOpen = now <= ballot.at + voteTimeoutMs;
   if (won >= needed && isOpen) return { do: 'order', sentinel: key };
-  if (isOpen && won + ballot.asked - votes.length >= needed)
+  if (isOpen && won + ballot.voterCount - votes.length >= needed)
     return wait('election', ballot.at + voteTimeoutMs);
-  // A sentinel does not vote in a past epoch, and does not tell its current epoch, which all masters share. So the
-  // guard searches upwards in doubling steps.
+  // A sentinel does not vote in a past epoch, and does not reveal its current one, which all its masters share. So
+  // the guard searches upward in doubling steps.
   if (votes.some((vote) => (vote?.epoch ?? 0) < ballot.epoch))
     return elect(ballot.epoch + 2 * (ballot.epoch - ballot.before));
   return now < ballot.at + nextVoteMs
@@ -39,9 +42,9 @@ export function election(
 
 function latestEpoch({ sentinels, ballot }: Outage): number {
   const votes = [...(ballot?.votes.values() ?? [])].map((vote) => vote?.epoch ?? 0);
-  const reported = [...sentinels.values()].flatMap(({ answer }) => [
-    answer.configEpoch,
-    answer.vote?.epoch ?? 0,
+  const reported = [...sentinels.values()].flatMap(({ reply }) => [
+    reply.configEpoch,
+    reply.vote?.epoch ?? 0,
   ]);
   return Math.max(0, ballot?.epoch ?? 0, ...votes, ...reported);
 }

@@ -6,10 +6,7 @@ import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';
 import { OutageMonitor } from './outage-monitor.ts';
 
-/**
- * Has the sentinels replace a dead master sooner than they would by themselves. The guard is idle until the resolver
- * loses its connection to the master.
- */
+/** Starts a failover of a dead master sooner than Sentinel would. Idle until the resolver loses the master. */
 export class Guard {
   readonly #context: GuardContext;
   readonly #downAfterOverride: DownAfterOverride;
@@ -20,7 +17,7 @@ export class Guard {
     this.#downAfterOverride = new DownAfterOverride(context);
   }
 
-  /** Called after each judgement. The guard acts only if the master had confirmed its role before it was lost. */
+  /** Called after each topology update. The guard only acts on a master whose role had been verified. */
   observe({ master }: Topology, observation: Observation): void {
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
@@ -41,14 +38,14 @@ export class Guard {
       );
   }
 
-  /** Reports a missing right now, and not only when the master is gone. */
+  /** Reports a missing ACL permission now, instead of during an outage. */
   #checkPermissions(sentinel: string): void {
     this.#context.request(sentinel, permissionProbes()).catch((error: unknown) => {
       if (isSwitchmasterError(error) && error.code === 'AUTH_REFUSED') this.#context.fail(error);
     });
   }
 
-  /** Another guard may have been killed during a failover. */
+  /** Another guard may have been killed before it could restore `down-after-milliseconds`. */
   #restore(sentinels: Iterable<string>): void {
     if (!this.#context.settings.dryRun) this.#downAfterOverride.restore(sentinels);
   }

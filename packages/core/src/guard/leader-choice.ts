@@ -11,33 +11,33 @@ export interface LeaderCandidate {
   readonly id: string;
 }
 
-/** How long to wait for a sentinel that does not answer this guard: another guard may reach it. */
+/** How long to wait for an unreachable sentinel before choosing the next. Another guard may be able to reach it. */
 const leaderTimeoutMs = 2000;
-/** How long a dead leader's `SLAVEOF NO ONE` may take to arrive, and to show in the answers of the replica. */
+/** How long a dead leader's `REPLICAOF NO ONE` may take to arrive and show in the replica's `INFO`. */
 const promotionDelayMs = 2000;
 
 /**
- * The sentinel that is to fail over. All guards give sentinels their turns in the same order: by id, but sentinels on
- * the master's host last, since they may be lost with the master.
+ * Chooses the sentinel that should lead the failover. All guards use the same order: by ID, with sentinels on the
+ * master's host last, because they may have failed together with it.
  */
 export function chooseLeader(
   outage: Outage,
   sentinels: SentinelViews,
   now: number,
 ): LeaderCandidate | Decision {
-  const before = unfinishedFailover(outage, sentinels, now) ?? recentlyDeadLeader(outage, sentinels, now);
-  if (before) return before;
+  const blocker = unfinishedFailover(outage, sentinels, now) ?? recentlyDeadLeader(outage, sentinels, now);
+  if (blocker) return blocker;
   let leaderDeadline = outage.since + leaderTimeoutMs;
   for (const [key, view] of inLeaderOrder(outage, sentinels)) {
-    const answer = outage.sentinels.get(key)?.answer;
+    const reply = outage.sentinels.get(key)?.reply;
     if (outage.failoverRequests.has(key)) {
-      // Only an answer from after the order shows that the sentinel has begun no failover.
+      // Only a reply to a later query proves that the sentinel is not running the failover.
       const acceptedAt = outage.failoverRequests.get(key) ?? Infinity;
-      const until = outage.since + 2 * (answer?.failoverTimeoutMs ?? maxTimeoutMs);
-      if (!isDead(view) && !(answer && answer.askedAt > acceptedAt) && now < until)
+      const until = outage.since + 2 * (reply?.failoverTimeoutMs ?? maxTimeoutMs);
+      if (!isDead(view) && !(reply && reply.queriedAt > acceptedAt) && now < until)
         return wait('turn', until);
-    } else if (answer && isFresh(answer, now)) {
-      if (!answer.isTilted && view.id !== undefined) return { key, id: view.id };
+    } else if (reply && isFresh(reply, now)) {
+      if (!reply.isTilted && view.id !== undefined) return { key, id: view.id };
     } else if (!isDead(view)) {
       if (now < leaderDeadline) return wait('turn', leaderDeadline);
       leaderDeadline += leaderTimeoutMs;
@@ -53,20 +53,20 @@ function inLeaderOrder({ master }: Outage, sentinels: SentinelViews): (readonly 
 }
 
 /**
- * An elected sentinel that cannot be reached may have promoted a replica that cannot be reached either. The other
- * sentinels wait for twice the `failover-timeout` then, and so does the guard.
+ * An unreachable leader may have promoted a replica that is unreachable too. Sentinel waits for twice the
+ * `failover-timeout` in that case, and so does the guard.
  */
 function unfinishedFailover(outage: Outage, sentinels: SentinelViews, now: number): Decision | undefined {
   const { ballot, failoverRequests } = outage;
-  for (const { answer, votedBefore } of outage.sentinels.values()) {
-    const { vote, failoverTimeoutMs } = answer;
+  for (const { reply, votedBefore } of outage.sentinels.values()) {
+    const { vote, failoverTimeoutMs } = reply;
     if (vote === undefined || vote.epoch <= votedBefore) continue;
     const [key = '', view] = [...sentinels].find(([, { id }]) => id === vote.id) ?? [];
-    const leaderState = outage.sentinels.get(key)?.answer;
-    const answers = leaderState !== undefined && isFresh(leaderState, now);
-    // This guard's own election. A nominee that does not answer may have got the order from another guard.
-    if (answers && vote.id === ballot?.id && failoverRequests.size === 0) continue;
-    const isKnown = answers || (view && isDead(view));
+    const leaderState = outage.sentinels.get(key)?.reply;
+    const isReachable = leaderState !== undefined && isFresh(leaderState, now);
+    // This is our own election. If its winner were unreachable, another guard might have sent it the command.
+    if (isReachable && vote.id === ballot?.id && failoverRequests.size === 0) continue;
+    const isKnown = isReachable || (view && isDead(view));
     if (isKnown && allReplicasReplied(outage, now)) continue;
     const until = outage.since + 2 * failoverTimeoutMs;
     if (now < until) return wait('turn', until);
@@ -74,9 +74,9 @@ function unfinishedFailover(outage: Outage, sentinels: SentinelViews, now: numbe
   return undefined;
 }
 
-/** An elected sentinel that has just died may have promoted a replica that does not say so yet. */
+/** A leader that has just died may have promoted a replica that does not report it yet. */
 function recentlyDeadLeader(outage: Outage, sentinels: SentinelViews, now: number): Decision | undefined {
-  const elected = [...outage.sentinels.values()].flatMap(({ answer: { vote, configEpoch } }) =>
+  const elected = [...outage.sentinels.values()].flatMap(({ reply: { vote, configEpoch } }) =>
     vote && vote.epoch > configEpoch ? [vote.id] : [],
   );
   if (outage.ballot) elected.push(outage.ballot.id);
@@ -86,7 +86,7 @@ function recentlyDeadLeader(outage: Outage, sentinels: SentinelViews, now: numbe
 }
 
 function allReplicasReplied({ sentinels, replicas }: Outage, now: number): boolean {
-  const listed = [...sentinels.values()].flatMap(({ answer }) => answer.replicas);
+  const listed = [...sentinels.values()].flatMap(({ reply }) => reply.replicas);
   return listed.every(({ address, priority }) => {
     const replica = replicas.get(addressKey(address));
     return priority === 0 || (replica !== undefined && isFresh(replica, now));

@@ -1,12 +1,13 @@
-import { addressKey, type NodeAddress } from '../address.ts';
+import { addressKey, formatAddress, type NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { createCloseController } from '../waiters.ts';
-import { isSwitchmasterError } from '../errors.ts';
+import { isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { GuardEvent } from '../topology/guard-event.ts';
 import { openNode } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
-import { isRefusal, authError } from '../wire/auth-errors.ts';
-import { nextAction, nextPollAt } from './next-action.ts';
+import { authError } from '../wire/auth-errors.ts';
+import { isAuthError } from '../wire/command.ts';
+import { failedLeaders, nextAction, nextPollAt } from './next-action.ts';
 import type { Decision, GuardContext } from './types.ts';
 import { applyObservation, startOutage, type Outage, type OutageObservation } from './outage.ts';
 import type { DownAfterOverride } from './down-after-override.ts';
@@ -35,7 +36,7 @@ export class OutageMonitor {
   readonly #closing = createCloseController();
   #cancel: () => void = () => {};
 
-  /** `cause` is why the master could not be asked for its role just now. */
+  /** `cause` is the error of the resolver's last role check. */
   constructor(
     master: NodeAddress,
     context: GuardContext,
@@ -47,9 +48,9 @@ export class OutageMonitor {
     this.#downAfterOverride = downAfterOverride;
     const at = now();
     const initial = startOutage(master, at);
-    // With any other error the master may be there, and loading its data.
+    // After any other error the master may be alive, for example loading its data.
     this.#outage = isConnectionRefused(cause)
-      ? applyObservation(initial, { type: 'master', answer: 'refused', askedAt: at }, at)
+      ? applyObservation(initial, { type: 'master', reply: 'refused', queriedAt: at }, at)
       : initial;
     this.#poll();
   }
@@ -65,12 +66,12 @@ export class OutageMonitor {
     if (this.#lastDecision) this.#emit({ action: 'end', reason });
   }
 
-  /** The master answers again. If it came back empty, its replicas are about to delete their data. */
+  /** Called when the master responds again. If it restarted empty, its replicas are about to delete their data. */
   async #end(): Promise<void> {
     this.#cancel();
     const replicasHaveData = [...this.#outage.replicas.values()].some(({ hasKeys }) => hasKeys);
-    const isLost = replicasHaveData && (await this.#isMasterEmpty().catch(() => false));
-    this.close(isLost ? 'empty' : undefined);
+    const isEmpty = replicasHaveData && (await this.#isMasterEmpty().catch(() => false));
+    this.close(isEmpty ? 'empty' : undefined);
   }
 
   async #isMasterEmpty(): Promise<boolean> {
@@ -82,17 +83,17 @@ export class OutageMonitor {
     }
   }
 
-  /** Asks every server that owes no answer. */
+  /** Queries every server that has no query in flight. */
   #poll(): void {
     this.#queryOnce('master', async () => {
-      const askedAt = now();
-      const answer = await probe(this.#context.endpoint(this.master), this.#closing.signal);
-      this.#observe({ type: 'master', answer, askedAt });
+      const queriedAt = now();
+      const reply = await probe(this.#context.endpoint(this.master), this.#closing.signal);
+      this.#observe({ type: 'master', reply, queriedAt });
     });
     for (const [key, { state }] of this.#context.sentinels()) {
       if (state === 'connected') this.#queryOnce(key, () => this.#querySentinel(key));
     }
-    const listed = [...this.#outage.sentinels.values()].flatMap(({ answer }) => answer.replicas);
+    const listed = [...this.#outage.sentinels.values()].flatMap(({ reply }) => reply.replicas);
     for (const { address } of listed) this.#queryOnce(addressKey(address), () => this.#queryReplica(address));
     this.#observe({ type: 'tick' });
   }
@@ -106,11 +107,11 @@ export class OutageMonitor {
   }
 
   async #querySentinel(sentinel: string): Promise<void> {
-    const askedAt = now();
+    const queriedAt = now();
     const replies = await this.#context.request(sentinel, sentinelQueries(this.#context.name, this.master));
-    const answer = parseSentinelState(replies, askedAt, now());
-    if (!this.#context.settings.dryRun) this.#downAfterOverride.raise(sentinel, answer.downAfterMs);
-    this.#observe({ type: 'sentinel', sentinel, answer });
+    const reply = parseSentinelState(replies, queriedAt, now());
+    if (!this.#context.settings.dryRun) this.#downAfterOverride.raise(sentinel, reply.downAfterMs);
+    this.#observe({ type: 'sentinel', sentinel, reply });
   }
 
   async #queryReplica(address: NodeAddress): Promise<void> {
@@ -119,13 +120,13 @@ export class OutageMonitor {
     try {
       const connection = this.#replicas.get(key) ?? (await openNode(endpoint, this.#closing.signal));
       this.#replicas.set(key, connection);
-      const askedAt = now();
+      const queriedAt = now();
       const replies = await connection.requestAll(replicaQueries);
-      this.#observe({ type: 'replica', address, answer: parseReplicaState(replies, askedAt) });
+      this.#observe({ type: 'replica', address, reply: parseReplicaState(replies, queriedAt) });
     } catch (error) {
       this.#replicas.get(key)?.destroy();
       this.#replicas.delete(key);
-      throw isRefusal(error) ? authError(endpoint, error, ['INFO']) : error;
+      throw isAuthError(error) ? authError(endpoint, error, ['INFO']) : error;
     }
   }
 
@@ -136,6 +137,7 @@ export class OutageMonitor {
     if (this.#outage.isOver) return void this.#end();
     if (!this.#outage.isProbed) return this.#schedulePoll(nextPollAt(this.#outage, undefined, at));
     const decision = nextAction(this.#outage, this.#context.sentinels(), this.#context.settings, at);
+    for (const sentinel of failedLeaders(this.#outage, at)) this.#reportFailedFailover(sentinel);
     this.#emitDecision(decision);
     if (decision.do === 'elect') return this.#elect(decision);
     if (decision.do === 'order') return this.#requestFailover(decision.sentinel);
@@ -144,8 +146,8 @@ export class OutageMonitor {
 
   #schedulePoll(due: number): void {
     this.#cancel();
-    // A timer counts from the beginning of the turn in which it is set, so it may fire a little too early. The answers
-    // would be older than the moment that is waited for.
+    // Timers count from the start of the current event-loop iteration, so they can fire slightly early. The
+    // replies would then predate the deadline that the decision is waiting for.
     this.#cancel = after(Math.ceil(due - now()), () =>
       now() < due ? this.#schedulePoll(due) : this.#poll(),
     );
@@ -154,7 +156,7 @@ export class OutageMonitor {
   #elect({ id, epoch }: Extract<Decision, { do: 'elect' }>): void {
     const { host, port } = this.master;
     const voters = [...this.#context.sentinels()].filter(([, { state }]) => state === 'connected');
-    this.#observe({ type: 'ballot', id, epoch, asked: voters.length });
+    this.#observe({ type: 'ballot', id, epoch, voterCount: voters.length });
     for (const [sentinel] of voters) {
       const query = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', host, port, epoch, id];
       this.#context
@@ -167,12 +169,12 @@ export class OutageMonitor {
   #requestFailover(sentinel: string): void {
     this.#context
       .request(sentinel, [['SENTINEL', 'FAILOVER', this.#context.name]])
-      .then(() => this.#observe({ type: 'obeyed', sentinel }))
+      .then(() => this.#observe({ type: 'failover-replied', sentinel }))
       .catch((error: unknown) => this.#fail(error));
-    this.#observe({ type: 'ordered', sentinel });
+    this.#observe({ type: 'failover-sent', sentinel });
   }
 
-  /** Tells of a decision only if it differs from the last one. */
+  /** Emits a decision only if it differs from the last one. */
   #emitDecision(decision: Decision): void {
     const reason = 'why' in decision ? decision.why : undefined;
     const sentinel =
@@ -190,10 +192,18 @@ export class OutageMonitor {
     this.#context.emit(Object.freeze({ name, master: this.master, action, reason, sentinel, lostForMs, at }));
   }
 
-  /** Reports a missing right once. A server that cannot be reached is reported elsewhere. */
+  #reportFailedFailover(sentinel: string): void {
+    const message = `The failover of ${formatAddress(this.master)} that the guard requested from sentinel ${sentinel} did not promote a replica. Run "switchmaster doctor" to check for renamed commands and missing ACL permissions.`;
+    this.#reportOnce(new SwitchmasterError('MASTER_UNREACHABLE', message));
+  }
+
+  /** Reports only missing permissions. The resolver reports unreachable servers itself. */
   #fail(error: unknown): void {
-    if (!isSwitchmasterError(error) || error.code !== 'AUTH_REFUSED' || this.#errors.has(error.message))
-      return;
+    if (isSwitchmasterError(error) && error.code === 'AUTH_REFUSED') this.#reportOnce(error);
+  }
+
+  #reportOnce(error: SwitchmasterError): void {
+    if (this.#errors.has(error.message)) return;
     this.#errors.add(error.message);
     this.#context.fail(error);
   }

@@ -1,62 +1,65 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import type { ReplicaState, SentinelState, Liveness, Vote } from './queries.ts';
 
-/** A time during which the answers did not change. */
+/** A period during which a condition was observed continuously. */
 export interface Span {
   readonly since: number;
   readonly until: number;
 }
 
 export interface SentinelReport {
-  readonly answer: SentinelState;
-  /** The time without a link to the master. */
+  readonly reply: SentinelState;
+  /** The period for which the sentinel has been disconnected from the master. */
   readonly linkDown: Span | undefined;
-  /** The epoch of the sentinel's last vote when the guard first asked. */
+  /** The epoch of the sentinel's last vote at the start of the outage. */
   readonly votedBefore: number;
 }
 
-/** The election of the sentinel that is to fail over. */
+/** An election that the guard has started. */
 export interface Ballot {
   readonly id: string;
   readonly epoch: number;
-  /** The epoch of the ballot before. */
+  /** The epoch of the previous ballot. */
   readonly before: number;
   readonly at: number;
-  /** How many sentinels were asked. */
-  readonly asked: number;
+  /** The number of sentinels that were asked to vote. */
+  readonly voterCount: number;
   readonly votes: ReadonlyMap<string, Vote | undefined>;
 }
 
-/** Everything that is known of a master that does not answer: a value, replaced and never changed. */
+/** Everything that is known about an unreachable master. Immutable: each observation yields a new value. */
 export interface Outage {
   readonly master: NodeAddress;
   readonly since: number;
-  /** Whether a probe of the master has ended. */
+  /** Whether at least one probe of the master has completed. */
   readonly isProbed: boolean;
-  /** Whether the master has answered again. */
+  /** Whether the master is responding again. */
   readonly isOver: boolean;
-  /** The time during which the master refused connections: its host is up, and its process is not. */
+  /**
+   * The period for which the master has refused connections, which means that its host is up and its process is
+   * not.
+   */
   readonly refused: Span | undefined;
   /** All maps here are keyed by `addressKey()`. */
   readonly sentinels: ReadonlyMap<string, SentinelReport>;
   readonly replicas: ReadonlyMap<string, ReplicaState>;
   readonly ballot: Ballot | undefined;
-  /** The sentinels that were told to fail over, and when each has answered. */
+  /** The sentinels that were sent `SENTINEL FAILOVER`, each with the time of its reply. */
   readonly failoverRequests: ReadonlyMap<string, number | undefined>;
 }
 
 export type OutageObservation =
-  | { readonly type: 'master'; readonly answer: Liveness; readonly askedAt: number }
-  | { readonly type: 'sentinel'; readonly sentinel: string; readonly answer: SentinelState }
-  | { readonly type: 'replica'; readonly address: NodeAddress; readonly answer: ReplicaState }
-  | { readonly type: 'ballot'; readonly id: string; readonly epoch: number; readonly asked: number }
+  | { readonly type: 'master'; readonly reply: Liveness; readonly queriedAt: number }
+  | { readonly type: 'sentinel'; readonly sentinel: string; readonly reply: SentinelState }
+  | { readonly type: 'replica'; readonly address: NodeAddress; readonly reply: ReplicaState }
+  | { readonly type: 'ballot'; readonly id: string; readonly epoch: number; readonly voterCount: number }
   | {
       readonly type: 'vote';
       readonly sentinel: string;
       readonly epoch: number;
       readonly vote: Vote | undefined;
     }
-  | { readonly type: 'ordered' | 'obeyed'; readonly sentinel: string }
+  | { readonly type: 'failover-sent' | 'failover-replied'; readonly sentinel: string }
   | { readonly type: 'tick' };
 
 export function startOutage(master: NodeAddress, now: number): Outage {
@@ -79,24 +82,24 @@ export function applyObservation(outage: Outage, observation: OutageObservation,
       return outage;
     case 'master': {
       const refused =
-        observation.answer === 'refused'
-          ? { since: outage.refused?.since ?? now, until: observation.askedAt }
+        observation.reply === 'refused'
+          ? { since: outage.refused?.since ?? now, until: observation.queriedAt }
           : undefined;
-      return { ...outage, isProbed: true, refused, isOver: observation.answer === 'answers' };
+      return { ...outage, isProbed: true, refused, isOver: observation.reply === 'responds' };
     }
     case 'sentinel': {
-      const report = updateReport(outage.sentinels.get(observation.sentinel), observation.answer);
+      const report = updateReport(outage.sentinels.get(observation.sentinel), observation.reply);
       return { ...outage, sentinels: new Map(outage.sentinels).set(observation.sentinel, report) };
     }
     case 'replica':
       return {
         ...outage,
-        replicas: new Map(outage.replicas).set(addressKey(observation.address), observation.answer),
+        replicas: new Map(outage.replicas).set(addressKey(observation.address), observation.reply),
       };
     case 'ballot': {
-      const { id, epoch, asked } = observation;
+      const { id, epoch, voterCount } = observation;
       const before = outage.ballot?.epoch ?? epoch - 1;
-      return { ...outage, ballot: { id, epoch, before, asked, at: now, votes: new Map() } };
+      return { ...outage, ballot: { id, epoch, before, voterCount, at: now, votes: new Map() } };
     }
     case 'vote': {
       const { ballot } = outage;
@@ -104,26 +107,26 @@ export function applyObservation(outage: Outage, observation: OutageObservation,
       const votes = new Map(ballot.votes).set(observation.sentinel, observation.vote);
       return { ...outage, ballot: { ...ballot, votes } };
     }
-    case 'ordered':
+    case 'failover-sent':
       return {
         ...outage,
         failoverRequests: new Map(outage.failoverRequests).set(observation.sentinel, undefined),
       };
-    case 'obeyed':
+    case 'failover-replied':
       return { ...outage, failoverRequests: new Map(outage.failoverRequests).set(observation.sentinel, now) };
   }
 }
 
 /**
- * A sentinel dials a lost master each second, and reports a link until the attempt fails. So a sentinel counts as cut
- * off until the master has answered it again.
+ * A sentinel reconnects to a lost master every second, and reports itself as connected until the attempt fails. So
+ * it only counts as connected again once the master has replied to it.
  */
-function updateReport(before: SentinelReport | undefined, answer: SentinelState): SentinelReport {
+function updateReport(before: SentinelReport | undefined, reply: SentinelState): SentinelReport {
   const since = before?.linkDown?.since;
-  const isLinkDown = !answer.hasLink || (since !== undefined && answer.silentMs >= answer.at - since);
+  const isLinkDown = !reply.hasLink || (since !== undefined && reply.silentMs >= reply.at - since);
   return {
-    answer,
-    linkDown: isLinkDown ? { since: since ?? answer.at, until: answer.askedAt } : undefined,
-    votedBefore: before?.votedBefore ?? answer.vote?.epoch ?? 0,
+    reply,
+    linkDown: isLinkDown ? { since: since ?? reply.at, until: reply.queriedAt } : undefined,
+    votedBefore: before?.votedBefore ?? reply.vote?.epoch ?? 0,
   };
 }

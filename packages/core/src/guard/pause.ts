@@ -1,21 +1,21 @@
 /** A `down-after-milliseconds` that `switchmaster pause` has set. */
 export interface SentinelPause {
-  /** How long the sentinels wait before they replace a master. */
+  /** How long the sentinels wait before a failover. */
   readonly lengthMs: number;
-  /** What `down-after-milliseconds` was before. */
+  /** The original `down-after-milliseconds`. */
   readonly downAfterMs: number;
 }
 
 const minuteMs = 60_000;
-/** The old value is kept in units of 10 ms, in the part below a minute. */
+/** The original value is stored in units of 10 ms, in the remainder below a whole minute. */
 const unitMs = 10;
 const units = 10_000;
 const minMinutes = 10;
 
 /**
- * The `down-after-milliseconds` for a pause of ten or more whole minutes. The number encodes the old value, since the
- * process may die before it restores that value: 1,800,500 stands for a pause of 30 minutes and an old value of 5000.
- * Nobody else would choose such a number. `undefined` if the old value does not fit.
+ * The `down-after-milliseconds` for a pause of ten or more whole minutes, or `undefined` if the original does not
+ * fit. The value encodes the original, so that any process can end the pause: 1800500 stands for a pause of 30
+ * minutes and an original value of 5000.
  */
 export function encodePause(downAfterMs: number, minutes: number): number | undefined {
   const code = downAfterMs / unitMs;
@@ -23,7 +23,7 @@ export function encodePause(downAfterMs: number, minutes: number): number | unde
   return fits ? minutes * minuteMs + code : undefined;
 }
 
-/** The pause that a `down-after-milliseconds` stands for, if it does. */
+/** Decodes a `down-after-milliseconds`. Returns `undefined` if it is not the value of a pause. */
 export function decodePause(downAfterMs: number): SentinelPause | undefined {
   const code = downAfterMs % minuteMs;
   const lengthMs = downAfterMs - code;

@@ -3,37 +3,37 @@ import { majorityOf, voters, type SentinelViews } from '../topology/consensus.ts
 import { leave, wait, type Decision, type GuardSettings } from './types.ts';
 import type { Outage, SentinelReport } from './outage.ts';
 
-/** Older answers do not count: this process may have stood still since. */
+/** Older replies are ignored, because the event loop may have stalled since they arrived. */
 const maxReplyAgeMs = 700;
-/** How long to wait for the first answers of the sentinels. */
+/** How long to wait for the sentinels' first replies. */
 const firstRepliesMs = 100;
 
-export function isFresh({ askedAt }: { readonly askedAt: number }, now: number): boolean {
-  return now - askedAt <= maxReplyAgeMs;
+export function isFresh({ queriedAt }: { readonly queriedAt: number }, now: number): boolean {
+  return now - queriedAt <= maxReplyAgeMs;
 }
 
-/** The fresh answers of sentinels that watch this master and are not in TILT. */
+/** The recent reports of sentinels that still name this master and are not in TILT mode. */
 export function freshReports(
   { sentinels, master }: Outage,
   now: number,
 ): (readonly [string, SentinelReport])[] {
   return [...sentinels].filter(
-    ([, { answer }]) =>
-      isFresh(answer, now) &&
-      !answer.isTilted &&
-      answer.master !== undefined &&
-      sameAddress(answer.master, master),
+    ([, { reply }]) =>
+      isFresh(reply, now) &&
+      !reply.isTilted &&
+      reply.master !== undefined &&
+      sameAddress(reply.master, master),
   );
 }
 
-/** The votes that an election needs: a majority of all sentinels ever seen, and at least the quorum. */
+/** The votes that an election needs: a majority of all known sentinels, and at least the quorum. */
 export function votesNeeded(outage: Outage, sentinels: SentinelViews): number {
-  const answers = [...outage.sentinels.values()].map(({ answer }) => answer);
-  const known = Math.max(voters(sentinels).length, ...answers.map((answer) => answer.known));
-  return Math.max(majorityOf(known), ...answers.map((answer) => answer.quorum));
+  const replies = [...outage.sentinels.values()].map(({ reply }) => reply);
+  const known = Math.max(voters(sentinels).length, ...replies.map((reply) => reply.known));
+  return Math.max(majorityOf(known), ...replies.map((reply) => reply.quorum));
 }
 
-/** Why the master does not count as gone yet; `undefined` if it does. */
+/** Returns a decision while it is not yet certain that the master is down. */
 export function unmetPrecondition(
   outage: Outage,
   needed: number,
@@ -54,7 +54,7 @@ export function unmetPrecondition(
     return wait('grace', Math.max(since, refused.since) + graceMs);
   }
   if (silentMs === undefined) return leave('silent');
-  const silences = reports.map(({ answer }) => answer.silentMs).sort((a, b) => b - a);
+  const silences = reports.map(({ reply }) => reply.silentMs).sort((a, b) => b - a);
   const agreed = silences[needed - 1];
   if (agreed === undefined) return leave('few-sentinels');
   return agreed < silentMs
@@ -62,10 +62,10 @@ export function unmetPrecondition(
     : replicaStillLinked(outage, silentMs, now);
 }
 
-/** A master that one of its replicas has just heard is not gone. */
+/** A master that is still sending data to a replica is not down. */
 function replicaStillLinked({ replicas }: Outage, silentMs: number, now: number): Decision | undefined {
   const isLinked = [...replicas.values()].some(
-    (answer) => isFresh(answer, now) && answer.hasLink && (silentMs === 0 || answer.masterIdleMs < silentMs),
+    (reply) => isFresh(reply, now) && reply.hasLink && (silentMs === 0 || reply.masterIdleMs < silentMs),
   );
   return isLinked ? leave('replica-linked') : undefined;
 }

@@ -4,18 +4,18 @@ import type { Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
 import { isConnectionRefused, type Liveness } from './queries.ts';
 
-/** Tries a fresh connection without credentials: even `NOAUTH` shows that the master is alive. */
+/** Opens a new connection without credentials. Even `NOAUTH` proves that the master is alive. */
 export async function probe(endpoint: Endpoint, signal: AbortSignal): Promise<Liveness> {
   let connection: Connection | undefined;
   try {
     connection = await Connection.open({ ...endpoint, credentials: {} }, signal);
     await connection.request('PING');
-    return 'answers';
+    return 'responds';
   } catch (error) {
     if (isConnectionRefused(error)) return 'refused';
     const replied =
       error instanceof ReplyError || (isSwitchmasterError(error) && error.code === 'PROTOCOL_ERROR');
-    return replied ? 'answers' : 'silent';
+    return replied ? 'responds' : 'silent';
   } finally {
     connection?.destroy();
   }

@@ -1,72 +1,67 @@
 import { randomUUID } from 'node:crypto';
 import type { NodeAddress } from '../address.ts';
 import { addressIn, flagsOf, toRows } from '../topology/sentinel-messages.ts';
-import type { Command } from '../wire/auth-errors.ts';
+import type { Command } from '../wire/command.ts';
+import {
+  parseMasterView,
+  parseReplicaView,
+  type SentinelMasterView,
+  type SentinelReplicaView,
+} from '../replica-selection.ts';
 import { parseInfo, toNumber, toAddress } from '../wire/resp/fields.ts';
 import { asArray, asMap, ReplyError, type Reply } from '../wire/resp/reply.ts';
 
-/** Whom a sentinel voted for, and in which epoch. */
+/** The leader that a sentinel voted for, and the epoch of that vote. */
 export interface Vote {
   readonly id: string;
   readonly epoch: number;
 }
 
-/** A replica, as a sentinel lists it. */
-export interface ListedReplica {
+/** An entry of `SENTINEL REPLICAS`. */
+export interface ListedReplica extends SentinelReplicaView {
   readonly address: NodeAddress;
-  readonly runId: string;
-  readonly priority: number;
-  readonly offset: number;
-  /** The age of the `INFO` that gave `priority` and `offset`. */
-  readonly infoAgeMs: number;
-  readonly linkDownMs: number;
-  /** Up, connected and answering, as far as this sentinel knows. */
-  readonly isUp: boolean;
 }
 
 /**
- * What a fresh connection to the master shows.
+ * The result of opening a new connection to the master.
  *
- * - `answers`: its process is there, be it one that loads its data or lets nobody in.
- * - `refused`: its host is there, and takes no connection.
- * - `silent`: neither.
+ * - `responds`: the process is running, even if it is loading data or rejects the login.
+ * - `refused`: the host is up, but nothing listens on the port.
+ * - `silent`: no response at all.
  */
-export type Liveness = 'answers' | 'refused' | 'silent';
+export type Liveness = 'responds' | 'refused' | 'silent';
 
-/** What one sentinel says of the master when the guard asks. */
-export interface SentinelState {
-  readonly askedAt: number;
+/** One sentinel's view of the master. */
+export interface SentinelState extends SentinelMasterView {
+  readonly queriedAt: number;
   readonly at: number;
   readonly master: NodeAddress | undefined;
   readonly configEpoch: number;
   readonly quorum: number;
-  /** How many sentinels this sentinel has ever seen, itself included. An election needs their majority. */
+  /** The number of sentinels that this one knows, including itself. An election needs a majority of them. */
   readonly known: number;
   /** Whether the sentinel is connected to the master. */
   readonly hasLink: boolean;
-  /** For how long the master has not answered its pings. */
+  /** The time since the master last replied to its `PING`. */
   readonly silentMs: number;
-  /** How long the sentinel has taken the master for down; `undefined` if it does not. */
-  readonly downMs: number | undefined;
   readonly isFailingOver: boolean;
-  /** In TILT a sentinel distrusts its clock. It accepts orders, but acts only when TILT is over. */
+  /** In TILT mode, a sentinel accepts `SENTINEL FAILOVER` but does not act until the mode ends. */
   readonly isTilted: boolean;
-  readonly downAfterMs: number;
   readonly failoverTimeoutMs: number;
   readonly vote: Vote | undefined;
   readonly replicas: readonly ListedReplica[];
-  /** How many replicas the sentinel may promote but does not list (`replica-announced no`). */
+  /** The number of replicas that the sentinel may promote but does not list (`replica-announced no`). */
   readonly hidden: number;
-  /** The masters that it watches under other names. */
+  /** The masters that it monitors under other names. */
   readonly others: readonly NodeAddress[];
 }
 
-/** What a replica says of itself. */
+/** A replica's own `INFO`. */
 export interface ReplicaState {
-  readonly askedAt: number;
+  readonly queriedAt: number;
   readonly isMaster: boolean;
   readonly hasLink: boolean;
-  /** For how long its master has sent nothing; 0 where there is no link. */
+  /** The time since its master last sent data, or 0 if it is disconnected. */
   readonly masterIdleMs: number;
   readonly priority: number;
   /** `undefined` after an unfinished full synchronization: the replica has no usable data. */
@@ -74,7 +69,7 @@ export interface ReplicaState {
   readonly hasKeys: boolean;
 }
 
-/** A sentinel never votes in epoch 0. It answers with its last vote instead. */
+/** A sentinel never votes in epoch 0, so that request only reads its last vote. */
 export function sentinelQueries(name: string, { host, port }: NodeAddress): Command[] {
   return [
     ['SENTINEL', 'MASTER', name],
@@ -84,7 +79,7 @@ export function sentinelQueries(name: string, { host, port }: NodeAddress): Comm
   ];
 }
 
-/** Commands that need the same rights as a failover and do nothing, since no master has such a name or address. */
+/** Commands that need the same permissions as a failover but have no effect: no master has that name or address. */
 export function permissionProbes(): Command[] {
   return [
     ['SENTINEL', 'FAILOVER', randomUUID()],
@@ -93,7 +88,7 @@ export function permissionProbes(): Command[] {
   ];
 }
 
-export function parseSentinelState(replies: readonly Reply[], askedAt: number, at: number): SentinelState {
+export function parseSentinelState(replies: readonly Reply[], queriedAt: number, at: number): SentinelState {
   const errorReply = replies.find((reply) => reply instanceof ReplyError);
   if (errorReply) throw errorReply;
   const [master = null, replicas, vote = null, info] = replies;
@@ -102,15 +97,14 @@ export function parseSentinelState(replies: readonly Reply[], askedAt: number, a
   const number = (field: string): number => toNumber(row.get(field));
   const rows = toRows(replicas);
   return {
-    ...{ askedAt, at, master: addressIn(row), configEpoch: number('config-epoch') },
+    ...{ queriedAt, at, master: addressIn(row), configEpoch: number('config-epoch') },
     quorum: number('quorum'),
     known: number('num-other-sentinels') + 1,
     hasLink: !flags.has('disconnected'),
     silentMs: number('last-ok-ping-reply'),
-    downMs: flags.has('s_down') ? number('s-down-time') : undefined,
+    ...parseMasterView(row),
     isFailingOver: flags.has('failover_in_progress'),
     isTilted: typeof info !== 'string' || /^sentinel_tilt:1/m.test(info),
-    downAfterMs: number('down-after-milliseconds'),
     failoverTimeoutMs: number('failover-timeout'),
     vote: parseVote(vote),
     replicas: rows.flatMap(parseListedReplica),
@@ -126,47 +120,36 @@ function otherMasters(info: string, own: string | undefined): NodeAddress[] {
   return monitored.filter(({ name }) => name !== own).map(({ address }) => address);
 }
 
-/** The answer to `IS-MASTER-DOWN-BY-ADDR`: `*` stands for nobody. */
+/** Parses the reply to `IS-MASTER-DOWN-BY-ADDR`, in which `*` means no vote. */
 export function parseVote(reply: Reply): Vote | undefined {
   const [, id, epoch] = asArray(reply);
   return typeof id === 'string' && id !== '*' ? { id, epoch: toNumber(epoch) } : undefined;
 }
 
-/** `sentinelSelectSlave()` leaves out replicas that have not answered for five pings. */
-const maxPingAgeMs = 5000;
-
 function parseListedReplica(row: Map<string, string>): ListedReplica[] {
   const address = addressIn(row);
-  const flags = flagsOf(row);
-  const isDown = ['s_down', 'o_down', 'disconnected'].some((flag) => flags.has(flag));
-  const number = (field: string): number => toNumber(row.get(field));
-  const listed = {
-    runId: row.get('runid') ?? '',
-    priority: number('slave-priority'),
-    offset: number('slave-repl-offset'),
-    infoAgeMs: number('info-refresh'),
-    linkDownMs: number('master-link-down-time'),
-    isUp: !isDown && number('last-ok-ping-reply') < maxPingAgeMs,
-  };
-  return address ? [{ address, ...listed }] : [];
+  return address ? [{ address, ...parseReplicaView(row) }] : [];
 }
 
-/** The offset that a replica tells when a full synchronization has deleted its data and did not end. */
+/** The offset that a replica reports when an unfinished full synchronization has deleted its data. */
 const noOffset = 1;
 
-/** `ROLE` does not do: it has no offset while the link to the master is down. */
+/** `ROLE` is not enough: it reports no offset while the replica is disconnected. */
 export const replicaQueries: readonly Command[] = [
   ['INFO', 'replication'],
   ['INFO', 'keyspace'],
 ];
 
-export function parseReplicaState([replication, keyspace]: readonly Reply[], askedAt: number): ReplicaState {
+export function parseReplicaState(
+  [replication, keyspace]: readonly Reply[],
+  queriedAt: number,
+): ReplicaState {
   const fields = parseInfo(infoText(replication));
   const number = (field: string): number => toNumber(fields.get(field));
   const offset = number('slave_repl_offset');
   const hasLink = fields.get('master_link_status') === 'up';
   return {
-    askedAt,
+    queriedAt,
     isMaster: fields.get('role') === 'master',
     hasLink,
     masterIdleMs: hasLink ? number('master_last_io_seconds_ago') * 1000 : 0,
@@ -193,13 +176,13 @@ function hasKeys(keyspace: string): boolean {
 function infoText(reply: Reply | undefined): string {
   if (reply instanceof ReplyError) throw reply;
   if (typeof reply === 'string') return reply;
-  throw new TypeError('expected a text in the reply to INFO');
+  throw new TypeError('Expected a string in the reply to INFO.');
 }
 
-/** Whether the host refused the connection: it is up, and the process that listened there is gone. */
+/** Whether the host refused the connection, which means that it is up and nothing listens on the port. */
 export function isConnectionRefused(error: unknown): boolean {
   for (let cause = error; cause instanceof Error; cause = cause.cause) {
-    // Where a name has several addresses, each of them has to refuse.
+    // If a hostname has several addresses, all of them must refuse.
     if (cause instanceof AggregateError)
       return cause.errors.length > 0 && cause.errors.every(isConnectionRefused);
     if ((cause as NodeJS.ErrnoException).code === 'ECONNREFUSED') return true;
@@ -207,13 +190,13 @@ export function isConnectionRefused(error: unknown): boolean {
   return false;
 }
 
-/** A master that a sentinel watches. */
+/** A master that a sentinel monitors. */
 export interface MonitoredMaster {
   readonly name: string;
   readonly address: NodeAddress;
 }
 
-/** Reads `master0`, `master1` and so on of a sentinel's `INFO`: each is a name that it watches. */
+/** Parses the value of a `master0`, `master1`, … field in a sentinel's `INFO`. */
 export function parseMonitoredMaster(value: string): MonitoredMaster | undefined {
   const [, name, host, port] = /^name=(.*),status=\w+,address=(.*):(\d+),slaves=/.exec(value) ?? [];
   const address = toAddress(host, port);

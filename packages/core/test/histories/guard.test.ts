@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nextAction } from '../../src/guard/next-action.ts';
+import { failedLeaders, nextAction } from '../../src/guard/next-action.ts';
 import type { Decision, GuardSettings } from '../../src/guard/types.ts';
 import { applyObservation, startOutage, type OutageObservation } from '../../src/guard/outage.ts';
 import type { ListedReplica, ReplicaState, SentinelState, Vote } from '../../src/guard/queries.ts';
@@ -7,19 +7,19 @@ import type { SentinelViews, SentinelView } from '../../src/topology/consensus.t
 import { A, B, C, keyOf, threeSentinels } from './history.ts';
 
 /*
- * The rules of the guard, as histories: observations of the lost master A with their milliseconds, and the reaction.
- * B and C are its replicas; s1 to s3 are the sentinels, in the order of their turns.
+ * Each history lists timed observations after the loss of the master A, with the decision that the guard must
+ * make. B and C are the replicas. s1 to s3 are the sentinels, in leader order.
  */
 
-type See = (now: number) => OutageObservation;
+type Observe = (now: number) => OutageObservation;
 
 const master =
-  (answer: 'answers' | 'refused' | 'silent'): See =>
-  (now) => ({ type: 'master', answer, askedAt: now });
+  (reply: 'responds' | 'refused' | 'silent'): Observe =>
+  (now) => ({ type: 'master', reply, queriedAt: now });
 const refused = master('refused');
 const silent = master('silent');
 
-const listed = (address: typeof B, seen: Partial<ListedReplica> = {}): ListedReplica => ({
+const listed = (address: typeof B, overrides: Partial<ListedReplica> = {}): ListedReplica => ({
   ...{
     address,
     runId: `run-${address.host}`,
@@ -29,18 +29,18 @@ const listed = (address: typeof B, seen: Partial<ListedReplica> = {}): ListedRep
     linkDownMs: 0,
     isUp: true,
   },
-  ...seen,
+  ...overrides,
 });
 
-/** By default a sentinel that has lost the master, and that could fail over. */
-const says =
-  (sentinel: string, said: Partial<SentinelState> = {}): See =>
+/** By default, a sentinel that has lost the master and can lead a failover. */
+const report =
+  (sentinel: string, overrides: Partial<SentinelState> = {}): Observe =>
   (now) => ({
     type: 'sentinel',
     sentinel: keyOf(sentinel),
-    answer: {
+    reply: {
       ...{
-        askedAt: now,
+        queriedAt: now,
         at: now,
         master: A,
         configEpoch: 1,
@@ -57,394 +57,409 @@ const says =
         failoverTimeoutMs: 60_000,
       },
       ...{ vote: undefined, replicas: [listed(B), listed(C)], hidden: 0, others: [] },
-      ...said,
+      ...overrides,
     },
   });
 
-/** By default a replica that has lost its link, and has all data. */
+/** By default, a disconnected replica that has all the data. */
 const replica =
-  (address: typeof B, said: Partial<ReplicaState> = {}): See =>
+  (address: typeof B, overrides: Partial<ReplicaState> = {}): Observe =>
   (now) => ({
     type: 'replica',
     address,
-    answer: {
-      askedAt: now,
+    reply: {
+      queriedAt: now,
       isMaster: false,
       hasLink: false,
       masterIdleMs: 0,
       priority: 100,
       offset: 1000,
       hasKeys: true,
-      ...said,
+      ...overrides,
     },
   });
 
 const vote =
-  (sentinel: string, epoch: number, given: Vote | undefined): See =>
-  () => ({ type: 'vote', sentinel: keyOf(sentinel), epoch, vote: given });
-const obeyed =
-  (sentinel: string): See =>
-  () => ({ type: 'obeyed', sentinel: keyOf(sentinel) });
-const votesFor = (sentinel: string, id: string, epoch = 2): See => vote(sentinel, epoch, { id, epoch });
+  (sentinel: string, epoch: number, cast: Vote | undefined): Observe =>
+  () => ({ type: 'vote', sentinel: keyOf(sentinel), epoch, vote: cast });
+const failoverReplied =
+  (sentinel: string): Observe =>
+  () => ({ type: 'failover-replied', sentinel: keyOf(sentinel) });
+const votesFor = (sentinel: string, id: string, epoch = 2): Observe => vote(sentinel, epoch, { id, epoch });
 
 const replicas = [replica(B), replica(C)];
-const allCut = [...threeSentinels.map((sentinel) => says(sentinel)), ...replicas];
-/** The observations from the loss of a master to the end of its grace. */
-const gone: Step[] = [
-  [0, [refused, ...allCut], 'wait grace until 200'],
-  [200, [refused, ...allCut], 'elect s1 in 2'],
+const allDisconnected = [...threeSentinels.map((sentinel) => report(sentinel)), ...replicas];
+/** The steps from a crash to the end of the grace period. */
+const crash: Step[] = [
+  [0, [refused, ...allDisconnected], 'wait grace until 200'],
+  [200, [refused, ...allDisconnected], 'elect s1 in 2'],
 ];
 
-type Step = readonly [at: number, seen: readonly See[], decision: string];
+type Step = readonly [at: number, observations: readonly Observe[], decision: string];
 
 interface History {
   readonly settings?: Partial<GuardSettings>;
-  /** Sentinels that are out of reach; `gone` ones refuse connections. */
+  /** `lost` sentinels are unreachable, and `dead` ones refuse connections. */
   readonly lost?: readonly string[];
-  readonly gone?: readonly string[];
-  /** When `lost` and `gone` begin. Default: 0. */
+  readonly dead?: readonly string[];
+  /** When the `lost` and `dead` sentinels fail. Default: 0. */
   readonly lostAt?: number;
   readonly steps: readonly Step[];
 }
 
-const refusal = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+const connectionRefused = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
 
-function viewsOf({ lost = [], gone: refusing = [], lostAt = 0 }: History): SentinelViews {
+function viewsOf({ lost = [], dead: refusing = [], lostAt = 0 }: History): SentinelViews {
   return new Map(
     threeSentinels.map((name): [string, SentinelView] => {
       const state = lost.includes(name) || refusing.includes(name) ? 'lost' : 'connected';
-      const error = refusing.includes(name) ? refusal : undefined;
+      const error = refusing.includes(name) ? connectionRefused : undefined;
       const rest = { configured: true, lastSeenAt: lostAt, report: undefined };
       return [keyOf(name), { address: { host: name, port: 26379 }, id: `id-${name}`, state, error, ...rest }];
     }),
   );
 }
 
-function inWords(decision: Decision): string {
+function formatDecision(decision: Decision): string {
   const name = 'sentinel' in decision ? decision.sentinel.split(':')[0] : '';
   if (decision.do === 'elect') return `elect ${name} in ${decision.epoch}`;
   if (decision.do === 'order') return `order ${name}`;
   return decision.do === 'wait' ? `wait ${decision.why} until ${decision.until}` : `leave ${decision.why}`;
 }
 
-function play(history: History): string[] {
+function runHistory(history: History): string[] {
   const settings = { graceMs: 200, silentMs: 15_000, dryRun: false, ...history.settings };
   let outage = startOutage(A, 0);
-  return history.steps.map(([at, seen]) => {
-    for (const see of seen) outage = applyObservation(outage, see(at), at);
+  return history.steps.map(([at, observations]) => {
+    for (const observe of observations) outage = applyObservation(outage, observe(at), at);
     if (outage.isOver) return 'over';
     const sentinels = viewsOf(at < (history.lostAt ?? 0) ? { steps: [] } : history);
     const decision = nextAction(outage, sentinels, settings, at);
-    // The guard's action after this decision.
+    // Record the action that the guard takes on this decision.
     if (decision.do === 'elect')
       outage = applyObservation(
         outage,
-        { type: 'ballot', id: decision.id, epoch: decision.epoch, asked: 3 },
+        { type: 'ballot', id: decision.id, epoch: decision.epoch, voterCount: 3 },
         at,
       );
     if (decision.do === 'order')
-      outage = applyObservation(outage, { type: 'ordered', sentinel: decision.sentinel }, at);
-    return inWords(decision);
+      outage = applyObservation(outage, { type: 'failover-sent', sentinel: decision.sentinel }, at);
+    return formatDecision(decision);
   });
 }
 
 const elected = (sentinel: string): Vote => ({ id: `id-${sentinel}`, epoch: 2 });
-const withCut = (said: Partial<SentinelState>): See[] => [
-  ...threeSentinels.map((one) => says(one, said)),
+const allReporting = (overrides: Partial<SentinelState>): Observe[] => [
+  ...threeSentinels.map((one) => report(one, overrides)),
   ...replicas,
 ];
-const withoutS1 = (said: Partial<SentinelState> = {}): See[] => withCut(said).slice(1);
+const withoutS1 = (overrides: Partial<SentinelState> = {}): Observe[] => allReporting(overrides).slice(1);
 
 const histories: Record<string, Record<string, History>> = {
-  'a master whose process is gone': {
-    'is replaced when its supervisor has had time, by the sentinel that a majority votes for': {
+  'a crashed master': {
+    'is failed over by the elected sentinel after the grace period': {
       steps: [
-        ...gone,
+        ...crash,
         [201, [votesFor('s1', 'id-s1')], 'wait election until 500'],
         [202, [votesFor('s2', 'id-s1')], 'order s1'],
-        [203, [votesFor('s3', 'id-s1'), obeyed('s1')], 'wait turn until 120000'],
-        [300, [says('s1', { isFailingOver: true }), says('s2'), says('s3')], 'leave failover'],
+        [203, [votesFor('s3', 'id-s1'), failoverReplied('s1')], 'wait turn until 120000'],
+        [300, [report('s1', { isFailingOver: true }), report('s2'), report('s3')], 'leave failover'],
       ],
     },
-    'is left alone when it is back in time': {
+    'is not replaced if it restarts in time': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [150, [master('answers')], 'over'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [150, [master('responds')], 'over'],
       ],
     },
-    'was silent in between: its grace begins anew': {
+    'gets a new grace period after a probe times out': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [100, [silent, ...allCut], 'wait silent until 14500'],
-        [200, [refused, ...allCut], 'wait grace until 400'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [100, [silent, ...allDisconnected], 'wait silent until 14500'],
+        [200, [refused, ...allDisconnected], 'wait grace until 400'],
       ],
     },
-    'has as long as the slowest of the majority to notice': {
+    'gets the grace period from when a majority has lost it': {
       steps: [
         [
           0,
           [
             refused,
-            says('s1'),
-            says('s2', { hasLink: true, silentMs: 0 }),
-            says('s3', { hasLink: true, silentMs: 0 }),
+            report('s1'),
+            report('s2', { hasLink: true, silentMs: 0 }),
+            report('s3', { hasLink: true, silentMs: 0 }),
           ],
           'wait grace until 200',
         ],
         [
           80,
-          [refused, says('s1'), says('s2'), says('s3', { hasLink: true, silentMs: 0 }), ...replicas],
+          [refused, report('s1'), report('s2'), report('s3', { hasLink: true, silentMs: 0 }), ...replicas],
           'wait grace until 280',
         ],
         [
           200,
-          [refused, says('s1'), says('s2'), says('s3', { hasLink: true, silentMs: 0 }), ...replicas],
+          [refused, report('s1'), report('s2'), report('s3', { hasLink: true, silentMs: 0 }), ...replicas],
           'wait grace until 280',
         ],
         [
           280,
-          [refused, says('s1'), says('s2'), says('s3', { hasLink: true, silentMs: 0 }), ...replicas],
+          [refused, report('s1'), report('s2'), report('s3', { hasLink: true, silentMs: 0 }), ...replicas],
           'elect s1 in 2',
         ],
       ],
     },
-    'counts as lost to a sentinel that is just dialling it again': {
+    'still counts as lost while a sentinel is reconnecting': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...withCut({ hasLink: true, silentMs: 700 })], 'elect s1 in 2'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allReporting({ hasLink: true, silentMs: 700 })], 'elect s1 in 2'],
       ],
     },
-    'answered a sentinel: its grace begins anew there': {
+    'gets a new grace period after replying to the sentinels': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [100, [refused, ...withCut({ hasLink: true, silentMs: 20 })], 'leave few-sentinels'],
-        [200, [refused, ...allCut], 'wait grace until 400'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [100, [refused, ...allReporting({ hasLink: true, silentMs: 20 })], 'leave few-sentinels'],
+        [200, [refused, ...allDisconnected], 'wait grace until 400'],
       ],
     },
     'is only reported with dryRun': {
       settings: { dryRun: true },
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...allCut], 'leave dry-run'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allDisconnected], 'leave dry-run'],
       ],
     },
   },
-  'a master that is there': {
-    'is refused to us alone': {
+  'a live master is not replaced': {
+    'when it refuses only the guard': {
       steps: [
-        [150, [refused, ...withCut({ hasLink: true, silentMs: 100 })], 'leave few-sentinels'],
-        [900, [refused, ...withCut({ hasLink: true, silentMs: 100 })], 'leave few-sentinels'],
+        [150, [refused, ...allReporting({ hasLink: true, silentMs: 100 })], 'leave few-sentinels'],
+        [900, [refused, ...allReporting({ hasLink: true, silentMs: 100 })], 'leave few-sentinels'],
       ],
     },
-    'is heard by a replica, though all sentinels have lost it': {
+    'when all sentinels have lost it but a replica is connected': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...allCut, replica(C, { hasLink: true })], 'leave replica-linked'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allDisconnected, replica(C, { hasLink: true })], 'leave replica-linked'],
       ],
     },
-    'has a full backlog, or is busy: silence is no refusal': {
+    'when it is busy or has a full backlog': {
       steps: [
-        [0, [silent, ...withCut({ hasLink: true, silentMs: 900 })], 'wait silent until 14100'],
-        [5000, [silent, ...withCut({ hasLink: true, silentMs: 5900 })], 'wait silent until 14100'],
+        [0, [silent, ...allReporting({ hasLink: true, silentMs: 900 })], 'wait silent until 14100'],
+        [5000, [silent, ...allReporting({ hasLink: true, silentMs: 5900 })], 'wait silent until 14100'],
       ],
     },
-    'is lost to sentinels in TILT, which do not count': {
+    'when the majority that lost it is in TILT mode': {
       steps: [
         [
           150,
-          [refused, says('s1', { isTilted: true }), says('s2', { isTilted: true }), says('s3')],
+          [refused, report('s1', { isTilted: true }), report('s2', { isTilted: true }), report('s3')],
           'leave few-sentinels',
         ],
       ],
     },
-    'was lost before this process stood still: what it knew then does not count': {
+    'because of replies from before an event-loop stall': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
         [9000, [], 'leave few-sentinels'],
-        [9001, [refused, ...withCut({ hasLink: true, silentMs: 300 })], 'leave few-sentinels'],
+        [9001, [refused, ...allReporting({ hasLink: true, silentMs: 300 })], 'leave few-sentinels'],
       ],
     },
   },
   'a master that hangs, or whose host is gone': {
-    'is replaced when it has answered no majority for silentMs': {
+    'is replaced when a majority has had no reply for silentMs': {
       steps: [
-        [0, [silent, ...withCut({ hasLink: true, silentMs: 900 })], 'wait silent until 14100'],
-        [14_000, [silent, ...withCut({ silentMs: 14_900 })], 'wait silent until 14100'],
-        [15_000, [silent, ...withCut({ silentMs: 15_500 })], 'elect s1 in 2'],
+        [0, [silent, ...allReporting({ hasLink: true, silentMs: 900 })], 'wait silent until 14100'],
+        [14_000, [silent, ...allReporting({ silentMs: 14_900 })], 'wait silent until 14100'],
+        [15_000, [silent, ...allReporting({ silentMs: 15_500 })], 'elect s1 in 2'],
       ],
     },
-    'is not where a replica has heard from it since': {
+    'is not replaced if a replica has received data from it more recently': {
       steps: [
         [
           15_000,
-          [silent, ...withCut({ silentMs: 15_500 }), replica(B, { hasLink: true, masterIdleMs: 9000 })],
+          [silent, ...allReporting({ silentMs: 15_500 }), replica(B, { hasLink: true, masterIdleMs: 9000 })],
           'leave replica-linked',
         ],
       ],
     },
     'is left to the sentinels with silentMs false': {
       settings: { silentMs: undefined },
-      steps: [[60_000, [silent, ...withCut({ silentMs: 60_500 })], 'leave silent']],
+      steps: [[60_000, [silent, ...allReporting({ silentMs: 60_500 })], 'leave silent']],
     },
   },
-  'a failover that would do harm': {
-    'is one after which the sentinels would take the new master for dead, too': {
+  'an unsafe configuration': {
+    'a short down-after-milliseconds delays the failover until it is raised': {
       steps: [
-        [0, [refused, ...withCut({ downAfterMs: 999 })], 'wait down-after until 500'],
-        [300, [refused, ...withCut({ downAfterMs: 1000 })], 'elect s1 in 2'],
+        [0, [refused, ...allReporting({ downAfterMs: 999 })], 'wait down-after until 500'],
+        [300, [refused, ...allReporting({ downAfterMs: 1000 })], 'elect s1 in 2'],
       ],
     },
-    'is left to the sentinels where they cannot be told to wait longer': {
-      steps: [[500, [refused, ...withCut({ downAfterMs: 999 })], 'leave down-after']],
+    'a short down-after-milliseconds that cannot be raised blocks the failover': {
+      steps: [[500, [refused, ...allReporting({ downAfterMs: 999 })], 'leave down-after']],
     },
-    'is one of a master that may be away: "switchmaster pause"': {
+    'a pause blocks the failover until it ends': {
       steps: [
-        [0, [refused, ...allCut, says('s2', { downAfterMs: 1_800_500 })], 'leave paused'],
-        [300, [refused, ...allCut], 'elect s1 in 2'],
+        [0, [refused, ...allDisconnected, report('s2', { downAfterMs: 1_800_500 })], 'leave paused'],
+        [300, [refused, ...allDisconnected], 'elect s1 in 2'],
       ],
     },
-    'is one of a master that is watched under another name as well': {
-      steps: [[0, [refused, ...allCut, says('s3', { others: [A] })], 'leave other-name']],
+    'a master monitored under a second name blocks the failover': {
+      steps: [[0, [refused, ...allDisconnected, report('s3', { others: [A] })], 'leave other-name']],
     },
-    'is one of replicas that belong to another name as well': {
-      steps: [[0, [refused, ...allCut, says('s3', { others: [C] })], 'leave other-name']],
+    'a replica monitored under a second name blocks the failover': {
+      steps: [[0, [refused, ...allDisconnected, report('s3', { others: [C] })], 'leave other-name']],
     },
-    'is not one of other masters': {
+    'unrelated masters do not block the failover': {
       steps: [
-        [0, [refused, ...withCut({ others: [{ host: 'elsewhere', port: 6379 }] })], 'wait grace until 200'],
+        [
+          0,
+          [refused, ...allReporting({ others: [{ host: 'elsewhere', port: 6379 }] })],
+          'wait grace until 200',
+        ],
       ],
     },
   },
-  'a failover that is under way': {
-    'is one that any sentinel reports': {
+  'another failover': {
+    'is detected when any sentinel reports it': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...allCut, says('s3', { isFailingOver: true })], 'leave failover'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allDisconnected, report('s3', { isFailingOver: true })], 'leave failover'],
       ],
     },
-    'has promoted a replica': {
-      steps: [[200, [refused, ...allCut, replica(B, { isMaster: true })], 'leave promoted']],
+    'is detected when a replica is a master': {
+      steps: [[200, [refused, ...allDisconnected, replica(B, { isMaster: true })], 'leave promoted']],
     },
-    'is over for one sentinel': {
-      steps: [[200, [refused, ...allCut, says('s3', { master: B, configEpoch: 2 })], 'leave promoted']],
+    'is detected when a sentinel reports a new master': {
+      steps: [
+        [200, [refused, ...allDisconnected, report('s3', { master: B, configEpoch: 2 })], 'leave promoted'],
+      ],
     },
-    'is not what a sentinel tells that has missed the last one': {
-      steps: [[0, [refused, ...allCut, says('s3', { master: B, configEpoch: 0 })], 'wait grace until 200']],
+    'is not inferred from a sentinel with an older epoch': {
+      steps: [
+        [
+          0,
+          [refused, ...allDisconnected, report('s3', { master: B, configEpoch: 0 })],
+          'wait grace until 200',
+        ],
+      ],
     },
   },
-  'few sentinels': {
-    'a minority does nothing': {
+  'the required majority': {
+    'is not met by one of three sentinels': {
       lost: ['s2', 's3'],
-      steps: [[200, [refused, says('s1'), ...replicas], 'leave few-sentinels']],
+      steps: [[200, [refused, report('s1'), ...replicas], 'leave few-sentinels']],
     },
-    'those that are gone count, too': {
-      gone: ['s2'],
-      steps: [[150, [refused, says('s1', { known: 5 }), says('s3', { known: 5 })], 'leave few-sentinels']],
+    'counts dead sentinels too': {
+      dead: ['s2'],
+      steps: [
+        [150, [refused, report('s1', { known: 5 }), report('s3', { known: 5 })], 'leave few-sentinels'],
+      ],
     },
-    'a quorum above the majority is needed, as for an election': {
-      steps: [[150, [refused, says('s1', { quorum: 3 }), says('s2', { quorum: 3 })], 'leave few-sentinels']],
+    'rises to the quorum if that is higher': {
+      steps: [
+        [150, [refused, report('s1', { quorum: 3 }), report('s2', { quorum: 3 })], 'leave few-sentinels'],
+      ],
     },
   },
-  'the sentinel that is told': {
-    'is the next one at once where the first is gone': {
-      gone: ['s1'],
+  'the leader': {
+    'is the next sentinel immediately if the first is dead': {
+      dead: ['s1'],
       steps: [
-        [0, [refused, says('s2'), says('s3'), ...replicas], 'wait grace until 200'],
-        [200, [refused, says('s2'), says('s3'), ...replicas], 'elect s2 in 2'],
+        [0, [refused, report('s2'), report('s3'), ...replicas], 'wait grace until 200'],
+        [200, [refused, report('s2'), report('s3'), ...replicas], 'elect s2 in 2'],
       ],
     },
-    'is the next one later where the first is out of sight': {
+    'is the next sentinel after 2 s if the first is unreachable': {
       lost: ['s1'],
       steps: [
-        [0, [refused, says('s2'), says('s3'), ...replicas], 'wait grace until 200'],
-        [200, [refused, says('s2'), says('s3'), ...replicas], 'wait turn until 2000'],
-        [2000, [refused, says('s2'), says('s3'), ...replicas], 'elect s2 in 2'],
+        [0, [refused, report('s2'), report('s3'), ...replicas], 'wait grace until 200'],
+        [200, [refused, report('s2'), report('s3'), ...replicas], 'wait turn until 2000'],
+        [2000, [refused, report('s2'), report('s3'), ...replicas], 'elect s2 in 2'],
       ],
     },
-    'is the next one only after two failover-timeouts where one out of sight was elected': {
+    'is not replaced for two failover-timeouts if it is elected and unreachable': {
       lost: ['s1'],
       steps: [
-        [0, [refused, says('s2'), says('s3'), ...replicas], 'wait grace until 200'],
+        [0, [refused, report('s2'), report('s3'), ...replicas], 'wait grace until 200'],
         [
           2000,
-          [refused, says('s2', { vote: elected('s1') }), says('s3'), ...replicas],
+          [refused, report('s2', { vote: elected('s1') }), report('s3'), ...replicas],
           'wait turn until 120000',
         ],
       ],
     },
-    'is the next one after two failover-timeouts where the first is gone, and may have promoted one out of sight':
-      {
-        gone: ['s1'],
-        steps: [
-          [0, [refused, says('s2'), says('s3'), ...replicas], 'wait grace until 200'],
-          [
-            3000,
-            [refused, says('s2', { vote: elected('s1') }), says('s3'), replica(B)],
-            'wait turn until 120000',
-          ],
-          [3100, [refused, says('s2', { vote: elected('s1') }), says('s3'), ...replicas], 'elect s2 in 3'],
+    'is not replaced while a replica that it may have promoted is unreachable': {
+      dead: ['s1'],
+      steps: [
+        [0, [refused, report('s2'), report('s3'), ...replicas], 'wait grace until 200'],
+        [
+          3000,
+          [refused, report('s2', { vote: elected('s1') }), report('s3'), replica(B)],
+          'wait turn until 120000',
         ],
-      },
-    'is the next one only when the last command of a dead leader must have arrived': {
-      gone: ['s1'],
+        [3100, [refused, report('s2', { vote: elected('s1') }), report('s3'), ...replicas], 'elect s2 in 3'],
+      ],
+    },
+    'is replaced after its death only once its last command must have arrived': {
+      dead: ['s1'],
       lostAt: 400,
       steps: [
-        ...gone,
+        ...crash,
         [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
         [410, [refused, ...withoutS1()], 'wait turn until 2400'],
         [2400, [refused, ...withoutS1()], 'elect s2 in 3'],
       ],
     },
-    'is none if the dead leader of another guard turns out to have promoted a replica': {
-      gone: ['s1'],
+    'is not replaced if it promoted a replica for another guard before it died': {
+      dead: ['s1'],
       steps: [
         [0, [refused, ...withoutS1({ vote: elected('s1') })], 'wait grace until 200'],
         [200, [refused, ...withoutS1({ vote: elected('s1') })], 'wait turn until 2000'],
         [500, [replica(B, { isMaster: true })], 'leave promoted'],
       ],
     },
-    'is not the next one if our nominee goes out of sight: another guard may have told it': {
+    'is not replaced if it becomes unreachable, because another guard may have used it': {
       lost: ['s1'],
       lostAt: 400,
-      steps: [...gone, [2500, [refused, ...withoutS1({ vote: elected('s1') })], 'wait turn until 120000']],
+      steps: [...crash, [2500, [refused, ...withoutS1({ vote: elected('s1') })], 'wait turn until 120000']],
     },
-    'is the next one where the first has not begun': {
+    'is the next sentinel if the first does not start the failover': {
       steps: [
-        ...gone,
+        ...crash,
         [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
-        [203, [obeyed('s1')], 'wait turn until 120000'],
-        [502, [refused, ...allCut], 'elect s2 in 3'],
+        [203, [failoverReplied('s1')], 'wait turn until 120000'],
+        [502, [refused, ...allDisconnected], 'elect s2 in 3'],
       ],
     },
-    'is none where all have had their turn': {
+    'is not chosen again once every sentinel has been tried': {
       steps: [
-        ...gone,
+        ...crash,
         [202, threeSentinels.map((one) => votesFor(one, 'id-s1')), 'order s1'],
-        [203, [obeyed('s1')], 'wait turn until 120000'],
-        [600, [refused, ...allCut], 'elect s2 in 3'],
+        [203, [failoverReplied('s1')], 'wait turn until 120000'],
+        [600, [refused, ...allDisconnected], 'elect s2 in 3'],
         [602, threeSentinels.map((one) => votesFor(one, 'id-s2', 3)), 'order s2'],
-        [603, [obeyed('s2')], 'wait turn until 120000'],
-        [1000, [refused, ...allCut], 'elect s3 in 4'],
+        [603, [failoverReplied('s2')], 'wait turn until 120000'],
+        [1000, [refused, ...allDisconnected], 'elect s3 in 4'],
         [1002, threeSentinels.map((one) => votesFor(one, 'id-s3', 4)), 'order s3'],
-        [1003, [obeyed('s3')], 'wait turn until 120000'],
-        [1400, [refused, ...allCut], 'leave no-sentinel'],
+        [1003, [failoverReplied('s3')], 'wait turn until 120000'],
+        [1400, [refused, ...allDisconnected], 'leave no-sentinel'],
       ],
     },
-    'is not one that distrusts its clock': {
+    'is never a sentinel in TILT mode': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
         [
           200,
-          [refused, says('s1', { isTilted: true }), says('s2'), says('s3'), ...replicas],
+          [refused, report('s1', { isTilted: true }), report('s2'), report('s3'), ...replicas],
           'elect s2 in 2',
         ],
       ],
     },
   },
   'an election': {
-    'is lost to another: that one has its time': {
+    'that another sentinel wins gives the winner time to start': {
       steps: [
-        ...gone,
+        ...crash,
         [
           202,
           [votesFor('s1', 'id-s1'), votesFor('s2', 'id-s3'), votesFor('s3', 'id-s3')],
@@ -452,114 +467,118 @@ const histories: Record<string, Record<string, History>> = {
         ],
       ],
     },
-    'is held again in a later epoch where this one is over': {
+    'is repeated in a later epoch if the epoch is outdated': {
       steps: [
-        ...gone,
+        ...crash,
         [202, threeSentinels.map((one) => vote(one, 2, undefined)), 'elect s1 in 4'],
         [203, threeSentinels.map((one) => vote(one, 4, undefined)), 'elect s1 in 8'],
       ],
     },
     'does not double the epoch': {
       steps: [
-        [0, [refused, ...withCut({ configEpoch: 1000 })], 'wait grace until 200'],
-        [200, [refused, ...withCut({ configEpoch: 1000 })], 'elect s1 in 1001'],
+        [0, [refused, ...allReporting({ configEpoch: 1000 })], 'wait grace until 200'],
+        [200, [refused, ...allReporting({ configEpoch: 1000 })], 'elect s1 in 1001'],
         [202, threeSentinels.map((one) => vote(one, 1001, undefined)), 'elect s1 in 1003'],
         [203, threeSentinels.map((one) => vote(one, 1003, undefined)), 'elect s1 in 1007'],
       ],
     },
-    'is none where no epoch is left': {
+    'is not held if the epoch is at its maximum': {
       steps: [
-        [0, [refused, ...withCut({ configEpoch: 2 ** 63 })], 'wait grace until 200'],
-        [200, [refused, ...withCut({ configEpoch: 2 ** 63 })], 'leave epoch'],
+        [0, [refused, ...allReporting({ configEpoch: 2 ** 63 })], 'wait grace until 200'],
+        [200, [refused, ...allReporting({ configEpoch: 2 ** 63 })], 'leave epoch'],
       ],
     },
     'counts votes only while they are fresh': {
       steps: [
-        ...gone,
-        [5000, [refused, ...allCut, ...threeSentinels.map((one) => votesFor(one, 'id-s1'))], 'elect s1 in 3'],
+        ...crash,
+        [
+          5000,
+          [refused, ...allDisconnected, ...threeSentinels.map((one) => votesFor(one, 'id-s1'))],
+          'elect s1 in 3',
+        ],
       ],
     },
   },
   'the replica that would be promoted': {
-    'has to be the one with the most data, also by the last INFO of the sentinel': {
+    'must have the most data, also in the last INFO that the sentinel has seen': {
       steps: [
-        [0, [refused, ...allCut, replica(C, { offset: 1010 })], 'wait grace until 200'],
-        [200, [refused, ...allCut, replica(C, { offset: 1010 })], 'wait replica-behind until 6200'],
+        [0, [refused, ...allDisconnected, replica(C, { offset: 1010 })], 'wait grace until 200'],
+        [200, [refused, ...allDisconnected, replica(C, { offset: 1010 })], 'wait replica-behind until 6200'],
         [
           6200,
           [
             refused,
-            ...withCut({ replicas: [listed(B), listed(C, { offset: 1010, infoAgeMs: 10 })] }),
+            ...allReporting({ replicas: [listed(B), listed(C, { offset: 1010, infoAgeMs: 10 })] }),
             replica(C, { offset: 1010 }),
           ],
           'elect s1 in 2',
         ],
       ],
     },
-    'may be any of those that have as much': {
+    'may be any replica with the same offset': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
         [
           200,
-          [refused, ...withCut({ replicas: [listed(B), listed(C, { infoAgeMs: 300 })] })],
+          [refused, ...allReporting({ replicas: [listed(B), listed(C, { infoAgeMs: 300 })] })],
           'elect s1 in 2',
         ],
       ],
     },
-    'is one with a better priority, as with Sentinel': {
+    'may have less data if it has a better priority': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
         [
           200,
           [
             refused,
-            ...withCut({ replicas: [listed(B, { priority: 10 }), listed(C)] }),
+            ...allReporting({ replicas: [listed(B, { priority: 10 }), listed(C)] }),
             replica(B, { priority: 10, offset: 900 }),
           ],
           'elect s1 in 2',
         ],
       ],
     },
-    'is none with priority 0': {
+    'never has priority 0': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...withCut({ replicas: [listed(B, { priority: 0 })] })], 'leave no-replica'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allReporting({ replicas: [listed(B, { priority: 0 })] })], 'leave no-replica'],
       ],
     },
-    'may be unknown: one that the sentinels reach does not answer us': {
+    'is unknown if only the sentinels can reach a replica': {
       steps: [
-        [0, [refused, ...threeSentinels.map((one) => says(one)), replica(B)], 'wait grace until 200'],
-        [200, [refused, ...threeSentinels.map((one) => says(one)), replica(B)], 'leave replica-unseen'],
+        [0, [refused, ...threeSentinels.map((one) => report(one)), replica(B)], 'wait grace until 200'],
+        [200, [refused, ...threeSentinels.map((one) => report(one)), replica(B)], 'leave replica-unseen'],
       ],
     },
-    'may be unknown: a sentinel does not list all': {
+    'is unknown if a replica is hidden': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
-        [200, [refused, ...withCut({ hidden: 1 })], 'leave replica-unseen'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
+        [200, [refused, ...allReporting({ hidden: 1 })], 'leave replica-unseen'],
       ],
     },
-    'is missing: the sentinel has lost the one with the most data': {
+    'is wrong if the sentinel cannot reach the replica with the most data': {
       steps: [
-        [0, [refused, ...allCut], 'wait grace until 200'],
+        [0, [refused, ...allDisconnected], 'wait grace until 200'],
         [
           200,
           [
             refused,
-            ...withCut({ replicas: [listed(B), listed(C, { isUp: false })] }),
+            ...allReporting({ replicas: [listed(B), listed(C, { isUp: false })] }),
             replica(C, { offset: 1010 }),
           ],
           'wait replica-behind until 6200',
         ],
       ],
     },
-    'is none that has lost its data to a synchronization': {
+    'is never one whose data an unfinished synchronization has deleted': {
       steps: [
-        [0, [refused, ...withCut({ replicas: [listed(B)] })], 'wait grace until 200'],
+        [0, [refused, ...allReporting({ replicas: [listed(B)] })], 'wait grace until 200'],
         [
           200,
           [
             refused,
-            ...threeSentinels.map((one) => says(one, { replicas: [listed(B)] })),
+            ...threeSentinels.map((one) => report(one, { replicas: [listed(B)] })),
             replica(B, { offset: undefined }),
             replica(C, { priority: 0 }),
           ],
@@ -572,6 +591,19 @@ const histories: Record<string, Record<string, History>> = {
 
 describe.each(Object.entries(histories))('%s', (_, cases) => {
   test.each(Object.entries(cases))('%s', (_title, history) => {
-    expect(play(history)).toEqual(history.steps.map(([, , decision]) => decision));
+    expect(runHistory(history)).toEqual(history.steps.map(([, , decision]) => decision));
   });
+});
+
+test.each<[string, number, readonly Observe[], readonly string[]]>([
+  ['has not failed while it is in progress', 4000, [report('s1', { isFailingOver: true })], []],
+  ['has failed when the leader gives up', 300, [report('s1')], ['s1']],
+  ['has failed after 5 s without a promotion', 5300, [report('s1', { isFailingOver: true })], ['s1']],
+  ['has not failed once a replica is a master', 5300, [report('s1'), replica(B, { isMaster: true })], []],
+  ['has not failed once the leader reports a new master', 300, [report('s1', { master: B })], []],
+  ['is not judged by another sentinel', 300, [report('s2')], []],
+])('a requested failover %s', (_, at, observations, expected) => {
+  let outage = applyObservation(startOutage(A, 0), failoverReplied('s1')(200), 200);
+  for (const observe of observations) outage = applyObservation(outage, observe(at), at);
+  expect(failedLeaders(outage, at)).toEqual(expected.map((name) => keyOf(name)));
 });

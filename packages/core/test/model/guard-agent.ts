@@ -15,10 +15,10 @@ import type { Sentinel } from './sentinel.ts';
 
 export type Decide = typeof realDecide;
 
-const answerMs = 1000;
-const refusal = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
+const replyTimeoutMs = 1000;
+const connectionRefused = Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
 
-/** What `guard.ts` and `vigil.ts` do, without the sockets. */
+/** A simulated guard: the logic of `guard.ts` and `outage-monitor.ts`, on the model's network and clock. */
 export class GuardAgent {
   readonly name: string;
   isPaused = false;
@@ -26,27 +26,27 @@ export class GuardAgent {
   readonly #world: Deployment;
   readonly settings: GuardSettings;
   readonly #decide: Decide;
-  readonly #ordered: (agent: GuardAgent) => void;
-  readonly #asking = new Set<string>();
+  readonly #onFailoverRequest: (agent: GuardAgent) => void;
+  readonly #pendingQueries = new Set<string>();
   readonly #lost = new Set<string>();
   readonly #seenAt = new Map<string, number>();
   #configEpoch = 1;
   #outage: Outage | undefined;
   #cancel: () => void = () => {};
-  readonly #unread: (() => void)[] = [];
+  readonly #queuedEvents: (() => void)[] = [];
 
   constructor(
     world: Deployment,
     name: string,
     settings: GuardSettings,
     decide: Decide,
-    ordered: (agent: GuardAgent) => void,
+    onFailoverRequest: (agent: GuardAgent) => void,
   ) {
     this.#world = world;
     this.name = name;
     this.settings = settings;
     this.#decide = decide;
-    this.#ordered = ordered;
+    this.#onFailoverRequest = onFailoverRequest;
     world.clock.every(20, () => this.#run(() => this.#follow()));
   }
 
@@ -56,25 +56,26 @@ export class GuardAgent {
 
   resume(): void {
     this.isPaused = false;
-    for (const run of this.#unread.splice(0)) run();
+    for (const run of this.#queuedEvents.splice(0)) run();
   }
 
   /** A paused process handles its events when it resumes. */
   #run(run: () => void): void {
     if (!this.isPaused) run();
-    else if (this.#unread.length < 1000) this.#unread.push(run);
+    else if (this.#queuedEvents.length < 1000) this.#queuedEvents.push(run);
   }
 
-  /** What a resolver tells its guard: who the master is, and whether it is lost. */
+  /** Simulates the resolver: tracks the current master, and detects when it becomes unreachable. */
   #follow(): void {
     const { clock, network, sentinels } = this.#world;
     for (const sentinel of sentinels) {
-      const isThere = sentinel.state === 'up' && network.isOpen(this.name, sentinel.name);
-      if (isThere) this.#seenAt.set(sentinel.name, clock.now);
-      if (isThere) this.#lost.delete(sentinel.name);
+      const isReachable = sentinel.state === 'up' && network.isOpen(this.name, sentinel.name);
+      if (isReachable) this.#seenAt.set(sentinel.name, clock.now);
+      if (isReachable) this.#lost.delete(sentinel.name);
       else if (sentinel.state === 'down') this.#lost.add(sentinel.name);
       const { namedMaster, configEpoch } = sentinel;
-      if (!isThere || configEpoch <= this.#configEpoch || !this.#world.node(namedMaster).isMaster) continue;
+      if (!isReachable || configEpoch <= this.#configEpoch || !this.#world.node(namedMaster).isMaster)
+        continue;
       this.master = namedMaster;
       this.#configEpoch = configEpoch;
       this.#end();
@@ -83,7 +84,7 @@ export class GuardAgent {
     const isOpen = network.isOpen(this.name, node.name);
     const isLost =
       (isOpen && node.state === 'down') ||
-      ((!isOpen || node.state === 'frozen') && clock.now - node.since > answerMs);
+      ((!isOpen || node.state === 'frozen') && clock.now - node.since > replyTimeoutMs);
     if (!isLost || this.#outage || (isOpen && node.state === 'up')) return;
     this.#outage = startOutage(node.address, clock.now);
     this.#poll();
@@ -101,17 +102,17 @@ export class GuardAgent {
     this.#queryOnce('master', () => this.#probe(this.#world.node(outage.master.host)));
     for (const sentinel of sentinels) {
       if (this.#lost.has(sentinel.name)) continue;
-      const askedAt = clock.now;
+      const queriedAt = clock.now;
       this.#queryOnce(sentinel.name, () =>
         this.#exchange(
           sentinel,
-          () => answerOf(sentinel, askedAt),
-          (answer) => {
-            this.#asking.delete(sentinel.name);
+          () => stateOf(sentinel, queriedAt),
+          (reply) => {
+            this.#pendingQueries.delete(sentinel.name);
             this.#observe({
               type: 'sentinel',
               sentinel: keyOf(sentinel),
-              answer: { ...answer, at: clock.now },
+              reply: { ...reply, at: clock.now },
             });
           },
         ),
@@ -123,23 +124,23 @@ export class GuardAgent {
     this.#observe({ type: 'tick' });
   }
 
-  #queryOnce(whom: string, question: () => void): void {
-    if (this.#asking.has(whom)) return;
-    this.#asking.add(whom);
-    question();
+  #queryOnce(target: string, query: () => void): void {
+    if (this.#pendingQueries.has(target)) return;
+    this.#pendingQueries.add(target);
+    query();
   }
 
   #probe(node: RedisNode): void {
     const { clock, network } = this.#world;
-    const askedAt = clock.now;
+    const queriedAt = clock.now;
     network.later(() => {
       const isOpen = network.isOpen(this.name, node.name);
-      const answer =
-        !isOpen || node.state === 'frozen' ? 'silent' : node.state === 'up' ? 'answers' : 'refused';
-      clock.after(answer === 'silent' ? answerMs : network.latencyMs(), () =>
+      const reply =
+        !isOpen || node.state === 'frozen' ? 'silent' : node.state === 'up' ? 'responds' : 'refused';
+      clock.after(reply === 'silent' ? replyTimeoutMs : network.latencyMs(), () =>
         this.#run(() => {
-          this.#asking.delete('master');
-          this.#observe({ type: 'master', answer, askedAt });
+          this.#pendingQueries.delete('master');
+          this.#observe({ type: 'master', reply, queriedAt });
         }),
       );
     });
@@ -147,40 +148,40 @@ export class GuardAgent {
 
   #queryReplica(node: RedisNode): void {
     const { clock, network } = this.#world;
-    const askedAt = clock.now;
+    const queriedAt = clock.now;
     network.later(() => {
       const isOpen = network.isOpen(this.name, node.name);
       const { isMaster, hasLink, offset, priority, state } = node;
-      clock.after(isOpen && state === 'up' ? network.latencyMs() : answerMs, () =>
+      clock.after(isOpen && state === 'up' ? network.latencyMs() : replyTimeoutMs, () =>
         this.#run(() => {
-          this.#asking.delete(node.name);
+          this.#pendingQueries.delete(node.name);
           if (!isOpen || state !== 'up') return;
           const masterIdleMs = hasLink && node.of ? clock.now - this.#world.node(node.of).since : 0;
-          const answer = { askedAt, isMaster, hasLink, masterIdleMs, priority, offset, hasKeys: true };
-          this.#observe({ type: 'replica', address: node.address, answer });
+          const reply = { queriedAt, isMaster, hasLink, masterIdleMs, priority, offset, hasKeys: true };
+          this.#observe({ type: 'replica', address: node.address, reply });
         }),
       );
     });
   }
 
-  /** Sends one command to a sentinel. The sentinel may still run the command after the guard has given up. */
-  #exchange<T>(sentinel: Sentinel, run: () => T, answered: (answer: T) => void): void {
+  /** Sends one command to a sentinel, which may still run it after the guard has timed out. */
+  #exchange<T>(sentinel: Sentinel, run: () => T, onReply: (reply: T) => void): void {
     const { clock, network } = this.#world;
     let isOver = false;
-    const giveUp = clock.after(answerMs, () => {
+    const cancelTimeout = clock.after(replyTimeoutMs, () => {
       isOver = true;
       this.#lost.add(sentinel.name);
-      this.#asking.delete(sentinel.name);
+      this.#pendingQueries.delete(sentinel.name);
     });
     const arrive = (): void => {
       if (sentinel.state === 'down') return;
       if (!network.isOpen(this.name, sentinel.name)) return isOver ? undefined : void clock.after(60, arrive);
       sentinel.receive(() => {
-        const answer = run();
+        const reply = run();
         network.later(() => {
           if (isOver || !network.isOpen(this.name, sentinel.name)) return;
-          giveUp();
-          this.#run(() => answered(answer));
+          cancelTimeout();
+          this.#run(() => onReply(reply));
         });
       });
     };
@@ -196,7 +197,7 @@ export class GuardAgent {
       ? this.#decide(this.#outage, this.#views(), this.settings, now)
       : undefined;
     if (decision?.do === 'elect') return this.#elect(decision);
-    if (decision?.do === 'order') return this.#order(decision.sentinel);
+    if (decision?.do === 'order') return this.#requestFailover(decision.sentinel);
     this.#cancel();
     this.#cancel = this.#world.clock.after(nextPollAt(this.#outage, decision, now) - now, () =>
       this.#run(() => this.#poll()),
@@ -206,7 +207,7 @@ export class GuardAgent {
   #elect({ id, epoch }: Extract<Decision, { do: 'elect' }>): void {
     const voters = this.#world.sentinels.filter(({ name }) => !this.#lost.has(name));
     this.#world.trace?.log(this.name, `elects ${id} in ${epoch}`);
-    this.#observe({ type: 'ballot', id, epoch, asked: voters.length });
+    this.#observe({ type: 'ballot', id, epoch, voterCount: voters.length });
     for (const sentinel of voters) {
       this.#exchange(
         sentinel,
@@ -216,23 +217,23 @@ export class GuardAgent {
     }
   }
 
-  #order(key: string): void {
+  #requestFailover(key: string): void {
     const sentinel = this.#world.sentinels.find((one) => keyOf(one) === key) as Sentinel;
-    this.#world.trace?.log(this.name, `orders ${sentinel.name}`);
-    this.#ordered(this);
+    this.#world.trace?.log(this.name, `sends SENTINEL FAILOVER to ${sentinel.name}`);
+    this.#onFailoverRequest(this);
     this.#exchange(
       sentinel,
       () => sentinel.forceFailover(),
-      () => this.#observe({ type: 'obeyed', sentinel: key }),
+      () => this.#observe({ type: 'failover-replied', sentinel: key }),
     );
-    this.#observe({ type: 'ordered', sentinel: key });
+    this.#observe({ type: 'failover-sent', sentinel: key });
   }
 
   #views(): SentinelViews {
     return new Map(
       this.#world.sentinels.map((sentinel) => {
         const isLost = this.#lost.has(sentinel.name);
-        const error = sentinel.state === 'down' ? refusal : undefined;
+        const error = sentinel.state === 'down' ? connectionRefused : undefined;
         const { address } = sentinel;
         const lastSeenAt = this.#seenAt.get(sentinel.name) ?? 0;
         const state = isLost ? ('lost' as const) : ('connected' as const);
@@ -247,12 +248,12 @@ export class GuardAgent {
 
 const keyOf = ({ address }: Sentinel): string => addressKey(address);
 
-function answerOf(sentinel: Sentinel, askedAt: number): SentinelState {
+function stateOf(sentinel: Sentinel, queriedAt: number): SentinelState {
   const { now, world, configEpoch, isTilted, vote } = sentinel;
   const { hasLink, lastOkAt, downSince } = sentinel.watchedMaster;
   const { downAfterMs, failoverTimeoutMs } = world.timings;
   return {
-    ...{ askedAt, at: now, configEpoch, hasLink, isTilted, vote, downAfterMs, failoverTimeoutMs },
+    ...{ queriedAt, at: now, configEpoch, hasLink, isTilted, vote, downAfterMs, failoverTimeoutMs },
     master: world.node(sentinel.namedMaster).address,
     quorum: world.quorum,
     known: sentinel.peers.size + 1,

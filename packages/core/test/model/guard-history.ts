@@ -12,7 +12,7 @@ type GuardFault =
       readonly which: number;
       readonly what: 'crash' | 'freeze' | 'revive';
     }
-  /** The master crashes, and its supervisor starts it again. */
+  /** The master crashes and is restarted `afterMs` later. */
   | { readonly at: 'restart'; readonly afterMs: number }
   /** A replica is cut off from the master, which crashes `lagMs` later. */
   | { readonly at: 'lag'; readonly replica: string; readonly lagMs: number }
@@ -66,7 +66,7 @@ export const guardHistories: fc.Arbitrary<GuardHistory> = fc.record({
   seed: fc.noShrink(fc.integer()),
 });
 
-/** Plays a history, and throws if a promise is broken. With `told`, returns the story instead. */
+/** Runs a history, and throws if an invariant is violated. With `withTrace`, returns the trace instead. */
 export async function runGuardHistory(
   { setup, timings, faults, silentMs, seed }: GuardHistory,
   decide: Decide = nextAction,
@@ -74,11 +74,11 @@ export async function runGuardHistory(
 ): Promise<string[]> {
   const withWrites = { ...setup, wantsReplicas: false, writeEveryMs: 10 };
   const world = new Deployment(withWrites, { ...realTimings, ...timings }, seed, withTrace);
-  const referee = new GuardInvariantChecker(world);
-  world.observer = referee;
+  const checker = new GuardInvariantChecker(world);
+  world.observer = checker;
   const settings = { graceMs: 200, silentMs, dryRun: false };
   const guards = ['g1', 'g2'].map(
-    (name) => new GuardAgent(world, name, settings, decide, (agent) => referee.ordered(agent)),
+    (name) => new GuardAgent(world, name, settings, decide, (agent) => checker.failoverRequested(agent)),
   );
   world.clock.advance(3000);
   for (const { afterMs, fault } of faults) {
@@ -87,7 +87,7 @@ export async function runGuardHistory(
     injectFault(world, guards, fault);
   }
   world.clock.advance(5000);
-  if (referee.broken && !withTrace) throw new Error(referee.broken);
+  if (checker.violation && !withTrace) throw new Error(checker.violation);
   return world.trace?.lines ?? [];
 }
 
@@ -105,7 +105,8 @@ function injectFault(world: Deployment, guards: readonly GuardAgent[], fault: Gu
       if (master) network.cut(master.name, fault.replica);
       return void clock.after(fault.lagMs, () => master?.crash());
     case 'leader':
-      // No guard can keep a sentinel that has missed the election from replacing a dead leader: see docs/guard.md.
+      // A known limit, see docs/guard.md: a sentinel that missed the election may start a second failover. So the
+      // leader only crashes once all sentinels have voted.
       return world.addTrigger({
         channel: fault.step,
         inject: (leader) => {

@@ -2,12 +2,12 @@ import type { Deployment } from './deployment.ts';
 import type { GuardAgent } from './guard-agent.ts';
 import type { Failover } from './failover.ts';
 
-/** How long an answer may have been on its way. */
+/** The maximum age of a reply that the guard acts on. */
 const lateMs = 700;
 
-/** Checks the guard's three promises. */
+/** Checks the guard's three invariants. */
 export class GuardInvariantChecker {
-  broken: string | undefined;
+  violation: string | undefined;
   readonly #world: Deployment;
   readonly #promotions: (readonly [Failover, at: number])[] = [];
 
@@ -15,22 +15,22 @@ export class GuardInvariantChecker {
     this.#world = world;
   }
 
-  /** An order needs a master that was gone for nearly the whole grace, or silent for nearly `silentMs`. */
-  ordered({ name, master, settings: { graceMs, silentMs } }: GuardAgent): void {
+  /** The master must have been down for nearly `graceMs`, or unresponsive for nearly `silentMs`. */
+  failoverRequested({ name, master, settings: { graceMs, silentMs } }: GuardAgent): void {
     const { nodes, clock, network } = this.#world;
     const { now } = clock;
     const { state, silentSince } = this.#world.node(master);
     if (silentMs !== undefined) {
-      // Sentinels count the silence from the last answered ping, which may be a second earlier.
+      // Sentinels measure from the last `PONG`, which may be a second before the master stopped.
       if (!network.isOpen(name, master) || (state !== 'up' && now - silentSince >= silentMs - 1200)) return;
     }
-    const wasGone = nodes
+    const wasDown = nodes
       .flatMap(({ downtimes }) => downtimes.filter(({ to }) => to >= now - lateMs))
       .some(({ from, to }) => Math.min(to, now) - from >= graceMs - 50);
-    if (!wasGone) this.#fail('no order while the master is there');
+    if (!wasDown) this.#fail('no failover of a live master');
   }
 
-  /** An ordered failover chooses the replica with the most data among the replicas that its leader reaches. */
+  /** A failover started by the guard promotes the replica with the most data among those that its leader reaches. */
   chosen({ leader, master, candidate, isForced }: Failover): void {
     if (!isForced || this.#world.node(master).state !== 'down') return;
     const { priority, offset } = this.#world.node(candidate);
@@ -43,11 +43,11 @@ export class GuardInvariantChecker {
   /** One crash leads to one promotion. */
   promoted(second: Failover): void {
     const { clock, timings } = this.#world;
-    const isRival = ({ master, candidate }: Failover): boolean =>
+    const isCompeting = ({ master, candidate }: Failover): boolean =>
       master === second.master &&
       candidate !== second.candidate &&
       this.#world.node(candidate).state !== 'down';
-    const [first, at = 0] = this.#promotions.find(([one]) => isRival(one)) ?? [];
+    const [first, at = 0] = this.#promotions.find(([one]) => isCompeting(one)) ?? [];
     this.#promotions.push([second, clock.now]);
     // After two failover-timeouts, the sentinels themselves give up on a silent leader.
     if (!first || clock.now - at >= 2 * timings.failoverTimeoutMs - 2000) return;
@@ -56,7 +56,7 @@ export class GuardInvariantChecker {
   }
 
   #fail(what: string): void {
-    this.broken ??= what;
+    this.violation ??= what;
     this.#world.trace?.log('!', what);
   }
 }

@@ -5,7 +5,7 @@ import type { Decide } from './guard-agent.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { guardMutants } from './guard-mutants.ts';
 
-/** The message of the first broken promise. */
+/** Runs random histories, and returns the first invariant violation. */
 async function search(numRuns: number, seed: number, decide?: Decide): Promise<string | undefined> {
   const property = fc.asyncProperty(guardHistories, async (history) => {
     await runGuardHistory(history, decide);
@@ -14,17 +14,17 @@ async function search(numRuns: number, seed: number, decide?: Decide): Promise<s
   return errorInstance instanceof Error ? errorInstance.message : undefined;
 }
 
-// It is all computing: on a busy machine it takes many times as long.
+// These tests are CPU-bound, so they take many times longer on a busy machine.
 const timeoutMs = 240_000;
 
 test(
-  'the guard breaks no promise in histories of two guards, partitions and failing servers',
+  'two guards violate no invariant under random partitions and server failures',
   async () => expect(await search(isFullRun ? 150 : 50, 11)).toBeUndefined(),
   timeoutMs,
 );
 
 test.each(guardMutants)(
-  'the model notices where $what',
+  'the model detects a guard that $what',
   async ({ breaks, seed, decide }) => expect((await search(400, seed, decide)) ?? '').toContain(breaks),
   timeoutMs,
 );

@@ -1,33 +1,33 @@
 import { nextAction } from '../../src/guard/next-action.ts';
 import type { Decide } from './guard-agent.ts';
 
-/** Guards that break a promise on purpose: the model has to notice. */
+/** Deliberately faulty guards, which the model must detect. */
 export const guardMutants: readonly {
   readonly breaks: string;
   readonly what: string;
-  /** A seed with which the model notices soon. */
+  /** A seed that finds the violation quickly. */
   readonly seed: number;
   readonly decide: Decide;
 }[] = [
   {
-    breaks: 'no order while the master is there',
-    what: 'a supervisor gets no time',
+    breaks: 'no failover of a live master',
+    what: 'skips the grace period',
     seed: 5,
     decide: (outage, sentinels, settings, now) =>
       nextAction(outage, sentinels, { ...settings, graceMs: 1 }, now),
   },
   {
     breaks: 'the most data',
-    what: 'all replicas are taken for equal',
+    what: 'ignores replication offsets',
     seed: 196,
     decide: (outage, sentinels, settings, now) => {
-      const replicas = new Map([...outage.replicas].map(([key, answer]) => [key, { ...answer, offset: 1 }]));
+      const replicas = new Map([...outage.replicas].map(([key, reply]) => [key, { ...reply, offset: 1 }]));
       return nextAction({ ...outage, replicas }, sentinels, settings, now);
     },
   },
   {
     breaks: 'one new master',
-    what: 'a sentinel is told to fail over that nobody has elected',
+    what: 'skips the election',
     seed: 5,
     decide: (outage, sentinels, settings, now) => {
       const decision = nextAction(outage, sentinels, settings, now);
