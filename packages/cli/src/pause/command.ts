@@ -97,8 +97,7 @@ async function pause(
   if (plan.kind === 'stop') return refuse(plan.reasons, output);
   const failures = await applyChanges(servers, name, plan.changes);
   if (failures.length > 0) {
-    const undo = plan.changes.map(({ at, from, to }) => ({ at, from: to, to: from }));
-    return refuse([...new Set([...failures, ...(await applyChanges(servers, name, undo))])], output);
+    return refuse([...new Set([...failures, ...(await applyChanges(servers, name, plan.rollback))])], output);
   }
   const unreachable = addressesOf(snapshot.sentinels.filter((one) => !isQueryable(one)));
   const warnings = [

@@ -77,6 +77,15 @@ describe('a pause', () => {
     expect(JSON.stringify(planPause(healthySnapshot(change), 30))).toContain(reason);
   });
 
+  it('is rolled back on failure, except to the temporary value of a killed resume', () => {
+    const killed = {
+      master: masterRow({ 'down-after-milliseconds': 9000, 'parallel-syncs': 1_000_500_001 }),
+    };
+    expect(planPause(healthySnapshot(sentinels({ 1: killed, 2: killed })), 30)).toMatchObject({
+      rollback: [{ at: aSentinel(3).address, from: 1_800_500, to: 5000 }],
+    });
+  });
+
   it('skips a single unreachable sentinel', () => {
     expect(changesTo({ ...sentinels({ 3: down }), nodes: [aNode('10.0.0.1')] }, 30)).toHaveLength(2);
   });

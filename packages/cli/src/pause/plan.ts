@@ -12,11 +12,17 @@ import {
   type Snapshot,
 } from '../doctor/snapshot.ts';
 import { toAddress, toNumber } from '../replies.ts';
-import { configuredDownAfter, currentDownAfter } from './down-after.ts';
+import { configuredDownAfter, currentDownAfter, savedSettings } from './down-after.ts';
 import { type Change, formatSwitchoverSetting, hasSwitchoverSetting } from './state.ts';
 
 export type PausePlan =
-  | { readonly kind: 'go'; readonly changes: readonly Change[]; readonly warnings: readonly string[] }
+  | {
+      readonly kind: 'go';
+      readonly changes: readonly Change[];
+      /** The changes to apply if the pause fails on any sentinel. */
+      readonly rollback: readonly Change[];
+      readonly warnings: readonly string[];
+    }
   | { readonly kind: 'stop'; readonly reasons: readonly string[] };
 
 /** Plans a pause of whole minutes. A pause that is already in effect gets the new length. */
@@ -30,7 +36,11 @@ export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
     // A guard cannot tell a renewal from the running pause unless the value changes.
     return { at: address, from, to: encode(minutes) === from ? encode(minutes + 1) : encode(minutes) };
   });
-  return { kind: 'go', changes, warnings: restartWarnings(snapshot) };
+  // The value of a killed `resume` is only safe together with its saved original, so that sentinel stays paused.
+  const rollback = changes
+    .filter((_, i) => sentinels[i] && !savedSettings(sentinels[i].master))
+    .map(({ at, from, to }) => ({ at, from: to, to: from }));
+  return { kind: 'go', changes, rollback, warnings: restartWarnings(snapshot) };
 }
 
 function checkSentinel(sentinel: SentinelSnapshot, minutes: number): string[] {
