@@ -9,17 +9,17 @@ const [A, B] = [1, 2].map((n) => ({ host: `10.0.0.${n}`, port: 6379 })) as [
   { host: string; port: number },
 ];
 
-/** A socket that claims to lead to this node, and records what it is told. */
-function socketTo(address: NodeAddress): Socket & { hear(bytes: number): void } {
-  let heard = 0;
-  const made = Object.assign(new Socket(), { hear: (bytes: number) => void (heard += bytes) });
-  Object.defineProperty(made, 'bytesRead', { get: () => heard });
-  markAddress(made, address);
-  return made.on('error', () => {});
+/** A fake socket that is marked with a node address. */
+function socketTo(address: NodeAddress): Socket & { receive(bytes: number): void } {
+  let bytesRead = 0;
+  const created = Object.assign(new Socket(), { receive: (bytes: number) => void (bytesRead += bytes) });
+  Object.defineProperty(created, 'bytesRead', { get: () => bytesRead });
+  markAddress(created, address);
+  return created.on('error', () => {});
 }
 
-describe('the lines to a node one of which proved dead', () => {
-  test('are cut, if they hear nothing meanwhile', async () => {
+describe('client sockets to a node with a dead connection', () => {
+  test('are destroyed if they receive no data', async () => {
     const sockets = new ClientSockets();
     const [silent, busy, elsewhere] = [socketTo(A), socketTo(A), socketTo(B)];
     sockets.add(silent);
@@ -27,12 +27,12 @@ describe('the lines to a node one of which proved dead', () => {
     sockets.add(elsewhere);
     sockets.destroyIdle(A, 10);
     expect(silent.destroyed).toBe(false);
-    busy.hear(5);
+    busy.receive(5);
     await vi.waitFor(() => expect(silent.destroyed).toBe(true));
     expect([busy, elsewhere].map(({ destroyed }) => destroyed)).toEqual([false, false]);
   });
 
-  test('are cut, also where another node has dead lines at the same time', async () => {
+  test('are destroyed even while another node is being checked', async () => {
     const sockets = new ClientSockets();
     const [one, other] = [socketTo(A), socketTo(B)];
     sockets.add(one);
@@ -42,7 +42,7 @@ describe('the lines to a node one of which proved dead', () => {
     await vi.waitFor(() => expect([one.destroyed, other.destroyed]).toEqual([true, true]));
   });
 
-  test('are left alone once the resolver is closed', async () => {
+  test('stay open once the resolver is closed', async () => {
     const [closed, open] = [new ClientSockets(), new ClientSockets()];
     const [one, later] = [socketTo(A), socketTo(A)];
     closed.add(one);

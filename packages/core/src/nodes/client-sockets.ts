@@ -5,14 +5,14 @@ import { SwitchmasterError } from '../errors.ts';
 import { addressOf } from '../wire/socket-address.ts';
 
 /**
- * The sockets that clients got from the resolver. A firewall, a NAT or a load balancer can drop a connection without
- * telling either end. Writes are lost then, and TCP reports it only after a quarter of an hour.
+ * Tracks the sockets that were handed to clients, in order to close stale ones. A firewall, NAT or load balancer can
+ * drop a connection without notifying either end, and TCP takes about 15 minutes to report it.
  */
 export class ClientSockets {
   readonly #open = new Set<Socket>();
   /** One listener for all sockets, to save memory. Node.js calls it with the socket as `this`. */
   readonly #forget: (this: Socket) => void;
-  /** The planned checks, by address of the node. */
+  /** Cancel functions of the scheduled checks, by node address. */
   readonly #idleChecks = new Map<string, () => void>();
 
   constructor() {
@@ -28,8 +28,8 @@ export class ClientSockets {
   }
 
   /**
-   * The resolver's own connection to this node is dead, though the node answers. Clients' sockets that receive nothing
-   * for another `silentMs` are dead as well: they are destroyed, so that the clients dial again.
+   * Destroys the sockets to a node that receive no data within `idleMs`, so that their clients reconnect. Called when
+   * the resolver's own connection to the node was silently dropped.
    */
   destroyIdle(address: NodeAddress, idleMs: number): void {
     const key = addressKey(address);
@@ -47,7 +47,7 @@ export class ClientSockets {
     this.#idleChecks.set(key, cancel);
   }
 
-  /** Another node listens at this address now, and all open sockets lead to the old one. */
+  /** Destroys all sockets to an address that now belongs to a different server. */
   destroyAll(address: NodeAddress): void {
     for (const socket of [...this.#open]) {
       const peer = addressOf(socket);
@@ -55,7 +55,7 @@ export class ClientSockets {
     }
   }
 
-  /** The sockets stay open: they belong to the clients. */
+  /** Cancels the checks. The sockets stay open, because the clients own them. */
   close(): void {
     for (const cancel of this.#idleChecks.values()) cancel();
     this.#idleChecks.clear();

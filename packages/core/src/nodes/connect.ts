@@ -15,11 +15,11 @@ import {
   type DialContext,
 } from './dial-context.ts';
 
-/** For clients that count their attempts: `connect()` fails when a plain client's attempt would fail. */
+/** Makes `connect()` fail when a direct connection attempt would fail, for clients that have their own retry logic. */
 export interface Attempt {
-  /** How long the named node may be silent, in milliseconds. 0 or `undefined`: for ever. */
+  /** How long to wait for the node to reply, in milliseconds. 0 or `undefined` means no timeout. */
   readonly timeoutMs?: number | undefined;
-  /** Is told why no sentinel names a node, at each change of the reason. The attempt goes on until one does. */
+  /** Called while no sentinel reports a master, each time the reason changes. The attempt keeps waiting. */
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
   /** @deprecated Use `timeoutMs`. */
   readonly silentMs?: number | undefined;
@@ -27,15 +27,13 @@ export interface Attempt {
   readonly waits?: ((reason: SwitchmasterError) => void) | undefined;
 }
 
-/** Which node to connect to. */
 export interface DialRequest {
   readonly role: ConnectRole;
-  /** Chooses among the replicas. */
   readonly prefer?: ReplicaSelector | undefined;
   readonly attempt?: Attempt | undefined;
 }
 
-/** Dials until a node with the right role answers; see {@link Resolver.connect}. */
+/** Retries until a node with the requested role replies; see {@link Resolver.connect}. */
 export async function connect(
   context: DialContext,
   request: DialRequest,
@@ -56,7 +54,10 @@ export async function connect(
   }
 }
 
-/** Dials the named node without waiting for a confirmation. The timeout runs only while the node is silent. */
+/**
+ * Connects to the reported node even if its role is not verified yet. The timeout runs only while there is such a
+ * node.
+ */
 async function attempt(
   context: DialContext,
   request: DialRequest,
@@ -71,11 +72,11 @@ async function attempt(
   let cancelTimeout: (() => void) | undefined;
   let lastMessage: string | undefined;
   const checkTarget = (): NodeAddress | undefined => {
-    const why = context.noMasterError();
-    if (why && why.message !== lastMessage) onWaiting?.(why);
-    lastMessage = why?.message;
+    const reason = context.noMasterError();
+    if (reason && reason.message !== lastMessage) onWaiting?.(reason);
+    lastMessage = reason?.message;
     const node = context.nodeToTry();
-    if (node && !why && timeoutMs) cancelTimeout ??= after(timeoutMs, onTimeout);
+    if (node && !reason && timeoutMs) cancelTimeout ??= after(timeoutMs, onTimeout);
     else {
       cancelTimeout?.();
       cancelTimeout = undefined;
@@ -112,7 +113,7 @@ async function dialWithRetries(
     throwIfAborted(signal, diagnose);
     failure = result.error;
     const node = request.attempt && failure && !isTransient(failure) && context.nodeToTry();
-    // While no sentinel names a node, a plain client would go on trying.
+    // While no sentinel reports a master, a client without switchmaster would keep retrying too.
     if (node && failure && !context.noMasterError()) throw context.explain(node, failure);
     await sleep(delay.delayMs, signal);
   }

@@ -4,15 +4,15 @@ import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { queryRole, openNode } from './node.ts';
 
-/** A node's role, and whether the old connection turned out to be dead. */
+/** A node's role, and whether the existing connection turned out to be dead. */
 export interface RoleCheck {
   readonly role: NodeRole;
   readonly isDead: boolean;
 }
 
 /**
- * Asks for the role. If the answer is late, a fresh connection asks twice. If only the fresh one is answered, the
- * node is well and the old connection is dead. A node that hangs answers neither.
+ * Queries the role. If the reply is slow, the query is repeated on a new connection. If only that one gets a reply,
+ * the node is healthy and the existing connection was silently dropped.
  */
 export async function checkRoleOrDeadSocket(
   connection: Connection,
@@ -23,18 +23,18 @@ export async function checkRoleOrDeadSocket(
   const pending = queryRole(connection, endpoint).finally(() => {
     isPending = false;
   });
-  const answer = pending.then((role) => ({ role, isDead: false }));
-  const late = halfTimeout(endpoint, pending);
-  const second = late.then(async (): Promise<RoleCheck> => {
+  const firstResult = pending.then((role) => ({ role, isDead: false }));
+  const isSlow = halfTimeout(endpoint, pending);
+  const secondResult = isSlow.then(async (): Promise<RoleCheck> => {
     const role = await queryOnNewConnection(endpoint, signal);
-    // The first answer may have come meanwhile, even as an error: then it counts.
-    return isPending ? { role, isDead: true } : await answer;
+    // If the first query has settled in the meantime, its result takes precedence.
+    return isPending ? { role, isDead: true } : await firstResult;
   });
-  // If the fresh connection fails, the old one decides, since its question has a deadline.
-  return await Promise.race([answer, second.catch(() => answer)]);
+  // If the new connection fails, wait for the existing one, whose query has a timeout.
+  return await Promise.race([firstResult, secondResult.catch(() => firstResult)]);
 }
 
-/** Resolves after half of the time for an answer, and never if the answer came. */
+/** Resolves after half of the command timeout, unless `pending` settles first. */
 function halfTimeout({ commandTimeoutMs }: Endpoint, pending: Promise<unknown>): Promise<void> {
   return new Promise((resolve) => {
     const cancel = after(commandTimeoutMs / 2, resolve);
@@ -42,7 +42,7 @@ function halfTimeout({ commandTimeoutMs }: Endpoint, pending: Promise<unknown>):
   });
 }
 
-/** Twice: when the second answer is here, the node has also handled the question on the old connection. */
+/** Queries twice: by the second reply, the node has also processed any query that it received on the old connection. */
 async function queryOnNewConnection(endpoint: Endpoint, signal: AbortSignal): Promise<NodeRole> {
   const fresh = await openNode(endpoint, signal);
   try {

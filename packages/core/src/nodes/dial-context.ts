@@ -7,50 +7,49 @@ import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { queryRole, openNode } from './node.ts';
 
+/** The kind of node to connect to. */
 export type ConnectRole = 'master' | 'replica';
 
-/** The part of a resolver that connecting needs. */
+/** What `connect()` needs from the resolver. */
 export interface DialContext {
-  /** Fires when the resolver is closed. */
+  /** Aborted when the resolver is closed. */
   readonly closing: AbortSignal;
-  /** Waits until traffic may go to the master. */
+  /** Waits until the master is verified and traffic is not held. */
   master(signal: AbortSignal): Promise<NodeAddress>;
-  /** See `topology/dial-target.ts` for both. */
+  /** See `topology/dial-target.ts` for this method and the next. */
   nodeToTry(): NodeAddress | undefined;
   noMasterError(): SwitchmasterError | undefined;
-  /** Calls `look` after each judgement, until it returns a value. */
+  /** Calls `check` after each topology update, until it returns a value. */
   wait<T>(check: () => T | undefined, signal: AbortSignal): Promise<T>;
-  /** The master, if traffic may go there now. Throws if waiting for it is pointless. */
+  /** The master, if it is verified and traffic is not held. Throws on a fatal configuration error. */
   writableMaster(): NodeAddress | undefined;
-  /** Whether this node is still the master, and traffic flows. */
+  /** Whether this node is the verified master and traffic is not held. */
   isWritable(address: NodeAddress): boolean;
   readCandidates(): ReadCandidates;
   endpoint(address: NodeAddress): Endpoint;
-  /** Tells the resolver of a socket that a client gets. */
+  /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;
   suspect(address: NodeAddress): void;
   /** See `explain()` of `topology/diagnosis.ts`. */
   explain(address: NodeAddress, error: SwitchmasterError): SwitchmasterError;
-  /** Tells the resolver the role that a node has just reported. */
+  /** Adds a node's reply to the topology. */
   recordRole(address: NodeAddress, role: NodeRole): void;
   diagnose(): SwitchmasterError;
 }
 
-/** A fresh connection, and the role that its node has just reported. */
+/** A new connection, and the role that its node reported. */
 export interface DialSuccess {
   readonly connection: Connection;
   readonly address: NodeAddress;
   readonly role: NodeRole;
 }
 
-/** There is no node to connect to yet. */
+/** A failed attempt. Without `error`, there was no suitable node. */
 export interface DialFailure {
   readonly connection?: undefined;
-  /** The error of the attempt, if it failed. */
   readonly error?: SwitchmasterError;
 }
 
-/** Dials a node and asks for its role. */
 export async function dialAndCheckRole(
   context: DialContext,
   address: NodeAddress,
@@ -67,7 +66,7 @@ export async function dialAndCheckRole(
   }
 }
 
-/** Dials the master. If the node is no master, the resolver asks it again as well. */
+/** Connects to the master. If that fails, the resolver checks the node again. */
 export async function dialMaster(
   context: DialContext,
   address: NodeAddress,

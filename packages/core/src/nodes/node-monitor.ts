@@ -11,10 +11,10 @@ import { checkRoleOrDeadSocket } from './dead-connection.ts';
 import { openNode } from './node.ts';
 
 /**
- * Why clients' sockets to a node may be useless.
+ * Why clients' sockets to a node may be stale.
  *
- * - `dead`: the watch's own connection was, though the node answers.
- * - `address-reused`: another node listens at this address now.
+ * - `dead`: the monitor's connection was silently dropped, although the node is up.
+ * - `address-reused`: the address belongs to a different server now.
  */
 export type StaleSocketReason = 'dead' | 'address-reused';
 
@@ -25,12 +25,12 @@ export interface PollResult {
   readonly roundTripMs: number;
 }
 
-/** Asks one node for its role, again and again, over a connection of its own. */
+/** Polls one node for its role over a dedicated connection. */
 export class NodeMonitor {
   readonly #endpoint: Endpoint;
   readonly #idleMs: number;
   readonly #report: (result: PollResult) => void;
-  readonly #onStaleSockets: (why: StaleSocketReason) => void;
+  readonly #onStaleSockets: (reason: StaleSocketReason) => void;
   #rate: PollRate;
   #wantsInfo: boolean;
   #connection: Connection | undefined;
@@ -45,7 +45,7 @@ export class NodeMonitor {
     endpoint: Endpoint,
     { rate, wantsInfo, idleMs }: { rate: PollRate; wantsInfo: boolean; idleMs: number },
     report: (result: PollResult) => void,
-    onStaleSockets: (why: StaleSocketReason) => void,
+    onStaleSockets: (reason: StaleSocketReason) => void,
   ) {
     this.#endpoint = endpoint;
     this.#rate = rate;
@@ -56,7 +56,7 @@ export class NodeMonitor {
     void this.#poll();
   }
 
-  /** Asks at once if the new pace is faster than the old one. `wantsInfo`: also ask a master for `INFO`. */
+  /** Polls immediately if the new rate is faster. With `wantsInfo`, polls of a master include `INFO`. */
   setRate(rate: PollRate, wantsInfo: boolean): void {
     this.#wantsInfo = wantsInfo;
     if (rate === this.#rate) return;
@@ -84,7 +84,7 @@ export class NodeMonitor {
     if (this.#closing.signal.aborted) return;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
     this.#report({ role, peer: this.#connection?.peer, roundTripMs });
-    // The report may have changed the rate, or closed this watch.
+    // The callback may have started another poll, or closed this monitor.
     if (this.#closing.signal.aborted || this.#isPolling) return;
     const wait = this.#rate === 'idle' ? afterIo : after;
     this.#cancel = wait(this.#delayMs(), () => void this.#poll());
@@ -104,10 +104,10 @@ export class NodeMonitor {
       if (this.#endpoint.isStandalone) this.#detectAddressReuse(role);
       return role.kind === 'master' ? { ...role, ...(await replication) } : role;
     } catch (error) {
-      // If an old connection breaks, the node may still be well: try a fresh one first.
-      const broke = existing !== undefined && this.#connection === undefined && !isTimeout(error);
+      // A broken connection does not mean that the node is down, so retry once on a new connection.
+      const shouldRetry = existing !== undefined && this.#connection === undefined && !isTimeout(error);
       this.#drop();
-      return broke ? await this.#queryRole() : { kind: 'unreachable', error: error as Error };
+      return shouldRetry ? await this.#queryRole() : { kind: 'unreachable', error: error as Error };
     }
   }
 
@@ -120,8 +120,8 @@ export class NodeMonitor {
   }
 
   /**
-   * Without Sentinel, another node may have this address after a demotion. Only a fresh connection leads to that
-   * node.
+   * Without Sentinel, a load balancer may route the address to the new master after a demotion. Only a new connection
+   * reaches that node.
    */
   #detectAddressReuse({ kind }: NodeRole): void {
     if (kind === 'replica') this.#drop();
@@ -135,7 +135,7 @@ export class NodeMonitor {
     connection?.destroy();
   }
 
-  /** Reports a connection that breaks between two questions at once. */
+  /** Polls as soon as the connection closes, instead of waiting for the next interval. */
   #pollOnClose(connection: Connection): Connection {
     connection.onClose(() => {
       if (this.#connection !== connection) return;
@@ -156,7 +156,7 @@ export class NodeMonitor {
   }
 }
 
-/** The node has not answered in time. Trying again would delay the news that it hangs. */
+/** Timeouts are not retried, because that would delay the detection of an unresponsive node. */
 function isTimeout(error: unknown): boolean {
   return isSwitchmasterError(error) && error.code === 'TIMED_OUT';
 }

@@ -4,7 +4,7 @@ import type { PollRate } from '../topology/poll-interval.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { NodeMonitor, type PollResult, type StaleSocketReason } from './node-monitor.ts';
 
-/** Watches exactly the nodes of the watch list. */
+/** Keeps one {@link NodeMonitor} running for each poll target. */
 export class NodeMonitors {
   readonly #monitors = new Map<string, NodeMonitor>();
   readonly #endpoint: (address: NodeAddress) => Endpoint;

@@ -8,7 +8,7 @@ import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
 
-/** Dials a Redis node and authenticates; `signal` ends the connection at any time. */
+/** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
 export async function openNode(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
   const connection = await Connection.open(endpoint, signal);
   try {

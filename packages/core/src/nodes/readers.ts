@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { addressKey, type NodeAddress } from '../address.ts';
 import { addressOf } from '../wire/socket-address.ts';
 
-/** Knows which nodes the clients with `role: 'replica'` read from. */
+/** Tracks which nodes the clients with `role: 'replica'` are connected to. */
 export class Readers {
   readonly #sockets = new Map<string, { readonly address: NodeAddress; count: number }>();
   readonly #onChange: (nodes: readonly NodeAddress[]) => void;

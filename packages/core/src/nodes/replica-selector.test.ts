@@ -7,17 +7,21 @@ const r3: ReadableReplica = { host: 'r3', port: 6379, zone: undefined, lagBytes:
 const all = [r1, r2, r3];
 
 it.each([
-  ['sameZone() takes those of the zone first', sameZone('b'), [r2, r1, r3]],
-  ['sameZone() changes nothing where the zone is gone', sameZone('c'), all],
-  ['leastLag takes the newest data first', leastLag, [r2, r3, r1]],
-  ['two may be combined', (some: readonly ReadableReplica[]) => sameZone('a')(leastLag(some)), [r1, r2, r3]],
-  ['those that are left out come last', () => [r3], [r3, r1, r2]],
-  ['a copy is as good', () => [{ ...r2 }], [r2, r1, r3]],
-  ['what is no replica is ignored', () => [{ ...r1, host: 'r9' }], all],
+  ['sameZone() sorts replicas in the zone first', sameZone('b'), [r2, r1, r3]],
+  ['sameZone() keeps the order if no replica is in the zone', sameZone('c'), all],
+  ['leastLag sorts the most up-to-date replica first', leastLag, [r2, r3, r1]],
+  [
+    'selectors can be combined',
+    (some: readonly ReadableReplica[]) => sameZone('a')(leastLag(some)),
+    [r1, r2, r3],
+  ],
+  ['omitted replicas come last', () => [r3], [r3, r1, r2]],
+  ['a selector may return copies', () => [{ ...r2 }], [r2, r1, r3]],
+  ['unknown addresses are ignored', () => [{ ...r1, host: 'r9' }], all],
 ])('%s', (_, prefer, order) => expect(sortReplicas(all, prefer)).toEqual(order));
 
 describe('weighted()', () => {
-  it('takes each as often as its weight says', () => {
+  it('picks replicas in proportion to their weights', () => {
     const prefer = weighted({ 'r1:6379': 3, r2: 0 });
     const first = Array.from({ length: 1000 }, () => sortReplicas(all, prefer)[0]);
     const share = (one: ReadableReplica): number =>
@@ -30,5 +34,5 @@ describe('weighted()', () => {
     [{ 'r1:x': 1 }, 'got'],
     [{ r1: -1 }, 'non-negative weights, got -1'],
     [{ r1: '3' as unknown as number }, "non-negative weights, got '3'"],
-  ])('refuses %j', (weights, message) => expect(() => weighted(weights)).toThrow(message));
+  ])('rejects %j', (weights, message) => expect(() => weighted(weights)).toThrow(message));
 });

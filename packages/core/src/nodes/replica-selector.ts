@@ -2,19 +2,19 @@ import { addressKey, parseAddress, sameAddress, type NodeAddress } from '../addr
 import { SwitchmasterError } from '../errors.ts';
 import { invalid, show } from '../validate.ts';
 
-/** A replica that has just answered. */
+/** A reachable replica, as passed to a {@link ReplicaSelector}. */
 export interface ReadableReplica extends NodeAddress {
   /** Its `availability-zone`. `undefined` for Redis, and for Valkey before 8.1. */
   readonly zone: string | undefined;
-  /** How many bytes it lags behind the furthest replica that answered. */
+  /** How many bytes it lags behind the most up-to-date reachable replica. */
   readonly lagBytes: number;
 }
 
-/** Sorts replicas, the best first. They come in a random order. Replicas that are left out come last. */
+/** Sorts replicas by preference, best first. The input order is random. Omitted replicas are tried last. */
 export type ReplicaSelector = (replicas: readonly ReadableReplica[]) => readonly ReadableReplica[];
 
 /**
- * Prefers the replicas of an availability zone. The others are used if none of these answers.
+ * Prefers replicas in an availability zone. Other replicas are used if none of those is reachable.
  *
  * @example
  * createResolver({ name: 'mymaster', sentinels, prefer: sameZone('eu-central-1a') });
@@ -23,7 +23,7 @@ export function sameZone(zone: string): ReplicaSelector {
   return (replicas) => replicas.toSorted((a, b) => Number(b.zone === zone) - Number(a.zone === zone));
 }
 
-/** Prefers the replica with the newest data. */
+/** Prefers the replica with the least replication lag. */
 export const leastLag: ReplicaSelector = (replicas) => replicas.toSorted((a, b) => a.lagBytes - b.lagBytes);
 
 /**
@@ -34,8 +34,8 @@ export const leastLag: ReplicaSelector = (replicas) => replicas.toSorted((a, b) 
  */
 export function weighted(weights: Readonly<Record<string, number>>): ReplicaSelector {
   const rates = new Map(Object.entries(weights).map((entry) => parseWeight(...entry)));
-  // Each replica gets an exponential variate with its weight as the rate. The smallest one then belongs to each
-  // replica as often as its weight says.
+  // Weighted random order: draw from an exponential distribution with the weight as its rate. A replica's chance of
+  // the smallest value is then proportional to its weight.
   const draw = (replica: NodeAddress): number => {
     const rate = rates.get(addressKey(replica)) ?? 1;
     return rate === 0 ? Infinity : -Math.log(1 - Math.random()) / rate;
@@ -57,7 +57,7 @@ function parseWeight(address: string, weight: unknown): [string, number] {
   }
 }
 
-/** All of `replicas`, in the order of `prefer`. */
+/** Sorts `replicas` with `prefer`, and appends those that it omitted. */
 export function sortReplicas<Replica extends ReadableReplica>(
   replicas: readonly Replica[],
   prefer: ReplicaSelector,

@@ -10,8 +10,8 @@ interface ProbedReplica extends Omit<ReadableReplica, 'lagBytes'> {
 }
 
 /**
- * Asks all of these replicas at once, so that their present answers decide, and keeps the connection to the preferred
- * one. Finds nothing if none of them is in step.
+ * Connects to all replicas in parallel to get their current state, and keeps the connection to the preferred one.
+ * Returns no connection if none of them is linked to its master.
  */
 export async function selectPreferredReplica(
   context: DialContext,

@@ -15,7 +15,7 @@ import {
 /** How long to wait for a replica that is about to connect to a new master. */
 const syncWait = { forMs: 500, eachMs: 10 } as const;
 
-/** Finds a replica that is in step; without one, the master; and without a master, a replica that still answers. */
+/** Connects to a node for reads. In order of preference: a linked replica, the master, any reachable replica. */
 export async function selectReadNode(
   context: DialContext,
   prefer: ReplicaSelector | undefined,
@@ -23,7 +23,7 @@ export async function selectReadNode(
 ): Promise<DialSuccess | DialFailure> {
   if (!knowsReplicas(context)) {
     const master = await context.master(signal);
-    // The first report of a sentinel names the master and its replicas.
+    // The report that named the master may also have listed replicas.
     if (!knowsReplicas(context)) return await dialMaster(context, master, signal);
   }
   const { healthy, others } = context.readCandidates();
@@ -43,7 +43,7 @@ function knowsReplicas(context: DialContext): boolean {
   return healthy.length + others.length > 0;
 }
 
-/** The first replica that is in step, or soon will be; without one, the first that answers. */
+/** The first replica that is linked to its master, or else the first one that replies. */
 async function findReplica(
   context: DialContext,
   addresses: readonly NodeAddress[],
@@ -66,7 +66,7 @@ function isInSync({ role }: Pick<DialSuccess, 'role'>): boolean {
   return role.kind === 'replica' && role.linkUp;
 }
 
-/** Without a master there is nothing to wait for. */
+/** Waits briefly for a replica to link to the master. Returns at once if there is no master. */
 async function waitForSync(
   context: DialContext,
   result: DialSuccess,

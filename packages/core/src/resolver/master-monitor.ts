@@ -32,25 +32,23 @@ import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
 import { expectPromotion, maxEventAgeMs, monitorEventLoop } from './event-loop-lag.ts';
 
-/** The calls of a watch to each of its resolvers. */
+/** A resolver's callbacks for its {@link MasterMonitor}. */
 export interface Subscriber {
-  /** For its followers. */
   notifyFollowers(call: FollowerCall): void;
   /** See {@link Follower.prepare}. */
   prepare(finishWithinMs: number): void;
-  /** For its listeners. */
   emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
-  /** A node could not be asked for its role. */
+  /** A node's role check failed. */
   onNodeUnreachable(error: Error): void;
-  /** Sockets that clients have to this node may be of no use. */
+  /** Clients' sockets to this node may be stale. */
   onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
-  /** An observation was judged, so waiting calls check their condition again. */
+  /** An observation was processed, so waiting calls should check their condition again. */
   onUpdate(): void;
 }
 
 /**
- * Watches one master: every observation is judged by `step` and acted upon, once for all resolvers that would judge
- * alike. A thousand of them cost a failover no more than one.
+ * Monitors one master: passes each observation to `step()` and applies the resulting changes. Resolvers with equal
+ * options share one monitor, so the cost of a failover does not grow with their number.
  */
 export class MasterMonitor {
   readonly #options: ParsedResolverOptions;
@@ -58,9 +56,9 @@ export class MasterMonitor {
   readonly #subscribers = new Set<Subscriber>();
   readonly #nodeMonitors: NodeMonitors;
   readonly #guard: Guard | undefined;
-  /** The connections that were handed out to read from replicas. */
+  /** The sockets of clients with `role: 'replica'`. */
   readonly readers: Readers = new Readers((nodes) => this.observe({ type: 'readers', nodes }));
-  /** All nodes give a user the same rights. */
+  /** Shared by all nodes, which are assumed to grant the same permissions. */
   readonly #fallbacks = new CommandFallbacks((restriction) =>
     this.observe({ type: 'restriction', restriction }),
   );
@@ -71,14 +69,14 @@ export class MasterMonitor {
   readonly #stopLagMonitor: () => void;
   #topology: Topology;
   #snapshot: TopologySnapshot;
-  /** The hold in force, for resolvers that join during it. */
+  /** The current hold, for resolvers that join during it. */
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
   readonly #tick = (): void => this.observe({ type: 'tick' });
   #cancelDeadline: () => void = () => {};
   #closed = false;
 
-  /** The watch for such options, shared if there is one. It ends when the last member has left. */
+  /** Returns the shared monitor for these options, or creates it. It closes when its last subscriber leaves. */
   static of(source: TopologySource, options: ParsedResolverOptions): MasterMonitor {
     source.assertOpen();
     const known = monitorsBySource.get(source) ?? new Map<string, MasterMonitor>();
@@ -128,7 +126,7 @@ export class MasterMonitor {
     return safeUntil(this.#topology);
   }
 
-  /** Passes all news to a member until it leaves. The member learns of the present master in a microtask. */
+  /** Adds a subscriber, which receives the current master in a microtask. Returns a function that removes it. */
   join(subscriber: Subscriber): () => void {
     this.#subscribers.add(subscriber);
     if (this.#hold) subscriber.notifyFollowers(this.#hold);
@@ -140,29 +138,29 @@ export class MasterMonitor {
     };
   }
 
-  /** Everything that happens comes through here: judged by `step`, then acted upon. */
+  /** The single entry point for all observations. */
   observe(observation: Observation): void {
     this.#inbox.push(observation);
-    // A follower or listener may cause the next observation, which waits until this one is dealt with.
+    // A follower or listener can cause another observation, which is queued until this one is processed.
     if (this.#inbox.length > 1) return;
     for (let next = this.#inbox[0]; next; next = this.#inbox[0]) {
       try {
         if (!this.#closed) this.#process(next);
       } catch (error) {
-        // After an unexpected error the resolver has to go on.
+        // An unexpected error must not stop the resolver.
         this.#fail(error);
       }
       this.#inbox.shift();
     }
   }
 
-  /** Whether this node is the master, and traffic flows. */
+  /** Whether this node is the verified master and traffic is not held. */
   isWritable(address: NodeAddress): boolean {
     const { master, verified, hold } = this.#topology;
     return master !== undefined && sameAddress(master, address) && verified && !hold;
   }
 
-  /** The master if traffic may go there now. Throws where waiting for it is pointless. */
+  /** The master, if it is verified and traffic is not held. Throws on a fatal configuration error. */
   writableMaster(): NodeAddress | undefined {
     const { master } = this.#topology;
     if (master) return this.isWritable(master) ? this.#snapshot.master : undefined;
@@ -187,7 +185,7 @@ export class MasterMonitor {
     return readCandidates(this.#topology);
   }
 
-  /** Each member dials with its own options, since members may check certificates differently. */
+  /** Each resolver connects with its own `node` options, because their certificate checks can differ. */
   endpoint(
     address: NodeAddress,
     { node }: Pick<ParsedResolverOptions, 'node'> = this.#options,
@@ -248,7 +246,7 @@ export class MasterMonitor {
     if (change.type === 'fault') return this.#fail(this.diagnose());
     if (change.type === 'reconnect') return this.#reconnect(change);
     if (change.type === 'hold' || change.type === 'release') this.#notifyFollowers(change);
-    // Followers have nothing to leave when the first master is found.
+    // The first discovery is not a move, since followers have no connection yet.
     if (change.type === 'move' && change.from) this.#notifyFollowers(change);
     const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at);
     if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
@@ -266,7 +264,7 @@ export class MasterMonitor {
     this.#forEach((subscriber) => subscriber.emit(emitted.type, emitted.event));
   }
 
-  /** For a new member the master was just found, and there was none before it. */
+  /** Replays the current master to a new subscriber as a discovery. */
   #replayState(subscriber: Subscriber, { name, to, configEpoch }: SwitchEvent): void {
     if (!this.#subscribers.has(subscriber)) return;
     const phases = Object.freeze({});
@@ -300,7 +298,7 @@ export class MasterMonitor {
     const holdAt = this.#closed ? Infinity : nextHoldAt(this.#topology);
     scheduleHold(this.#tick, holdAt);
     if (due === Infinity || this.#closed) return;
-    // A hold must not be late, so its timer does not wait for sockets to be read.
+    // A hold must start on time, so its timer does not wait for pending I/O.
     const wait = due === holdAt ? after : deadline;
     this.#cancelDeadline = wait(Math.ceil(due - at), this.#tick);
   }
@@ -327,7 +325,7 @@ export class MasterMonitor {
 
   #forEach(act: (subscriber: Subscriber) => void): void {
     for (const subscriber of [...this.#subscribers]) {
-      // A member that was called before may have made this one leave.
+      // An earlier callback may have removed this subscriber.
       if (this.#subscribers.has(subscriber)) act(subscriber);
     }
   }
@@ -345,5 +343,5 @@ export class MasterMonitor {
   }
 }
 
-/** The watches that can be shared, by {@link monitorKey}. */
+/** The shared monitors, by source and {@link monitorKey}. */
 const monitorsBySource = new WeakMap<TopologySource, Map<string, MasterMonitor>>();

@@ -14,19 +14,19 @@ export interface LinkOptions {
   readonly backoff: { readonly initialMs: number; readonly maxMs: number };
 }
 
-/** The events of a link, for the set that it belongs to. */
+/** Receives the events of a {@link Link}. */
 export interface LinkListener {
   connected(id: string | undefined): void;
-  /** The link dials again by itself. `lastSeenAt` is the time of the last byte. */
+  /** The link reconnects automatically. `lastSeenAt` is when the last byte was received. */
   lost(error: Error, lastSeenAt: number): void;
   message(channel: string, payload: string): void;
 }
 
 /**
- * - `connecting`: dialling, authenticating, subscribing.
- * - `connected`: subscribed, and may be asked.
- * - `waiting`: lost, until the backoff is over.
- * - `closed`: for good.
+ * - `connecting`: connecting, authenticating and subscribing.
+ * - `connected`: ready for queries.
+ * - `waiting`: disconnected, until the backoff delay ends.
+ * - `closed`: final.
  */
 type State =
   | { readonly kind: 'connecting' }
@@ -34,7 +34,7 @@ type State =
   | { readonly kind: 'waiting'; readonly cancel: () => void }
   | { readonly kind: 'closed' };
 
-/** The connection to a sentinel: it subscribes to the events, takes questions, and dials again for ever. */
+/** The connection to one sentinel. It subscribes to events, runs queries, and reconnects until it is closed. */
 export class Link {
   readonly endpoint: Endpoint;
   readonly #options: LinkOptions;
@@ -53,12 +53,12 @@ export class Link {
     void this.#connect();
   }
 
-  /** Whether the sentinel publishes events. If not, it has to be asked. */
+  /** Whether events are received. If not, the sentinel has to be polled. */
   get isSubscribed(): boolean {
     return this.#state.kind === 'connected' && this.#state.session.isSubscribed;
   }
 
-  /** Asks for one master name. An error ends the link only if the connection itself is at fault. */
+  /** Queries the state of one master name. An invalid reply is thrown, but does not close the connection. */
   async report(name: string): Promise<Report> {
     if (this.#state.kind !== 'connected') throw this.#notConnected();
     const { session } = this.#state;
@@ -69,8 +69,8 @@ export class Link {
     try {
       return parseReport(replies);
     } catch (error) {
-      const refused = isAuthError(error) && queries[replies.indexOf(error)];
-      if (refused) throw connection.rejectionError(error, refused.variants[0]);
+      const deniedQuery = isAuthError(error) && queries[replies.indexOf(error)];
+      if (deniedQuery) throw connection.rejectionError(error, deniedQuery.variants[0]);
       const message = toSentence(
         `${describeEndpoint(this.endpoint)} sent an invalid reply for master '${name}': ${connection.redact(error as Error)}`,
       );
@@ -78,7 +78,7 @@ export class Link {
     }
   }
 
-  /** Sends commands as they are. A refusal is thrown, and names the right that is missing. */
+  /** Sends commands without fallbacks. An ACL error is thrown with the name of the missing permission. */
   async request(commands: readonly Command[]): Promise<Reply[]> {
     if (this.#state.kind !== 'connected') throw this.#notConnected();
     const connection = this.#state.session.commands;
@@ -88,7 +88,7 @@ export class Link {
     return replies;
   }
 
-  /** Ends the connection, and dials again. */
+  /** Closes the current connection and reconnects. */
   drop(error: Error): void {
     if (this.#state.kind === 'connected') this.#state.session.commands.destroy(error);
   }
@@ -125,7 +125,7 @@ export class Link {
   #onDisconnect(session: SentinelSession, error: Error): void {
     if (this.#state.kind !== 'connected' || this.#state.session !== session) return;
     this.#lastSeenAt = Math.min(...session.connections.map(({ lastByteAt }) => lastByteAt));
-    // The backoff starts anew only after a connection that has lasted.
+    // Reset the backoff only after a stable connection, so that a flapping sentinel is not dialed in a tight loop.
     if (now() - this.#connectedAt >= this.#options.backoff.maxMs)
       this.#backoff = backoff(this.#options.backoff);
     this.#retry(error);
@@ -139,15 +139,15 @@ export class Link {
     this.#listener.lost(error, this.#lastSeenAt);
   }
 
-  /** A sentinel that hangs keeps its sockets open. Only an unanswered `PING` shows it. */
+  /** A frozen sentinel keeps its sockets open, so only a `PING` timeout reveals it. */
   #startPinging({ connections }: SentinelSession): () => void {
     const stops = connections.map((connection) => this.#pingWhenIdle(connection));
     return () => stops.forEach((stop) => stop());
   }
 
   /**
-   * Sends a `PING` when the sentinel has been silent for the ping interval. Only one is under way at a time: after a
-   * standstill of the process or a jump of the clock, there would be one for each interval.
+   * Sends `PING` after `pingIntervalMs` without data. At most one is in flight, so that pings do not pile up after an
+   * event-loop stall.
    */
   #pingWhenIdle(connection: Connection): () => void {
     const { pingIntervalMs } = this.#options;

@@ -12,8 +12,9 @@ import type { SentinelEntry } from './sentinel-entry.ts';
 import type { SourceListener } from './types.ts';
 
 /**
- * The watchers of one master name, and the timer of its routine questions. Each name has its own moment, since the reports
- * on hundreds of names at once would stop the process. Its sentinels share that moment, so that it is disturbed only once.
+ * The state of one master name in a sentinel set: its listeners, the sentinels that belong to its deployment, and its
+ * refresh timer. Each name has its own jittered timer, because parsing the reports for hundreds of names at once
+ * would stall the event loop.
  */
 export class MonitoredName {
   readonly listeners: Set<SourceListener> = new Set();
@@ -59,7 +60,9 @@ export class MonitoredName {
     if (this.#membership.members.size > 1) this.#membership = removeSentinel(this.#membership, key);
   }
 
-  /** Sets how often the sentinels are asked. The timer runs on if nothing changes, so that frequent news cannot put it off. */
+  /**
+   * Sets the refresh interval. An unchanged interval keeps the running timer, so frequent events cannot postpone it.
+   */
   setRefreshInterval(intervalMs: number): void {
     if (intervalMs === this.#intervalMs) return;
     this.#intervalMs = intervalMs;

@@ -3,18 +3,18 @@ import type { Link } from './link.ts';
 import { newEntry, needsPolling } from './sentinel-entry.ts';
 
 it.each([
-  { state: 'connected', hearsEvents: true, incomplete: [], isUntold: false },
-  { state: 'connected', hearsEvents: false, incomplete: [], isUntold: true },
-  { state: 'connected', hearsEvents: true, incomplete: ['mine'], isUntold: true },
-  { state: 'connected', hearsEvents: true, incomplete: ['other'], isUntold: false },
-  { state: 'connecting', hearsEvents: false, incomplete: [], isUntold: false },
-  { state: 'lost', hearsEvents: false, incomplete: ['mine'], isUntold: false },
+  { state: 'connected', isSubscribed: true, incomplete: [], expected: false },
+  { state: 'connected', isSubscribed: false, incomplete: [], expected: true },
+  { state: 'connected', isSubscribed: true, incomplete: ['mine'], expected: true },
+  { state: 'connected', isSubscribed: true, incomplete: ['other'], expected: false },
+  { state: 'connecting', isSubscribed: false, incomplete: [], expected: false },
+  { state: 'lost', isSubscribed: false, incomplete: ['mine'], expected: false },
 ] as const)(
-  'a sentinel that is $state, with events $hearsEvents and incomplete about $incomplete, has to be asked: $isUntold',
-  ({ state, hearsEvents: isSubscribed, incomplete, isUntold }) => {
+  'needsPolling() is $expected for state $state, subscribed $isSubscribed, partial reports for $incomplete',
+  ({ state, isSubscribed, incomplete, expected }) => {
     const address = { host: 'sentinel', port: 26379 };
     const link = { isSubscribed } as Link;
     const entry = newEntry({ key: 'sentinel:26379', address, origin: 'configured', link, id: undefined });
-    expect(needsPolling({ ...entry, state, incomplete: new Set<string>(incomplete) }, 'mine')).toBe(isUntold);
+    expect(needsPolling({ ...entry, state, incomplete: new Set<string>(incomplete) }, 'mine')).toBe(expected);
   },
 );

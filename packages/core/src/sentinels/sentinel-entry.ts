@@ -7,7 +7,7 @@ import type { Observation } from '../topology/topology.ts';
 import { RateLimiter } from '../wire/rate-limiter.ts';
 import type { Link } from './link.ts';
 
-/** What a set knows of one sentinel. */
+/** The state of one sentinel in a sentinel set. */
 export interface SentinelEntry {
   readonly key: string;
   readonly address: NodeAddress;
@@ -17,15 +17,15 @@ export interface SentinelEntry {
   id: string | undefined;
   lastSeenAt: number;
   error: Error | undefined;
-  /** The other sentinels that it last named, by master name. */
+  /** The peers in its last report, by master name. */
   readonly peers: Map<string, readonly Peer[]>;
-  /** The master names for which a question is under way. `again`: ask once more, since something has happened. */
+  /** The master names with a query in flight. `again`: an event arrived meanwhile, so the query must be repeated. */
   readonly pendingQueries: Map<string, 'once' | 'again'>;
-  /** Counts events by master name, since each event costs a judgement and a question. */
+  /** Rate limits by master name, because each event triggers a topology update and a query. */
   readonly notices: Map<string, RateLimiter>;
-  /** The master names about which its last answer was not complete. Only a complete sentinel publishes events. */
+  /** The master names whose last report was partial. Such servers only emulate Sentinel and publish no events. */
   readonly incomplete: Set<string>;
-  /** When watchers were last told of each wrong answer, by its code. */
+  /** When each kind of error was last reported to listeners. */
   readonly errorReportedAt: Map<string, number>;
 }
 
@@ -45,16 +45,16 @@ export function newEntry(
   };
 }
 
-/** How long a learnt sentinel may be lost and unnamed before it is forgotten. */
+/** How long a discovered sentinel is kept after it is disconnected and no peer lists it. */
 const forgetAfterMs = 60_000;
 
-/** How long watchers are not told of the same wrong answer again. */
+/** The minimum time between two reports of the same error. */
 const reportAgainAfterMs = 60_000;
 
-/** The limit of events within a second. A failover has some dozens. */
+/** A failover publishes a few dozen events. */
 const maxNoticesPerSecond = 500;
 
-/** Counts an event about a master. Returns an error if there were too many within a second. */
+/** Counts an event. Returns an error if the sentinel exceeds the rate limit. */
 export function countNotice(
   { address, notices }: SentinelEntry,
   name: string,
@@ -66,25 +66,29 @@ export function countNotice(
   return new SwitchmasterError('PROTOCOL_ERROR', message);
 }
 
-/** Whether to tell the watchers of a master of a wrong answer. */
+/** Throttles repeated errors of a sentinel. */
 export function shouldReport(
   { errorReportedAt }: SentinelEntry,
   name: string,
   error: SwitchmasterError,
 ): boolean {
-  // A sentinel may word an error differently each time, so its code counts. A missing right has our own wording.
+  // Server error texts can vary, so errors are compared by code. Permission errors have a fixed text for each
+  // command.
   const kind = `${name} ${error.code === 'AUTH_REFUSED' ? error.message : error.code}`;
   if (now() - (errorReportedAt.get(kind) ?? -Infinity) < reportAgainAfterMs) return false;
   errorReportedAt.set(kind, now());
   return true;
 }
 
-/** Whether a sentinel is connected, and yet has to be asked for news of this master. */
+/** Whether a connected sentinel sends no events for this master name. */
 export function needsPolling({ state, link, incomplete }: SentinelEntry, name: string): boolean {
   return state === 'connected' && (!link.isSubscribed || incomplete.has(name));
 }
 
-/** Whether this entry has the sentinel. A lost one that came back at another address has a new entry. */
+/**
+ * Whether an entry already covers this peer. A disconnected sentinel that returns at another address gets a new
+ * entry.
+ */
 export function isSameSentinel(entry: SentinelEntry, id: string, address: NodeAddress): boolean {
   if (sameAddress(entry.address, address)) return true;
   return id !== '' && entry.id === id && entry.state !== 'lost';
@@ -95,7 +99,7 @@ export function foreignSentinelError({ address }: SentinelEntry, name: string): 
   return new SwitchmasterError('SENTINELS_UNREACHABLE', message);
 }
 
-/** Whether to forget a learnt sentinel: it has been lost for long, and no connected sentinel names it. */
+/** Whether to remove a discovered sentinel; see `forgetAfterMs`. */
 export function isExpired(entry: SentinelEntry, all: ReadonlyMap<string, SentinelEntry>): boolean {
   if (entry.origin === 'configured' || entry.state === 'connected') return false;
   return now() - entry.lastSeenAt >= forgetAfterMs && !isListed(entry, all);

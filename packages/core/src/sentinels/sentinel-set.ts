@@ -28,24 +28,26 @@ import {
 } from './sentinel-entry.ts';
 import { MonitoredName } from './monitored-name.ts';
 
-/** How often the sentinels are asked if one of them publishes no events. */
+/** The polling interval if a sentinel sends no events. */
 const pollIntervalWithoutEventsMs = 1000;
 
-/** The limit of known sentinels. No real deployment has more, so a sentinel that names more is wrong. */
+/** Protects against a faulty sentinel that lists far more peers than any real deployment has. */
 const maxSentinels = 64;
 
-/** Keeps a link to each sentinel, configured or learnt, and passes their news on to the watchers. */
+/**
+ * Keeps a {@link Link} to each configured or discovered sentinel, and forwards their events and reports to listeners.
+ */
 export class SentinelLinks implements SentinelSet {
-  /** How long a dead sentinel may count as present: until its answer to a `PING` is overdue. */
+  /** The longest time until a dead sentinel is detected: the ping interval plus the command timeout. */
   readonly unreachableAfterMs: number;
-  /** A private field, because a printed set must not show credentials. */
+  /** Private, so that logging the set does not print credentials. */
   readonly #options: ParsedSetOptions;
   readonly #entries = new Map<string, SentinelEntry>();
   readonly #names = new Map<string, MonitoredName>();
   readonly #emitter = new Emitter<{ sentinel: SentinelEvent }>();
-  /** Configured addresses whose sentinel is connected under another address, by its id. */
+  /** By sentinel ID: configured addresses that are unused because that sentinel is connected under another address. */
   readonly #duplicateAddresses = new Map<string, NodeAddress[]>();
-  /** The questions that sentinels refuse, for watchers that join later. */
+  /** The denied commands so far, replayed to listeners that join later. */
   readonly #restrictions: Observation[] = [];
   #closed = false;
 
@@ -70,7 +72,7 @@ export class SentinelLinks implements SentinelSet {
       );
   }
 
-  /** Tells the watcher everything that is known, and from then on all news. */
+  /** Adds a listener and replays the current state to it. Returns a function that removes it. */
   join(listener: SourceListener): () => void {
     const { name } = listener;
     const monitored = this.#names.get(name) ?? new MonitoredName(() => this.ask(name, undefined));
@@ -88,14 +90,14 @@ export class SentinelLinks implements SentinelSet {
     };
   }
 
-  /** Asks one sentinel for a master name, or all. */
+  /** Queries one sentinel about a master name, or all sentinels if `key` is `undefined`. */
   ask(name: string, key: string | undefined): void {
     for (const entry of this.#entries.values()) {
       if (key === undefined || entry.key === key) this.#refresh(entry, name);
     }
   }
 
-  /** Sends commands to one sentinel, over its open connection. */
+  /** Sends commands to one sentinel over its existing connection. */
   async request(key: string, commands: readonly Command[]): Promise<Reply[]> {
     return (await this.#entries.get(key)?.link.request(commands)) ?? [];
   }
@@ -142,7 +144,7 @@ export class SentinelLinks implements SentinelSet {
   }
 
   #onConnected(entry: SentinelEntry, id: string | undefined): void {
-    // The last error stays until the sentinel has answered.
+    // The last error is kept until the sentinel has sent a valid report.
     Object.assign(entry, { state: 'connected', id: id ?? entry.id, lastSeenAt: now() });
     const duplicate = [...this.#entries.values()].find(
       (one) => one !== entry && one.id !== undefined && one.id === id,
@@ -154,7 +156,7 @@ export class SentinelLinks implements SentinelSet {
     for (const name of this.#names.keys()) this.#refresh(entry, name);
   }
 
-  /** A sentinel with two addresses keeps one connection, to its configured address if it has one. */
+  /** Keeps one connection to a sentinel that has two addresses, preferring the configured address. */
   #dropDuplicate(entry: SentinelEntry, duplicate: SentinelEntry): void {
     const dropped = entry.origin === 'configured' && duplicate.origin === 'learnt' ? duplicate : entry;
     const kept = dropped === entry ? duplicate : entry;
@@ -188,8 +190,8 @@ export class SentinelLinks implements SentinelSet {
     const [name, notice] = parseNotice(channel, payload) ?? [];
     const monitored = name === undefined ? undefined : this.#names.get(name);
     if (name === undefined || notice === undefined || monitored === undefined) return;
-    const tooMany = countNotice(entry, name);
-    if (tooMany) return entry.link.drop(tooMany);
+    const rateLimitError = countNotice(entry, name);
+    if (rateLimitError) return entry.link.drop(rateLimitError);
     if (!monitored.trusts(entry)) return this.#refresh(entry, name);
     for (const listener of this.#listenersOf(name))
       listener.observe({ type: 'notice', sentinel: entry.key, notice });
@@ -222,7 +224,7 @@ export class SentinelLinks implements SentinelSet {
         listener.observe({ type: 'report', sentinel: entry.key, report, askedAt });
       }
     } catch (error) {
-      // A lost link reports itself. Everything else is a wrong answer.
+      // A disconnect is reported by the link. Any other error is an invalid reply.
       if (entry.state !== 'connected' || this.#entries.get(entry.key) !== entry) return;
       entry.error = error as Error;
       this.#broadcast(viewOf(entry));
@@ -252,8 +254,13 @@ export class SentinelLinks implements SentinelSet {
       for (const listener of this.#listenersOf(name)) listener.fail(error);
     if ([...this.#names.values()].some(({ accepted }) => accepted.has(entry.key))) {
       // It is the right sentinel for another master name, so the connection stays.
-      const seen = { type: 'report', sentinel: entry.key, report: unknownName, askedAt: now() } as const;
-      for (const listener of this.#listenersOf(name)) listener.observe(seen);
+      const observation = {
+        type: 'report',
+        sentinel: entry.key,
+        report: unknownName,
+        askedAt: now(),
+      } as const;
+      for (const listener of this.#listenersOf(name)) listener.observe(observation);
     } else if (entry.origin === 'learnt' && !isListed(entry, this.#entries)) this.#forget(entry);
     else entry.link.drop(error);
   }

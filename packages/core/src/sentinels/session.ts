@@ -8,17 +8,17 @@ import { ReplyError } from '../wire/resp/reply.ts';
 
 export type OnMessage = (channel: string, payload: string) => void;
 
-/** The connections to one sentinel: a single one with RESP3, and a second one for events with RESP2. */
+/** The connections to one sentinel: one with RESP3, or two with RESP2, which needs a separate one for events. */
 export class SentinelSession {
   readonly id: string | undefined;
   readonly commands: Connection;
   readonly #endpoint: Endpoint;
   readonly #onMessage: OnMessage;
   readonly #isResp3: boolean;
-  /** `undefined`: the sentinel refuses `SUBSCRIBE`. */
+  /** `undefined` if `SUBSCRIBE` is denied. */
   #events: Connection | undefined;
 
-  /** Subscribes before the first question, so that no event is missed between the answer and the subscription. */
+  /** Subscribes before the first query, so that no event is missed between the reply and the subscription. */
   static async open(endpoint: Endpoint, signal: AbortSignal, onMessage: OnMessage): Promise<SentinelSession> {
     const commands = await Connection.open(endpoint, signal);
     let events = commands;
@@ -52,7 +52,6 @@ export class SentinelSession {
     this.#onMessage = onMessage;
   }
 
-  /** Whether the sentinel publishes events. */
   get isSubscribed(): boolean {
     return this.#events !== undefined;
   }
@@ -61,7 +60,7 @@ export class SentinelSession {
     return [...new Set([this.commands, this.#events ?? this.commands])];
   }
 
-  /** Subscribes if the right may have been granted meanwhile. */
+  /** Retries a denied `SUBSCRIBE`, in case the permission has been granted since. */
   async retrySubscribe(): Promise<void> {
     if (this.#isResp3 && !this.#events) await this.#subscribe(this.commands);
   }

@@ -7,32 +7,35 @@ import type { Observation } from '../topology/topology.ts';
 import type { ParsedServerOptions, DialOptions } from '../wire/dial.ts';
 import type { LinkOptions } from './link.ts';
 
-/** The connections to a group of sentinels, one each, for all resolvers that share it. */
+/** Connections to a group of sentinels that several resolvers can share. Create one with `createSentinelSet()`. */
 export interface SentinelSet extends AsyncDisposable {
-  /** Every sentinel that is known: configured ones first, then those learnt from others. */
+  /** All known sentinels: the configured ones first, then the discovered ones. */
   readonly sentinels: readonly Omit<SentinelStatus, 'master' | 'configEpoch'>[];
-  /** Calls `listener` when a sentinel connects, is lost, learnt or forgotten; returns its undo. */
+  /**
+   * Calls `listener` when a sentinel connects, disconnects, is discovered or is removed. Returns a function that
+   * removes the listener.
+   */
   on(event: 'sentinel', listener: (event: SentinelEvent) => void): () => void;
-  /** Closes all connections. Resolvers that share the set keep what they know, and learn nothing more. */
+  /** Closes all connections. Resolvers that use the set keep their last topology, but get no more updates. */
   close(): Promise<void>;
 }
 
-/** Whether `value` is a {@link SentinelSet}, also one made by another copy of this package. */
+/** Whether `value` is a {@link SentinelSet}, including one created by another copy of this package. */
 export function isSentinelSet(value: unknown): value is SentinelSet {
   return hasBrand(value, sentinelSetBrand);
 }
 
-/** Receives the news of a set about one master. */
+/** Receives the observations about one master name. */
 export interface SourceListener {
   readonly name: string;
   observe(observation: Observation): void;
   /** Whether the master in use still reports the role `master`. */
   isMasterUp?(): boolean;
-  /** A connected sentinel has given a wrong answer. */
+  /** A connected sentinel sent an invalid reply, or belongs to another deployment. */
   fail(error: SwitchmasterError): void;
 }
 
-/** Where the sentinels of a set are, and how to ask them. */
+/** The validated options of a sentinel set. */
 export interface ParsedSetOptions extends DialOptions, LinkOptions {
   readonly kind: 'sentinel';
   readonly addresses: readonly NodeAddress[];

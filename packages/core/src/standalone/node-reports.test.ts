@@ -16,38 +16,52 @@ const replica = (address: NodeAddress, of?: NodeAddress, linkUp = true): NodeRep
   address,
   role: { kind: 'replica', of, linkUp, offset: 0 },
 });
-const away = (address: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeReport => ({
+const unreachable = (address: NodeAddress, error = new Error('connect ECONNREFUSED')): NodeReport => ({
   address,
   role: { kind: 'unreachable', error },
 });
 
-describe('the master among nodes', () => {
+describe('selectMaster()', () => {
   it.each<[string, NodeReport[], NodeAddress | undefined, NodeAddress | undefined]>([
-    ['says so', [replica(a, b), master(b)], undefined, b],
-    ['stays as long as it says so', [master(a, 9), master(b)], b, b],
-    ['is not the one in use any more once that says otherwise', [replica(a, b), master(b)], a, b],
-    ['is the one that has got furthest, of several', [master(a, 1), master(b, 2)], undefined, b],
-    ['is the one that replicas follow, where it was not given', [replica(a, c), replica(b, c)], undefined, c],
-    ['is not whom a replica has lost', [replica(a, c, false), away(b)], undefined, undefined],
-    ['is none where nobody answers', [away(a)], undefined, undefined],
-  ])('%s', (_, answers, inUse, expected) => {
-    expect(selectMaster(answers, inUse)).toEqual(expected);
+    ['picks the node with the role master', [replica(a, b), master(b)], undefined, b],
+    ['keeps the current master while it has that role', [master(a, 9), master(b)], b, b],
+    ['drops the current master once it is a replica', [replica(a, b), master(b)], a, b],
+    ['picks the highest offset among several masters', [master(a, 1), master(b, 2)], undefined, b],
+    [
+      'picks the master of the replicas if it is not configured',
+      [replica(a, c), replica(b, c)],
+      undefined,
+      c,
+    ],
+    [
+      'ignores the master of a disconnected replica',
+      [replica(a, c, false), unreachable(b)],
+      undefined,
+      undefined,
+    ],
+    ['finds none if no node replies', [unreachable(a)], undefined, undefined],
+  ])('%s', (_, reports, current, expected) => {
+    expect(selectMaster(reports, current)).toEqual(expected);
   });
 });
 
 it.each<[string, NodeReport[], string]>([
-  ['a node that is away', [away(a)], 'connect ECONNREFUSED'],
-  ['several', [away(a), away(b)], 'No node replied. connect ECONNREFUSED. connect ECONNREFUSED.'],
+  ['an unreachable node', [unreachable(a)], 'connect ECONNREFUSED'],
+  [
+    'several',
+    [unreachable(a), unreachable(b)],
+    'No node replied. connect ECONNREFUSED. connect ECONNREFUSED.',
+  ],
   [
     'replicas only',
-    [replica(a), away(b)],
+    [replica(a), unreachable(b)],
     'None of the nodes is a master: a:6379 is a replica. connect ECONNREFUSED.',
   ],
   [
-    'what can be mended, first of all',
-    [away(a), away(b, new SwitchmasterError('AUTH_REFUSED', 'check `node.password`'))],
+    'a configuration error takes precedence',
+    [unreachable(a), unreachable(b, new SwitchmasterError('AUTH_REFUSED', 'check `node.password`'))],
     'check `node.password`',
   ],
-])('why there is none: %s', (_, answers, message) => {
-  expect(noMasterError(answers).message).toBe(message);
+])('noMasterError(): %s', (_, reports, message) => {
+  expect(noMasterError(reports).message).toBe(message);
 });

@@ -4,15 +4,15 @@ import type { Replica } from '../topology/sentinel-messages.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import type { Unreachable } from '../topology/topology.ts';
 
-/** The role that a node reported, or the reason why it did not. */
+/** The role that a node reported, or the error of the query. */
 export interface NodeReport {
   readonly address: NodeAddress;
   readonly role: NodeRole | Unreachable;
 }
 
 /**
- * Finds the master. The present one stays as long as it says `master`. Otherwise the highest offset among the nodes
- * that say `master` decides, and if there is none, the node that a replica follows.
+ * Selects the master. The current one is kept while it reports the role `master`. Otherwise the master with the
+ * highest offset wins. If no node is a master, the result is the node that a replica replicates from.
  */
 export function selectMaster(
   reports: readonly NodeReport[],
@@ -22,12 +22,12 @@ export function selectMaster(
     role.kind === 'master' ? [{ address, offset: role.offset }] : [],
   );
   const kept = masters.find(({ address }) => current && sameAddress(address, current));
-  const [furthest] = masters.sort((a, b) => b.offset - a.offset);
+  const [highest] = masters.sort((a, b) => b.offset - a.offset);
   const followed = reports.map(({ role }) => (role.kind === 'replica' && role.linkUp ? role.of : undefined));
-  return (kept ?? furthest)?.address ?? followed.find((master) => master !== undefined);
+  return (kept ?? highest)?.address ?? followed.find((master) => master !== undefined);
 }
 
-/** Whether a node itself says that it is the master. */
+/** Whether the node at this address reported the role `master`. */
 export function claimsMaster(reports: readonly NodeReport[], master: NodeAddress): boolean {
   return reports.some(({ address, role }) => role.kind === 'master' && sameAddress(address, master));
 }
@@ -36,21 +36,21 @@ export function listReplicas(reports: readonly NodeReport[]): Replica[] {
   const replicas = reports.flatMap(({ address, role }) =>
     role.kind === 'replica' ? [{ address, role }] : [],
   );
-  const furthest = Math.max(0, ...replicas.map(({ role }) => role.offset));
+  const highest = Math.max(0, ...replicas.map(({ role }) => role.offset));
   return replicas.map(({ address, role: { linkUp, offset } }) => ({
     ...address,
     healthy: linkUp,
     masterLinkDownMs: 0,
     offset,
-    lagBytes: furthest - offset,
-    // `ROLE` does not tell the priority. This is the servers' default.
+    lagBytes: highest - offset,
+    // `ROLE` does not include the priority. This is the server default.
     priority: 100,
   }));
 }
 
 const configErrorCodes: ReadonlySet<string> = new Set(['INVALID_OPTION', 'AUTH_REFUSED', 'PROTOCOL_ERROR']);
 
-/** Why there is no master. An error that needs a cure goes before a temporary one. */
+/** The error that explains why there is no master. Configuration errors take precedence over transient ones. */
 export function noMasterError(reports: readonly NodeReport[]): SwitchmasterError {
   const errors = reports.flatMap(({ role }) =>
     role.kind === 'unreachable' ? [asSwitchmasterError(role.error, 'MASTER_UNREACHABLE')] : [],
@@ -59,8 +59,8 @@ export function noMasterError(reports: readonly NodeReport[]): SwitchmasterError
   if (configError) return configError;
   const replicas = reports.filter(({ role }) => role.kind === 'replica');
   if (replicas.length > 0) {
-    const who = replicas.map(({ address }) => formatAddress(address)).join(', ');
-    const message = `None of the nodes is a master: ${who} ${replicas.length > 1 ? 'are replicas' : 'is a replica'}.`;
+    const addresses = replicas.map(({ address }) => formatAddress(address)).join(', ');
+    const message = `None of the nodes is a master: ${addresses} ${replicas.length > 1 ? 'are replicas' : 'is a replica'}.`;
     return new SwitchmasterError(
       'ROLE_MISMATCH',
       [message, ...errors.map((one) => toSentence(one.message))].join(' '),

@@ -14,29 +14,29 @@ import type { Reply } from '../wire/resp/reply.ts';
 import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
 import { resolveHost } from './resolve-host.ts';
 
-/** The nodes of a deployment without Sentinel, and how to ask them. */
+/** The validated options of a deployment without Sentinel. */
 export interface ParsedNodeSetOptions extends Omit<ParsedSetOptions, 'kind'> {
   readonly kind: 'node';
-  /** The given addresses. A host name may lead to several nodes, and to others tomorrow. */
+  /** The configured addresses. A host name can resolve to several nodes, and its records can change. */
   readonly addresses: readonly NodeAddress[];
-  /** How long to wait for the other nodes once one says `master`. */
+  /** How long to wait for the other nodes after one has reported the role `master`. */
   readonly discoveryTimeoutMs: number;
 }
 
-/** Stands in reports for the address of a sentinel. */
+/** The topology treats this set as a single sentinel with this key. */
 const reporter = 'nodes';
 
 /**
- * Replaces the sentinels if there are none: asks all nodes for their role, and reports the master. It asks often
- * while there is no master or something seems wrong, and rarely otherwise.
+ * Takes the place of the sentinels in a deployment that has none: it polls all nodes for their role and reports the
+ * master. It polls with backoff while there is no master, and every `refreshIntervalMs` otherwise.
  */
 export class NodeSet {
-  /** There is no majority to lose. */
+  /** Without sentinels there is no majority to lose. */
   readonly unreachableAfterMs: number = Infinity;
   readonly #options: ParsedNodeSetOptions;
   readonly #listeners = new Set<SourceListener>();
   readonly #closing = createCloseController();
-  /** The host name of each address, since certificates are made out to names. */
+  /** The host name that each IP address was resolved from, for TLS certificate checks. */
   readonly #hostNames = new Map<string, string>();
   #lastObservations: readonly Observation[] = [];
   #master: NodeAddress | undefined;
@@ -54,7 +54,7 @@ export class NodeSet {
 
   assertOpen(): void {}
 
-  /** Tells the watcher everything that is known, and from then on all changes. */
+  /** Adds a listener and replays the current state to it. Returns a function that removes it. */
   join(listener: SourceListener): () => void {
     this.#listeners.add(listener);
     for (const observation of this.#lastObservations) listener.observe(observation);
@@ -65,12 +65,12 @@ export class NodeSet {
     void this.#refresh();
   }
 
-  /** There is no sentinel that could fail over. */
+  /** There are no sentinels to send commands to. */
   request(): Promise<Reply[]> {
     return Promise.resolve([]);
   }
 
-  /** Sentinels have events, and there are none. */
+  /** There are no `sentinel` events. */
   on(): () => void {
     return () => {};
   }
@@ -82,7 +82,7 @@ export class NodeSet {
     return Promise.resolve();
   }
 
-  /** How dialling differs for a node that no sentinel has named. */
+  /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses. */
   adaptEndpoint(endpoint: Endpoint): Endpoint {
     const servername = this.#hostNames.get(addressKey(endpoint.address));
     const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
@@ -142,30 +142,30 @@ export class NodeSet {
     return { type: 'report', sentinel: reporter, report, askedAt };
   }
 
-  /** Once a node says `master`, the others have only a moment more to answer. */
+  /** Queries all nodes. After the first master has replied, waits at most `discoveryTimeoutMs` for the rest. */
   async #queryNodes(): Promise<NodeReport[]> {
     const reports: NodeReport[] = [];
-    const asked = new Set<string>();
-    const over = new AbortController();
-    let found = (): void => {};
-    const enough = new Promise<void>((resolve) => (found = resolve)).then(() =>
-      sleep(this.#options.discoveryTimeoutMs, over.signal),
+    const queried = new Set<string>();
+    const finished = new AbortController();
+    let onMasterFound = (): void => {};
+    const gracePeriod = new Promise<void>((resolve) => (onMasterFound = resolve)).then(() =>
+      sleep(this.#options.discoveryTimeoutMs, finished.signal),
     );
     const onReport = (report: NodeReport): void => {
       reports.push(report);
-      if (report.role.kind === 'master') found();
+      if (report.role.kind === 'master') onMasterFound();
     };
     const all = this.#options.addresses.map(async (node) => {
       const addresses = (await this.#resolveHost(node, onReport)).filter(
-        (one) => !asked.has(addressKey(one)),
+        (one) => !queried.has(addressKey(one)),
       );
-      for (const one of addresses) asked.add(addressKey(one));
+      for (const one of addresses) queried.add(addressKey(one));
       await Promise.all(
         addresses.map(async (address) => onReport({ address, role: await this.#queryRole(address) })),
       );
     });
-    await Promise.race([Promise.all(all), enough]);
-    over.abort();
+    await Promise.race([Promise.all(all), gracePeriod]);
+    finished.abort();
     return [...reports];
   }
 

@@ -14,18 +14,23 @@ import {
 const A = { host: '10.0.0.1', port: 6379 };
 const B = { host: '10.0.0.2', port: 6379 };
 
-interface Said {
-  /** What it names as the master; `null`: it does not know the name. */
+interface ReportFields {
+  /** The master that it reports; `null` if it does not monitor the name. */
   readonly master: NodeAddress | null;
   readonly epoch?: number;
-  /** The sentinels that it knows: by name, or by id where they are elsewhere now. */
+  /** Its peers: by name, or by ID if their address has changed. */
   readonly of?: readonly string[];
 }
 
 const addressOf = (name: string): NodeAddress => ({ host: name, port: 26379 });
 
-function view(name: string, state: SentinelView['state'], said?: Said, error?: Error): SentinelView {
-  const peers = (said?.of ?? ['s1', 's2', 's3']).filter((one) => one !== name);
+function view(
+  name: string,
+  state: SentinelView['state'],
+  fields?: ReportFields,
+  error?: Error,
+): SentinelView {
+  const peers = (fields?.of ?? ['s1', 's2', 's3']).filter((one) => one !== name);
   return {
     address: addressOf(name),
     id: `id-${name}`,
@@ -33,9 +38,9 @@ function view(name: string, state: SentinelView['state'], said?: Said, error?: E
     state,
     lastSeenAt: 0,
     error,
-    report: said && {
-      master: said.master ?? undefined,
-      configEpoch: said.epoch ?? 1,
+    report: fields && {
+      master: fields.master ?? undefined,
+      configEpoch: fields.epoch ?? 1,
       leading: false,
       failover: undefined,
       replicas: [],
@@ -53,9 +58,12 @@ function view(name: string, state: SentinelView['state'], said?: Said, error?: E
 const connecting = (name: string): SentinelView => view(name, 'connecting');
 const lost = (name: string): SentinelView => view(name, 'lost', undefined, new Error('gone'));
 const connected = (name: string): SentinelView => view(name, 'connected');
-const refuses = (name: string): SentinelView => view(name, 'connected', undefined, new Error('NOPERM'));
-const says = (name: string, master: NodeAddress | null, said: Omit<Said, 'master'> = {}): SentinelView =>
-  view(name, 'connected', { master, ...said });
+const denies = (name: string): SentinelView => view(name, 'connected', undefined, new Error('NOPERM'));
+const reports = (
+  name: string,
+  master: NodeAddress | null,
+  fields: Omit<ReportFields, 'master'> = {},
+): SentinelView => view(name, 'connected', { master, ...fields });
 
 const sentinels = (...views: readonly SentinelView[]): SentinelViews =>
   new Map(views.map((one) => [addressKey(one.address), one]));
@@ -71,39 +79,59 @@ it.each([
   expect(majorityOf(count)).toBe(majority);
 });
 
-describe('voters are', () => {
+describe('voters()', () => {
   it.each([
-    ['nobody of none', [], ''],
-    ['all, as long as nobody has answered', [connecting('s1'), lost('s2'), connected('s3')], 's1 s2 s3'],
-    ['those connected and those that they name', [says('s1', A), lost('s2'), connecting('s3')], 's1 s2 s3'],
+    ['is empty without sentinels', [], ''],
     [
-      'not a configured one that was replaced: nobody names it any more',
-      [says('s1', A, { of: ['s1', 's4', 's5'] }), lost('s2'), lost('s3'), connecting('s4'), lost('s5')],
+      'includes all sentinels before any has replied',
+      [connecting('s1'), lost('s2'), connected('s3')],
+      's1 s2 s3',
+    ],
+    [
+      'includes connected sentinels and their peers',
+      [reports('s1', A), lost('s2'), connecting('s3')],
+      's1 s2 s3',
+    ],
+    [
+      'excludes a configured sentinel that no peer lists',
+      [reports('s1', A, { of: ['s1', 's4', 's5'] }), lost('s2'), lost('s3'), connecting('s4'), lost('s5')],
       's1 s4 s5',
     ],
     [
-      'one that is known by its id, wherever it is now',
-      [says('s1', A, { of: ['id-s2'] }), lost('s2')],
+      'includes a sentinel that is listed by ID at another address',
+      [reports('s1', A, { of: ['id-s2'] }), lost('s2')],
       's1 s2',
     ],
-    ['one that has yet to answer', [says('s1', A, { of: [] }), connected('s2')], 's1 s2'],
     [
-      'all, as long as the only one that answers names nobody: it was reset',
-      [says('s1', A, { of: [] }), lost('s2'), lost('s3')],
+      'includes a sentinel that has not replied yet',
+      [reports('s1', A, { of: [] }), connected('s2')],
+      's1 s2',
+    ],
+    [
+      'includes all sentinels if the only reply lists no peers, as after a reset',
+      [reports('s1', A, { of: [] }), lost('s2'), lost('s3')],
       's1 s2 s3',
     ],
-    ['not one that does not know the name', [says('s1', A), says('s2', null), lost('s3')], 's1 s3'],
+    [
+      'excludes a sentinel that does not monitor the name',
+      [reports('s1', A), reports('s2', null), lost('s3')],
+      's1 s3',
+    ],
   ])('%s', (_, views, expected) => {
     expect(names(voters(sentinels(...views)))).toBe(expected);
   });
 });
 
-describe('witnesses are', () => {
+describe('reportingSentinels()', () => {
   it.each([
-    ['those connected that name a master', [says('s1', A), says('s2', B)], 's1:26379 s2:26379'],
-    ['not those that do not know the name', [says('s1', null), says('s2', B)], 's2:26379'],
-    ['not those that have yet to answer', [connected('s1'), connecting('s2'), lost('s3')], ''],
-    ['not one that was lost, whatever it said', [view('s1', 'lost', { master: A })], ''],
+    [
+      'includes connected sentinels that report a master',
+      [reports('s1', A), reports('s2', B)],
+      's1:26379 s2:26379',
+    ],
+    ['excludes sentinels that do not monitor the name', [reports('s1', null), reports('s2', B)], 's2:26379'],
+    ['excludes sentinels that have not replied yet', [connected('s1'), connecting('s2'), lost('s3')], ''],
+    ['excludes disconnected sentinels', [view('s1', 'lost', { master: A })], ''],
   ])('%s', (_, views, expected) => {
     expect(
       reportingSentinels(sentinels(...views))
@@ -113,34 +141,34 @@ describe('witnesses are', () => {
   });
 });
 
-describe('nominations', () => {
+describe('reportedMasters()', () => {
   it.each([
-    ['are none where nobody says anything', [connected('s1'), lost('s2')], []],
-    ['count who names an address', [says('s1', A), says('s2', A)], [[A, 1, 2]]],
+    ['is empty without reports', [connected('s1'), lost('s2')], []],
+    ['counts the sentinels that report an address', [reports('s1', A), reports('s2', A)], [[A, 1, 2]]],
     [
-      'know an address however it is spelt',
-      [says('s1', { host: '::1', port: 1 }), says('s2', { host: '0:0::1', port: 1 })],
+      'merges different spellings of an address',
+      [reports('s1', { host: '::1', port: 1 }), reports('s2', { host: '0:0::1', port: 1 })],
       [[{ host: '::1', port: 1 }, 1, 2]],
     ],
     [
-      'have the highest config epoch first, against any number',
-      [says('s1', A, { epoch: 4 }), says('s2', A, { epoch: 4 }), says('s3', B, { epoch: 5 })],
+      'sorts the highest config epoch first, regardless of the count',
+      [reports('s1', A, { epoch: 4 }), reports('s2', A, { epoch: 4 }), reports('s3', B, { epoch: 5 })],
       [
         [B, 5, 1],
         [A, 4, 2],
       ],
     ],
     [
-      'have the greater number first among equals, as after SENTINEL RESET',
-      [says('s1', A, { epoch: 0 }), says('s2', B, { epoch: 0 }), says('s3', B, { epoch: 0 })],
+      'breaks ties by count, as after SENTINEL RESET',
+      [reports('s1', A, { epoch: 0 }), reports('s2', B, { epoch: 0 }), reports('s3', B, { epoch: 0 })],
       [
         [B, 0, 2],
         [A, 0, 1],
       ],
     ],
     [
-      'have the highest epoch under which an address is named',
-      [says('s1', A, { epoch: 3 }), says('s2', A, { epoch: 6 }), says('s3', A, { epoch: 5 })],
+      'uses the highest epoch reported for an address',
+      [reports('s1', A, { epoch: 3 }), reports('s2', A, { epoch: 6 }), reports('s3', A, { epoch: 5 })],
       [[A, 6, 3]],
     ],
   ] as const)('%s', (_, views, expected) => {
@@ -149,35 +177,43 @@ describe('nominations', () => {
   });
 });
 
-describe('a first decision', () => {
+describe('mayDecide()', () => {
   it.each([
-    ['waits while nobody has answered', [connected('s1'), connecting('s2'), connecting('s3')], false],
-    ['waits for a majority', [says('s1', A), connecting('s2'), connecting('s3')], false],
-    ['is taken with a majority', [says('s1', A), says('s2', A), connecting('s3')], true],
-    ['is taken when nobody is left to wait for', [says('s1', A), lost('s2'), lost('s3')], true],
-    ['waits for one of two that are left', [says('s1', A), lost('s2'), connecting('s3')], false],
-    ['does not wait for a refusal', [says('s1', A), refuses('s2'), lost('s3')], true],
+    ['is false before any reply', [connected('s1'), connecting('s2'), connecting('s3')], false],
+    ['is false without a majority', [reports('s1', A), connecting('s2'), connecting('s3')], false],
+    ['is true with a majority', [reports('s1', A), reports('s2', A), connecting('s3')], true],
+    ['is true when no reply is pending', [reports('s1', A), lost('s2'), lost('s3')], true],
+    ['waits for one of two pending sentinels', [reports('s1', A), lost('s2'), connecting('s3')], false],
     [
-      'is not taken by those that do not know the name',
-      [says('s1', null), says('s2', null), lost('s3')],
+      'does not wait for a sentinel that returned an error',
+      [reports('s1', A), denies('s2'), lost('s3')],
+      true,
+    ],
+    [
+      'is false if no sentinel monitors the name',
+      [reports('s1', null), reports('s2', null), lost('s3')],
       false,
     ],
-    ['does not count them either', [says('s1', null), says('s2', null), says('s3', A, { of: ['s3'] })], true],
-    ['is not taken where all are gone', [lost('s1'), lost('s2')], false],
+    [
+      'does not count sentinels that do not monitor the name',
+      [reports('s1', null), reports('s2', null), reports('s3', A, { of: ['s3'] })],
+      true,
+    ],
+    ['is false if all sentinels are down', [lost('s1'), lost('s2')], false],
   ])('%s', (_, views, expected) => {
     expect(mayDecide(sentinels(...views))).toBe(expected);
   });
 });
 
-describe('pending is', () => {
+describe('isPending()', () => {
   it.each([
-    ['one that is dialled for the first time', connecting('s1'), true],
-    ['one that is dialled again', view('s1', 'connecting', undefined, new Error('refused')), false],
-    ['one that has yet to answer', connected('s1'), true],
-    ['one that has answered', says('s1', A), false],
-    ['one that answers that it does not know the name', says('s1', null), false],
-    ['one that refuses', refuses('s1'), false],
-    ['one that is lost', lost('s1'), false],
+    ['connecting for the first time', connecting('s1'), true],
+    ['reconnecting', view('s1', 'connecting', undefined, new Error('refused')), false],
+    ['connected without a reply', connected('s1'), true],
+    ['has replied', reports('s1', A), false],
+    ['does not monitor the name', reports('s1', null), false],
+    ['returned an error', denies('s1'), false],
+    ['disconnected', lost('s1'), false],
   ])('%s: %s', (_, one, expected) => {
     expect(isPending(one)).toBe(expected);
   });

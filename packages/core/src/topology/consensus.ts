@@ -1,30 +1,32 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import type { Report } from './sentinel-messages.ts';
 
-/** One sentinel, as the topology sees it. */
+/** The known state of one sentinel. */
 export interface SentinelView {
   readonly address: NodeAddress;
-  /** The sentinel's 40-character id, once it is known. */
+  /** The sentinel's 40-character ID, once it is known. */
   readonly id: string | undefined;
   readonly configured: boolean;
   readonly state: 'connecting' | 'connected' | 'lost';
-  /** When the sentinel's last byte came. Before the first byte: when the resolver started. */
+  /** When the last byte was received, or when the sentinel was added if there was none. */
   readonly lastSeenAt: number;
   /** The last report, while the sentinel is connected. */
   readonly report:
     | (Report & {
         readonly askedAt: number;
-        /** The shortest time in which it has answered. */
+        /** The shortest measured round trip. */
         readonly roundTripMs?: number | undefined;
       })
     | undefined;
-  /** Why it is out of reach, or refused to answer. */
+  /** The last connection or query error. */
   readonly error: Error | undefined;
 }
 
 export type SentinelViews = ReadonlyMap<string, SentinelView>;
 
-/** A named master, the sentinels that name it, and their highest config epoch. */
+/**
+ * An address that sentinels report as the master. `supporters` has their keys, and `configEpoch` their highest epoch.
+ */
 export interface ReportedMaster {
   readonly address: NodeAddress;
   readonly configEpoch: number;
@@ -35,7 +37,7 @@ export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-/** Keeps the result for the last map of sentinels. A map never changes, and many rules read it. */
+/** Caches the result for the most recent argument. The maps are immutable, and many rules read the same one. */
 function memoizeLast<T>(compute: (sentinels: SentinelViews) => T): (sentinels: SentinelViews) => T {
   let last: { readonly sentinels: SentinelViews; readonly result: T } | undefined;
   return (sentinels) => {
@@ -45,20 +47,20 @@ function memoizeLast<T>(compute: (sentinels: SentinelViews) => T): (sentinels: S
 }
 
 /**
- * The sentinels that count for a majority: connected sentinels and the peers that they name. A configured sentinel that
- * nobody names was replaced: it is still dialled, but does not count. If no sentinel names a peer, as after `SENTINEL
- * RESET`, all configured sentinels count.
+ * The sentinels that count towards a majority: the connected ones and the peers that they list. A configured sentinel
+ * that no peer lists was replaced, so it does not count. If no peers are listed at all, as after `SENTINEL RESET`,
+ * every known sentinel counts.
  */
 export const voters: (sentinels: SentinelViews) => readonly SentinelView[] = memoizeLast((sentinels) => {
   const views = [...sentinels.values()];
   const peers = views.flatMap((view) => (view.state === 'connected' && view.report ? view.report.peers : []));
-  const named = new Set(peers.flatMap((peer) => [peer.id, addressKey(peer.address)]));
+  const listed = new Set(peers.flatMap((peer) => [peer.id, addressKey(peer.address)]));
   const counted = views.filter((view) =>
     view.state === 'connected'
       ? view.report === undefined || view.report.master !== undefined
-      : named.size === 0 ||
-        named.has(addressKey(view.address)) ||
-        (view.id !== undefined && named.has(view.id)),
+      : listed.size === 0 ||
+        listed.has(addressKey(view.address)) ||
+        (view.id !== undefined && listed.has(view.id)),
   );
   // A sentinel can have two entries: its own address, and a Service address that led to it.
   const bestFor = (id: string): SentinelView | undefined =>
@@ -69,7 +71,7 @@ export const voters: (sentinels: SentinelViews) => readonly SentinelView[] = mem
 
 type ReportingSentinel = readonly [key: string, report: Report & { readonly askedAt: number }];
 
-/** The sentinels that are connected and have said which address the master has. */
+/** The connected sentinels that have reported a master address. */
 export const reportingSentinels: (sentinels: SentinelViews) => readonly ReportingSentinel[] = memoizeLast(
   (sentinels) =>
     [...sentinels].flatMap(([key, view]): ReportingSentinel[] =>
@@ -78,8 +80,8 @@ export const reportingSentinels: (sentinels: SentinelViews) => readonly Reportin
 );
 
 /**
- * Every address that is named, the best first: the highest config epoch wins, and among equals (possible
- * after `SENTINEL RESET`) the one that more sentinels name.
+ * All reported masters, sorted by config epoch, highest first. Ties, which are possible after `SENTINEL RESET`, are
+ * broken by the number of sentinels.
  */
 export const reportedMasters: (sentinels: SentinelViews) => readonly ReportedMaster[] = memoizeLast(
   (sentinels) => {
@@ -98,14 +100,14 @@ export const reportedMasters: (sentinels: SentinelViews) => readonly ReportedMas
   },
 );
 
-/** Whether a first decision may be taken: a majority has answered, or nobody is left to wait for. */
+/** Whether the first master can be chosen: a majority has replied, or every sentinel has replied or failed. */
 export function mayDecide(sentinels: SentinelViews): boolean {
-  const answered = reportingSentinels(sentinels).length;
-  if (answered === 0) return false;
-  return answered >= majorityOf(voters(sentinels).length) || ![...sentinels.values()].some(isPending);
+  const replied = reportingSentinels(sentinels).length;
+  if (replied === 0) return false;
+  return replied >= majorityOf(voters(sentinels).length) || ![...sentinels.values()].some(isPending);
 }
 
-/** The sentinel has neither answered nor failed yet. */
+/** Whether the sentinel has neither replied nor failed yet. */
 export function isPending(view: SentinelView): boolean {
   if (view.state === 'connected') return view.report === undefined && view.error === undefined;
   return view.state === 'connecting' && view.error === undefined;

@@ -8,11 +8,11 @@ import {
   isReachable,
   mayBeDemotedAgain,
   minoritySince,
-  namedByMajority,
+  isReportedByMajority,
   currentPhases,
   promotionDueAt,
   provisionalSince,
-  rivalOfProvisional,
+  undoTarget,
   hasFreshMasterRole,
   successorOf,
 } from './selectors.ts';
@@ -30,18 +30,18 @@ type Emit = (change: Change) => void;
 type Rule = (topology: Topology, now: number, emit: Emit) => Topology;
 
 /**
- * If the leader is lost and the sentinels have not agreed this long after a promotion, the leader has told nobody. A
- * leader asks the promoted replica for `INFO` each second and announces the new role at once, so an announcement comes
- * within 1.1 s or never.
+ * How long to wait for the announcement of a promotion after its leader disconnected. A leader polls the promoted
+ * replica with `INFO` every second and announces the new role immediately, so the announcement comes within 1.1 s or
+ * never.
  */
 const announcementTimeoutMs = 1500;
 
-/** Applies every rule once: first the rules that settle earlier decisions, then the rules that take new ones. */
+/** Applies each rule once. Rules that confirm or undo earlier decisions run first. */
 export function decide(topology: Topology, now: number, emit: Emit): Topology {
   return rules.reduce((current, rule) => rule(current, now, emit), topology);
 }
 
-/** A provisional move is settled by a majority of the reachable sentinels; the config epoch follows theirs. */
+/** Confirms a provisional move once a majority of the reachable sentinels agrees, and adopts their config epoch. */
 const confirmProvisional: Rule = (t) => {
   const reporting = reportingSentinels(t.sentinels);
   const ours = reportedMasters(t.sentinels).find((one) => t.master && sameAddress(one.address, t.master));
@@ -52,20 +52,20 @@ const confirmProvisional: Rule = (t) => {
   return { ...t, configEpoch, provisional: agreed ? undefined : t.provisional };
 };
 
-/** Moves back to the majority's master if the leader gave a promotion up, or was lost before it told anybody. */
+/** Moves back to the majority's master if the leader aborted the failover, or disconnected before announcing it. */
 const undoProvisional: Rule = (t, now, emit) => {
-  const rival = rivalOfProvisional(t);
-  if (rival === undefined || t.provisional === undefined) return t;
+  const previous = undoTarget(t);
+  if (previous === undefined || t.provisional === undefined) return t;
   const due = t.provisional.aborted || now >= provisionalSince(t, t.provisional) + announcementTimeoutMs;
-  if (!due || !hasFreshMasterRole(t, rival.address, now)) return t;
-  // Only a few sentinels may be left. They can move followers back, but not lower the epoch.
-  const configEpoch = Math.max(t.configEpoch, rival.configEpoch);
-  return move({ ...t, configEpoch }, rival.address, 'undone', undefined, now, emit);
+  if (!due || !hasFreshMasterRole(t, previous.address, now)) return t;
+  // The reachable sentinels may be a minority. They can move clients back, but must not lower the epoch.
+  const configEpoch = Math.max(t.configEpoch, previous.configEpoch);
+  return move({ ...t, configEpoch }, previous.address, 'undone', undefined, now, emit);
 };
 
 /**
- * Moves as soon as the candidate says `master`, a second before the announcement. If a sentinel may demote the
- * candidate again, the move waits for the announcement.
+ * Moves as soon as the candidate reports the role `master`, about a second before the announcement. If another
+ * sentinel may demote the candidate again, the move waits for the announcement.
  */
 const followPromotion: Rule = (t, now, emit) => {
   const failover = activeFailover(t);
@@ -73,18 +73,18 @@ const followPromotion: Rule = (t, now, emit) => {
   const role = t.roles.get(addressKey(failover.candidate));
   if (failover.promotingSince === undefined || role === undefined || role.at < failover.promotingSince)
     return t;
-  // A node that tells nothing of its role is the master when it is announced.
+  // If the node's role cannot be queried, only the announcement counts.
   if (
     !hasFreshMasterRole(t, failover.candidate, now) ||
     (role.kind === 'master' && role.detail === 'nothing')
   )
     return t;
-  // Without a hold, writes would go to the old master until the announcement.
+  // With holds disabled, waiting would send writes to the old master until the announcement.
   if (t.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(t, failover)) return t;
   return move(t, failover.candidate, 'promotion', provisionalOn(t, failover.leader, now), now, emit);
 };
 
-/** The highest config epoch names the master, and the master confirms it. */
+/** Moves to the master with the highest config epoch, once that node confirms its role. */
 const followAnnouncement: Rule = (t, now, emit) => {
   const best = announced(t, now);
   if (best === undefined || !hasFreshMasterRole(t, best.address, now)) return t;
@@ -94,7 +94,7 @@ const followAnnouncement: Rule = (t, now, emit) => {
   return move({ ...t, configEpoch: best.configEpoch }, best.address, reason, provisional, now, emit);
 };
 
-/** Somebody may demote a master without the sentinels. The demoted node then names its new master. */
+/** Follows a manual `REPLICAOF` that bypassed the sentinels: the demoted node reports its new master. */
 const followDemotion: Rule = (t, now, emit) => {
   const successor = successorOf(t);
   return successor && hasFreshMasterRole(t, successor, now)
@@ -102,13 +102,14 @@ const followDemotion: Rule = (t, now, emit) => {
     : t;
 };
 
-/** Ends a failover whose leader is lost, or whose abort was missed. */
+/** Discards a failover whose leader disconnected, or whose abort event was missed. */
 const expireFailover: Rule = (t, now) => {
   const failover = t.failover;
   if (failover === undefined || t.master === undefined) return t;
-  const denied = leaderReportsNoFailover(t, failover);
-  const silent = failover.leaderLost && now >= failover.since + announcementTimeoutMs;
-  if (!(denied || silent) || !namedByMajority(t, t.master) || !hasFreshMasterRole(t, t.master, now)) return t;
+  const isOver = leaderReportsNoFailover(t, failover);
+  const isOverdue = failover.leaderLost && now >= failover.since + announcementTimeoutMs;
+  if (!(isOver || isOverdue) || !isReportedByMajority(t, t.master) || !hasFreshMasterRole(t, t.master, now))
+    return t;
   return { ...t, failover: undefined, cancelReason: 'confirmed' };
 };
 
@@ -150,7 +151,7 @@ const reportLoss: Rule = (t, _, emit) => {
   return { ...t, masterChange: { ...masterChange, loss } };
 };
 
-/** Forgets the answers of nodes that are not asked any more. */
+/** Removes the roles of nodes that are no longer polled. */
 const pruneRoles: Rule = (t, now) => {
   const monitored = new Set(pollTargets(t, now).map(({ address }) => addressKey(address)));
   const kept = [...t.roles].filter(([key]) => monitored.has(key));
@@ -190,7 +191,7 @@ function move(
 ): Topology {
   const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
   emit({ type: 'move', from: t.master, to, reason, phases });
-  const retired = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
+  const formerMasters = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
   const moved: Topology = {
     ...t,
     master: to,
@@ -202,7 +203,7 @@ function move(
     hold: undefined,
     holdCauses: [],
     masterChange: t.master && masterChangeOf(t, t.master, to, now),
-    formerMasters: retired.filter((one) => !sameAddress(one.address, to)),
+    formerMasters: formerMasters.filter((one) => !sameAddress(one.address, to)),
     abandoned: reason === 'undone' || reason === 'demotion' ? t.master : undefined,
     phases,
   };
@@ -220,7 +221,7 @@ function provisionalOn(t: Topology, leader: string, now: number): Provisional {
   return { leader, leaderLost: false, aborted: false, since: now, epochBefore: t.configEpoch };
 }
 
-/** When a decision is due though nothing happens; `Infinity` if never. */
+/** When `step()` must run next even without an observation; `Infinity` if never. */
 export function nextDeadline(t: Topology, now: number): number {
   const due = [
     t.master ? Infinity : discoveryDueAt(t, now),
@@ -236,7 +237,7 @@ export function nextDeadline(t: Topology, now: number): number {
   return Math.min(...due.filter((at) => at > now));
 }
 
-/** The entry to `topology/`. Returns the topology after an observation, and the changes to act on. */
+/** The entry point of `topology/`: a pure function that returns the next topology and the changes to apply. */
 export function step(topology: Topology, observation: Observation, now: number): [Topology, Change[]] {
   const changes: Change[] = [];
   const emit = (change: Change): void => void changes.push(change);

@@ -17,8 +17,8 @@ function sentinel(name: string, view: Partial<SentinelView>): [string, SentinelV
 const connecting = (name: string): [string, SentinelView] => sentinel(name, { state: 'connecting' });
 const waits = (name: string): [string, SentinelView] => sentinel(name, {});
 const lost = (name: string, error: Error): [string, SentinelView] => sentinel(name, { state: 'lost', error });
-const refuses = (name: string, error: Error): [string, SentinelView] => sentinel(name, { error });
-const says = (name: string, master: NodeAddress | undefined): [string, SentinelView] =>
+const denies = (name: string, error: Error): [string, SentinelView] => sentinel(name, { error });
+const reports = (name: string, master: NodeAddress | undefined): [string, SentinelView] =>
   sentinel(name, {
     report: {
       master,
@@ -68,83 +68,83 @@ const authRefused = new SwitchmasterError(
 const noRedis = new SwitchmasterError('PROTOCOL_ERROR', 'sentinel s2:26379 does not speak TLS');
 const named = "The sentinels report r1:6379 as master 'mymaster'";
 
-const cases: readonly (Known & { title: string; code: string; message: string; hopeless?: boolean })[] = [
+const cases: readonly (Known & { title: string; code: string; message: string; fatal?: boolean })[] = [
   {
-    title: 'nobody has answered yet',
+    title: 'no sentinel has replied yet',
     sentinels: [connecting('s1'), waits('s2')],
     code: 'SENTINELS_UNREACHABLE',
     message: "No sentinel replied for master 'mymaster' (tried s1:26379, s2:26379).",
   },
   {
-    title: 'nobody can be reached: all reasons are given',
+    title: 'no sentinel is reachable, and all errors are listed',
     sentinels: [lost('s1', unreachable('s1 is away')), lost('s2', unreachable('s2 is too'))],
     code: 'SENTINELS_UNREACHABLE',
     message: "No sentinel replied for master 'mymaster' (tried s1:26379, s2:26379). s1 is away. s2 is too.",
   },
   {
-    title: 'a refusal tells more than a sentinel that is away',
+    title: 'an authentication error takes precedence over a connection error',
     sentinels: [lost('s1', unreachable('s1 is away')), lost('s2', authRefused)],
     code: 'AUTH_REFUSED',
     message: authRefused.message,
-    hopeless: true,
+    fatal: true,
   },
   {
-    title: 'a refusal is no reason to give up as long as somebody has yet to answer',
+    title: 'an authentication error is not fatal while a reply is pending',
     sentinels: [connecting('s1'), lost('s2', authRefused)],
     code: 'AUTH_REFUSED',
     message: authRefused.message,
   },
   {
-    title: 'a sentinel that answers and may not be asked',
-    sentinels: [refuses('s2', authRefused)],
+    title: 'a connected sentinel denies the query',
+    sentinels: [denies('s2', authRefused)],
     code: 'AUTH_REFUSED',
     message: authRefused.message,
-    hopeless: true,
+    fatal: true,
   },
   {
-    title: 'what speaks no Redis may be mended while we wait',
+    title: 'a protocol error is not fatal',
     sentinels: [lost('s2', noRedis)],
     code: 'PROTOCOL_ERROR',
     message: noRedis.message,
   },
   {
-    title: 'an error that is none of ours',
+    title: 'the error is not a SwitchmasterError',
     sentinels: [lost('s1', new Error('boom'))],
     code: 'SENTINELS_UNREACHABLE',
     message: "No sentinel replied for master 'mymaster' (tried s1:26379). boom.",
   },
   {
-    title: 'the name is known to nobody who answers',
-    sentinels: [says('s1', undefined), says('s2', undefined), lost('s3', unreachable('away'))],
+    title: 'no reachable sentinel monitors the name',
+    sentinels: [reports('s1', undefined), reports('s2', undefined), lost('s3', unreachable('away'))],
     code: 'NAME_UNKNOWN',
     message:
       "No master named 'mymaster' is monitored by s1:26379, s2:26379. Check that `name` matches `sentinel monitor` in sentinel.conf.",
-    hopeless: true,
+    fatal: true,
   },
   {
-    title: 'the name is unknown to one, and another has yet to answer',
-    sentinels: [says('s1', undefined), connecting('s2')],
+    title: 'one sentinel does not monitor the name, and another has not replied',
+    sentinels: [reports('s1', undefined), connecting('s2')],
     code: 'NAME_UNKNOWN',
     message:
       "No master named 'mymaster' is monitored by s1:26379. Check that `name` matches `sentinel monitor` in sentinel.conf.",
   },
   {
-    title: 'the name was known once',
-    sentinels: [says('s1', undefined)],
+    title: 'the name is no longer monitored',
+    sentinels: [reports('s1', undefined)],
     master: A,
     role: { kind: 'master', offset: 0 },
     code: 'TIMED_OUT',
     message: `${named}, but it has not replied to ROLE yet.`,
   },
   {
-    title: 'the master has not been asked yet',
-    sentinels: [says('s1', A)],
+    title: 'the master has not been polled yet',
+    sentinels: [reports('s1', A)],
     code: 'TIMED_OUT',
     message: `${named}, but it has not replied to ROLE yet.`,
   },
   {
     title: 'traffic is held',
-    sentinels: [says('s1', A)],
+    sentinels: [reports('s1', A)],
     master: A,
     role: { kind: 'master', offset: 0 },
     heldFor: 'failover',
@@ -152,15 +152,15 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
     message: `${named}, but traffic is held (failover).`,
   },
   {
-    title: 'the master cannot be reached',
-    sentinels: [says('s1', A)],
+    title: 'the master is unreachable',
+    sentinels: [reports('s1', A)],
     role: { kind: 'unreachable', error: new Error('connect ECONNREFUSED') },
     code: 'MASTER_UNREACHABLE',
     message: `${named}, but it is unavailable. connect ECONNREFUSED. If it has a different address from here (containers, NAT), set \`mapAddress\`.`,
   },
   {
-    title: 'the master cannot be reached, and could be before',
-    sentinels: [says('s1', A)],
+    title: 'the master is unreachable, but was reachable before',
+    sentinels: [reports('s1', A)],
     master: A,
     role: { kind: 'unreachable', error: new Error('connect ECONNREFUSED') },
     code: 'MASTER_UNREACHABLE',
@@ -168,22 +168,22 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
   },
   {
     title: 'the master is a replica',
-    sentinels: [says('s1', A)],
+    sentinels: [reports('s1', A)],
     role: { kind: 'replica', of: undefined, linkUp: false, offset: 0 },
     code: 'ROLE_MISMATCH',
     message: `${named}, but it is a replica.`,
   },
   {
-    title: 'the master refuses us',
-    sentinels: [says('s1', A)],
+    title: 'the master rejects the credentials',
+    sentinels: [reports('s1', A)],
     role: { kind: 'unreachable', error: authRefused },
     code: 'AUTH_REFUSED',
     message: authRefused.message,
-    hopeless: true,
+    fatal: true,
   },
   {
-    title: 'the master refuses us now, and did not before',
-    sentinels: [says('s1', A)],
+    title: 'the master rejects credentials that it accepted before',
+    sentinels: [reports('s1', A)],
     master: A,
     role: { kind: 'unreachable', error: authRefused },
     code: 'AUTH_REFUSED',
@@ -191,11 +191,11 @@ const cases: readonly (Known & { title: string; code: string; message: string; h
   },
 ];
 
-describe('diagnose, where', () => {
-  it.each(cases)('$title', ({ code, message, hopeless = false, ...known }) => {
+describe('diagnose()', () => {
+  it.each(cases)('$title', ({ code, message, fatal = false, ...known }) => {
     const t = topology(known);
     const diagnosis = diagnose('mymaster', t);
     expect(diagnosis).toMatchObject({ name: 'SwitchmasterError', code, message });
-    expect(isFatal(t, diagnosis)).toBe(hopeless);
+    expect(isFatal(t, diagnosis)).toBe(fatal);
   });
 });

@@ -9,36 +9,36 @@ import {
 import { isPending, reportedMasters } from './consensus.ts';
 import type { Topology } from './topology.ts';
 
-/** The error that says why there is no master. */
+/** Builds the error that explains why no master is available. */
 export function diagnose(name: string, t: Topology): SwitchmasterError {
   const views = [...t.sentinels.values()];
   if (t.settings.standalone) return diagnoseStandalone(name, t);
-  const answering = views.filter((view) => view.state === 'connected' && view.report);
-  if (answering.length === 0) return diagnoseSentinels(name, t);
+  const replying = views.filter((view) => view.state === 'connected' && view.report);
+  if (replying.length === 0) return diagnoseSentinels(name, t);
   const [best] = reportedMasters(t.sentinels);
-  const named = best?.address ?? t.master;
-  if (named === undefined) {
-    const asked = list(answering.map((view) => view.address));
-    const message = `No master named '${name}' is monitored by ${asked}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
+  const reported = best?.address ?? t.master;
+  if (reported === undefined) {
+    const addresses = list(replying.map((view) => view.address));
+    const message = `No master named '${name}' is monitored by ${addresses}. Check that \`name\` matches \`sentinel monitor\` in sentinel.conf.`;
     return new SwitchmasterError('NAME_UNKNOWN', message);
   }
-  return diagnoseNode(name, t, named);
+  return diagnoseNode(name, t, reported);
 }
 
-/** Whether waiting is pointless: everybody has answered, and the answer is that the options are wrong. */
+/** Whether waiting cannot help: every sentinel has replied or failed, and the result shows a configuration error. */
 export function isFatal(t: Topology, diagnosis: SwitchmasterError): boolean {
   const views = [...t.sentinels.values()];
   if (t.master !== undefined || views.some(isPending)) return false;
   if (diagnosis.code === 'NAME_UNKNOWN' || diagnosis.code === 'AUTH_REFUSED') return true;
-  // A sentinel that cannot be reached may come back and know the master.
+  // An unreachable sentinel may come back and report the master.
   return isPermanent(diagnosis) && views.every(({ error }) => isPermanent(error));
 }
 
 function diagnoseStandalone(name: string, t: Topology): SwitchmasterError {
-  const [named] = reportedMasters(t.sentinels);
+  const [reported] = reportedMasters(t.sentinels);
   const [error] = [...t.sentinels.values()].flatMap((view) => view.error ?? []);
   if (error && t.master === undefined) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
-  const address = named?.address ?? t.master;
+  const address = reported?.address ?? t.master;
   const role = address && t.roles.get(addressKey(address));
   if (role?.kind === 'unreachable') return asSwitchmasterError(role.error, 'MASTER_UNREACHABLE');
   if (address && role?.kind === 'replica')
@@ -57,25 +57,25 @@ const configErrorCodes: ReadonlySet<SwitchmasterErrorCode> = new Set([
   'ROLE_MISMATCH',
 ]);
 
-/** A lasting error is reported rather than a passing one. */
+/** Configuration errors take precedence over connection errors. */
 function diagnoseSentinels(name: string, t: Topology): SwitchmasterError {
   const errors = [...t.sentinels.values()].flatMap(({ error }) =>
     error ? [asSwitchmasterError(error, 'SENTINELS_UNREACHABLE')] : [],
   );
   const best = errors.find(({ code }) => configErrorCodes.has(code));
   if (best) return best;
-  const asked = list([...t.sentinels.values()].map((view) => view.address));
-  const summary = `No sentinel replied for master '${name}' (tried ${asked}).`;
+  const addresses = list([...t.sentinels.values()].map((view) => view.address));
+  const summary = `No sentinel replied for master '${name}' (tried ${addresses}).`;
   const text = [summary, ...errors.map(({ message }) => toSentence(message))].join(' ');
   return new SwitchmasterError('SENTINELS_UNREACHABLE', text, { cause: errors[0] });
 }
 
-/** The error that says why the node that the sentinels name cannot be used, and what to do about it. */
+/** Wraps a connection error of the reported master, and adds a hint. */
 export function explain(name: string, t: Topology, address: NodeAddress, error: Error): SwitchmasterError {
   if (t.settings.standalone) return asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const cause = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   if (configErrorCodes.has(cause.code)) return cause;
-  // If the master was reached before, its address is not the problem.
+  // If the master was reachable before, its address is not the problem.
   const hint =
     t.master && sameAddress(t.master, address)
       ? ''
@@ -90,13 +90,13 @@ function describeMaster(name: string, address: NodeAddress): string {
 
 function diagnoseNode(name: string, t: Topology, address: NodeAddress): SwitchmasterError {
   const role = t.roles.get(addressKey(address));
-  const who = describeMaster(name, address);
+  const master = describeMaster(name, address);
   if (role?.kind === 'unreachable') return explain(name, t, address, role.error);
   if (role?.kind === 'replica') {
-    return new SwitchmasterError('ROLE_MISMATCH', `${who}, but it is a replica.`);
+    return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
   }
   const state = t.hold ? `traffic is held (${t.hold.reason})` : 'it has not replied to ROLE yet';
-  return new SwitchmasterError('TIMED_OUT', `${who}, but ${state}.`);
+  return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
 }
 
 function list(addresses: readonly NodeAddress[]): string {

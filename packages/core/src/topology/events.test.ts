@@ -7,7 +7,7 @@ const B = { host: 'r2', port: 6379 };
 const phases = { selectedAt: 1, promotedAt: 2 };
 const common = { name: 'mymaster', at: 1000 };
 
-describe('toEvent tells of', () => {
+describe('toEvent() converts', () => {
   it.each<[string, Exclude<Change, { type: 'ask' | 'fault' | 'reconnect' }>, string, object]>([
     [
       'a hold',
@@ -34,7 +34,7 @@ describe('toEvent tells of', () => {
       { from: A, to: B, reason: 'promotion', phases, configEpoch: 7, lossless: false },
     ],
     [
-      'the first master, which nobody moved to',
+      'the first master as a discovery',
       { type: 'move', from: undefined, to: A, reason: 'announcement', phases: {} },
       'switch',
       { from: undefined, to: A, reason: 'discovery', phases: {}, configEpoch: 7, lossless: false },
@@ -65,12 +65,12 @@ describe('toEvent tells of', () => {
     ['traffic was held before the promotion', { heldAt: 100, promotedAt: 110 }, true],
     ['the hold and the promotion were seen together', { heldAt: 100, promotedAt: 101 }, false],
     ['the master was down', { downAt: 1, heldAt: 100, promotedAt: 110 }, false],
-  ])('`lossless` if %s', (_, seen, lossless) => {
+  ])('a move with the right `lossless` if %s', (_, seen, lossless) => {
     const change = { type: 'move', from: A, to: B, reason: 'promotion', phases: seen } as const;
     expect(toEvent(change, 'mymaster', 7, 1000).event).toMatchObject({ lossless });
   });
 
-  it('with an event that nobody can change for the next listener', () => {
+  it('to a frozen event', () => {
     const { event } = toEvent(
       { type: 'move', from: A, to: B, reason: 'promotion', phases },
       'mymaster',

@@ -6,6 +6,7 @@ import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './foll
 import type { TopologySnapshot } from './snapshot.ts';
 import type { Change, FailoverPhases } from './topology.ts';
 
+/** Traffic is held. `candidate` is the replica that is about to be promoted, if there is one. */
 export interface HoldEvent {
   readonly name: string;
   readonly reason: HoldReason;
@@ -14,6 +15,7 @@ export interface HoldEvent {
   readonly at: number;
 }
 
+/** The master changed, or was discovered for the first time (`from` is `undefined` then). */
 export interface SwitchEvent {
   readonly name: string;
   readonly from: NodeAddress | undefined;
@@ -29,6 +31,7 @@ export interface SwitchEvent {
   readonly at: number;
 }
 
+/** Held traffic resumed on the same master. */
 export interface ReleaseEvent {
   readonly name: string;
   readonly reason: ReleaseReason;
@@ -39,14 +42,15 @@ export interface ReleaseEvent {
 }
 
 /**
- * The commands that waited in this resolver's clients when a hold ended. Only connected ioredis and node-redis clients
- * report them.
+ * The commands that were queued in this resolver's clients when a hold ended. Only connected ioredis and node-redis
+ * clients report them.
  */
 export interface ResumeEvent extends HeldCommands {
   readonly name: string;
   readonly at: number;
 }
 
+/** A sentinel connected, disconnected (`lost`), was discovered (`learnt`) or was removed (`forgotten`). */
 export interface SentinelEvent {
   readonly address: NodeAddress;
   readonly state: 'connected' | 'lost' | 'learnt' | 'forgotten';
@@ -54,45 +58,49 @@ export interface SentinelEvent {
   readonly at: number;
 }
 
+/** A replaced master still reports the role `master`. */
 export interface StaleMasterEvent {
   readonly name: string;
-  /** The old master, which still says `master`: what clients write there will be lost. */
+  /** The old master. It still accepts writes, which will be lost. */
   readonly address: NodeAddress;
   readonly master: NodeAddress;
-  /** How long the old master has said `master` since followers left it, in milliseconds. */
+  /** The time since clients moved away from it, in milliseconds. */
   readonly forMs: number;
   readonly at: number;
 }
 
-/** The writes of all clients that were lost in a change of master. */
+/** Reports the writes, of any client, that were lost in a failover. */
 export interface LossEvent {
   readonly name: string;
   /** The old master. */
   readonly from: NodeAddress;
   readonly to: NodeAddress;
-  /** How many bytes of writes only the old master has: 0 if nothing was lost, `undefined` if nobody can say. */
+  /** The size of the writes that only the old master has: 0 if nothing was lost, `undefined` if unknown. */
   readonly bytes: number | undefined;
-  /** No further `loss` follows: the old master is a replica now, or has been gone for a minute. */
+  /**
+   * Whether this is the last `loss` event of the failover: the old master was demoted, or has been down for a minute.
+   */
   readonly final: boolean;
   readonly at: number;
 }
 
+/** A majority of the sentinels became unreachable, or reachable again. */
 export interface MinorityEvent {
   readonly name: string;
-  /** `true` when a majority of the known sentinels went out of sight, `false` when it is back. */
+  /** `true` when a majority of the known sentinels became unreachable, `false` when it is reachable again. */
   readonly minority: boolean;
   readonly reachable: number;
   readonly known: number;
   readonly at: number;
 }
 
-/** A server refuses a command. Clients work, but with fewer guarantees. Emitted once for each command. */
+/** A server denies or does not support a command. Clients work, but with fewer guarantees. Emitted once per command. */
 export interface RestrictedEvent extends Restriction {
   readonly name: string;
   readonly at: number;
 }
 
-/** Everything a resolver tells its listeners. An event that nobody listens to, `error` included, is dropped. */
+/** The events of a resolver, by name. An event without listeners is ignored, including `error`. */
 export interface ResolverEvents {
   hold: HoldEvent;
   switch: SwitchEvent;
@@ -108,7 +116,7 @@ export interface ResolverEvents {
   error: SwitchmasterError;
 }
 
-/** What is published on `node:diagnostics_channel`, under `switchmaster:<name>`. */
+/** The messages on `node:diagnostics_channel`. Each channel is named `switchmaster:<name>`. */
 export interface DiagnosticMessages {
   hold: HoldEvent;
   switch: SwitchEvent;
@@ -128,10 +136,9 @@ type ChangeEvent = {
   [Name in keyof ChangeEvents]: { type: Name; event: ChangeEvents[Name] };
 }[keyof ChangeEvents];
 
-/** The changes that have an event. */
 type EmittedChange = Exclude<Change, { type: 'ask' | 'fault' | 'reconnect' }>;
 
-/** The event is frozen, since all listeners get the same object. */
+/** Converts a change to its public event. The event is frozen, because all listeners share it. */
 export function toEvent(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {
   const emitted = eventOf(change, name, configEpoch, at);
   Object.freeze(emitted.event);

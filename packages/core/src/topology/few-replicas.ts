@@ -2,12 +2,12 @@ import { addressKey } from '../address.ts';
 import { readCandidates } from './replicas.ts';
 import type { Topology } from './topology.ts';
 
-/** How long a new master may lack replicas. It may need the old master, which is demoted after ten seconds. */
+/** How long to wait for a new master's replicas. It may need the old master, which is demoted after 10 s. */
 export const fewReplicasMs = 15_000;
 
 /**
- * Whether a new master refuses writes for lack of replicas while a replica is about to connect. `INFO` tells whether
- * the master needs replicas. If `INFO` is not allowed, a refused write tells.
+ * Whether a new master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. The
+ * setting is detected with `INFO` or, if that is denied, from a `NOREPLICAS` error.
  */
 export function refusesWrites(t: Topology, now: number): boolean {
   const { masterChange } = t;
@@ -15,8 +15,8 @@ export function refusesWrites(t: Topology, now: number): boolean {
   if (masterChange === undefined || now >= masterChange.since + fewReplicasMs) return false;
   if (role?.kind !== 'master' || role.replicas === undefined) return false;
   const { refusedAt } = masterChange;
-  const isAlone = role.replicas === 0 && (role.wantsReplicas === true || refusedAt !== undefined);
-  return (isAlone || (refusedAt !== undefined && role.at < refusedAt)) && isReplicaExpected(t);
+  const needsReplica = role.replicas === 0 && (role.wantsReplicas === true || refusedAt !== undefined);
+  return (needsReplica || (refusedAt !== undefined && role.at < refusedAt)) && isReplicaExpected(t);
 }
 
 function isReplicaExpected(t: Topology): boolean {

@@ -3,61 +3,64 @@ import type { NodeAddress } from '../address.ts';
 /**
  * Why traffic is held.
  *
- * - `failover`: the failover's leader has chosen the replica that it is about to promote.
- * - `announced`: sentinels name another master, which has yet to confirm it by `ROLE`.
- * - `leader-lost`: the leader was lost after the promotion and before the others agreed to it.
- * - `demoted`: the master itself says that it is a replica now.
- * - `few-replicas`: a new master refuses writes until it has as many replicas as `min-replicas-to-write` says.
- * - `minority`: a majority of the sentinels is out of sight (`onMinority: 'hold'`).
+ * - `failover`: the leading sentinel is about to promote a replica.
+ * - `announced`: sentinels report a new master that has not confirmed its role yet.
+ * - `leader-lost`: the leading sentinel disconnected after the promotion, before the others agreed.
+ * - `demoted`: the master reports that it is a replica now.
+ * - `few-replicas`: a new master has fewer replicas than `min-replicas-to-write` requires.
+ * - `minority`: a majority of the sentinels is unreachable (`onMinority: 'hold'`).
  */
 export type HoldReason = 'failover' | 'announced' | 'leader-lost' | 'demoted' | 'few-replicas' | 'minority';
 
 /**
- * Why traffic moves. The new master has said `master` to `ROLE` in every case.
+ * Why traffic moves. In every case, the new master has confirmed its role.
  *
- * - `promotion`: it was promoted, and no sentinel has announced it yet.
- * - `announcement`: the sentinels announce it.
- * - `undone`: a promotion that had been followed was given up; this is what the majority says.
- * - `demotion`: the old master said that it is a replica of this one.
+ * - `promotion`: the node was promoted, and no sentinel has announced it yet.
+ * - `announcement`: the sentinels report it as the master.
+ * - `undone`: a promotion was abandoned, so traffic returns to the master that the majority reports.
+ * - `demotion`: the old master became a replica of this node.
  */
 export type MoveReason = 'promotion' | 'announcement' | 'undone' | 'demotion';
 
 /**
- * Why held traffic goes on where it was.
+ * Why held traffic resumes on the same master.
  *
- * - `aborted`: the failover was called off, and the old master is still the master.
- * - `confirmed`: the master in use is confirmed (by the majority of the sentinels, or by itself), or has enough replicas.
- * - `deadline`: the hold lasted for `hold.timeoutMs`; going on is the lesser evil.
- * - `majority`: a majority of the sentinels is back in sight.
+ * - `aborted`: the failover was aborted.
+ * - `confirmed`: the sentinels or the master itself confirmed it, or it has enough replicas now.
+ * - `deadline`: `hold.timeoutMs` expired.
+ * - `majority`: a majority of the sentinels is reachable again.
  */
 export type ReleaseReason = 'aborted' | 'confirmed' | 'deadline' | 'majority';
 
-/** The commands that a client keeps during a hold. */
+/** The commands that a client has queued during a hold. */
 export interface HeldCommands {
   readonly commands: number;
-  /** The size of the commands on the wire. */
+  /** Their encoded size. */
   readonly bytes: number;
 }
 
 /**
- * What an adapter implements: a failover, seen from a client, is hold, then move or release. Core calls
- * these in order, never concurrently, never synchronously from {@link Resolver.follow}, and never after
- * `unfollow()`. A second `hold` does not come before a `move` or `release`; a `move` may come without a
- * `hold`. A call that throws is reported as `error` and disturbs no other follower.
+ * The interface that a client adapter implements. A failover is a `hold` followed by a `move` or a `release`; a
+ * `move` can also come without a `hold`. The methods are called in order, never concurrently, never synchronously
+ * from {@link Resolver.follow}, and never after `unfollow()`. If one throws, the resolver emits `error`, and other
+ * followers are not affected.
  */
 export interface Follower {
-  /** Read just before a hold ends. `undefined` if the client cannot say. */
+  /** The queued commands, read just before a hold ends. `undefined` if unknown. */
   readonly waiting?: HeldCommands | undefined;
   /**
-   * A replica will be promoted within half a second, and commands that are under way then are lost or fail. If your
+   * A replica will be promoted within half a second, and commands in flight at that moment are lost or fail. If your
    * commands take longer than `finishWithinMs`, stop sending now. A hold may follow.
    */
   prepare?(finishWithinMs: number): void;
-  /** Keep accepting commands, put no new ones on the wire, let replies in flight arrive. */
+  /** Queue new commands instead of sending them. Keep reading the replies to in-flight commands. */
   hold(reason: HoldReason): void;
-  /** Leave the current connection now (destroy, no FIN wait), reconnect to `to`, then send what was held. */
+  /**
+   * Destroy the current connection, connect to `to`, and send the queued commands. `to` can be the current address if
+   * its host name now resolves to a different server.
+   */
   move(to: NodeAddress, reason: MoveReason): void;
-  /** The failover was called off: go on, on the same connection. */
+  /** Resume sending on the same connection. */
   release(reason: ReleaseReason): void;
 }
 

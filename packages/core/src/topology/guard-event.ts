@@ -1,64 +1,64 @@
 import type { NodeAddress } from '../address.ts';
 
-/** Why the guard does not act. Most reasons pass by themselves. */
+/** Why the guard does not start a failover. Most reasons are temporary. */
 export type GuardReason =
-  /** The master's process is gone, and its supervisor may restart it. */
+  /** The master's process has exited, and its supervisor may still restart it. */
   | 'grace'
-  /** The master neither answers nor refuses connections: it is busy or hangs, or its host is gone. */
+  /** The master neither replies nor refuses connections: it is busy or frozen, or its host is down. */
   | 'silent'
-  /** Fewer sentinels have lost the master than an election needs. */
+  /** Too few sentinels have lost their connection to the master to win an election. */
   | 'few-sentinels'
-  /** A replica still hears from the master. */
+  /** A replica is still connected to the master. */
   | 'replica-linked'
   /** A sentinel reports a failover. */
   | 'failover'
-  /** A replica says that it is a master, or a sentinel names another one. */
+  /** A replica reports the role `master`, or a sentinel reports another master. */
   | 'promoted'
-  /** Another sentinel has its turn, or may have begun a failover. */
+  /** Another sentinel is due to lead, or may already have started a failover. */
   | 'turn'
   /** The sentinels are voting. */
   | 'election'
-  /** No sentinel is left that could be told to fail over. */
+  /** No sentinel is available to lead the failover. */
   | 'no-sentinel'
-  /** No replica may be promoted. */
+  /** No replica is eligible for promotion. */
   | 'no-replica'
   /** The sentinel would choose a replica that has less data than another. */
   | 'replica-behind'
-  /** A replica that could be promoted does not tell how much data it has. */
+  /** The replication offset of an eligible replica is unknown. */
   | 'replica-unseen'
   /**
-   * `down-after-milliseconds` is below 1000, so the sentinels would soon take the new master for dead, too. The guard raises it
-   * for the time being if it may.
+   * `down-after-milliseconds` is below 1000, so the sentinels would soon mark the new master as down too. The guard
+   * raises it temporarily if it has the permission.
    */
   | 'down-after'
-  /** `switchmaster pause` has the sentinels wait. */
+  /** Failovers are paused by `switchmaster pause`. */
   | 'paused'
-  /** The sentinels watch the same nodes under another name, and would fail over there as well. */
+  /** The sentinels monitor the same nodes under another name, and would fail over there as well. */
   | 'other-name'
-  /** The epoch of the sentinels is so high that they can hold no election. */
+  /** The sentinels' epoch has reached its maximum, so no election is possible. */
   | 'epoch'
-  /** Only `guard.dryRun` is in the way. */
+  /** The guard would act, but `guard.dryRun` is set. */
   | 'dry-run'
-  /** The master came back without its data, and its replicas will delete theirs. */
+  /** The master restarted without its data, and its replicas will delete theirs when they resync. */
   | 'empty';
 
-/** What the guard does about a master that was lost. */
+/** Reports what the guard does while the master is down. */
 export interface GuardEvent {
   readonly name: string;
   readonly master: NodeAddress;
   /**
-   * - `wait`: something has to pass first.
-   * - `leave`: the sentinels decide by themselves, as long as the reason stands.
-   * - `elect`: the sentinels are asked to vote for `sentinel`.
-   * - `order`: it was elected, and is told to fail over.
-   * - `end`: the master answers again, or there is another one.
+   * - `wait`: the guard waits for a temporary condition to end.
+   * - `leave`: the guard leaves the decision to the sentinels while the reason applies.
+   * - `elect`: the guard asks the sentinels to vote for `sentinel`.
+   * - `order`: `sentinel` was elected, and the guard sends it `SENTINEL FAILOVER`.
+   * - `end`: the master is reachable again, or was replaced.
    */
   readonly action: 'wait' | 'leave' | 'elect' | 'order' | 'end';
   /** Set for `wait` and `leave`. For `end`, it may be `empty`. */
   readonly reason: GuardReason | undefined;
   /** Set for `elect` and `order`. */
   readonly sentinel: NodeAddress | undefined;
-  /** How long ago the master was lost, in milliseconds. */
+  /** How long the master has been down, in milliseconds. */
   readonly lostForMs: number;
   readonly at: number;
 }

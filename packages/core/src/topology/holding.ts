@@ -11,7 +11,7 @@ import {
   isMaster,
   isPromotionSent,
   isReachable,
-  namedByMajority,
+  isReportedByMajority,
   provisionalSince,
 } from './selectors.ts';
 import type { Change, Failover, HoldCause, Topology } from './topology.ts';
@@ -88,7 +88,7 @@ function isReplaced(t: Topology, successor: ReportedMaster | undefined): boolean
   if (t.settings.standalone) return false;
   const isOutvoted = reportedMasters(t.sentinels).some(
     ({ address, configEpoch }) =>
-      configEpoch > t.configEpoch && !isMaster(t, address) && namedByMajority(t, address),
+      configEpoch > t.configEpoch && !isMaster(t, address) && isReportedByMajority(t, address),
   );
   if (isOutvoted && t.settings.holdTimeoutMs !== undefined) return true;
   if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(t, successor))) return false;

@@ -2,17 +2,17 @@ import { addressKey, sameAddress } from '../address.ts';
 import type { Replication } from './replication.ts';
 import type { Loss, RoleReport, MasterChange, Topology } from './topology.ts';
 
-/** The loss at the last change of master; `undefined` until the old master has been asked again. */
+/** The data lost in the last change of master; `undefined` until the old master has been polled again. */
 export function lossOf(t: Topology, { from, since, replication, loss }: MasterChange): Loss | undefined {
   const role = t.roles.get(addressKey(from));
   const isFinal = !t.formerMasters.some(({ address }) => sameAddress(address, from));
   if (!isFinal && (role === undefined || role.at <= since)) return undefined;
   const bytes = role?.kind === 'master' ? bytesOnlyIn(role, replication) : undefined;
-  // The old master may be gone, or a replica by now: then the last figure stands.
+  // If the old master is down or was demoted, keep the last measurement.
   return { bytes: bytes ?? loss?.bytes, isFinal };
 }
 
-/** The bytes between the fork of the two histories and the old master's last write. */
+/** The bytes that the old master wrote after the two replication histories diverged. */
 function bytesOnlyIn(old: RoleReport & Replication, fresh: Replication): number | undefined {
   const { history, lastWriteOffset } = old;
   if (history === undefined || lastWriteOffset === undefined) return undefined;

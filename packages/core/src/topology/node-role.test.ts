@@ -6,7 +6,7 @@ describe('parseRole', () => {
   it.each<[string, Reply, number, number]>([
     ['without replicas', ['master', 0, []], 0, 0],
     ['with replicas', ['master', 3129659, [['10.0.0.2', '6379', '3129242']]], 3129659, 1],
-    ['with an offset beyond a number', ['master', 9_007_199_254_740_993n, []], 9_007_199_254_740_992, 0],
+    ['with a very large offset', ['master', 9_007_199_254_740_993n, []], 9_007_199_254_740_992, 0],
     ['without an offset', ['master'], 0, 0],
   ])('reads a master %s', (_, reply, offset, replicas) => {
     expect(parseRole(reply)).toEqual({ kind: 'master', offset, replicas });
@@ -33,33 +33,33 @@ describe('parseRole', () => {
     ['an empty host', ['slave', '', 6379, 'connect', -1], -1],
     ['no port', ['slave', '10.0.0.1'], 0],
     ['port 0', ['slave', '10.0.0.1', 0, 'connect', -1], -1],
-    ['a port that is a text', ['slave', '10.0.0.1', '6379', 'connect', -1], -1],
-  ])('reads a replica with %s as one of nobody', (_, reply, offset) => {
+    ['a port that is a string', ['slave', '10.0.0.1', '6379', 'connect', -1], -1],
+  ])('reads a replica with %s as having no master', (_, reply, offset) => {
     expect(parseRole(reply)).toEqual({ kind: 'replica', of: undefined, linkUp: false, offset });
   });
 
   it.each<[string, Reply]>([
     ['a sentinel', ['sentinel', ['mymaster']]],
     ['an empty list', []],
-    ['a kind that does not exist', ['primary', 0, []]],
-  ])('makes nothing of %s', (_, reply) => {
+    ['an unknown role', ['primary', 0, []]],
+  ])('returns undefined for %s', (_, reply) => {
     expect(parseRole(reply)).toBeUndefined();
   });
 
   it.each<[string, Reply]>([
     ['null', null],
-    ['a text', 'master'],
+    ['a string', 'master'],
     ['a map', new Map([['role', 'master']])],
     ['an error', new ReplyError('LOADING Redis is loading the dataset in memory')],
-  ])('throws at %s', (_, reply) => {
+  ])('throws for %s', (_, reply) => {
     expect(() => parseRole(reply)).toThrow('expected an array in the reply');
   });
 });
 
-describe('where ROLE is refused', () => {
+describe('if ROLE is denied', () => {
   const info = (...lines: string[]): string => ['# Replication', ...lines, ''].join('\r\n');
 
-  it('INFO replication tells as much', () => {
+  it('INFO replication gives the same result', () => {
     const online = 'ip=10.0.0.2,port=6379,state=online,offset=70,lag=0';
     const joining = 'ip=10.0.0.3,port=6379,state=wait_bgsave,offset=0,lag=0';
     expect(
@@ -85,7 +85,7 @@ describe('where ROLE is refused', () => {
     ],
     ['a sentinel', ['mode', 'sentinel'], undefined],
     ['a server without HELLO', undefined, { kind: 'master', offset: 0, detail: 'nothing' }],
-  ])('HELLO tells the role of %s', (_, reply, role) => {
+  ])('HELLO gives the role of %s', (_, reply, role) => {
     expect(parseHello(reply)).toEqual(role);
   });
 });

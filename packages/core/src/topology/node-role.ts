@@ -13,12 +13,12 @@ export interface Instance {
   readonly startedBy: number;
 }
 
-/** A node's own report of its role. A replica that is up to date has the master's `offset`. */
+/** The role that a node reports. A replica that has caught up has the same `offset` as its master. */
 export type NodeRole =
   | ({
       readonly kind: 'master';
       readonly offset: number;
-      /** How many replicas are in step with this master. */
+      /** The number of connected replicas. */
       readonly replicas?: number;
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
@@ -33,14 +33,14 @@ export type NodeRole =
     };
 
 /**
- * How much a node reveals if it refuses `ROLE`.
+ * How much is known about a node that denies `ROLE` and `INFO`.
  *
- * - `role`: only that it is a master, or a replica.
- * - `nothing`: it counts as a master if the sentinels name it, or if there are none.
+ * - `role`: only whether it is a master or a replica, from `HELLO`.
+ * - `nothing`: it counts as a master if the sentinels report it, or if there are no sentinels.
  */
 export type RoleDetail = 'role' | 'nothing';
 
-/** Reads the answer to `ROLE`, or `INFO replication` in its place; `undefined` if it is no data node's. */
+/** Parses the reply to `ROLE` or `INFO replication`. Returns `undefined` for a sentinel. */
 export function parseRole(reply: Reply): NodeRole | undefined {
   if (typeof reply === 'string' && reply.includes('role:')) return parseReplicationInfo(reply);
   const [kind, ...rest] = asArray(reply);
@@ -52,7 +52,7 @@ export function parseRole(reply: Reply): NodeRole | undefined {
   return { kind: 'replica', of, linkUp: link === 'connected', offset: toNumber(offset) };
 }
 
-/** Reads the answer to `HELLO`, if there is one. */
+/** Parses the reply to `HELLO`, which is `undefined` if that command failed too. Returns `undefined` for a sentinel. */
 export function parseHello(reply: Reply | undefined): NodeRole | undefined {
   const fields = reply === undefined ? new Map<string, string>() : asMap(reply);
   if (fields.get('mode') === 'sentinel') return undefined;

@@ -33,7 +33,7 @@ export function record(
         now,
       );
     case 'notice':
-      // The leader's report changes only at the choice and at the promotion.
+      // Refresh the sentinel's report, except after events that do not change it.
       if (observation.notice.kind !== 'begun' && !isStage(observation.notice, 'promoting', 'waiting'))
         emit({ type: 'ask', sentinel: observation.sentinel });
       return recordNotice(t, observation.sentinel, observation.notice, now, observation.lateMs);
@@ -55,7 +55,7 @@ export function record(
   }
 }
 
-/** All sentinels have the same rights, and so have all nodes: the first refusal of each command is news. */
+/** Permissions are assumed to be the same on all sentinels and on all nodes, so each command is reported once. */
 function recordRestriction(t: Topology, restriction: Restriction, emit: (change: Change) => void): Topology {
   const { server, command } = restriction;
   if (t.restrictions.some((one) => one.server === server && one.command === command)) return t;
@@ -70,7 +70,7 @@ function isStage(notice: Notice, ...stages: readonly FailoverStage[]): boolean {
 function recordSentinel(t: Topology, key: string, view: SentinelView): Topology {
   const known = t.sentinels.get(key);
   const report = view.state === 'connected' ? (view.report ?? known?.report) : undefined;
-  // A sentinel that reconnects counts as in sight once it has reported.
+  // A reconnect does not restart the grace period: the sentinel counts as reachable only once it has reported.
   const isReconnect = known && known.report === undefined && (known.id ?? view.id) === view.id;
   const lastSeenAt = isReconnect ? known.lastSeenAt : view.lastSeenAt;
   const sentinels = new Map(t.sentinels).set(key, { ...view, report, lastSeenAt });
@@ -94,24 +94,24 @@ function recordReport(t: Topology, key: string, report: TimedReport, now: number
     report: { ...report, roundTripMs },
     error: undefined,
   });
-  const firstNamedAt = t.firstNamedAt ?? (report.master && now);
-  const known = { ...t, sentinels, firstNamedAt, provisional: provisionalAfterReport(t, key, report) };
-  // A link that came up in the middle of a failover has missed the leader's events.
+  const firstReportAt = t.firstReportAt ?? (report.master && now);
+  const known = { ...t, sentinels, firstReportAt, provisional: provisionalAfterReport(t, key, report) };
+  // A connection that was opened during a failover has missed the leader's events.
   if (report.failover === undefined || isStaleFailover(t, key, report)) return known;
   return recordNotice(known, key, { kind: 'failover', ...report.failover }, now);
 }
 
-/** A leader that is back, and names the master that it promoted, is not lost any more. */
+/** Clears `leaderLost` when the leader reconnects and reports the master that it promoted. */
 function provisionalAfterReport(t: Topology, key: string, { master }: Report): Topology['provisional'] {
   const { provisional } = t;
   if (provisional?.leader !== key || master === undefined || !isMaster(t, master)) return provisional;
   return { ...provisional, leaderLost: false };
 }
 
-/** A slow leader keeps naming its candidate, even after a newer failover or the candidate's demotion. */
+/** A slow leader keeps reporting its candidate, even after a newer failover or after the candidate was demoted. */
 function isStaleFailover(t: Topology, key: string, { failover, configEpoch, askedAt }: TimedReport): boolean {
   if (failover === undefined) return true;
-  // Events and answers may come over two connections, and overtake each other.
+  // With RESP2, events and replies use separate connections and can arrive out of order.
   if (t.abort?.leader === key && askedAt <= t.abort.at) return true;
   if (t.abandoned && sameAddress(t.abandoned, failover.candidate)) return true;
   return failover.stage === 'promoted' && configEpoch <= (t.provisional?.epochBefore ?? t.configEpoch);
@@ -158,8 +158,8 @@ function recordFailover(
     candidate,
     stage,
     since: same ? known.since : now,
-    chosenAt:
-      (same ? known.chosenAt : undefined) ??
+    selectedAt:
+      (same ? known.selectedAt : undefined) ??
       (stage === 'selected' ? now - lateMs - oneWayLatencyMs(t, leader) : undefined),
     promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
     inSyncAt: same ? known.inSyncAt : undefined,
@@ -191,7 +191,7 @@ function recordRole(
   if (!isMaster(t, address)) {
     const failover = recordCandidateSync(t, address, role, now);
     const isPromoted = last?.kind === 'replica' && role.kind === 'master';
-    // Whether followers may move at the promotion depends on what the other sentinels think of the candidate.
+    // `mayBeDemotedAgain()` needs fresh reports from the other sentinels.
     if (failover !== t.failover || isPromoted) emit({ type: 'ask', sentinel: undefined });
     return recordFormerMaster({ ...t, failover }, address, role, now, emit);
   }
@@ -226,14 +226,14 @@ function recordCandidateSync(
   if (failover === undefined || !sameAddress(failover.candidate, address)) return failover;
   const master = t.master && t.roles.get(addressKey(t.master));
   if (role.kind !== 'replica' || master?.kind !== 'master' || master.at < failover.since) return failover;
-  // Without offsets, nobody knows whether the candidate has caught up.
+  // Offsets are unknown if `ROLE` and `INFO` are denied.
   if (role.detail || master.detail) return failover;
   return role.offset < master.offset || failover.inSyncAt !== undefined
     ? failover
     : { ...failover, inSyncAt: now };
 }
 
-/** How long an unreachable old master is still watched. */
+/** How long an unreachable former master is still polled. */
 const forgetFormerMasterAfterMs = 60_000;
 
 function recordFormerMaster(
@@ -243,13 +243,13 @@ function recordFormerMaster(
   now: number,
   emit: (change: Change) => void,
 ): Topology {
-  const retired = t.formerMasters.find((one) => sameAddress(one.address, address));
-  if (retired === undefined || t.master === undefined) return t;
-  const forMs = now - retired.since;
+  const formerMaster = t.formerMasters.find((one) => sameAddress(one.address, address));
+  if (formerMaster === undefined || t.master === undefined) return t;
+  const forMs = now - formerMaster.since;
   const isUnknown = role.kind === 'unreachable' || role.detail === 'nothing';
   if (role.kind === 'master' && !isUnknown) emit({ type: 'stale-master', address, master: t.master, forMs });
   const done = role.kind === 'replica' || (isUnknown && forMs > forgetFormerMasterAfterMs);
-  return done ? { ...t, formerMasters: t.formerMasters.filter((one) => one !== retired) } : t;
+  return done ? { ...t, formerMasters: t.formerMasters.filter((one) => one !== formerMaster) } : t;
 }
 
 function without<K, V>(map: ReadonlyMap<K, V>, key: K): Map<K, V> {

@@ -4,17 +4,19 @@ import { defaults } from '../../test/histories/history.ts';
 import { parseNotice } from './sentinel-messages.ts';
 import { emptyTopology } from './topology.ts';
 
-test.each<[channel: string, payload: string, finishWithinMs: number | undefined, foretold: boolean]>([
+test.each<[channel: string, payload: string, finishWithinMs: number | undefined, isPending: boolean]>([
   ['+try-failover', 'master mymaster a 6379', 40, true],
   ['+selected-slave', 'slave b:6379 b 6379 @ mymaster a 6379', 10, true],
   ['+failover-state-send-slaveof-noone', 'slave b:6379 b 6379 @ mymaster a 6379', undefined, true],
   ['+promoted-slave', 'slave b:6379 b 6379 @ mymaster a 6379', undefined, false],
   ['+sdown', 'master mymaster a 6379', undefined, false],
-])('%s', (channel, payload, expected, foretold) => {
+])('%s', (channel, payload, expected, isPending) => {
   const [, notice] = parseNotice(channel, payload) ?? [];
   if (notice === undefined) throw new Error('it says nothing');
-  const seen = { type: 'notice', sentinel: 's1', notice } as const;
-  expect(finishWithinMs(emptyTopology(defaults, 0), seen)).toBe(expected);
-  expect(finishWithinMs(emptyTopology({ ...defaults, holdTimeoutMs: undefined }, 0), seen)).toBe(undefined);
-  expect(isPromotionPending(seen)).toBe(foretold);
+  const observation = { type: 'notice', sentinel: 's1', notice } as const;
+  expect(finishWithinMs(emptyTopology(defaults, 0), observation)).toBe(expected);
+  expect(finishWithinMs(emptyTopology({ ...defaults, holdTimeoutMs: undefined }, 0), observation)).toBe(
+    undefined,
+  );
+  expect(isPromotionPending(observation)).toBe(isPending);
 });

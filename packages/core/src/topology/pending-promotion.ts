@@ -1,9 +1,9 @@
 import type { Observation, Topology } from './topology.ts';
 
 /**
- * The time within which a command must finish, now that a promotion is coming. A client with slower commands stops
- * sending now; the other clients are held later. A leader begins a failover three ticks before the promotion and
- * chooses the replica one tick before it. Ticks are at least 52 ms apart.
+ * The time that a command has left to finish before a pending promotion; see {@link Follower.prepare}. The leading
+ * sentinel starts a failover three timer ticks before the promotion, and selects the replica one tick before it.
+ * Ticks are at least 52 ms apart.
  */
 export function finishWithinMs({ hold, settings }: Topology, observation: Observation): number | undefined {
   if (observation.type !== 'notice' || hold || settings.holdTimeoutMs === undefined) return undefined;
@@ -12,7 +12,7 @@ export function finishWithinMs({ hold, settings }: Topology, observation: Observ
   return observation.notice.kind === 'failover' && observation.notice.stage === 'selected' ? 10 : undefined;
 }
 
-/** Whether a sentinel reports a failover whose promotion is still to come. */
+/** Whether the observation shows a failover whose promotion has not happened yet. */
 export function isPromotionPending(observation: Observation): boolean {
   if (observation.type === 'report')
     return observation.report.leading && observation.report.failover?.stage !== 'promoted';

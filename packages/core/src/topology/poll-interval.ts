@@ -1,28 +1,27 @@
 /**
- * How eagerly a node is asked for its role: `fast` each few milliseconds, since writes wait for its
- * answer; `medium` while it decides something; `idle` to see that all is well.
+ * How often a node is polled for its role: `fast` while writes are waiting for the result, `medium` while a decision
+ * depends on it, and `idle` for routine health checks.
  */
 export type PollRate = 'fast' | 'medium' | 'idle';
 
-/** How a node was asked so far. */
 export interface PollHistory {
   readonly rate: PollRate;
-  /** How many questions were asked at this pace. */
+  /** The number of polls at this rate so far. */
   readonly count: number;
-  /** How many of the last questions in a row were not answered. */
+  /** The number of consecutive failed polls. */
   readonly failures: number;
-  /** The pause of the pace `idle`. */
+  /** The interval at the rate `idle`. */
   readonly idleMs: number;
 }
 
 const fastMs = 3;
 const mediumMs = 50;
-/** After so many fast questions, a few milliseconds make no difference any more. */
+/** After this many fast polls, polling slows down to `medium`. */
 const maxFastPolls = 500;
-/** After so many medium questions (about 5 s), tenths of a second make no difference. */
+/** After this many medium polls (about 5 s), polling backs off towards `idle`. */
 const maxMediumPolls = 100;
 
-/** The pause before a node is asked again. `random`, from 0 to 1, varies the pause by up to a fifth. */
+/** The delay before the next poll. `random`, from 0 to 1, adds up to 20% of jitter. */
 export function nextPollDelay({ rate, count, failures, idleMs }: PollHistory, random: number): number {
   if (rate === 'fast' && count < maxFastPolls) return fastMs;
   const jitter = 0.8 + random * 0.4;

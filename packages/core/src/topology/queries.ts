@@ -1,9 +1,9 @@
 import type { Query } from '../wire/permissions.ts';
 
-/** The questions to a sentinel about one master. The answers make up a `Report`. */
+/** The queries to a sentinel about one master. `parseReport()` turns their replies into a `Report`. */
 export function masterQueries(name: string): readonly Query[] {
   return [
-    // A plain client asks only this question.
+    // The only required query, and the only one that other clients send.
     { variants: [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]] },
     {
       variants: [['SENTINEL', 'MASTER', name]],
@@ -11,7 +11,7 @@ export function masterQueries(name: string): readonly Query[] {
         'a new master is used only once a majority of the sentinels reports it, and its run ID is not checked',
     },
     {
-      // Servers before Redis 5 know only `SLAVES`.
+      // Servers before Redis 5 support only `SLAVES`.
       variants: [
         ['SENTINEL', 'REPLICAS', name],
         ['SENTINEL', 'SLAVES', name],
@@ -48,7 +48,7 @@ export const nodeRoleQuery: Query = {
   degradation: 'a planned failover pauses for up to 50 ms longer',
 };
 
-/** Every user may run `HELLO`, which tells the role and no more. */
+/** The fallback if `ROLE` and `INFO` are denied: every user may run `HELLO`, which includes the role. */
 export const nodeHelloQuery: Query = {
   variants: [['HELLO', 2]],
   degradation: 'the master reported by the sentinels is used without a role check',
@@ -64,7 +64,7 @@ const withoutNodeInfo =
 
 export const nodeInstanceQuery: Query = { variants: [['INFO', 'server']], degradation: withoutNodeInfo };
 
-/** Asks how much was written to a master, and whether the master needs replicas. */
+/** Reads a master's replication offset, its number of changes, and whether it requires replicas. */
 export const nodeInfoQueries: readonly Query[] = ['replication', 'persistence'].map((section) => ({
   variants: [['INFO', section]],
   degradation: withoutNodeInfo,

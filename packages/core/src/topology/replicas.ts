@@ -5,11 +5,11 @@ import { maxRows, type Replica, type ReportedReplica } from './sentinel-messages
 import type { Topology } from './topology.ts';
 
 /**
- * Each replica as most of the sentinels that list it see it. A replica's own answer overrides the sentinels. While
- * there is no master, a replica without a link counts as healthy.
+ * The replicas, with their health by majority of the sentinels that list them. A replica's own reply overrides the
+ * sentinels. While the master is down, a replica without a master link counts as healthy.
  */
 export function replicasOf(t: Topology): Replica[] {
-  // A faulty sentinel may list many replicas. So replicas that several sentinels list come first.
+  // A faulty sentinel could fill the list, so replicas that several sentinels list come first.
   const known = [...viewsOf(t).values()].toSorted((a, b) => b.length - a.length);
   return known.slice(0, maxRows).map((views) => {
     const freshest = views.reduce((a, b) => (b.askedAt > a.askedAt ? b : a));
@@ -43,10 +43,10 @@ function lacksReplicaList({ settings, restrictions }: Topology): boolean {
   return settings.standalone === true || restrictions.some(({ command }) => command === 'SENTINEL REPLICAS');
 }
 
-/** Where a reader may find a replica. */
+/** The replicas that a reader can try. */
 export interface ReadCandidates {
   readonly healthy: readonly NodeAddress[];
-  /** Other replicas that may still answer. */
+  /** Unhealthy replicas that may still be reachable. */
   readonly others: readonly NodeAddress[];
 }
 
@@ -65,12 +65,12 @@ export function readCandidates(t: Topology): ReadCandidates {
   };
 }
 
-/** How long a replica may be cut off from a healthy master before its readers look for another replica. */
+/** How long a replica may be disconnected from a healthy master before its readers move to another one. */
 const maxLinkDownMs = 5000;
 
 /**
- * The nodes that readers should leave for a better node: lost nodes, former replicas, and the master once a replica is
- * healthy. A node with readers is always watched, so its own answer counts.
+ * The nodes that readers should move away from: unreachable nodes, promoted or disconnected replicas, and the master
+ * once a healthy replica exists. Nodes with readers are always polled, so their own replies decide.
  */
 export function unusableReadNodes(t: Topology, now: number): NodeAddress[] {
   return t.readers.filter((address) => {
@@ -84,7 +84,7 @@ export function unusableReadNodes(t: Topology, now: number): NodeAddress[] {
   });
 }
 
-/** Since when the master has said `master`; `Infinity` while it does not. */
+/** Since when the master has reported the role `master`; `Infinity` while it does not. */
 function masterHealthySince(t: Topology): number {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'master' && t.verified ? role.since : Infinity;
@@ -102,7 +102,9 @@ function isMajority<T>(views: readonly T[], test: (view: T) => boolean): boolean
 
 type View = ReportedReplica & { readonly askedAt: number };
 
-/** The sentinels' views of each replica. If any sentinels name our master, only their views count. */
+/**
+ * The sentinels' reports of each replica. If any sentinel reports our master, those that report another are ignored.
+ */
 function viewsOf(t: Topology): Map<string, [View, ...View[]]> {
   const reports = reportingSentinels(t.sentinels).map(([, report]) => report);
   const ours = reports.filter((report) => t.master && report.master && sameAddress(report.master, t.master));

@@ -5,13 +5,13 @@ const id = (letter: string): string => letter.repeat(40);
 
 it.each([
   [
-    'a master that never was a replica',
+    'a master that was never a replica',
     ['master_failover_state:no-failover', `master_replid:${id('a')}`, `master_replid2:${id('0')}`],
     ['master_repl_offset:3129659', 'second_repl_offset:-1'],
     { history: { id: id('a'), offset: 3129659 }, wantsReplicas: false },
   ],
   [
-    'one that was promoted, and refuses writes without replicas',
+    'a promoted master with min-replicas-to-write',
     ['min_slaves_good_slaves:0', `master_replid:${id('b')}`, `master_replid2:${id('a')}`],
     ['master_repl_offset:520', 'second_repl_offset:501', 'rdb_changes_since_last_save:7'],
     {
@@ -21,7 +21,7 @@ it.each([
       wantsReplicas: true,
     },
   ],
-  ['nothing that it knows', ['# Replication'], ['role:master'], { wantsReplicas: false }],
+  ['a server with no known fields', ['# Replication'], ['role:master'], { wantsReplicas: false }],
 ])('INFO replication of %s', (_, some, more, expected) => {
   expect(parseReplication([...some, ...more, ''].join('\r\n'))).toEqual(expected);
 });

@@ -1,6 +1,6 @@
 import { parseInfo } from '../wire/resp/fields.ts';
 
-/** A replication history: its id, and how many bytes were ever written to it. */
+/** A replication ID and offset. */
 export interface History {
   readonly id: string;
   readonly offset: number;
@@ -10,13 +10,13 @@ export interface History {
 export interface Replication {
   readonly history?: History;
   /**
-   * The number of changes since the last save. The offset cannot show writes, since pings and the messages of sentinels
-   * raise it too.
+   * The number of changes since the last save. The offset alone does not indicate writes, because pings and
+   * Sentinel's hello messages raise it too.
    */
   readonly changes?: number;
-  /** The former master's history, as far as this node had it at its promotion. */
+  /** The former master's replication ID, and this node's offset when it was promoted. */
   readonly before?: History;
-  /** Whether it refuses writes without replicas (`min-replicas-to-write`). */
+  /** Whether `min-replicas-to-write` is set. */
   readonly wantsReplicas?: boolean;
 }
 

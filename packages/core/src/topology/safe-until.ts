@@ -14,8 +14,8 @@ const marginMs = 3;
 export function safeUntil(t: Topology): number {
   const { hold, failover } = t;
   if (hold?.reason !== 'failover' && hold?.reason !== 'announced') return Infinity;
-  if (failover?.chosenAt === undefined) return -Infinity;
+  if (failover?.selectedAt === undefined) return -Infinity;
   const dueAt = promotionDueAt(t, failover);
   // Without the leader's tick, `dueAt` is only the moment when this process read the event.
-  return (dueAt === failover.since ? failover.chosenAt + minTickMs : dueAt) - marginMs;
+  return (dueAt === failover.since ? failover.selectedAt + minTickMs : dueAt) - marginMs;
 }

@@ -15,26 +15,26 @@ export function isMaster(t: Topology, address: NodeAddress): boolean {
   return t.master !== undefined && sameAddress(t.master, address);
 }
 
-/** How old an answer to `ROLE` may be to be acted on. */
+/** The maximum age of a `ROLE` reply that a move can be based on. */
 const freshRoleMs = 250;
 
 /**
- * The failover that may move followers. If its leader has an older config epoch than the master, a newer failover has
- * overtaken it, and the leader will give it up.
+ * The failover in progress, unless a newer one has superseded it. That is the case if its leader has a lower config
+ * epoch than our master.
  */
 export function activeFailover(t: Topology): Failover | undefined {
   const { failover } = t;
   const report = failover && t.sentinels.get(failover.leader)?.report;
-  const overtaken = report && report.askedAt >= failover.since && report.configEpoch < t.configEpoch;
-  return overtaken ? undefined : failover;
+  const isSuperseded = report && report.askedAt >= failover.since && report.configEpoch < t.configEpoch;
+  return isSuperseded ? undefined : failover;
 }
 
-/** Whether the leader has sent the candidate the order to be a master. */
+/** Whether the leader has sent `REPLICAOF NO ONE` to the candidate. */
 export function isPromotionSent({ stage }: Failover): boolean {
   return stage === 'waiting' || stage === 'promoted';
 }
 
-/** The shortest time between two ticks of a sentinel. */
+/** The shortest interval of a sentinel's timer. A failover advances by one state per tick. */
 export const minTickMs = 52;
 
 export function oneWayLatencyMs(t: Topology, sentinel: string): number {
@@ -42,25 +42,25 @@ export function oneWayLatencyMs(t: Topology, sentinel: string): number {
 }
 
 /**
- * The earliest moment of the promotion. The leader chooses the candidate at one tick and promotes it at the next. The
- * leader's report gives the time between ticks.
+ * The earliest time of the promotion. The leader selects the candidate at one tick and promotes it at the next, and
+ * its report contains the current tick interval.
  */
 export function promotionDueAt(t: Topology, failover: Failover): number {
-  const { leader, leaderLost, since, chosenAt } = failover;
+  const { leader, leaderLost, since, selectedAt } = failover;
   const report = t.sentinels.get(leader)?.report;
-  if (chosenAt === undefined || report?.tickMs === undefined || leaderLost || isPromotionSent(failover))
+  if (selectedAt === undefined || report?.tickMs === undefined || leaderLost || isPromotionSent(failover))
     return since;
-  return chosenAt + (report.askedAt >= since ? report.tickMs : minTickMs);
+  return selectedAt + (report.askedAt >= since ? report.tickMs : minTickMs);
 }
 
-/** Whether the candidate's next answer matters at once: it may have caught up with its master, or be promoted. */
+/** Whether the candidate may be promoted, or catch up with the master, at any moment. */
 export function needsFastPolling(t: Topology, failover: Failover, now: number): boolean {
   return now >= promotionDueAt(t, failover) || (t.verified && failover.inSyncAt === undefined);
 }
 
 /**
- * Whether another sentinel may demote the candidate right after its promotion. A sentinel does so if it takes the
- * candidate for an old master, and asks for its role before it hears of the promotion.
+ * Whether another sentinel may demote the candidate right after its promotion. That happens if the sentinel considers
+ * it a former master, and polls its role before learning of the promotion.
  */
 export function mayBeDemotedAgain(t: Topology, { leader, candidate }: Failover): boolean {
   return reportingSentinels(t.sentinels).some(
@@ -69,31 +69,34 @@ export function mayBeDemotedAgain(t: Topology, { leader, candidate }: Failover):
 }
 
 /**
- * When the sentinels' time to agree to a provisional master began. After an outage of all servers the time begins again
- * with the master's return, since the leader may come back later than the other sentinels.
+ * The start of the timeout for the sentinels to confirm a provisional master. It restarts when the master returns
+ * from an outage, because the leader may come back later than the other sentinels.
  */
 export function provisionalSince(t: Topology, { since }: Provisional): number {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'master' ? Math.max(since, role.since) : since;
 }
 
-/** The master to go back to after the leader has dropped the provisional master. */
-export function rivalOfProvisional(t: Topology): ReportedMaster | undefined {
+/** The master to return to if the leader has disconnected, or has abandoned the provisional master. */
+export function undoTarget(t: Topology): ReportedMaster | undefined {
   const provisional = t.provisional;
   if (provisional === undefined) return undefined;
   if (!provisional.leaderLost && !provisional.aborted && !leaderReportsNoFailover(t, provisional))
     return undefined;
   const rival = reportedMasters(t.sentinels)[0];
-  return rival && !isMaster(t, rival.address) && namedByMajority(t, rival.address) ? rival : undefined;
+  return rival && !isMaster(t, rival.address) && isReportedByMajority(t, rival.address) ? rival : undefined;
 }
 
-/** Whether the leader has said since then that its failover is over. */
+/** Whether a report that was requested after `since` shows that the leader's failover is over. */
 export function leaderReportsNoFailover(t: Topology, claim: { leader: string; since: number }): boolean {
   const report = t.sentinels.get(claim.leader)?.report;
   return report !== undefined && !report.leading && report.askedAt > claim.since;
 }
 
-/** The master that the sentinels announce, unless they only repeat what is known. */
+/**
+ * The new master that the sentinels report; `undefined` if they report the current one, or their reports are
+ * outdated.
+ */
 export function announced(t: Topology, now: number): ReportedMaster | undefined {
   const best = preferred(t);
   if (best === undefined) return undefined;
@@ -104,23 +107,23 @@ export function announced(t: Topology, now: number): ReportedMaster | undefined 
   if (t.provisional && best.configEpoch <= t.provisional.epochBefore) return undefined;
   if (isTied(t, best)) return undefined;
   if (best.configEpoch >= t.configEpoch) return best;
-  // Config epochs only go up; SENTINEL RESET and MONITOR start them anew, for all sentinels together.
+  // A lower epoch is normally outdated. It counts if the sentinels were reset or set up again.
   const isMajority = best.supporters.length >= majorityOf(voters(t.sentinels).length);
   return isMajority || wasRecreated(t, best, now) ? best : undefined;
 }
 
-/** The current master stays if as many sentinels name it as name its rival, under the same config epoch. */
+/** Whether at least as many sentinels report the current master, with the same config epoch. */
 function isTied(t: Topology, { configEpoch, supporters }: ReportedMaster): boolean {
   const ours = reportedMasters(t.sentinels).find(({ address }) => isMaster(t, address));
   return ours?.configEpoch === configEpoch && ours.supporters.length >= supporters.length;
 }
 
-/** How long a master has to be gone before a lower config epoch counts without a majority. */
+/** How long the master must be down before a lower config epoch is accepted without a majority. */
 export const recreatedAfterMs = 5000;
 
 /**
- * Whether a deployment was set up anew, as far as this process can see: its master is gone for good, and every sentinel
- * in sight names another one. Waiting for a majority would last until the process is restarted.
+ * Whether the deployment appears to have been set up again: its master stays down, and every reachable sentinel
+ * reports another one. A majority of the old sentinels may never come back.
  */
 function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number): boolean {
   const { downAt = now } = currentPhases(t);
@@ -133,34 +136,34 @@ function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number):
   );
 }
 
-/** Once a sentinel has named a master, the others get a share of that sentinel's time on top, but at least a minimum. */
+/** After the first report, the other sentinels get this share of its latency as extra time, but at least `minMs`. */
 const discoveryGrace = { share: 0.5, minMs: 10 } as const;
 
 /**
- * Until when the first decision waits for a majority. Once the named master has confirmed its role, the decision does
- * not wait for far slower sentinels. Their reports count later, and the highest epoch wins.
+ * How long discovery waits for a majority. Once the reported master has confirmed its role, much slower sentinels are
+ * not waited for. Their reports are applied later, and the highest epoch wins.
  */
 export function discoveryDueAt(t: Topology, now: number): number {
-  const { startedAt, firstNamedAt, settings } = t;
+  const { startedAt, firstReportAt, settings } = t;
   const latest = startedAt + settings.discoveryTimeoutMs;
   const best = preferred(t);
   const isConfirmed = best !== undefined && hasFreshMasterRole(t, best.address, now);
-  // With `onMinority: 'hold'` the first decision waits for as long as is allowed.
-  if (firstNamedAt === undefined || !isConfirmed || settings.onMinority === 'hold') return latest;
-  const tookMs = firstNamedAt - startedAt;
-  return Math.min(firstNamedAt + Math.max(discoveryGrace.share * tookMs, discoveryGrace.minMs), latest);
+  // With `onMinority: 'hold'`, discovery waits for the full timeout.
+  if (firstReportAt === undefined || !isConfirmed || settings.onMinority === 'hold') return latest;
+  const tookMs = firstReportAt - startedAt;
+  return Math.min(firstReportAt + Math.max(discoveryGrace.share * tookMs, discoveryGrace.minMs), latest);
 }
 
 /**
- * The master with the highest config epoch. If that node denies being a master and most sentinels name another node,
- * the other node counts: a single wrong sentinel must not hide the master.
+ * The reported master with the highest config epoch. The majority's master wins instead if that node is not a master
+ * or is unrelated to the deployment, so that one faulty sentinel cannot override the others.
  */
 function preferred(t: Topology): ReportedMaster | undefined {
-  const named = reportedMasters(settledViews(t));
-  const [best] = named;
-  if (best === undefined || named.length === 1) return best;
+  const reported = reportedMasters(settledViews(t));
+  const [best] = reported;
+  if (best === undefined || reported.length === 1) return best;
   const majority = majorityOf(voters(t.sentinels).length);
-  const agreed = named.find(({ supporters }) => supporters.length >= majority);
+  const agreed = reported.find(({ supporters }) => supporters.length >= majority);
   return agreed && (unconfirmedReportedMaster(t) || isUnrelated(t, best, agreed)) ? agreed : best;
 }
 
@@ -172,15 +175,15 @@ function isUnrelated(t: Topology, a: ReportedMaster, b: ReportedMaster): boolean
   return first.length > 1 && second.size > 1 && !first.some((key) => second.has(key));
 }
 
-/** The node that the highest config epoch names, if it says itself that it is no master. */
+/** The reported master with the highest config epoch, if that node has since failed its role check. */
 export function unconfirmedReportedMaster(t: Topology): NodeAddress | undefined {
   const best = reportedMasters(settledViews(t))[0];
   const role = best && t.roles.get(addressKey(best.address));
   if (role === undefined || role.kind === 'master') return undefined;
-  // A node that cannot be reached for a moment may still be the next master.
+  // A node that is briefly unreachable may still become the next master.
   if (role.kind === 'unreachable' && t.master !== undefined) return undefined;
-  const asked = best?.supporters.map((key) => t.sentinels.get(key)?.report?.askedAt ?? 0) ?? [];
-  return role.at > Math.max(...asked) ? best?.address : undefined;
+  const reportTimes = best?.supporters.map((key) => t.sentinels.get(key)?.report?.askedAt ?? 0) ?? [];
+  return role.at > Math.max(...reportTimes) ? best?.address : undefined;
 }
 
 /** With `switchOn: 'announcement'`, a leader's report counts only after its failover has ended. */
@@ -190,19 +193,19 @@ export function settledViews(t: Topology): Topology['sentinels'] {
   return done.length === t.sentinels.size ? t.sentinels : new Map(done);
 }
 
-export function namedByMajority(t: Topology, address: NodeAddress): boolean {
+export function isReportedByMajority(t: Topology, address: NodeAddress): boolean {
   const reporting = reportingSentinels(t.sentinels);
-  const names = reporting.filter(([, report]) => report.master && sameAddress(report.master, address));
-  return names.length * 2 > reporting.length;
+  const supporters = reporting.filter(([, report]) => report.master && sameAddress(report.master, address));
+  return supporters.length * 2 > reporting.length;
 }
 
 export function hasFreshMasterRole(t: Topology, address: NodeAddress, now: number): boolean {
   const role = t.roles.get(addressKey(address));
   if (role?.kind !== 'master' || now - role.at > freshRoleMs) return false;
-  return role.detail !== 'nothing' || namedByMajority(t, address);
+  return role.detail !== 'nothing' || isReportedByMajority(t, address);
 }
 
-/** The node that a demoted master replicates. Without Sentinel, all nodes are asked instead. */
+/** The node that the demoted master now replicates from. Without Sentinel, all nodes are polled instead. */
 export function successorOf(t: Topology): NodeAddress | undefined {
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'replica' && !t.settings.standalone ? role.of : undefined;
@@ -213,17 +216,17 @@ export function isDemoted(t: Topology): boolean {
   return role?.kind === 'replica' && (role.of !== undefined || t.settings.standalone === true);
 }
 
-/** Whether the sentinels send no events and have to be polled. */
+/** Whether `SUBSCRIBE` is denied, so that the sentinels have to be polled. */
 export function lacksPubSub({ restrictions }: Topology): boolean {
   return restrictions.some(({ command }) => command === eventsCommand);
 }
 
-/** A connection is not enough: after a partition, the sentinel's report may name another master. */
+/** Requires a report and not only a connection: after a partition, the sentinel may report a different master. */
 export function isReachable(view: SentinelView): boolean {
   return view.state === 'connected' && view.report !== undefined;
 }
 
-/** From when on a majority of the voters has been out of sight for longer than its ping deadline. */
+/** When the minority state begins: the time at which a majority has been unreachable for `minorityAfterMs`. */
 export function minoritySince(t: Topology): number {
   const all = voters(t.sentinels);
   const missing = all.filter((view) => !isReachable(view)).map((view) => view.lastSeenAt);
@@ -231,7 +234,7 @@ export function minoritySince(t: Topology): number {
   return decisive === undefined ? Infinity : decisive + t.settings.minorityAfterMs;
 }
 
-/** The phases of the current fault. Phases that ended in a move belong to an earlier fault. */
+/** The phases of the current failover. Phases that ended in a move belong to an earlier one. */
 export function currentPhases(t: Topology): FailoverPhases {
   return t.phases.movedAt === undefined ? t.phases : {};
 }

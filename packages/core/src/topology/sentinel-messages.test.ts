@@ -17,7 +17,7 @@ const failover = (stage: string): object => ({ kind: 'failover', stage, candidat
 describe('parseNotice reads', () => {
   it.each([
     ['+switch-master', 'mymaster 10.0.0.1 6379 10.0.0.2 6379', { kind: 'switched', from: A, to: B }],
-    // What only the leader of a failover says; the address is that of the future master.
+    // Only the leader of a failover publishes these. The address is the candidate's.
     ['+selected-slave', bReplica, failover('selected')],
     ['+failover-state-send-slaveof-noone', bReplica, failover('promoting')],
     ['+failover-state-wait-promotion', bReplica, failover('waiting')],
@@ -29,7 +29,7 @@ describe('parseNotice reads', () => {
     ['+failover-end', aMaster, changed],
     ['+failover-end-for-timeout', aMaster, changed],
     ['+slave-reconf-done', bReplica, changed],
-    // Down is news of the master only.
+    // Only the master's events count as `down`.
     ['+sdown', aMaster, down],
     ['+odown', `${aMaster} #quorum 2/2`, down],
     ['-sdown', aMaster, changed],
@@ -38,7 +38,7 @@ describe('parseNotice reads', () => {
     ['-sdown', bReplica, changed],
     ['+sdown', aSentinel, changed],
     ['-sdown', aSentinel, changed],
-    // Reasons to ask again.
+    // These only trigger a new report.
     ['+slave', bReplica, changed],
     ['+convert-to-slave', bReplica, changed],
     ['+fix-slave-config', bReplica, changed],
@@ -74,7 +74,7 @@ describe('parseNotice reads', () => {
       { host: 'r2.example', port: 6379 },
     ],
     [
-      "a group that is called like the payload's own words",
+      'a master name that looks like a keyword of the payload',
       '+failover-state-wait-promotion',
       'slave 10.0.0.2:6379 10.0.0.2 6379 @ master 10.0.0.1 6379',
       'master',
@@ -92,14 +92,14 @@ describe('parseNotice reads', () => {
   });
 });
 
-describe('parseNotice makes nothing of', () => {
+describe('parseNotice ignores', () => {
   it.each([
-    // Published without an instance, whatever the documentation says.
+    // Published without an instance, contrary to the Redis documentation.
     ['+new-epoch', '5'],
     ['+vote-for-leader', `${'a'.repeat(40)} 5`],
     ['+tilt', '#tilt mode entered'],
     ['-tilt', '#tilt mode exited'],
-    // Garbage.
+    // Malformed payloads.
     ['+switch-master', ''],
     ['+switch-master', 'mymaster'],
     ['+switch-master', 'mymaster 10.0.0.1 6379 10.0.0.2'],
@@ -123,19 +123,19 @@ describe('parseNotice makes nothing of', () => {
 });
 
 describe('CHANNELS', () => {
-  it('has each name once', () => {
+  it('has no duplicates', () => {
     expect(new Set(CHANNELS).size).toBe(CHANNELS.length);
   });
 
   it.each(['switch-master', 'selected-slave', '+failover-detected', '-dup-sentinel', 'no-good-slave'])(
-    'has not %s, which is documented and never published',
+    'omits %s, which is documented but never published',
     (name) => expect(CHANNELS).not.toContain(name),
   );
 });
 
 type Fields = Readonly<Record<string, string>>;
 
-/** One shape of a row of fields and values, as each protocol has it. */
+/** A row of fields and values in each protocol. */
 const shapes: { protocol: string; row: (fields: Fields) => Reply; absent: Reply }[] = [
   { protocol: 'RESP2', row: (fields) => Object.entries(fields).flat(), absent: null },
   { protocol: 'RESP3', row: (fields) => new Map(Object.entries(fields)), absent: null },
@@ -193,10 +193,10 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
   });
 
   it.each([
-    ['as real servers say it', absent, new ReplyError('ERR No such master with that name')],
-    ['as Valkey may say it', absent, new ReplyError('ERR No such primary with that name')],
-    ['as old servers may', new ReplyError('IDONTKNOW'), new ReplyError('IDONTKNOW no idea')],
-  ])('knows an unknown name %s', (_, address, error) => {
+    ['as Redis reports it', absent, new ReplyError('ERR No such master with that name')],
+    ['as Valkey may report it', absent, new ReplyError('ERR No such primary with that name')],
+    ['as old servers may report it', new ReplyError('IDONTKNOW'), new ReplyError('IDONTKNOW no idea')],
+  ])('recognizes an unknown name %s', (_, address, error) => {
     expect(parseReport([address, error, error, error])).toEqual({
       master: undefined,
       configEpoch: 0,
@@ -209,21 +209,21 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
   });
 
   it.each<[string, Reply | undefined, number | undefined]>([
-    ['at its slowest', '# Server\r\nredis_version:7.0.15\r\nhz:10\r\nconfigured_hz:10\r\n', 100],
+    ['at the lowest rate', '# Server\r\nredis_version:7.0.15\r\nhz:10\r\nconfigured_hz:10\r\n', 100],
     ['faster', '# Server\r\nhz:13\r\n', 76],
-    ['at its fastest', 'hz:19\r\n', 52],
-    ['as no sentinel does', 'hz:20\r\n', undefined],
-    ['slower than any sentinel', 'hz:1\r\n', undefined],
-    ['and does not say how', '# Server\r\nconfigured_hz:10\r\n', undefined],
-    ['and has no INFO', new ReplyError("ERR unknown command 'INFO'"), undefined],
-    ['and gives no text', 7, undefined],
-    ['and was not asked', undefined, undefined],
-  ])('knows when a sentinel acts next that ticks %s', (_, info, tickMs) => {
+    ['at the highest rate', 'hz:19\r\n', 52],
+    ['at an impossibly high rate', 'hz:20\r\n', undefined],
+    ['at an impossibly low rate', 'hz:1\r\n', undefined],
+    ['without `hz` in INFO', '# Server\r\nconfigured_hz:10\r\n', undefined],
+    ['with an error reply to INFO', new ReplyError("ERR unknown command 'INFO'"), undefined],
+    ['with a non-string reply to INFO', 7, undefined],
+    ['without an INFO query', undefined, undefined],
+  ])('reads the timer interval %s', (_, info, tickMs) => {
     const replies = [[A.host, '6379'], master(), [], [], ...(info === undefined ? [] : [info])];
     expect(parseReport(replies).tickMs).toBe(tickMs);
   });
 
-  it('throws the error reply of a refusal', () => {
+  it('throws an error reply', () => {
     const refusal = new ReplyError("NOPERM User app has no permissions to run the 'sentinel|master' command");
     expect(() => parseReport([[A.host, '6379'], refusal, [], []])).toThrow(refusal);
   });
@@ -236,17 +236,17 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     ['wait_promotion', 'wait_promotion', 'waiting'],
     ['reconf_slaves', 'reconf_slaves', 'promoted'],
     ['update_config', 'update_config', 'promoted'],
-  ])('reads how far a failover is: %s', (_, state, stage) => {
+  ])('reads the failover stage: %s', (_, state, stage) => {
     const leading = master({ flags: 'master,failover_in_progress', 'failover-state': state });
-    const told = report({ row: leading }, [
+    const parsed = report({ row: leading }, [
       replica('10.0.0.3'),
       replica(B.host, { flags: 'slave,promoted' }),
     ]);
-    expect(told.leading).toBe(true);
-    expect(told.failover).toEqual(stage && { stage, candidate: B });
+    expect(parsed.leading).toBe(true);
+    expect(parsed.failover).toEqual(stage && { stage, candidate: B });
   });
 
-  it('waits for the candidate before it believes in a failover', () => {
+  it('reports no failover stage until there is a candidate', () => {
     const leading = master({ flags: 'master,failover_in_progress', 'failover-state': 'wait_promotion' });
     expect(report({ row: leading }, [replica(B.host)]).failover).toBeUndefined();
   });
@@ -254,7 +254,7 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
   it.each([
     ['slave', 'ok', true],
     ['slave,reconf_done', 'ok', true],
-    // A sentinel sets it on replicas too, and it says nothing about them.
+    // A sentinel sets this flag on replicas too, but it describes the master.
     ['slave,master_down', 'ok', true],
     ['slave', 'err', false],
     ['s_down,slave', 'ok', false],
@@ -266,12 +266,12 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(report({}, rows).replicas[0]?.healthy).toBe(healthy);
   });
 
-  it('splits flags on commas: `failover_in_progress` is no part of another word', () => {
+  it('matches whole flags, not substrings', () => {
     expect(report({ row: master({ flags: 'master,x_failover_in_progress' }) }).leading).toBe(false);
     expect(report({ row: master({ flags: 'master,disconnected' }) }).master).toEqual(A);
   });
 
-  it('measures lag against the furthest replica', () => {
+  it('measures lag against the most up-to-date replica', () => {
     const rows = [
       replica('10.0.0.2', { 'slave-repl-offset': '900' }),
       replica('10.0.0.3', { 'slave-repl-offset': '1500' }),
@@ -283,7 +283,7 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     ['a replica without a port', { port: '' }],
     ['a replica with port 0', { port: '0' }],
     ['a replica without an address', { ip: '' }],
-  ])('leaves out %s', (_, fields) => {
+  ])('omits %s', (_, fields) => {
     expect(report({}, [replica(B.host, fields)]).replicas).toEqual([]);
   });
 
@@ -296,11 +296,11 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     [false, { ...undemoted, 'role-reported-time': 'x' }],
     [false, {}],
     [false, { ...undemoted, ip: '' }],
-  ])('a replica that it may demote: %s, %j', (is, fields) => {
+  ])('detects a replica that may be demoted: %s, %j', (is, fields) => {
     expect(report({}, [replica(A.host), replica(B.host, fields)]).undemoted).toEqual(is ? [B] : []);
   });
 
-  it('takes fields that are missing or no numbers for zero', () => {
+  it('reads missing and non-numeric fields as zero', () => {
     const row0 = row({ ip: B.host, port: '6379' });
     expect(report({ row: row({}) }, [row0])).toMatchObject({
       configEpoch: 0,
@@ -310,49 +310,49 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(report({ row: master({ 'config-epoch': 'x' }) }).configEpoch).toBe(0);
   });
 
-  it('keeps a sentinel whose id is not known yet, and leaves out one without an address', () => {
+  it('keeps a peer without an ID, and omits one without an address', () => {
     const peers = [peer({ runid: '' }), peer({ ip: '' }), peer({ port: '99999' })];
     expect(report({}, [], peers).peers).toEqual([{ id: '', address: { host: '10.0.0.9', port: 26379 } }]);
   });
 
-  it('reads as many rows as a deployment may have, and no more', () => {
-    const told = report(
+  it('limits the number of rows', () => {
+    const parsed = report(
       {},
       Array.from({ length: 1000 }, (_, index) => replica(`r${index}`)),
       Array.from({ length: 1000 }, (_, index) => peer({ ip: `s${index}` })),
     );
-    expect([told.replicas.length, told.peers.length]).toEqual([256, 256]);
+    expect([parsed.replicas.length, parsed.peers.length]).toEqual([256, 256]);
   });
 
   it.each<[string, Reply]>([
-    ['a text', 'OK'],
+    ['a string', 'OK'],
     ['a number', 5],
     ['a list of numbers', [1, 2]],
     ['a list of lists', [[A.host], ['6379']]],
     ['a map', new Map([['ip', A.host]])],
     ['an error', new ReplyError('ERR what?')],
-  ])('throws where the address is %s', (_, address) => {
+  ])('throws if the address is %s', (_, address) => {
     expect(() => report({ address })).toThrow(/^(expected .+ in the reply, got |ERR what)/);
   });
 
   it.each<[string, Reply[]]>([
-    ['the master is a text', [[A.host, '6379'], 'OK', [], []]],
+    ['the master is a string', [[A.host, '6379'], 'OK', [], []]],
     ['the master is null', [[A.host, '6379'], null, [], []]],
     ['a row has a field without a value', [[A.host, '6379'], ['name'], [], []]],
     ['replicas are a number', [[A.host, '6379'], master(), 1, []]],
-    ['a replica is a text', [[A.host, '6379'], master(), ['x'], []]],
-  ])('throws where %s', (_, replies) => {
+    ['a replica is a string', [[A.host, '6379'], master(), ['x'], []]],
+  ])('throws if %s', (_, replies) => {
     expect(() => parseReport(replies)).toThrow(/^expected .+ in the reply, got /);
   });
 
-  it('makes do with the address, where a server answers nothing else', () => {
+  it('needs only the address', () => {
     expect(parseReport([[A.host, '6379'], undefined, undefined, undefined, undefined])).toMatchObject({
       ...{ master: A, configEpoch: 0, isComplete: false, leading: false },
       ...{ replicas: [], peers: [], undemoted: [] },
     });
   });
 
-  it('gives no address where the reply has an impossible one', () => {
+  it('reports no master if the address is invalid', () => {
     expect(report({ address: [A.host, '0'] }).master).toBeUndefined();
     expect(report({ address: [] }).master).toBeUndefined();
   });

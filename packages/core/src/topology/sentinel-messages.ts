@@ -3,18 +3,18 @@ import { toAddress, toNumber } from '../wire/resp/fields.ts';
 import { asArray, asMap, asString, ReplyError, type Reply } from '../wire/resp/reply.ts';
 
 /**
- * How far the leader of a failover has come, in its own words:
+ * The progress of a failover, as reported by the sentinel that leads it.
  *
- * - `selected`: it has chosen the candidate;
- * - `promoting`: it is about to send `SLAVEOF NO ONE`;
- * - `waiting`: it has sent it, and waits for the candidate to say so in `INFO`, which it asks each second;
+ * - `selected`: it has selected the candidate, the replica to promote.
+ * - `promoting`: it is about to send `REPLICAOF NO ONE`.
+ * - `waiting`: it has sent the command, and polls the candidate with `INFO` every second.
  * - `promoted`: it has seen the promotion.
  */
 export type FailoverStage = 'selected' | 'promoting' | 'waiting' | 'promoted';
 
-/** What an event of a sentinel says about one master name. Everything else is a reason to ask. */
+/** A parsed Sentinel event about one master name. `changed` stands for any event that only calls for a new report. */
 export type Notice =
-  /** The sentinel begins a failover, and has yet to choose a replica. */
+  /** The sentinel has started a failover, but has not selected a replica yet. */
   | { readonly kind: 'begun' }
   | { readonly kind: 'failover'; readonly stage: FailoverStage; readonly candidate: NodeAddress }
   | { readonly kind: 'aborted' }
@@ -22,23 +22,23 @@ export type Notice =
   | { readonly kind: 'down' }
   | { readonly kind: 'changed' };
 
-/** A replica as most of the sentinels see it. */
+/** A replica, as reported by a majority of the sentinels. */
 export interface Replica extends NodeAddress {
   /** Safe to read from: the replica is up, and linked to the master if there is a master. */
   readonly healthy: boolean;
-  /** Milliseconds for which its link to the master has been down; 0 while it is up. */
+  /** How long its link to the master has been down, in milliseconds; 0 while it is up. */
   readonly masterLinkDownMs: number;
-  /** Bytes of the replication stream that it has processed, as the sentinels last heard. */
+  /** Its replication offset, as last reported by the sentinels. */
   readonly offset: number;
-  /** Bytes by which it is behind the furthest replica. */
+  /** How many bytes it lags behind the most up-to-date replica. */
   readonly lagBytes: number;
-  /** `replica-priority`; 0 is never promoted. */
+  /** Its `replica-priority`. A replica with priority 0 is never promoted. */
   readonly priority: number;
 }
 
-/** A replica as one sentinel sees it. */
+/** A replica, as reported by one sentinel. */
 export interface ReportedReplica extends Replica {
-  /** It has been silent for `down-after-milliseconds`. */
+  /** It has not replied for `down-after-milliseconds`. */
   readonly isDown?: boolean;
   /** The sentinel has lost its connection to the node, or the node still reports the role `master`. */
   readonly isExcluded?: true;
@@ -58,22 +58,22 @@ export interface Peer {
 
 /** One sentinel's view of one master name, read in one round trip. */
 export interface Report {
-  /** `undefined` where this sentinel does not know the name. */
+  /** `undefined` if this sentinel does not monitor the name. */
   readonly master: NodeAddress | undefined;
-  /** 0 if the sentinel does not tell. */
+  /** 0 if `SENTINEL MASTER` is denied. */
   readonly configEpoch: number;
-  /** Whether this sentinel leads a failover that it has not ended. */
+  /** Whether this sentinel is leading a failover. */
   readonly leading: boolean;
-  /** How far that failover has come, once a candidate is being promoted. */
+  /** The progress of that failover, once it has a candidate. */
   readonly failover: { readonly stage: FailoverStage; readonly candidate: NodeAddress } | undefined;
   readonly replicas: readonly ReportedReplica[];
-  /** Replicas that this sentinel takes for old masters. It is about to ask for their roles, and may demote them. */
+  /** Former masters that this sentinel is about to poll, and will demote if they report the role `master`. */
   readonly undemoted: readonly NodeAddress[];
   readonly peers: readonly Peer[];
   readonly runIds?: readonly ReportedRunId[];
-  /** How long it is from this sentinel's last tick to its next one, if it says so. */
+  /** The sentinel's current timer interval; `undefined` if `INFO` is denied. */
   readonly tickMs: number | undefined;
-  /** The server answers as Redis Sentinel does. An imitation that answers only some questions publishes no events. */
+  /** `false` for a server that emulates only part of Sentinel. Such servers publish no events. */
   readonly isComplete?: boolean;
 }
 
@@ -117,7 +117,7 @@ const changeChannels = [
   '+reboot',
 ];
 
-/** The channels that a link subscribes to: exact names, as `sentinel.c` publishes them. */
+/** The channels to subscribe to, as named in Redis's `sentinel.c`. */
 export const CHANNELS: readonly string[] = [
   '+switch-master',
   '+try-failover',
@@ -126,11 +126,11 @@ export const CHANNELS: readonly string[] = [
   ...changeChannels,
 ];
 
-/** Parses an event into a master name and a notice; `undefined` for an event without news. */
+/** Parses an event into a master name and a notice. Returns `undefined` if the payload has an unknown format. */
 export function parseNotice(channel: string, payload: string): [name: string, notice: Notice] | undefined {
   const fields = payload.split(' ');
   if (channel === '+switch-master') return parseSwitch(fields);
-  const subject = parseInstance(fields);
+  const subject = parseEventSubject(fields);
   if (subject === undefined) return undefined;
   const stage = stageOfChannel.get(channel);
   if (stage !== undefined) return [subject.name, { kind: 'failover', stage, candidate: subject.address }];
@@ -147,8 +147,8 @@ function parseSwitch(fields: readonly string[]): [string, Notice] | undefined {
   return name && from && to ? [name, { kind: 'switched', from, to }] : undefined;
 }
 
-/** `<type> <name> <host> <port>[ @ <master name> <host> <port>]`: the name is the master's in either form. */
-function parseInstance(
+/** Parses `<type> <name> <host> <port>[ @ <master name> <host> <port>]`. The returned name is always the master's. */
+function parseEventSubject(
   fields: readonly string[],
 ): { type: string; name: string; address: NodeAddress } | undefined {
   const [type, own, host, port, at, masterName] = fields;
@@ -158,9 +158,9 @@ function parseInstance(
 }
 
 /**
- * Reads the answers to {@link questionsAbout}. A server may answer only the first question. The address comes from
- * `GET-MASTER-ADDR-BY-NAME`, since a leader's `SENTINEL MASTER` keeps the old address for longer. The config epoch
- * comes from `SENTINEL MASTER`, where it rises as soon as the new address is named.
+ * Parses the replies to `masterQueries()`, of which only the first is required. The address comes from
+ * `GET-MASTER-ADDR-BY-NAME`, because a leader's `SENTINEL MASTER` keeps the old address for longer. The config epoch
+ * comes from `SENTINEL MASTER`, where it rises as soon as the new address is reported.
  */
 export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   const [address, master, replicas, peers, info] = replies;
@@ -196,10 +196,10 @@ export const unknownName: Report = {
   tickMs: undefined,
 };
 
-/** No deployment has more replicas or sentinels; each of them costs time at every observation. */
+/** Limits the replicas and peers per report, since each one costs time at every observation. */
 export const maxRows = 256;
 
-/** Real ids have 40 characters. */
+/** Real IDs have 40 characters. */
 export const maxIdLength = 64;
 
 export function toRows(reply: Reply | undefined): Map<string, string>[] {
@@ -230,9 +230,11 @@ function toReplicas(rows: readonly Map<string, string>[]): ReportedReplica[] {
   });
 }
 
-/** A sentinel demotes a node that has said `master` for 8 s (`+convert-to-slave`). This limit leaves a margin. */
+/**
+ * A sentinel demotes a node that has reported the role `master` for 8 s (`+convert-to-slave`). This leaves a margin.
+ */
 const undemotedMs = 5000;
-/** A sentinel asks replicas for their role each 10 s. A promotion is announced within 1.3 s of the choice. */
+/** A sentinel polls replicas every 10 s, and a promotion is announced within 1.3 s of the selection. */
 const infoDueMs = 8000;
 
 function isUndemoted(row: Map<string, string>): boolean {
@@ -243,7 +245,7 @@ function isUndemoted(row: Map<string, string>): boolean {
   );
 }
 
-/** A sentinel ticks 10 to 19 times a second. `sentinelTimer()` picks a random rate at each tick, and `INFO` shows it. */
+/** Sentinel's timer runs 10 to 19 times per second. It picks a random rate at each tick, which `INFO` shows as `hz`. */
 function tickIn(info: Reply | undefined): number | undefined {
   const hz = typeof info === 'string' ? Number(/^hz:(\d+)\r?$/m.exec(info)?.[1]) : NaN;
   return hz >= 10 && hz < 20 ? Math.floor(1000 / hz) : undefined;

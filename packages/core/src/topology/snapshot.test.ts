@@ -62,7 +62,7 @@ const failover = {
     leaderLost: false,
     candidate: B,
     since: 0,
-    chosenAt: 0,
+    selectedAt: 0,
     inSyncAt: undefined,
     promotingSince: undefined,
   },
@@ -84,7 +84,7 @@ describe('the phase is', () => {
 });
 
 describe('a snapshot', () => {
-  it('has everything that is known', () => {
+  it('contains the known state', () => {
     const sentinels = new Map([
       sentinel('s1', { replicas: [seen(B)] }),
       ['x', { ...sentinel('s2')[1], configured: false, state: 'lost' }] as const,
@@ -115,7 +115,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('is frozen to its depth, and nothing of it is what decisions are made from', () => {
+  it('is deeply frozen and shares no objects with the internal state', () => {
     const topology = at({
       ...known,
       failover,
@@ -129,9 +129,9 @@ describe('a snapshot', () => {
   });
 
   it.each<[string, [string, SentinelView][], NodeAddress[]]>([
-    ['none before anybody has answered', [sentinel('s1')], []],
+    ['none before any report', [sentinel('s1')], []],
     [
-      'those of the freshest report',
+      'those of the newest report',
       [
         sentinel('s1', { replicas: [seen(B)], askedAt: 1 }),
         sentinel('s2', { replicas: [seen(B), seen(C)], askedAt: 2 }),
@@ -139,7 +139,7 @@ describe('a snapshot', () => {
       [B, C],
     ],
     [
-      'those of a sentinel that agrees on the master, though another is fresher',
+      'those of a sentinel that reports our master, even if another report is newer',
       [
         sentinel('s1', { replicas: [seen(B)], askedAt: 1 }),
         sentinel('s2', { master: B, replicas: [seen(A), seen(C)], askedAt: 2 }),
@@ -147,7 +147,7 @@ describe('a snapshot', () => {
       [B],
     ],
     [
-      'not the master, which is still listed where nobody agrees',
+      'not the master, even if outdated reports list it',
       [sentinel('s1', { master: B, replicas: [seen(A), seen(C)] })],
       [C],
     ],
@@ -157,30 +157,30 @@ describe('a snapshot', () => {
   });
 });
 
-describe('an event is worth', () => {
+describe('a `topology` event', () => {
   const base = at({ ...known, sentinels: new Map([sentinel('s1', { replicas: [seen(B)] })]) });
   const withReplica = (fields: Partial<ReportedReplica>): Topology =>
     at({ ...known, sentinels: new Map([sentinel('s1', { replicas: [seen(B, fields)] })]) });
 
   it.each<[string, Topology, boolean]>([
-    ['nothing: the same again', { ...base }, false],
+    ['is not emitted for an identical snapshot', { ...base }, false],
     [
-      'nothing: a report that says the same',
+      'is not emitted for an identical report',
       at({ ...known, sentinels: new Map([sentinel('s1', { replicas: [seen(B)], askedAt: 9 })]) }),
       false,
     ],
-    ['nothing: offsets, which grow with each write', withReplica({ offset: 200, lagBytes: 5 }), false],
-    ['nothing: how long a link has been down', withReplica({ masterLinkDownMs: 5000 }), false],
-    ['something: a replica that is not healthy any more', withReplica({ healthy: false }), true],
-    ['something: another priority', withReplica({ priority: 1 }), true],
-    ['something: another master', { ...base, master: C }, true],
-    ['something: a master that has to confirm it', { ...base, verified: false }, true],
-    ['something: a candidate', { ...base, failover }, true],
-    ['something: a hold', { ...base, hold }, true],
-    ['something: another config epoch', { ...base, configEpoch: 2 }, true],
-    ['something: a minority', { ...base, minority: true }, true],
-    ['something: one sentinel less', { ...base, sentinels: new Map() }, true],
-  ])('%s', (_, changed, worth) => {
-    expect(isSameTopology(snapshot('mymaster', base), snapshot('mymaster', changed))).toBe(!worth);
+    ['is not emitted for new offsets', withReplica({ offset: 200, lagBytes: 5 }), false],
+    ['is not emitted for a longer link downtime', withReplica({ masterLinkDownMs: 5000 }), false],
+    ['is emitted when a replica becomes unhealthy', withReplica({ healthy: false }), true],
+    ['is emitted for a new priority', withReplica({ priority: 1 }), true],
+    ['is emitted for a new master', { ...base, master: C }, true],
+    ['is emitted when the master becomes unverified', { ...base, verified: false }, true],
+    ['is emitted for a candidate', { ...base, failover }, true],
+    ['is emitted for a hold', { ...base, hold }, true],
+    ['is emitted for a new config epoch', { ...base, configEpoch: 2 }, true],
+    ['is emitted for a minority', { ...base, minority: true }, true],
+    ['is emitted when a sentinel is removed', { ...base, sentinels: new Map() }, true],
+  ])('%s', (_, changed, isChanged) => {
+    expect(isSameTopology(snapshot('mymaster', base), snapshot('mymaster', changed))).toBe(!isChanged);
   });
 });

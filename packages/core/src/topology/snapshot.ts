@@ -5,34 +5,38 @@ import type { Replica } from './sentinel-messages.ts';
 import type { Topology } from './topology.ts';
 
 /**
+ * The state of a resolver.
+ *
  * - `discovering`: no master is known yet.
- * - `following`: the master is known, and a majority agrees or no failover is under way.
+ * - `following`: the master is known, and traffic flows to it.
  * - `holding`: traffic is held.
- * - `provisional`: followers moved at the promotion, and the majority has yet to agree.
+ * - `provisional`: clients moved to a promoted replica, and a majority of the sentinels has not confirmed it yet.
  * - `closed`: the resolver was closed.
  */
 export type Phase = 'discovering' | 'following' | 'holding' | 'provisional' | 'closed';
 
-/** One sentinel, as this process sees it. */
+/** The state of one sentinel, as seen by this process. */
 export interface SentinelStatus extends NodeAddress {
   readonly state: 'connecting' | 'connected' | 'lost';
-  /** Named by the user (never forgotten), or learnt from other sentinels. */
+  /**
+   * `configured` sentinels come from the options and are never removed. `learnt` ones were discovered through peers.
+   */
   readonly origin: 'configured' | 'learnt';
-  /** The master this sentinel last named. */
+  /** The master that this sentinel last reported. */
   readonly master: NodeAddress | undefined;
   /** The config epoch of that master. */
   readonly configEpoch: number | undefined;
 }
 
-/** What a resolver knows at one moment; frozen. */
+/** An immutable view of the deployment, as a resolver knows it at one moment. */
 export interface TopologySnapshot {
   readonly name: string;
   readonly phase: Phase;
-  /** The master that followers are on, or `undefined` before the first discovery. */
+  /** The current master, or `undefined` before the first discovery. */
   readonly master: NodeAddress | undefined;
-  /** Whether the master said `master` when it was last asked. */
+  /** Whether the master confirmed its role when it was last polled. */
   readonly verified: boolean;
-  /** The replica that a failover under way is about to promote. */
+  /** The replica that a failover in progress is about to promote. */
   readonly candidate: NodeAddress | undefined;
   readonly replicas: readonly Replica[];
   /**
@@ -42,16 +46,16 @@ export interface TopologySnapshot {
    */
   readonly promotableReplicas?: number;
   /**
-   * Nodes that readers should leave: those that are gone, or have long been without their master, and the master
-   * itself.
+   * The nodes that clients with `role: 'replica'` should move away from: nodes that are down or have lost their
+   * master for 5 s, and the master itself once a healthy replica exists.
    */
   readonly unfit?: readonly NodeAddress[];
-  /** After a failover: the master refuses writes for lack of replicas, and a replica is about to connect. */
+  /** Whether a new master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. */
   readonly lacksReplicas?: boolean;
   readonly sentinels: readonly SentinelStatus[];
   /** The config epoch under which the master was accepted. */
   readonly configEpoch: number;
-  /** A majority of the known sentinels is out of sight: the master may already be the wrong one. */
+  /** Whether a majority of the known sentinels is unreachable. If so, the master may already have been replaced. */
   readonly minority: boolean;
 }
 
@@ -91,7 +95,7 @@ export function hasSameInputs(a: Topology, b: Topology): boolean {
   return snapshotInputs.every((key) => a[key] === b[key]) && (a.roles === b.roles || hasSameRoles(a, b));
 }
 
-/** Whether all watched nodes give the same answers as before. */
+/** Whether every polled node still has the same role. */
 function hasSameRoles({ roles: before }: Topology, { roles: after }: Topology): boolean {
   return (
     before.size === after.size && [...after].every(([key, { since }]) => before.get(key)?.since === since)
@@ -118,12 +122,12 @@ function freeze({ host, port }: NodeAddress): NodeAddress {
   return Object.freeze({ host, port });
 }
 
-/** Whether nothing changed that is worth an event; offsets grow with every write. */
+/** Compares two snapshots, ignoring the offsets that change with every write. */
 export function isSameTopology(a: TopologySnapshot, b: TopologySnapshot): boolean {
   return fingerprint(a) === fingerprint(b);
 }
 
-/** Each snapshot is compared with the one before and the one after it. */
+/** A cache, since each snapshot is compared with both its predecessor and its successor. */
 const fingerprints = new WeakMap<TopologySnapshot, string>();
 
 function fingerprint(topology: TopologySnapshot): string {

@@ -6,7 +6,7 @@ import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { Instance, NodeRole } from './node-role.ts';
 
-/** What the user chose; see {@link ResolverOptions}. All durations are in milliseconds. */
+/** The options that affect decisions; see {@link ResolverOptions}. */
 export interface Settings {
   readonly switchOn: 'promotion' | 'announcement';
   /** `undefined`: traffic is never held for a failover. */
@@ -15,11 +15,11 @@ export interface Settings {
   readonly onMinority: 'continue' | 'hold';
   readonly discoveryTimeoutMs: number;
   readonly minorityAfterMs: number;
-  /** The nodes themselves say who is the master: there is nobody else to ask. */
+  /** There are no sentinels, so the nodes' own roles decide. */
   readonly standalone?: true;
 }
 
-/** What happened, with nothing decided yet. Sentinels are named by the key of their address. */
+/** An input to `step()`. Sentinels are identified by their address key. */
 export type Observation =
   | { readonly type: 'sentinel'; readonly sentinel: string; readonly view: SentinelView }
   | { readonly type: 'forgotten'; readonly sentinel: string }
@@ -28,52 +28,52 @@ export type Observation =
       readonly type: 'notice';
       readonly sentinel: string;
       readonly notice: Notice;
-      /** How long the message may have waited in the socket. */
+      /** How long the event may have waited in the socket before it was read. */
       readonly lateMs?: number;
     }
   | {
       readonly type: 'role';
       readonly address: NodeAddress;
       readonly role: NodeRole | Unreachable;
-      /** The IP address and port to which the connection led. */
+      /** The connection's remote IP address and port. */
       readonly peer?: string | undefined;
       readonly roundTripMs?: number | undefined;
     }
   | { readonly type: 'suspect'; readonly address: NodeAddress }
-  /** The master refused a write for lack of replicas. */
+  /** The master rejected a write with `NOREPLICAS`. */
   | { readonly type: 'lacks-replicas'; readonly address: NodeAddress }
-  /** A server refuses to tell something. */
+  /** A server denied a command, or does not support it. */
   | { readonly type: 'restriction'; readonly restriction: Restriction }
   /** The nodes that clients with `role: 'replica'` are connected to. */
   | { readonly type: 'readers'; readonly nodes: readonly NodeAddress[] }
   | { readonly type: 'tick' };
 
-/** A node gave no usable answer to `ROLE`. */
+/** The result of a failed `ROLE` query. */
 export interface Unreachable {
   readonly kind: 'unreachable';
   readonly error: Error;
 }
 
 /**
- * When each phase of a failover was seen, in milliseconds since the epoch (`Date.now()` scale, with
- * fractions). A phase that was not seen is absent.
+ * When each phase of a failover was observed, in milliseconds since the Unix epoch, with fractions. Phases that were
+ * not observed are absent.
  */
 export interface FailoverPhases {
-  /** The master stopped answering, or a sentinel published `+sdown` or `+odown` for it. */
+  /** The master stopped replying, or a sentinel published `+sdown` or `+odown` for it. */
   readonly downAt?: number;
   /** The leader chose the replica to promote (`+selected-slave`). */
   readonly selectedAt?: number;
   /** Traffic was held. */
   readonly heldAt?: number;
-  /** The candidate said `master` to `ROLE`. */
+  /** The candidate reported the role `master`. */
   readonly promotedAt?: number;
-  /** Followers were told to move. */
+  /** Clients were moved to the new master. */
   readonly movedAt?: number;
   /** A sentinel announced the new master (`+switch-master`). */
   readonly announcedAt?: number;
 }
 
-/** A decision for the resolver to act on. */
+/** An output of `step()`, which the resolver applies. */
 export type Change =
   | {
       readonly type: 'hold';
@@ -96,9 +96,9 @@ export type Change =
     }
   /** Another process is the master at the same address. `hasMoved`: it also has another IP address. */
   | { readonly type: 'reconnect'; readonly master: NodeAddress; readonly hasMoved: boolean }
-  /** The master did not confirm that it is one; a suspicion alone is no fault. */
+  /** The master is unusable, so the resolver emits an `error` event with its diagnosis. */
   | { readonly type: 'fault' }
-  /** Ask this sentinel, or all of them, again now. */
+  /** Request a new report from this sentinel, or from all sentinels if it is `undefined`. */
   | { readonly type: 'ask'; readonly sentinel: string | undefined }
   | {
       readonly type: 'stale-master';
@@ -112,7 +112,7 @@ export type Change =
       readonly to: NodeAddress;
       readonly loss: Loss;
     }
-  /** A server refuses a command. Reported once. */
+  /** A server denied a command. Reported once per command. */
   | { readonly type: 'restricted'; readonly restriction: Restriction }
   | {
       readonly type: 'minority';
@@ -121,42 +121,42 @@ export type Change =
       readonly known: number;
     };
 
-/** A failover that its leader has told of, and that has not moved anybody yet. */
+/** A failover in progress that clients have not followed yet. `leader` is the key of the sentinel that leads it. */
 export interface Failover {
   readonly leader: string;
   readonly leaderLost: boolean;
   readonly candidate: NodeAddress;
   readonly stage: FailoverStage;
   readonly since: number;
-  /** When the leader told that it has chosen the candidate; `undefined` where that was missed. */
-  readonly chosenAt: number | undefined;
+  /** When the leader selected the candidate; `undefined` if that event was missed. */
+  readonly selectedAt: number | undefined;
   /** When the candidate was seen to have caught up with the master; `undefined` until then. */
   readonly inSyncAt: number | undefined;
-  /** From when on a `master` from the candidate means that it was promoted. */
+  /** From this time on, the role `master` on the candidate means that it was promoted. */
   readonly promotingSince: number | undefined;
 }
 
-/** A move that the majority of the reachable sentinels has yet to agree to. */
+/** A move that a majority of the reachable sentinels has not confirmed yet. */
 export interface Provisional {
-  /** The sentinel whose word was followed. */
+  /** The sentinel whose report caused the move. */
   readonly leader: string;
   readonly leaderLost: boolean;
   readonly aborted: boolean;
   readonly since: number;
-  /** Reports of this config epoch or an older one are from before the move. */
+  /** Reports with this config epoch or a lower one predate the move. */
   readonly epochBefore: number;
 }
 
-/** The cause of a hold. Traffic is held only once for each `id`. */
+/** The cause of a hold. Each `id` has its own timeout, which runs only once. */
 export interface HoldCause {
   readonly reason: HoldReason;
   readonly id: string;
   readonly since: number;
-  /** `Infinity` if going on would lose writes: the hold then lasts as long as its cause. */
+  /** `Infinity` if resuming would lose writes. The hold then lasts as long as its cause. */
   readonly until: number;
 }
 
-/** A node's last answer, and since when its role has been the same. */
+/** A node's last reply. `at` is when it arrived, and `since` is when the role last changed. */
 export type RoleReport = (NodeRole | Unreachable) & {
   readonly address: NodeAddress;
   readonly peer: string | undefined;
@@ -164,19 +164,19 @@ export type RoleReport = (NodeRole | Unreachable) & {
   readonly roundTripMs?: number | undefined;
   readonly at: number;
   readonly since: number;
-  /** The master's data has not changed after this offset. */
+  /** The master has had no writes after this offset. */
   readonly lastWriteOffset?: number | undefined;
 };
 
 /** The writes that only the old master has. */
 export interface Loss {
-  /** `undefined` where nobody can say. */
+  /** `undefined` if unknown. */
   readonly bytes: number | undefined;
-  /** The old master is a replica now, or has been gone for a minute: this does not change any more. */
+  /** The old master was demoted, or has been down for a minute, so the result no longer changes. */
   readonly isFinal: boolean;
 }
 
-/** The last time that a master took over from another. */
+/** The most recent change of master. */
 export interface MasterChange {
   readonly from: NodeAddress;
   readonly since: number;
@@ -184,11 +184,11 @@ export interface MasterChange {
   readonly replication: Replication;
   /** The last reported loss. */
   readonly loss: Loss | undefined;
-  /** When the new master last refused a write for lack of replicas. */
+  /** When the new master last rejected a write with `NOREPLICAS`. */
   readonly refusedAt: number | undefined;
 }
 
-/** A master that was left; it may not have noticed. */
+/** A replaced master that may still accept writes. */
 export interface FormerMaster {
   readonly address: NodeAddress;
   readonly since: number;
@@ -202,22 +202,22 @@ export interface MasterInstance extends Instance {
   readonly knownRunIds: readonly string[];
 }
 
-/** Everything that decisions are made from: a value, replaced and never changed. */
+/** The immutable state that all decisions are based on. */
 export interface Topology {
   readonly settings: Settings;
   readonly startedAt: number;
   readonly sentinels: SentinelViews;
-  /** When a sentinel named a master for the first time. */
-  readonly firstNamedAt: number | undefined;
-  /** The master that followers are on. */
+  /** When the first sentinel reported a master. */
+  readonly firstReportAt: number | undefined;
+  /** The master that clients use. */
   readonly master: NodeAddress | undefined;
-  /** Whether the master said `master` when last asked, and no client has suspected it since. */
+  /** Whether the master passed its last role check, and no client has reported a problem with it since. */
   readonly verified: boolean;
   /** The config epoch under which the master was accepted. */
   readonly configEpoch: number;
-  /** The last answers of the nodes on the watch list, and since when each has said so. */
+  /** The last reply of each polled node, by address key. */
   readonly roles: ReadonlyMap<string, RoleReport>;
-  /** Other addresses of nodes, and the address that each node is known by. */
+  /** Maps the key of an alias to the node's canonical address. */
   readonly aliases: ReadonlyMap<string, NodeAddress>;
   readonly masterInstance: MasterInstance | undefined;
   /** A failover whose leader has not selected a candidate yet. `at` is when the leader published `+try-failover`. */
@@ -225,26 +225,26 @@ export interface Topology {
   readonly failover: Failover | undefined;
   readonly provisional: Provisional | undefined;
   readonly hold: (HoldCause & { readonly heldSince: number }) | undefined;
-  /** Every cause that stands, also one whose hold ran into its deadline. */
+  /** All current causes for a hold, including those whose timeout has expired. */
   readonly holdCauses: readonly HoldCause[];
-  /** The last abort. It outdates the leader's answers to earlier questions. */
+  /** The last aborted failover. The leader's replies to queries sent before it are outdated. */
   readonly abort: { readonly leader: string; readonly at: number } | undefined;
-  /** How the last failover without a move ended. A release gives this as its reason. */
+  /** Why the last failover ended without a move. Used as the reason of the release. */
   readonly cancelReason: 'aborted' | 'confirmed';
   readonly masterChange: MasterChange | undefined;
-  /** The new master refuses writes for lack of replicas, and a replica is about to connect. */
+  /** See {@link TopologySnapshot.lacksReplicas}. */
   readonly lacksReplicas: boolean;
   readonly promotableReplicas: number;
   readonly formerMasters: readonly FormerMaster[];
-  /** A node whose promotion was undone. It is a candidate again only if a leader chooses it again. */
+  /** A node whose promotion was undone. It becomes a candidate again only if a leader selects it again. */
   readonly abandoned: NodeAddress | undefined;
   readonly minority: boolean;
   readonly phases: FailoverPhases;
   /** The nodes that clients with `role: 'replica'` read from. */
   readonly readers: readonly NodeAddress[];
-  /** The nodes that their readers should leave. */
+  /** See {@link TopologySnapshot.unfit}. */
   readonly unfit: readonly NodeAddress[];
-  /** What the servers refuse to tell. */
+  /** The commands that the servers deny or do not support. */
   readonly restrictions: readonly Restriction[];
 }
 
@@ -253,7 +253,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     settings,
     startedAt: now,
     sentinels: new Map(),
-    firstNamedAt: undefined,
+    firstReportAt: undefined,
     master: undefined,
     verified: false,
     configEpoch: 0,

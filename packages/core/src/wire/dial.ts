@@ -7,17 +7,17 @@ import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from './permissions.ts';
 import type { CredentialsSource } from './credentials.ts';
 
-/** How to get in at the sentinels, or at the nodes. */
+/** The validated connection options for either the sentinels or the nodes. */
 export interface ParsedServerOptions {
   readonly credentials: CredentialsSource;
   readonly tls: ConnectionOptions | undefined;
-  /** Looks host names up, at each connection. It may be the user's function, and throw. */
+  /** The user's DNS lookup function, which may throw. */
   readonly lookup: LookupFunction | undefined;
 }
 
 /** The settings that all connections of a deployment share. */
 export interface DialOptions {
-  /** The address to dial, computed at each connection. It may be the user's function, and throw. */
+  /** Translates an announced address before each connection. It may be the user's function, which may throw. */
   readonly mapAddress: (address: NodeAddress) => NodeAddress;
   readonly connectTimeoutMs: number;
   readonly commandTimeoutMs: number;
@@ -29,13 +29,12 @@ export interface Endpoint extends ParsedServerOptions, DialOptions {
   readonly kind: ServerKind;
   /** The announced address, which identifies the server. */
   readonly address: NodeAddress;
-  /** Which commands the server refuses. */
+  /** Tracks which commands the server denies. */
   readonly fallbacks: CommandFallbacks;
-  /** There is no Sentinel, and the address may lead to another node later. */
+  /** There are no sentinels, and the address may be routed to another node later. */
   readonly isStandalone?: boolean;
 }
 
-/** The endpoint at an announced address, by the options for servers of its kind. */
 export function endpointAt(
   address: NodeAddress,
   kind: ServerKind,
@@ -47,7 +46,7 @@ export function endpointAt(
   return { kind, address, mapAddress, ...server, ...timeouts, fallbacks };
 }
 
-/** `sentinel s1:26379`, for messages. */
+/** Formats an endpoint for messages, such as `sentinel s1:26379`. */
 export function describeEndpoint(endpoint: Endpoint): string {
   const announced = formatAddress(endpoint.address);
   const dialed = formatAddress(targetOf(endpoint) ?? endpoint.address);
@@ -118,7 +117,7 @@ function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFun
   return connectTls({ host, port, ...serverName(host, address.host), ...tls, lookup });
 }
 
-/** The first host that is a name: TLS allows no IP address as a server name. */
+/** The first host that is not an IP address, since SNI allows only host names. */
 function serverName(...hosts: readonly string[]): { servername?: string } {
   const servername = hosts.find((host) => !isIP(host));
   return servername === undefined ? {} : { servername };

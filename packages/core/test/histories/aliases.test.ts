@@ -15,7 +15,7 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-/** A node that was reached at a place, whatever the address. */
+/** A node's reply over a connection with this remote address. */
 const isAt =
   (address: NodeAddress, peer: string, kind: 'master' | 'replica' = 'master'): ObservationAt =>
   () => ({
@@ -23,7 +23,7 @@ const isAt =
     role: kind === 'master' ? { kind, offset: 0 } : { kind, of: A, linkUp: true, offset: 0 },
   });
 
-/** s1 gives the name of the master, here B, and the others its IP address. */
+/** s1 reports the master B by host name, and the others by IP address. */
 const mixed = [
   connected('s1'),
   reports('s1', B),
@@ -33,7 +33,7 @@ const mixed = [
   reports('s3', A),
 ];
 
-cases('a node that some sentinels name by its host name, and others by its IP address', [
+cases('a node that sentinels report both by host name and by IP address', [
   {
     title: 'is one master',
     history: [
@@ -45,7 +45,7 @@ cases('a node that some sentinels name by its host name, and others by its IP ad
     actions: [start],
   },
   {
-    title: 'is moved to once, when it is promoted',
+    title: 'causes only one move when it is promoted',
     history: [
       [
         0,
@@ -64,7 +64,7 @@ cases('a node that some sentinels name by its host name, and others by its IP ad
     actions: [start, '100 hold failover', '170 move A→B promotion'],
   },
   {
-    title: 'is no longer one when the name may have moved',
+    title: 'loses its alias when the name may have been reassigned',
     history: [
       [0, ...threeSentinels.map(connecting), ...mixed, isAt(A, 'one')],
       [100, lost('s3', 0), isAt(B, 'one')],
@@ -75,7 +75,7 @@ cases('a node that some sentinels name by its host name, and others by its IP ad
     actions: [start, '600 hold announced', '610 move A→B announcement'],
   },
   {
-    title: 'and two nodes are two',
+    title: 'is not confused with a different node',
     history: [
       [0, ...threeSentinels.map(connecting), ...mixed, isAt(A, 'one')],
       [100, lost('s2', 0), lost('s3', 0), isAt(B, 'two')],

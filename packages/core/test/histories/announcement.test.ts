@@ -19,9 +19,9 @@ import {
   promotedChanges,
 } from './history.ts';
 
-cases('rule 4: announcements', [
+cases('announcements', [
   {
-    title: 'a lower config epoch counts once the master is gone for 5 s, where all in sight name another',
+    title: 'a lower config epoch counts after the master is down for 5 s, if all reachable sentinels agree',
     history: [
       ...settled,
       [100, isDown(A), lost('s2'), lost('s3')],
@@ -32,8 +32,7 @@ cases('rule 4: announcements', [
     actions: [start, '1100 minority', '5200 move A→B announcement'],
   },
   {
-    title:
-      'a lower config epoch does not count while the master answers, or where one in sight still names it',
+    title: 'a lower config epoch does not count while the master is up, or a reachable sentinel reports it',
     history: [
       ...settled,
       [100, lost('s3'), reports('s1', B, 0), isMaster(B)],
@@ -43,7 +42,7 @@ cases('rule 4: announcements', [
     actions: [start],
   },
   {
-    title: 'the first sentinel that announces moves; the others change nothing',
+    title: 'the first announcement causes the move, and later ones change nothing',
     history: [
       ...settled,
       [500, reports('s2', B, 2)],
@@ -54,12 +53,12 @@ cases('rule 4: announcements', [
     actions: [start, '500 hold announced', '505 move A→B announcement'],
   },
   {
-    title: 'nobody moves to what does not say master',
+    title: 'there is no move to a node that does not report the role master',
     history: [...settled, [500, reports('s2', B, 2), isReplicaOf(B, A)], [800, reports('s1', B, 2)]],
     actions: [start, '500 hold announced'],
   },
   {
-    title: 'one that is behind, and alone in sight, moves nobody back',
+    title: 'an outdated sentinel causes no move back, even if it is the only reachable one',
     history: [
       ...promoted,
       [1000, ...threeSentinels.map((s) => reports(s, B, 2))],
@@ -69,12 +68,12 @@ cases('rule 4: announcements', [
     actions: [...promotedChanges, '6000 minority'],
   },
   {
-    title: 'an equal config epoch counts where nobody says otherwise',
+    title: 'an equal config epoch counts if no sentinel disagrees',
     history: [...settled, [100, lost('s2'), lost('s3')], [200, reports('s1', B, 1), isMaster(B)]],
     actions: [start, '200 move A→B announcement'],
   },
   {
-    title: 'an equal config epoch does not count where as many say otherwise, or one that leads a failover',
+    title: 'an equal config epoch does not count against as many sentinels, or against a failover leader',
     history: [
       ...settled,
       [100, lost('s3')],
@@ -84,7 +83,7 @@ cases('rule 4: announcements', [
     actions: [start],
   },
   {
-    title: 'what one of two announces is provisional, and held where that one is lost',
+    title: 'an announcement by one of two sentinels is provisional, and is held if that sentinel disconnects',
     history: [
       ...settled,
       [400, lost('s3')],
@@ -95,12 +94,12 @@ cases('rule 4: announcements', [
     actions: [start, '500 hold announced', '505 move A→B announcement', '600 hold leader-lost'],
   },
   {
-    title: 'what one announces is not held for once that node says no, and is followed when it says yes',
+    title: 'a single announcement is released if the node is a replica, and followed once it is a master',
     history: [...settled, [500, reports('s2', B, 9)], [503, isReplicaOf(B, A)], [900, isMaster(B)]],
     actions: [start, '500 hold announced', '503 release confirmed', '900 move A→B announcement'],
   },
   {
-    title: 'what a majority announces is settled at once',
+    title: 'an announcement by a majority is confirmed immediately',
     history: [
       ...settled,
       [500, isMaster(B), reports('s2', B, 2), reports('s3', B, 2)],
@@ -110,7 +109,7 @@ cases('rule 4: announcements', [
     actions: [start, '500 hold announced', '505 move A→B announcement'],
   },
   {
-    title: 'other news is another occasion, and the same news is not',
+    title: 'a different announcement starts a new hold, and a repeated one does not',
     history: [
       ...settled,
       [500, reports('s2', B, 2)],
@@ -125,7 +124,7 @@ cases('rule 4: announcements', [
     ],
   },
   {
-    title: 'news that is taken back releases, whatever ended the last failover',
+    title: 'a withdrawn announcement is released as confirmed, even after an earlier abort',
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
@@ -139,12 +138,12 @@ cases('rule 4: announcements', [
     ],
   },
   {
-    title: 'a sentinel that is not known, or was forgotten, says nothing',
+    title: 'reports from an unknown sentinel are ignored',
     history: [...settled, [100, reports('s9', B, 9), isMaster(B)]],
     actions: [start],
   },
   {
-    title: 'an announcement that nobody confirms holds for no longer than allowed',
+    title: 'an unconfirmed announcement by one sentinel is held only until the timeout',
     history: [...settled, [500, reports('s2', B, 2)], [4000, tick]],
     actions: [start, '500 hold announced', '2500 release deadline'],
   },

@@ -24,55 +24,55 @@ interface Case {
   readonly title: string;
   readonly history: History;
   readonly at: number;
-  /** The node that is dialled, or `-`. */
+  /** The dial target, or `-`. */
   readonly node: string;
-  /** The code of the error why no sentinel names a node. */
+  /** The code of `noMasterError()`. */
   readonly why?: string;
 }
 
-describe('what a client without us would do now', () => {
+describe('the dial target', () => {
   test.each<Case>([
     {
-      title: 'wait for the first answer',
+      title: 'is none before the first reply',
       history: [[0, ...threeSentinels.map(connecting)]],
       at: 1,
       node: '-',
     },
     {
-      title: 'wait for sentinels that are not there yet',
+      title: 'is none while the sentinels are unreachable',
       history: allLost,
       at: 1,
       node: '-',
       why: 'SENTINELS_UNREACHABLE',
     },
     {
-      title: 'wait for a name that nobody knows yet',
+      title: 'is none while no sentinel monitors the name',
       history: [[0, ...threeSentinels.map(connected), ...threeSentinels.map((s) => reports(s, undefined))]],
       at: 1,
       node: '-',
       why: 'NAME_UNKNOWN',
     },
     {
-      title: 'wait for a majority, which may name another node',
+      title: 'is none until a majority has replied',
       history: [[0, ...threeSentinels.map(connecting), connected('s1'), reports('s1', A)]],
       at: 1,
       node: '-',
     },
     {
-      title: 'dial the node that they name, though it has not confirmed it',
+      title: 'is the reported master, even before its role is verified',
       history: [[0, ...threeSentinels.map(connected), ...threeSentinels.map((s) => reports(s, A))]],
       at: 1,
       node: 'A',
     },
-    { title: 'dial a master that is gone', history: [...settled, [50, isDown(A)]], at: 51, node: 'A' },
+    { title: 'is the master, even if it is down', history: [...settled, [50, isDown(A)]], at: 51, node: 'A' },
     {
-      title: 'wait while a planned failover holds traffic',
+      title: 'is none during the hold for a planned failover',
       history: [...settled, [100, stage('s1', 'selected', B)], [160, stage('s1', 'waiting', B)]],
       at: 161,
       node: '-',
     },
     {
-      title: 'dial the new master once the hold for it has ended',
+      title: 'is the new master once `hold.timeoutMs` has expired',
       history: [
         ...settled,
         [100, ...threeSentinels.map((s) => reports(s, B, 2)), isDown(A), isDown(B)],
@@ -82,25 +82,25 @@ describe('what a client without us would do now', () => {
       node: 'B',
     },
     {
-      title: 'dial the new master, though some sentinels still name the old one',
+      title: 'is the new master, even if some sentinels still report the old one',
       history: [...settled, [50, isReplicaOf(A, B)], [51, isMaster(B)]],
       at: 52,
       node: 'B',
     },
     {
-      title: 'dial the last master while no sentinel is left, and count no failure',
+      title: 'is the last master while all sentinels are unreachable, with an error that explains the wait',
       history: [...settled, [50, ...threeSentinels.map((s) => lost(s)), isDown(A)]],
       at: 51,
       node: 'A',
       why: 'SENTINELS_UNREACHABLE',
     },
     {
-      title: 'dial a master that says that it is a replica',
+      title: 'is the reported master, even if it is a replica',
       history: [...settled, [50, isReplicaOf(A, undefined)]],
       at: 51,
       node: 'A',
     },
-    { title: 'dial a master that is well', history: [...settled, [50, isMaster(A)]], at: 51, node: 'A' },
+    { title: 'is a healthy master', history: [...settled, [50, isMaster(A)]], at: 51, node: 'A' },
   ])('$title', ({ history, at, node, why }) => {
     const { end } = runHistory(history);
     expect(letter(dialTarget(end, at))).toBe(node);

@@ -13,9 +13,9 @@ import {
   cases,
 } from './history.ts';
 
-cases('rule 1: discovery', [
+cases('discovery', [
   {
-    title: 'a majority of the sentinels and ROLE make a master',
+    title: 'needs a majority of the sentinels and a ROLE reply',
     history: [
       [0, ...threeSentinels.map(connecting), connected('s1'), reports('s1', A)],
       [5, isMaster(A)],
@@ -24,7 +24,7 @@ cases('rule 1: discovery', [
     actions: ['9 start A'],
   },
   {
-    title: 'one answer is enough where the others have failed',
+    title: 'needs only one report if the other sentinels have failed',
     history: [
       [
         0,
@@ -39,7 +39,7 @@ cases('rule 1: discovery', [
     actions: ['0 start A'],
   },
   {
-    title: 'a hung majority is waited for half as long again as the first answer took',
+    title: 'waits for an unresponsive majority for half the latency of the first reply',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [20, connected('s3'), reports('s3', A)],
@@ -49,7 +49,7 @@ cases('rule 1: discovery', [
     actions: ['30 start A'],
   },
   {
-    title: 'and that for 10 ms at least',
+    title: 'waits at least 10 ms',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [2, connected('s3'), reports('s3', A)],
@@ -59,7 +59,7 @@ cases('rule 1: discovery', [
     actions: ['12 start A'],
   },
   {
-    title: 'and for discoveryTimeoutMs at most',
+    title: 'waits at most discoveryTimeoutMs',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [200, connected('s3'), reports('s3', A), isMaster(A)],
@@ -68,7 +68,7 @@ cases('rule 1: discovery', [
     actions: ['300 start A'],
   },
   {
-    title: 'which may be less than that',
+    title: 'uses a discoveryTimeoutMs that is below the minimum wait',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [2, connected('s3'), reports('s3', A), isMaster(A)],
@@ -78,7 +78,7 @@ cases('rule 1: discovery', [
     actions: ['8 start A'],
   },
   {
-    title: 'who refuses is not waited for at all',
+    title: 'does not wait for a sentinel that returned an error',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [2, connected('s3'), reports('s3', A), isMaster(A)],
@@ -88,7 +88,7 @@ cases('rule 1: discovery', [
     actions: ['6 start A'],
   },
   {
-    title: 'a majority that comes in time decides at once',
+    title: 'ends as soon as a majority has replied',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A), isMaster(A)],
@@ -97,7 +97,7 @@ cases('rule 1: discovery', [
     actions: ['19 start A'],
   },
   {
-    title: 'and decides for who knows better',
+    title: 'picks the highest config epoch among the majority',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A), isMaster(A)],
@@ -107,7 +107,7 @@ cases('rule 1: discovery', [
     actions: ['60 start B'],
   },
   {
-    title: 'who comes later and knows better is followed then',
+    title: 'follows a later report with a higher config epoch',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A), isMaster(A)],
@@ -117,7 +117,7 @@ cases('rule 1: discovery', [
     actions: ['20 start A', '70 hold announced', '73 move A→B announcement'],
   },
   {
-    title: 'who comes later and knows no better changes nothing',
+    title: 'ignores a later report without a higher config epoch',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', B, 2), isMaster(B)],
@@ -126,7 +126,7 @@ cases('rule 1: discovery', [
     actions: ['20 start B'],
   },
   {
-    title: 'nothing is decided before the node says that it is a master, and then at once',
+    title: 'ends only when the node confirms its role',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A)],
@@ -135,7 +135,7 @@ cases('rule 1: discovery', [
     actions: ['90 start A'],
   },
   {
-    title: 'an answer whose node is no master gets the others the whole wait',
+    title: 'waits for the full timeout if the reported node is a replica',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A), isReplicaOf(A, B)],
@@ -144,7 +144,7 @@ cases('rule 1: discovery', [
     actions: ['280 start B'],
   },
   {
-    title: 'so does one whose node is out of reach',
+    title: 'waits for the full timeout if the reported node is unreachable',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A), isDown(A)],
@@ -154,7 +154,7 @@ cases('rule 1: discovery', [
     actions: ['280 start A'],
   },
   {
-    title: 'and one that has a better one beside it, whose node is none',
+    title: 'waits for the full timeout if the node with the highest epoch is not a master',
     history: [
       [0, ...fiveSentinels.of.map(connecting)],
       [10, connected('s1'), reports('s1', A, 1, fiveSentinels), isMaster(A)],
@@ -165,7 +165,7 @@ cases('rule 1: discovery', [
     actions: ['310 start B'],
   },
   {
-    title: 'a sentinel that does not know the name is no first answer',
+    title: 'does not start the grace period for a sentinel that does not monitor the name',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [2, connected('s1'), reports('s1', undefined)],
@@ -175,7 +175,7 @@ cases('rule 1: discovery', [
     actions: ['90 start A'],
   },
   {
-    title: 'who holds traffic in a minority gives the others the whole wait',
+    title: "waits for the full timeout with onMinority 'hold'",
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A)],
@@ -186,7 +186,7 @@ cases('rule 1: discovery', [
     actions: ['300 start A'],
   },
   {
-    title: 'with switchOn announcement the leader alone decides nothing',
+    title: "ignores a lone failover leader with switchOn 'announcement'",
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A, 2, { leading: true }), isMaster(A)],
@@ -196,7 +196,7 @@ cases('rule 1: discovery', [
     actions: ['290 start A'],
   },
   {
-    title: 'the highest config epoch wins against the greater number',
+    title: 'prefers the highest config epoch over the number of sentinels',
     history: [
       [
         0,
@@ -211,7 +211,7 @@ cases('rule 1: discovery', [
     actions: ['0 start B'],
   },
   {
-    title: 'an address that does not say master is not taken',
+    title: 'does not accept a node that is not a master',
     history: [
       [0, ...threeSentinels.map(connected), ...threeSentinels.map((s) => reports(s, A)), isReplicaOf(A, B)],
       [50, isMaster(A)],
@@ -219,7 +219,7 @@ cases('rule 1: discovery', [
     actions: ['50 start A'],
   },
   {
-    title: 'one sentinel that is wrong keeps nobody from the master that most name',
+    title: "uses the majority's master if one sentinel reports a replica",
     history: [
       [0, ...threeSentinels.map(connected), reports('s1', B, 1_000_000), reports('s2', A), reports('s3', A)],
       [5, isReplicaOf(B, A)],
@@ -228,7 +228,7 @@ cases('rule 1: discovery', [
     actions: ['6 start A'],
   },
   {
-    title: 'nor does one that names a node out of reach',
+    title: "uses the majority's master if one sentinel reports an unreachable node",
     history: [
       [0, ...threeSentinels.map(connected), reports('s1', B, 1_000_000), reports('s2', A), reports('s3', A)],
       [5, isDown(B)],
@@ -238,7 +238,7 @@ cases('rule 1: discovery', [
     actions: ['6 start A', '6 hold announced', '2006 release deadline'],
   },
   {
-    title: 'where no majority names another, what says no is waited for',
+    title: 'waits for a node that is not a master if no majority reports another',
     history: [
       [
         0,
@@ -253,7 +253,7 @@ cases('rule 1: discovery', [
     actions: ['50 start B'],
   },
   {
-    title: 'sentinels that do not know the name have no say',
+    title: 'ignores sentinels that do not monitor the name',
     history: [
       [
         0,

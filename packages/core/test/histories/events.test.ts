@@ -26,91 +26,91 @@ import {
   promoted,
 } from './history.ts';
 
-test('what is held for is remembered once, and forgotten with its failover', () => {
+test('a hold cause is stored once, and removed with its failover', () => {
   const held: History = [...settled, [100, stage('s1', 'selected', B)], [150, tick], [200, tick]];
   expect(runHistory(held).end.holdCauses).toHaveLength(1);
   expect(runHistory([...held, [300, aborted('s1')], [400, tick]]).end.holdCauses).toEqual([]);
-  const news: History = [
+  const announcement: History = [
     ...settled,
     [500, reports('s2', B, 2)],
     [600, tick],
     [3000, lost('s2')],
     [3100, tick],
   ];
-  expect(runHistory(news).end.holdCauses).toHaveLength(1);
+  expect(runHistory(announcement).end.holdCauses).toHaveLength(1);
 });
 
-describe('what is told besides', () => {
-  const told = (history: History, ...last: readonly ObservationAt[]): Change[] => {
+describe('changes', () => {
+  const emitted = (history: History, ...last: readonly ObservationAt[]): Change[] => {
     const { end } = runHistory(history);
     const at = 200;
     let topology = end;
-    return last.flatMap((see) => {
-      const [next, changes] = step(topology, see(at), at);
+    return last.flatMap((observe) => {
+      const [next, changes] = step(topology, observe(at), at);
       topology = next;
       return changes;
     });
   };
 
-  test('a master that stops to say so is a fault once, and all sentinels are asked', () => {
+  test('a master that fails its role check causes one fault and a query to all sentinels', () => {
     const once = [{ type: 'ask', sentinel: undefined }, { type: 'fault' }];
-    expect(told(settled, isDown(A))).toEqual(once);
-    expect(told(settled, isDown(A), isDown(A))).toEqual(once);
-    expect(told(settled, isMaster(A), isMaster(A))).toEqual([]);
+    expect(emitted(settled, isDown(A))).toEqual(once);
+    expect(emitted(settled, isDown(A), isDown(A))).toEqual(once);
+    expect(emitted(settled, isMaster(A), isMaster(A))).toEqual([]);
   });
 
-  test('a choice asks its leader, later stages too, a promotion nobody', () => {
-    const asked = (at: FailoverStage): Change[] =>
-      told(ticking, stage('s1', at, B)).filter(({ type }) => type === 'ask');
-    expect(asked('selected')).toEqual([{ type: 'ask', sentinel: keyOf('s1') }]);
-    expect(asked('promoted')).toEqual([{ type: 'ask', sentinel: keyOf('s1') }]);
-    expect(asked('waiting')).toEqual([]);
+  test('the leader is queried after the selection and the promotion, but not in between', () => {
+    const queried = (at: FailoverStage): Change[] =>
+      emitted(ticking, stage('s1', at, B)).filter(({ type }) => type === 'ask');
+    expect(queried('selected')).toEqual([{ type: 'ask', sentinel: keyOf('s1') }]);
+    expect(queried('promoted')).toEqual([{ type: 'ask', sentinel: keyOf('s1') }]);
+    expect(queried('waiting')).toEqual([]);
   });
 
-  test('all sentinels are asked what they think of the candidate once it is in step, or traffic is held', () => {
+  test('all sentinels are queried once the candidate is in sync, or traffic is held', () => {
     const all = { type: 'ask', sentinel: undefined };
     const known: History = [...ticking, [195, stage('s1', 'selected', B)], [197, isMaster(A, 900)]];
-    expect(told(known, isReplicaOf(B, A, 800))).not.toContainEqual(all);
-    expect(told(known, isReplicaOf(B, A, 900), isReplicaOf(B, A, 900))).toEqual([all]);
-    expect(told(settled, stage('s1', 'selected', B))).toContainEqual(all);
+    expect(emitted(known, isReplicaOf(B, A, 800))).not.toContainEqual(all);
+    expect(emitted(known, isReplicaOf(B, A, 900), isReplicaOf(B, A, 900))).toEqual([all]);
+    expect(emitted(settled, stage('s1', 'selected', B))).toContainEqual(all);
     const held: History = [...settled, [190, stage('s1', 'selected', B)]];
-    expect(told(held, tick)).not.toContainEqual(all);
-    expect(told(held, stage('s1', 'selected', C))).toContainEqual(all);
+    expect(emitted(held, tick)).not.toContainEqual(all);
+    expect(emitted(held, stage('s1', 'selected', C))).toContainEqual(all);
   });
 
-  test('a suspicion asks all sentinels, a notice the one that it is from', () => {
-    expect(told(settled, suspect(A))).toEqual([{ type: 'ask', sentinel: undefined }]);
-    expect(told(settled, publishes('s2', { kind: 'changed' }))).toEqual([
+  test('a suspicion queries all sentinels, and an event only its sender', () => {
+    expect(emitted(settled, suspect(A))).toEqual([{ type: 'ask', sentinel: undefined }]);
+    expect(emitted(settled, publishes('s2', { kind: 'changed' }))).toEqual([
       { type: 'ask', sentinel: keyOf('s2') },
     ]);
   });
 
-  test('a release comes with how long traffic was held', () => {
+  test('a release includes the duration of the hold', () => {
     const held: History = [...settled, [100, stage('s1', 'selected', B)]];
-    expect(told(held, aborted('s1'))).toContainEqual({
+    expect(emitted(held, aborted('s1'))).toContainEqual({
       ...{ type: 'release', reason: 'aborted', master: A, heldMs: 100 },
     });
   });
 
-  test('a hold that goes on for another reason has lasted from the first', () => {
+  test('a hold that continues for another reason is measured from its start', () => {
     const held: History = [...settled, [100, stage('s1', 'selected', B)], [150, reports('s2', C, 2)]];
     const late = [aborted('s1'), reports('s2', A, 2)];
-    expect(told(held, ...late)).toContainEqual(expect.objectContaining({ type: 'release', heldMs: 100 }));
+    expect(emitted(held, ...late)).toContainEqual(expect.objectContaining({ type: 'release', heldMs: 100 }));
   });
 
-  test('a minority comes with its numbers', () => {
+  test('a minority includes the sentinel counts', () => {
     const { end } = runHistory([...settled, [50, lost('s1'), lost('s2')]]);
     const [, changes] = step(end, { type: 'tick' }, 1050);
     expect(changes).toEqual([{ type: 'minority', minority: true, reachable: 1, known: 3 }]);
   });
 
-  test('a stale master comes with how long it has been one', () => {
-    expect(told(promoted, isMaster(A))).toContainEqual({
+  test('a stale master includes its age', () => {
+    expect(emitted(promoted, isMaster(A))).toContainEqual({
       ...{ type: 'stale-master', address: A, master: B, forMs: 30 },
     });
   });
 
-  test('who was moved to again is not looked after as an old master', () => {
+  test('a former master that is the master again is no longer monitored as stale', () => {
     const { end } = runHistory([...promoted, [10_000, aborted('s1'), isMaster(A)]]);
     expect(end.formerMasters.map(({ address }) => letter(address))).toEqual(['B']);
   });
@@ -119,7 +119,7 @@ describe('what is told besides', () => {
 describe('the phases of a failover', () => {
   const phases = (history: History): object => runHistory(history).end.phases;
 
-  test('are when each was seen first', () => {
+  test('record when each was first observed', () => {
     const down = publishes('s1', { kind: 'down' });
     const switched = publishes('s2', { kind: 'switched', from: A, to: B });
     expect(
@@ -138,12 +138,12 @@ describe('the phases of a failover', () => {
     });
   });
 
-  test('begin with a master that gives no answer, if nobody has said so before', () => {
+  test('begin when the master stops replying, unless a sentinel reported that earlier', () => {
     expect(phases([...settled, [60, isDown(A)], [70, isDown(A)]])).toEqual({ downAt: 60 });
     expect(phases([...settled, [60, isReplicaOf(A, undefined)]])).not.toHaveProperty('downAt');
   });
 
-  test('are those of the fault at hand', () => {
+  test('do not include those of an earlier failover', () => {
     expect(phases([...promoted, [5000, stage('s2', 'selected', C)]])).toEqual({
       selectedAt: 5000,
       heldAt: 5000,

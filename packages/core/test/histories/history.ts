@@ -18,8 +18,8 @@ import {
 } from '../../src/topology/topology.ts';
 
 /*
- * The rules of following a master, as histories: observations with their milliseconds, and their consequences. A, B
- * and C are nodes, of which A starts as the master; s1 to s5 are sentinels.
+ * Helpers for history tests. A history is a list of observations with their times in milliseconds, and a test checks
+ * the resulting changes. A, B and C are nodes, and A starts as the master. s1 to s5 are sentinels.
  */
 
 const node = (n: number): NodeAddress => ({ host: `10.0.0.${n}`, port: 6379 });
@@ -65,7 +65,7 @@ interface ReportFields {
   readonly tickMs?: number;
   readonly runIds?: readonly ReportedRunId[];
   readonly replicas?: readonly ReportedReplica[];
-  /** How long ago the question was sent. The answer is at least as old. */
+  /** How long ago the query was sent. */
   readonly askedMsAgo?: number;
 }
 
@@ -108,14 +108,14 @@ export const aborted =
 export const isMaster =
   (address: NodeAddress, offset = 0): ObservationAt =>
   () => ({ type: 'role', address, role: { kind: 'master', offset } });
-/** A master that reports the number of its replicas, and whether it refuses writes without them. */
+/** A master that reports its number of replicas, and whether `min-replicas-to-write` is set. */
 export const hasReplicas =
   (address: NodeAddress, replicas: number, wantsReplicas?: boolean): ObservationAt =>
   () => ({
     ...{ type: 'role', address },
     role: { kind: 'master', offset: 0, replicas, ...(wantsReplicas !== undefined && { wantsReplicas }) },
   });
-/** A master that reports its replication history, and the one that it took over when it was promoted. */
+/** A master that reports its replication ID and offset, and those that it had when it was promoted. */
 export const reportsHistory =
   (
     address: NodeAddress,
@@ -174,7 +174,7 @@ export const settled: History = [
 /** The same, and the future leader reports its `hz`. */
 export const ticking: History = [...settled, [50, reports('s1', A, 1, { tickMs: 90 })]];
 
-/** The same, where each answer takes 40 ms. */
+/** The same, with a round trip of 40 ms. */
 export const tickingFarAway: History = [
   [
     0,
@@ -204,10 +204,10 @@ export const defaults: Settings = {
   minorityAfterMs: 1000,
 };
 
-/** Changes that followers are not told. */
-const inner: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
+/** Internal changes, which tests ignore. */
+const internalChanges: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
 
-/** Plays a history, and ticks in between as the resolver's timer would. */
+/** Runs a history, with the ticks that the resolver's timer would add. */
 export function runHistory(
   history: History,
   settings: Partial<Settings> = {},
@@ -217,7 +217,8 @@ export function runHistory(
   const observe = (at: number, what: ObservationAt): void => {
     const [next, changes] = step(topology, what(at), at);
     topology = next;
-    for (const change of changes) if (!inner.has(change.type)) actions.push(`${at} ${formatChange(change)}`);
+    for (const change of changes)
+      if (!internalChanges.has(change.type)) actions.push(`${at} ${formatChange(change)}`);
   };
   let now = 0;
   for (const [at, ...seen] of history) {
@@ -267,8 +268,8 @@ interface Case {
 export function cases(rule: string, table: readonly Case[]): void {
   describe(rule, () => {
     test.each(table)('$title', ({ history, settings, actions }) => {
-      const actual = runHistory(history, settings).actions.filter((word) =>
-        ['stale', 'loss'].every((what) => rule.includes(what) || !word.includes(what)),
+      const actual = runHistory(history, settings).actions.filter((action) =>
+        ['stale', 'loss'].every((what) => rule.includes(what) || !action.includes(what)),
       );
       expect(actual).toEqual(actions);
     });
@@ -277,7 +278,7 @@ export function cases(rule: string, table: readonly Case[]): void {
 
 export const start = '0 start A';
 
-/** s1 leads a failover to B, which says that it is the master at 170. */
+/** s1 leads a failover to B, which reports the role `master` at 170. */
 export const promoted: History = [
   ...settled,
   [100, stage('s1', 'selected', B)],

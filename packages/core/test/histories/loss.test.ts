@@ -10,13 +10,13 @@ import {
   type History,
 } from './history.ts';
 
-/** B takes over with 500 bytes of A's writes. */
+/** B is promoted with 500 bytes of A's writes. */
 const taken: History = [...promoted.slice(0, -1), [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })]];
 const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
 
-cases('the loss of a failover is what only the old master has', [
+cases('the loss of a failover', [
   {
-    title: 'nothing in the normal case',
+    title: 'is zero in the normal case',
     history: [
       ...taken,
       [200, reportsHistory(A, 'a', 500)],
@@ -26,7 +26,7 @@ cases('the loss of a failover is what only the old master has', [
     actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
   },
   {
-    title: 'what others go on to write there is told of, too',
+    title: 'includes later writes of other clients to the old master',
     history: [
       ...taken,
       [200, reportsHistory(A, 'a', 540)],
@@ -36,7 +36,7 @@ cases('the loss of a failover is what only the old master has', [
     actions: [...actions, '200 loss A 40', '1200 loss A 400', '10000 loss A 400, final'],
   },
   {
-    title: 'pings for its replicas, and what sentinels say to each other, are no changes',
+    title: 'excludes replication pings and Sentinel hello messages',
     history: [
       ...[...promoted.slice(0, -1), [165, reportsHistory(A, 'a', 490, { changes: 7 })] as const],
       [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })],
@@ -47,27 +47,27 @@ cases('the loss of a failover is what only the old master has', [
     actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
   },
   {
-    title: 'nobody can say as long as it is gone',
+    title: 'is unknown while the old master is down',
     history: [...taken, [200, isDown(A)], [30_000, isDown(A)], [60_171, isDown(A)]],
     actions: [...actions, '200 loss A unknown', '60171 loss A unknown, final'],
   },
   {
-    title: 'and can when it is back, as it was',
+    title: 'is known once the old master is back with the same replication ID',
     history: [...taken, [200, isDown(A)], [5000, reportsHistory(A, 'a', 620)], [14_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '5000 loss A 120', '14000 loss A 120, final'],
   },
   {
-    title: 'but not when it was restarted: its history is another one',
+    title: 'stays unknown if the old master was restarted',
     history: [...taken, [200, isDown(A)], [5000, reportsHistory(A, 'c', 0)], [14_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '14000 loss A unknown, final'],
   },
   {
-    title: 'nor where neither may be asked for it',
+    title: 'is unknown if INFO is denied',
     history: [...promoted, [200, isMaster(A)], [10_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '10000 loss A unknown, final'],
   },
   {
-    title: 'that of a promotion which is undone is at the one that was promoted',
+    title: 'of an undone promotion is measured on the promoted node',
     history: [
       ...[...taken, [6000, isReplicaOf(B, A)] as const, [6001, reportsHistory(A, 'a', 900)] as const],
       [6100, reportsHistory(B, 'b', 530, { before: ['a', 500] })],

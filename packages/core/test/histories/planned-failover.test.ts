@@ -25,14 +25,14 @@ import {
   promotedChanges,
 } from './history.ts';
 
-cases('rules 2 and 3: hold, move, release', [
+cases('hold, move and release', [
   {
-    title: 'a failover is hold, then move when the candidate says master',
+    title: 'a failover is a hold, then a move when the candidate reports the role master',
     history: promoted,
     actions: promotedChanges,
   },
   {
-    title: 'what the candidate said before it was being promoted does not count',
+    title: 'a role reported before the promotion started does not count',
     history: [
       ...settled,
       [90, isMaster(B)],
@@ -42,18 +42,18 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'without holding there is only the move',
+    title: 'with holds disabled, there is only the move',
     history: promoted,
     settings: { holdTimeoutMs: undefined },
     actions: [start, '170 move A→B promotion'],
   },
   {
-    title: 'a master that is well goes on until shortly before the tick at which the leader promotes',
+    title: "a healthy master gets traffic until shortly before the leader's promotion tick",
     history: [...inSync, [199, stage('s1', 'waiting', B)], [203, isMaster(B)]],
     actions: [start, '186 hold failover', '203 move A→B promotion'],
   },
   {
-    title: 'and sooner the longer the replica took to have what the master had written',
+    title: 'the hold starts earlier if the candidate took longer to catch up',
     history: [
       ...chosen,
       [103, isMaster(A, 900), isReplicaOf(B, A, 800)],
@@ -63,47 +63,47 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '170 hold failover'],
   },
   {
-    title: 'half of the time is for a replica that is behind',
+    title: 'the hold starts halfway to the promotion if the candidate lags',
     history: [...chosen, [103, isMaster(A, 900)], [104, isReplicaOf(B, A, 800)], [200]],
     actions: [start, '145 hold failover'],
   },
   {
-    title: 'or may be, for all that the master has said since the choice',
+    title: 'the hold starts halfway if the master has not been polled since the selection',
     history: [...chosen, [104, isReplicaOf(B, A, 900)], [200]],
     actions: [start, '145 hold failover'],
   },
   {
-    title: 'until the leader has said at which tick it promotes, the earliest that there is counts',
+    title: 'the shortest tick is assumed until the leader reports its interval',
     history: [...ticking, [100, stage('s1', 'selected', B)], [130]],
     actions: [start, '121 hold failover'],
   },
   {
-    title: 'the choice was made before the news of it came from a leader that is far away',
+    title: 'the hold allows for the latency of a distant leader',
     history: [...tickingFarAway, [100, stage('s1', 'selected', B)], [130]],
     actions: ['1 start A', '102 hold failover'],
   },
   {
-    title: 'and before a process that was busy has read it',
+    title: 'the hold allows for the time that the event waited in the socket',
     history: [...ticking, [100, stage('s1', 'selected', B, 20)], [130]],
     actions: [start, '111 hold failover'],
   },
   {
-    title: 'where that took as long as a promotion, traffic is held at once',
+    title: 'traffic is held immediately if the event waited for a whole tick',
     history: [...ticking, [100, stage('s1', 'selected', B, 60)], [130]],
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'a promotion that comes sooner holds at once',
+    title: 'traffic is held immediately if the promotion comes early',
     history: [...ticking, [100, stage('s1', 'selected', B)], [110, stage('s1', 'waiting', B)]],
     actions: [start, '110 hold failover'],
   },
   {
-    title: 'so does the loss of the leader',
+    title: 'traffic is held immediately if the leader disconnects',
     history: [...ticking, [100, stage('s1', 'selected', B)], [110, lost('s1')]],
     actions: [start, '110 hold failover'],
   },
   {
-    title: 'so does a choice that was missed: nobody knows how long ago it was',
+    title: 'traffic is held immediately if the selection event was missed',
     history: [
       ...ticking,
       [
@@ -114,17 +114,17 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'a master that is down is held as soon as a replica is chosen',
+    title: 'traffic is held at the selection if the master is down',
     history: [...ticking, [90, publishes('s2', { kind: 'down' })], [100, stage('s1', 'selected', B)]],
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'and one that somebody complains of',
+    title: 'traffic is held at the selection if a client suspects the master',
     history: [...ticking, [90, suspect(A)], [100, stage('s1', 'selected', B)]],
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'who wants more time for replicas holds sooner, though not before one is chosen',
+    title: 'a larger hold.leadMs holds earlier, but not before the selection',
     history: [
       ...[...ticking, [100, stage('s1', 'selected', B)] as const],
       ...[[101, reports('s1', A, 1, { leading: true, tickMs: 100 })] as const, [110] as const],
@@ -133,7 +133,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'what is held stays so, whatever the leader says of later ticks',
+    title: 'a hold continues even if the leader then reports a later tick',
     history: [
       ...[...ticking, [100, stage('s1', 'selected', B)] as const, [130] as const],
       ...[[131, reports('s1', A, 1, { leading: true, tickMs: 100 })] as const, [160] as const],
@@ -141,17 +141,17 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '121 hold failover'],
   },
   {
-    title: 'a failover that is called off before anybody was held is no matter of theirs',
+    title: 'a failover that is aborted before the hold causes no calls',
     history: [...ticking, [100, stage('s1', 'selected', B)], [110, aborted('s1')], [300]],
     actions: [start],
   },
   {
-    title: 'an abort releases',
+    title: 'an abort releases traffic',
     history: [...settled, [100, stage('s1', 'selected', B)], [150, aborted('s1')]],
     actions: [start, '100 hold failover', '150 release aborted'],
   },
   {
-    title: 'what the leader was asked before its abort does not hold again, when it comes after it',
+    title: 'a reply that was requested before an abort does not start a new hold',
     history: [
       ...settled,
       [100, stage('s1', 'promoting', B)],
@@ -161,7 +161,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover', '150 release aborted'],
   },
   {
-    title: 'a failover that a leader begins after an abort holds',
+    title: 'a new failover after an abort starts a new hold',
     history: [
       ...settled,
       [100, stage('s1', 'promoting', B)],
@@ -172,7 +172,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover', '150 release aborted', '190 hold failover'],
   },
   {
-    title: 'two occasions hold for as long as one each, and not for ever in turns',
+    title: 'two overlapping causes each hold for one timeout',
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
@@ -182,7 +182,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover', '3000 release deadline'],
   },
   {
-    title: 'a candidate that is asked in vain moves nobody by what it said long ago',
+    title: 'an outdated role of an unreachable candidate causes no move',
     history: [
       ...settled,
       [100, stage('s1', 'waiting', B)],
@@ -193,7 +193,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover', '610 move A→B promotion'],
   },
   {
-    title: 'an abort of another sentinel is no reason for a later release',
+    title: "another sentinel's abort does not become the reason of a later release",
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
@@ -203,13 +203,13 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '100 hold failover', '400 release confirmed'],
   },
   {
-    title: 'without holding nothing holds, a lost leader neither',
+    title: 'with holds disabled, a disconnected leader causes no hold',
     history: [...promoted, [180, lost('s1')]],
     settings: { holdTimeoutMs: undefined },
     actions: [start, '170 move A→B promotion'],
   },
   {
-    title: 'another failover of the same leader is another occasion',
+    title: 'a second failover of the same leader starts a new hold',
     history: [
       ...settled,
       [100, stage('s1', 'selected', B)],
@@ -222,27 +222,27 @@ cases('rules 2 and 3: hold, move, release', [
     ],
   },
   {
-    title: 'an abort of another sentinel says nothing about the leader',
+    title: "another sentinel's abort does not end the leader's failover",
     history: [...settled, [100, stage('s1', 'selected', B)], [150, aborted('s2')]],
     actions: [start, '100 hold failover'],
   },
   {
-    title: 'the deadline releases, once and for the whole occasion',
+    title: 'the timeout releases traffic once, for the rest of the failover',
     history: [...settled, [100, stage('s1', 'selected', B)], [3000, stage('s1', 'waiting', B)]],
     actions: [start, '100 hold failover', '2100 release deadline'],
   },
   {
-    title: 'a promotion after the deadline still moves',
+    title: 'a promotion after the timeout still causes a move',
     history: [...settled, [100, stage('s1', 'selected', B)], [3000, stage('s1', 'waiting', B), isMaster(B)]],
     actions: [start, '100 hold failover', '2100 release deadline', '3000 move A→B promotion'],
   },
   {
-    title: 'a missed abort is made good by what the leader says',
+    title: "a missed abort is detected from the leader's report",
     history: [...settled, [100, stage('s1', 'selected', B)], [400, isMaster(A), reports('s1', A)]],
     actions: [start, '100 hold failover', '400 release confirmed'],
   },
   {
-    title: 'a link that comes up in the middle of a failover is told of it',
+    title: 'a connection opened during a failover learns of it from the report',
     history: [
       ...settled,
       [160, reports('s2', A, 1, { failover: { stage: 'waiting', candidate: B } })],
@@ -251,7 +251,7 @@ cases('rules 2 and 3: hold, move, release', [
     actions: [start, '160 hold failover', '170 move A→B promotion'],
   },
   {
-    title: "switchOn 'announcement' holds until a sentinel that does not lead announces it",
+    title: "switchOn 'announcement' holds until a sentinel other than the leader announces the master",
     history: [
       ...promoted,
       [900, reports('s1', B, 2, { leading: true }), isMaster(B)],
@@ -263,24 +263,24 @@ cases('rules 2 and 3: hold, move, release', [
 ]);
 
 const undemotedB = { undemoted: [B] };
-const doubting = (...doubts: readonly ObservationAt[]): History => [
+const listingBAsMaster = (...listsBAsMaster: readonly ObservationAt[]): History => [
   ...settled,
-  [90, ...doubts],
+  [90, ...listsBAsMaster],
   ...promoted.slice(settled.length),
 ];
-const doubted = doubting(reports('s2', A, 1, undemotedB));
+const withFormerMasterB = listingBAsMaster(reports('s2', A, 1, undemotedB));
 
-cases('rule 3: a candidate that another sentinel may turn back', [
+cases('a candidate that another sentinel may demote again', [
   {
-    title: 'is the master when it is announced',
+    title: 'is used only after the announcement',
     history: [
-      ...doubted,
+      ...withFormerMasterB,
       [1000, stage('s1', 'promoted', B), reports('s1', B, 2, { leading: true }), isMaster(B)],
     ],
     actions: [start, '100 hold failover', '1000 move A→B announcement'],
   },
   {
-    title: 'is the master at once where that sentinel has seen its demotion meanwhile',
+    title: 'is used immediately if that sentinel has since seen it as a replica',
     history: [
       ...settled,
       [90, reports('s2', A, 1, undemotedB)],
@@ -291,29 +291,33 @@ cases('rule 3: a candidate that another sentinel may turn back', [
     actions: promotedChanges,
   },
   {
-    title: 'is turned back, and nobody has moved',
-    history: [...doubted, [182, isReplicaOf(B, A)], [1900, aborted('s1'), isMaster(A)]],
+    title: 'causes no move if it is demoted',
+    history: [...withFormerMasterB, [182, isReplicaOf(B, A)], [1900, aborted('s1'), isMaster(A)]],
     actions: [start, '100 hold failover', '1900 release aborted'],
   },
   {
-    title: 'is turned back, and the hold ends at its deadline',
-    history: [...doubted, [182, isReplicaOf(B, A)], [9000, tick]],
+    title: 'is held only until the timeout if it is demoted',
+    history: [...withFormerMasterB, [182, isReplicaOf(B, A)], [9000, tick]],
     actions: [start, '100 hold failover', '2100 release deadline'],
   },
   {
-    title: 'is the master at once without holding',
-    history: doubted,
+    title: 'is used immediately if holds are disabled',
+    history: withFormerMasterB,
     settings: { holdTimeoutMs: undefined },
     actions: [start, '170 move A→B promotion'],
   },
   {
-    title: 'is not doubted for what its own leader thinks',
-    history: doubting(reports('s1', A, 1, undemotedB)),
+    title: 'is used immediately if only its own leader lists it as a former master',
+    history: listingBAsMaster(reports('s1', A, 1, undemotedB)),
     actions: promotedChanges,
   },
   {
-    title: 'is not doubted for another node, or by a sentinel that is lost',
-    history: doubting(reports('s2', A, 1, { undemoted: [C] }), reports('s3', A, 1, undemotedB), lost('s3')),
+    title: 'is used immediately if the report concerns another node, or comes from a disconnected sentinel',
+    history: listingBAsMaster(
+      reports('s2', A, 1, { undemoted: [C] }),
+      reports('s3', A, 1, undemotedB),
+      lost('s3'),
+    ),
     actions: promotedChanges,
   },
 ]);

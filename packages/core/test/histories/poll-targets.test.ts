@@ -33,29 +33,25 @@ import {
 
 describe('the config epoch', () => {
   test.each<[string, History, number]>([
-    ['is what one sentinel says, where that is more', [...settled, [100, reports('s1', A, 4)]], 4],
+    ['rises if one sentinel reports a higher one', [...settled, [100, reports('s1', A, 4)]], 4],
     [
-      'goes back by the word of a majority',
+      'falls if a majority reports a lower one',
       [...settled, [100, reports('s1', A, 0), reports('s2', A, 0), reports('s3', A, 0)]],
       0,
     ],
+    ['does not fall for one sentinel', [...settled, [100, lost('s2'), lost('s3'), reports('s1', A, 0)]], 1],
     [
-      'does not go back by the word of one',
-      [...settled, [100, lost('s2'), lost('s3'), reports('s1', A, 0)]],
-      1,
-    ],
-    [
-      'does not go back by the word of one that has just been reset, and names nobody',
+      'does not fall for one sentinel that was just reset and lists no peers',
       [...settled, [100, lost('s2'), lost('s3'), reports('s1', A, 0, { of: [] })]],
       1,
     ],
     [
-      'does not go back while the master does not say that it is one',
+      'does not fall while the master is unverified',
       [...settled, [100, isDown(A), ...threeSentinels.map((s) => reports(s, A, 0))]],
       1,
     ],
     [
-      'does not go back with a promotion that is undone by what is left of the sentinels',
+      'does not fall when the remaining sentinels undo a promotion',
       [
         ...promoted,
         [1000, reports('s1', B, 2, { leading: true }), lost('s1'), lost('s3')],
@@ -72,61 +68,69 @@ const replicaAt = (address: NodeAddress): ReportedReplica => ({
   ...{ ...address, healthy: true, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
 });
 
-describe('the watch list', () => {
+describe('the poll targets', () => {
   const rates = (t: Topology, now: number): string =>
     pollTargets(t, now)
       .map(({ address, rate }) => `${letter(address)} ${rate}`)
       .join(', ');
 
   test.each<[string, History, string]>([
-    ['all is well', settled, 'A idle'],
+    ['a healthy master is polled at the idle rate', settled, 'A idle'],
     [
-      'a candidate is asked each few milliseconds, and so is a master that is held for',
+      'the candidate and a held master are polled fast',
       [...settled, [100, stage('s1', 'selected', B)]],
       'B fast, A fast',
     ],
-    ['until it is in step, too', [...chosen, [103, isMaster(A, 900)]], 'B fast, A medium'],
-    ['not from then on', inSync, 'B medium, A medium'],
-    ['but when it may be promoted', [...inSync, [200]], 'B fast, A fast'],
     [
-      'and not where its master is gone, which has nothing more to give it',
+      'the candidate is polled fast until it is in sync',
+      [...chosen, [103, isMaster(A, 900)]],
+      'B fast, A medium',
+    ],
+    ['the candidate is polled less often once it is in sync', inSync, 'B medium, A medium'],
+    ['the candidate is polled fast again when the promotion is due', [...inSync, [200]], 'B fast, A fast'],
+    [
+      'the candidate is not polled fast for its offset if the master is down',
       [...chosen, [103, isDown(A)]],
       'B medium, A medium',
     ],
-    ['an old master is asked soon for what only it has', promoted, 'B idle, A medium'],
-    ['and looked after from then on', [...promoted, [200, isMaster(A)]], 'B idle, A idle'],
+    ['the old master is polled soon, to measure the loss', promoted, 'B idle, A medium'],
     [
-      'a candidate that is announced is asked once',
+      'the old master is polled at the idle rate after that',
+      [...promoted, [200, isMaster(A)]],
+      'B idle, A idle',
+    ],
+    [
+      'an announced candidate is listed only once',
       [...settled, [100, stage('s1', 'promoting', B), reports('s2', B, 2)]],
       'B fast, A fast',
     ],
     [
-      'where sentinels tell no events, the replicas tell of their promotion',
+      'replicas are polled if the sentinels send no events',
       [
         ...settled,
         [100, reports('s1', A, 1, { replicas: [replicaAt(B)] }), isRefused('sentinel', 'SUBSCRIBE')],
       ],
       'A idle, B idle',
     ],
-    ['what is announced is fast', [...settled, [100, reports('s2', B, 2)]], 'B fast, A idle'],
+    ['an announced master is polled fast', [...settled, [100, reports('s2', B, 2)]], 'B fast, A idle'],
     [
-      'the first one named is asked before anything is decided',
+      'the first reported master is polled before discovery ends',
       [[0, ...threeSentinels.map(connecting), connected('s1'), reports('s1', A)]],
       'A medium',
     ],
     [
-      'a rival is asked before it is followed',
+      'the previous master is polled before a move is undone',
       [...promoted, [180, lost('s1'), reports('s2', A), reports('s3', A)]],
       'A medium, B idle',
     ],
-    ['a suspect is asked at once', [...settled, [100, suspect(A)]], 'A medium'],
-    ['a demoted master names the next', [...settled, [100, isReplicaOf(A, C)]], 'C medium, A medium'],
+    ['a suspected master is polled immediately', [...settled, [100, suspect(A)]], 'A medium'],
+    ['the master of a demoted node is polled', [...settled, [100, isReplicaOf(A, C)]], 'C medium, A medium'],
   ])('%s', (_, history, expected) => {
     const { end } = runHistory(history);
     expect(rates(end, history.at(-1)?.[0] ?? 0)).toBe(expected);
   });
 
-  test('answers of nodes that are not watched are forgotten', () => {
+  test('roles of nodes that are no longer polled are removed', () => {
     const { end } = runHistory([...settled, [100, isReplicaOf(C, A)]]);
     expect([...end.roles.keys()]).toEqual([addressKey(A)]);
   });
@@ -134,27 +138,27 @@ describe('the watch list', () => {
 
 describe('the next deadline', () => {
   test.each<[string, History, number]>([
-    ['is that of the discovery', [[0, ...threeSentinels.map(connecting)]], 300],
+    ['is the discovery timeout', [[0, ...threeSentinels.map(connecting)]], 300],
     [
-      'is an earlier one once the master has confirmed',
+      'is earlier once the master has confirmed its role',
       [
         [0, ...threeSentinels.map(connecting)],
         [20, connected('s1'), reports('s1', A), isMaster(A)],
       ],
       30,
     ],
-    ['is none where all is well', settled, Infinity],
+    ['is none in a healthy deployment', settled, Infinity],
     [
-      'is when a failover is overdue, if its leader is lost',
+      'is the announcement timeout if the leader disconnected',
       [...settled, [100, stage('s1', 'selected', B)]],
       1600,
     ],
     ['is the end of a hold', [...settled, [100, reports('s1', B, 2)]], 2100],
     ['is when a hold is due', [...ticking, [100, stage('s1', 'selected', B)]], 121],
-    ['is when a promotion has to be announced', promoted, 1670],
-    ['is when a majority is out of sight', [...settled, [100, lost('s1'), lost('s2')]], 1100],
+    ['is the announcement timeout after a promotion', promoted, 1670],
+    ['is when a majority becomes unreachable', [...settled, [100, lost('s1'), lost('s2')]], 1100],
     [
-      'is when the last of a majority is, in whatever order they went',
+      'does not depend on the order in which sentinels disconnected',
       [
         [
           0,
@@ -174,7 +178,7 @@ describe('the next deadline', () => {
   });
 });
 
-test('a discovery that begins later waits as long', () => {
+test('is relative to the start of the discovery', () => {
   const began = 1000;
   const [first] = step(emptyTopology(defaults, began), connected('s1')(began), began);
   const [known] = step(first, reports('s1', A)(began + 30), began + 30);

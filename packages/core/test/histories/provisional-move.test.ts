@@ -21,17 +21,17 @@ import {
   type History,
 } from './history.ts';
 
-const allGone: History = [...promoted, [180, ...threeSentinels.map((s) => lost(s)), isDown(B)], [2180, tick]];
-const allGoneWords = [...promotedChanges, '180 hold leader-lost', '1180 minority', '2180 release deadline'];
+const allDown: History = [...promoted, [180, ...threeSentinels.map((s) => lost(s)), isDown(B)], [2180, tick]];
+const allDownChanges = [...promotedChanges, '180 hold leader-lost', '1180 minority', '2180 release deadline'];
 
-cases('rule 5: a move at promotion is provisional', [
+cases('a provisional move', [
   {
-    title: 'a majority of the reachable sentinels settles it',
+    title: 'is confirmed by a majority of the reachable sentinels',
     history: [...promoted, [900, reports('s1', B, 2)], [1000, reports('s2', B, 2)], [1100, lost('s1')]],
     actions: promotedChanges,
   },
   {
-    title: 'sentinels that still name the old master do not call back',
+    title: 'is not undone by sentinels that still report the old master',
     history: [
       ...promoted,
       [300, ...threeSentinels.map((s) => reports(s, A, 1, { leading: s === 's1' })), isMaster(A)],
@@ -40,17 +40,17 @@ cases('rule 5: a move at promotion is provisional', [
     actions: promotedChanges,
   },
   {
-    title: 'a lost leader holds; the others end it by agreeing',
+    title: 'is held if the leader disconnects, until the other sentinels agree',
     history: [...promoted, [180, lost('s1')], [900, reports('s2', B, 2), reports('s3', B, 2)]],
     actions: [...promotedChanges, '180 hold leader-lost', '900 release confirmed'],
   },
   {
-    title: 'and so does one whose address is forgotten, since it is known by another one',
+    title: 'is held if the leader is removed as a duplicate address',
     history: [...promoted, [180, forgotten('s1')], [900, reports('s2', B, 2), reports('s3', B, 2)]],
     actions: [...promotedChanges, '180 hold leader-lost', '900 release confirmed'],
   },
   {
-    title: 'a lost leader holds; the others still name the old master when an announcement is overdue: back',
+    title: 'is undone if the leader disconnects and no announcement follows',
     history: [
       ...promoted,
       [180, lost('s1')],
@@ -60,7 +60,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '180 hold leader-lost', '1700 move B→A undone'],
   },
   {
-    title: 'a lost leader and a dead old master: held until the sentinels find another',
+    title: 'stays held if the leader and the old master are down, until the sentinels report a master',
     history: [
       ...promoted,
       [180, lost('s1'), isDown(A)],
@@ -71,7 +71,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '180 hold leader-lost', '20100 move B→C promotion'],
   },
   {
-    title: 'a leader that is done, and has yet to be heard by the others, is not followed back',
+    title: 'is not undone if the leader has finished before the others learn of it',
     history: [
       ...promoted,
       [1000, reports('s1', B, 2, { leading: true })],
@@ -80,7 +80,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: promotedChanges,
   },
   {
-    title: 'a lost leader, and no sentinel in sight to settle it: held for as long as allowed',
+    title: 'is held only until the timeout if no sentinel is reachable',
     history: [
       ...promoted,
       [180, lost('s1'), lost('s2'), lost('s3')],
@@ -91,30 +91,29 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '180 hold leader-lost', '1180 minority', '2180 release deadline'],
   },
   {
-    title:
-      'where all servers were gone, the new master is held until the sentinels have had their time again',
+    title: 'gets a new announcement timeout after an outage of all servers',
     history: [
-      ...allGone,
+      ...allDown,
       [12_000, isMaster(B)],
       [12_300, connected('s2'), reports('s2', A), isMaster(A)],
       [13_499, isMaster(A)],
       [13_500, isMaster(A)],
     ],
-    actions: [...allGoneWords, '12000 hold leader-lost', '13500 move B→A undone'],
+    actions: [...allDownChanges, '12000 hold leader-lost', '13500 move B→A undone'],
   },
   {
-    title: 'its leader may come back after the others',
+    title: 'survives an outage in which the leader returns last',
     history: [
-      ...allGone,
+      ...allDown,
       [12_000, isMaster(B)],
       [12_300, ...['s2', 's3'].flatMap((s) => [connected(s), reports(s, A)]), isMaster(A)],
       [12_600, connected('s1'), reports('s1', B, 2)],
       [13_500, isMaster(A), reports('s2', B, 2)],
     ],
-    actions: [...allGoneWords, '12000 hold leader-lost', '12300 majority back', '12600 release confirmed'],
+    actions: [...allDownChanges, '12000 hold leader-lost', '12300 majority back', '12600 release confirmed'],
   },
   {
-    title: 'a lost leader that is back, and names what it promoted, ends the hold',
+    title: 'is released when the leader reconnects and reports the new master',
     history: [
       ...promoted,
       [180, lost('s1')],
@@ -124,7 +123,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '180 hold leader-lost', '900 release confirmed'],
   },
   {
-    title: 'a failover whose leader has not heard of the promotion is overtaken by it',
+    title: 'supersedes a failover whose leader has not learned of the promotion',
     history: [
       ...promoted,
       [1000, reports('s1', B, 3, { failover: { stage: 'promoted', candidate: B } })],
@@ -135,7 +134,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '1100 hold failover', '1110 release confirmed'],
   },
   {
-    title: 'a failover that follows one nobody has agreed to yet is not called back by it',
+    title: 'does not undo a second failover that follows it',
     history: [
       ...promoted,
       [200, ...['s4', 's5'].flatMap((s) => [connected(s), reports(s, A)])],
@@ -146,7 +145,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '1100 hold failover', '1150 move B→C promotion'],
   },
   {
-    title: 'an older promotion that one sentinel announces late does not win over a newer one',
+    title: 'is not overridden by a late announcement of an older promotion',
     history: [
       ...promoted,
       [1000, reports('s1', B, 3, { leading: true })],
@@ -156,7 +155,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '1010 hold leader-lost'],
   },
   {
-    title: 'half of those in reach are no majority',
+    title: 'is not confirmed by exactly half of the reachable sentinels',
     history: [
       ...promoted,
       [300, lost('s3')],
@@ -167,12 +166,12 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '1100 hold leader-lost'],
   },
   {
-    title: 'a leader that is told of again is not lost',
+    title: 'is not held for a repeated `connected` state of the leader',
     history: [...promoted, [180, connected('s1')]],
     actions: promotedChanges,
   },
   {
-    title: 'another sentinel cannot give up for the leader',
+    title: "is not undone by another sentinel's abort",
     history: [
       ...promoted,
       [200, aborted('s2')],
@@ -182,7 +181,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: promotedChanges,
   },
   {
-    title: 'two that are left and disagree call nobody back',
+    title: 'is not undone if the two remaining sentinels disagree',
     history: [
       ...promoted,
       [180, lost('s1')],
@@ -192,12 +191,12 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '180 hold leader-lost'],
   },
   {
-    title: 'an announcement is overdue at its deadline, not after it',
+    title: 'is undone exactly at the announcement timeout',
     history: [...promoted, [180, lost('s1')], [1670, isMaster(A)], [1671, tick]],
     actions: [...promotedChanges, '180 hold leader-lost', '1670 move B→A undone'],
   },
   {
-    title: 'a promotion that was given up holds nobody again because its leader still names it',
+    title: 'causes no new hold after it is undone, although its leader still reports it',
     history: [
       ...promoted,
       [10_000, aborted('s1'), isMaster(A)],
@@ -206,7 +205,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '10000 move B→A undone'],
   },
   {
-    title: 'the master before the last may be promoted again, also where that is only reported',
+    title: 'can return to the previous master, even if only a report shows the failover',
     history: [
       ...promoted,
       [1000, ...threeSentinels.map((s) => reports(s, B, 2))],
@@ -215,7 +214,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '5000 hold failover'],
   },
   {
-    title: 'a leader that is slow to end an older failover is not listened to',
+    title: 'ignores a leader that is slow to end an older failover',
     history: [
       ...settled,
       [100, ...threeSentinels.map((s) => reports(s, A, 5))],
@@ -224,22 +223,22 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [start],
   },
   {
-    title: 'a lost leader calls its failover off when an announcement is overdue, not after it',
+    title: 'is not made if the leader disconnects, and the failover expires exactly at the timeout',
     history: [...settled, [100, stage('s1', 'selected', B)], [120, lost('s1')], [1600, isMaster(A)]],
     actions: [start, '100 hold failover', '1600 release confirmed'],
   },
   {
-    title: 'a leader that gives up is followed back at once',
+    title: 'is undone immediately if the leader aborts',
     history: [...promoted, [10_000, aborted('s1'), isMaster(A)]],
     actions: [...promotedChanges, '10000 move B→A undone'],
   },
   {
-    title: 'a superseding failover wins by its config epoch',
+    title: 'yields to a failover with a higher config epoch',
     history: [...promoted, [400, reports('s2', C, 3), reports('s3', C, 3)], [402, isMaster(C)]],
     actions: [...promotedChanges, '400 hold announced', '402 move B→C undone'],
   },
   {
-    title: 'a leader that is slow to end its failover calls nobody back from a newer one',
+    title: 'is not undone by the slow leader of an older failover',
     history: [
       ...promoted,
       [1000, reports('s1', B, 2, { failover: { stage: 'promoted', candidate: B } }), reports('s2', B, 2)],
@@ -250,7 +249,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '1200 hold failover', '1250 move B→C promotion'],
   },
   {
-    title: 'a promotion that was undone holds nobody again because its leader still waits for it',
+    title: 'causes no new hold after it is undone, although its leader still waits for the promotion',
     history: [
       ...promoted,
       [300, isReplicaOf(B, A), isMaster(A)],
@@ -259,7 +258,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [...promotedChanges, '300 hold demoted', '300 move B→A demotion'],
   },
   {
-    title: 'a promotion that was undone may be chosen anew',
+    title: 'can be repeated if the candidate is selected again',
     history: [
       ...promoted,
       [300, isReplicaOf(B, A), isMaster(A)],
@@ -272,7 +271,7 @@ cases('rule 5: a move at promotion is provisional', [
     ],
   },
   {
-    title: 'a sentinel that is behind moves nobody back',
+    title: 'is not undone by an outdated sentinel',
     history: [
       ...promoted,
       [1000, reports('s1', B, 2), reports('s2', B, 2), reports('s3', B, 2)],
@@ -283,7 +282,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: promotedChanges,
   },
   {
-    title: 'after SENTINEL RESET two of three are a majority',
+    title: 'counts two of three sentinels as a majority after SENTINEL RESET',
     history: [
       [0, ...threeSentinels.map(connected), ...threeSentinels.map((s) => reports(s, A, 7)), isMaster(A)],
       [100, lost('s3')],
@@ -292,7 +291,7 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [start, '200 move A→B announcement'],
   },
   {
-    title: 'after SENTINEL RESET a majority with a lower epoch is followed',
+    title: 'yields to a majority with a lower epoch after SENTINEL RESET',
     history: [
       [0, ...threeSentinels.map(connected), ...threeSentinels.map((s) => reports(s, A, 7)), isMaster(A)],
       [100, reports('s1', B, 0)],
@@ -302,7 +301,8 @@ cases('rule 5: a move at promotion is provisional', [
     actions: [start, '300 move A→B announcement'],
   },
   {
-    title: 'a leader lost before the promotion releases when an announcement is overdue',
+    title:
+      'is not made if the leader disconnects before the promotion, and traffic is released at the timeout',
     history: [...settled, [100, stage('s1', 'selected', B)], [120, lost('s1')], [1650, isMaster(A)]],
     actions: [start, '100 hold failover', '1650 release confirmed'],
   },

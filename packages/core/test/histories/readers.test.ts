@@ -27,68 +27,81 @@ const seen = (address: NodeAddress, fields: Partial<ReportedReplica> = {}): Repo
   ...fields,
 });
 const silent = { healthy: false, isDown: true } as const;
-const adrift = { healthy: false } as const;
+const unlinked = { healthy: false } as const;
 const letters = (nodes: readonly NodeAddress[]): string => nodes.map(letter).join('');
 
-/** The states of the replicas B and C by each sentinel. */
+/** The states of the replicas B and C, as each sentinel reports them. */
 const of = (
   ...views: readonly (readonly [b: Partial<ReportedReplica>, c: Partial<ReportedReplica>])[]
 ): ObservationAt[] =>
   views.map(([b, c], index) =>
     reports(threeSentinels[index] ?? '', A, 1, { replicas: [seen(B, b), seen(C, c)] }),
   );
-const allWell = of([{}, {}], [{}, {}], [{}, {}]);
+const allHealthy = of([{}, {}], [{}, {}], [{}, {}]);
 
-describe('the replicas that are healthy', () => {
+describe('healthy replicas', () => {
   const healthy = (...seeing: readonly ObservationAt[]): string => {
     const { end } = runHistory([...settled, [10, ...seeing]]);
     return letters(replicasOf(end).filter((replica) => replica.healthy));
   };
 
   test.each<[string, readonly ObservationAt[], string]>([
-    ['all, where all is well', allWell, 'BC'],
-    ['also one that a single sentinel calls down', of([silent, {}], [{}, {}], [{}, {}]), 'BC'],
-    ['not one that most call down', of([silent, {}], [silent, {}], [{}, {}]), 'C'],
-    ['not one that has lost its master', of([adrift, {}], [adrift, {}], [{}, {}]), 'C'],
-    ['but where that is gone', [...of([adrift, {}], [adrift, {}], [adrift, silent]), isDown(A)], 'BC'],
-    ['not one that is gone with it', [...of([silent, {}], [silent, {}], [silent, {}]), isDown(A)], 'C'],
-    ['one that says so itself', [...of([silent, {}], [silent, {}]), readFrom(B), isReplicaOf(B, A)], 'BC'],
-    ['not one that says otherwise', [...allWell, readFrom(B, C), isUnlinked(B), isMaster(C)], ''],
-  ])('are %s', (_, seeing, expected) => {
+    ['include all replicas in a healthy deployment', allHealthy, 'BC'],
+    ['include one that only a single sentinel reports as down', of([silent, {}], [{}, {}], [{}, {}]), 'BC'],
+    ['exclude one that a majority reports as down', of([silent, {}], [silent, {}], [{}, {}]), 'C'],
+    ['exclude one that has lost its master link', of([unlinked, {}], [unlinked, {}], [{}, {}]), 'C'],
+    [
+      'include one without a master link if the master is down',
+      [...of([unlinked, {}], [unlinked, {}], [unlinked, silent]), isDown(A)],
+      'BC',
+    ],
+    [
+      'exclude one that is down together with the master',
+      [...of([silent, {}], [silent, {}], [silent, {}]), isDown(A)],
+      'C',
+    ],
+    [
+      'include one whose own reply is healthy',
+      [...of([silent, {}], [silent, {}]), readFrom(B), isReplicaOf(B, A)],
+      'BC',
+    ],
+    [
+      'exclude one whose own reply is unhealthy',
+      [...allHealthy, readFrom(B, C), isUnlinked(B), isMaster(C)],
+      '',
+    ],
+  ])('%s', (_, seeing, expected) => {
     expect(healthy(...seeing)).toBe(expected);
   });
 });
 
-test('who looks for a replica tries the healthy ones first, and none that is known to be gone', () => {
-  const places = (...seeing: readonly ObservationAt[]): string[] => {
+test('read candidates list healthy replicas first, and omit those that are down', () => {
+  const candidates = (...seeing: readonly ObservationAt[]): string[] => {
     const { healthy, others } = readCandidates(runHistory([...settled, [10, ...seeing]]).end);
     return [letters(healthy), letters(others)];
   };
-  expect(places(...of([adrift, {}], [adrift, {}], [adrift, {}]))).toEqual(['C', 'B']);
-  expect(places(...of([silent, {}], [silent, {}], [adrift, {}]))).toEqual(['C', '']);
-  expect(places(...allWell, readFrom(B, C), isDown(B), isUnlinked(C))).toEqual(['', 'C']);
+  expect(candidates(...of([unlinked, {}], [unlinked, {}], [unlinked, {}]))).toEqual(['C', 'B']);
+  expect(candidates(...of([silent, {}], [silent, {}], [unlinked, {}]))).toEqual(['C', '']);
+  expect(candidates(...allHealthy, readFrom(B, C), isDown(B), isUnlinked(C))).toEqual(['', 'C']);
 });
 
-describe('a node that is read from', () => {
+describe('a node with readers', () => {
   const unfit = (history: History): string => letters(runHistory(history).end.unfit);
   const reading: History = [
     ...settled,
-    [10, ...allWell, readFrom(B, C), isReplicaOf(B, A), isReplicaOf(C, A)],
+    [10, ...allHealthy, readFrom(B, C), isReplicaOf(B, A), isReplicaOf(C, A)],
   ];
 
   test.each<[string, History]>([
-    ['while all is well', reading],
-    ['because sentinels call it down', [...reading, [20, ...of([silent, silent], [silent, silent])]]],
+    ['in a healthy deployment', reading],
     [
-      'because no sentinel names it any more',
-      [...reading, [20, ...threeSentinels.map((one) => reports(one, A))]],
+      'if only the sentinels report it as down',
+      [...reading, [20, ...of([silent, silent], [silent, silent])]],
     ],
+    ['if no sentinel lists it any more', [...reading, [20, ...threeSentinels.map((one) => reports(one, A))]]],
+    ['if its master is down', [...reading, [20, isDown(A), isUnlinked(B), isUnlinked(C)], [60_000, tick]]],
     [
-      'because its master is gone',
-      [...reading, [20, isDown(A), isUnlinked(B), isUnlinked(C)], [60_000, tick]],
-    ],
-    [
-      'because it has yet to follow the next master',
+      'if it has not linked to the new master yet',
       [
         ...[
           ...reading,
@@ -98,27 +111,27 @@ describe('a node that is read from', () => {
         [9100, isUnlinked(C)],
       ],
     ],
-    ['because it loses its master for a moment', [...reading, [20, isUnlinked(B)], [5000, isUnlinked(B)]]],
-    ['because it is asked for the first time', [...settled, [10, ...allWell, readFrom(B)]]],
-  ])('is not left %s', (_, history) => {
+    ['if it loses its master link briefly', [...reading, [20, isUnlinked(B)], [5000, isUnlinked(B)]]],
+    ['before its first poll', [...settled, [10, ...allHealthy, readFrom(B)]]],
+  ])('stays in use %s', (_, history) => {
     expect(unfit(history)).toBe('');
   });
 
   test.each<[string, History, string]>([
-    ['it is gone', [...reading, [20, isDown(B)]], 'B'],
+    ['it is down', [...reading, [20, isDown(B)]], 'B'],
     ['it is a master now', [...reading, [20, isMaster(B)]], 'B'],
     [
-      'it has lost a master that is well for long',
+      'it has been disconnected from a healthy master for 5 s',
       [...reading, [20, isUnlinked(B)], [5020, isUnlinked(B)]],
       'B',
     ],
     ['it is the master, and a replica is healthy', [...reading, [20, readFrom(A)]], 'A'],
     ['it was the master', [...reading, [20, readFrom(A)], ...promoted.slice(1), [180, isMaster(A)]], 'A'],
-  ])('is left for a better one where %s', (_, history, expected) => {
+  ])('becomes unusable if %s', (_, history, expected) => {
     expect(unfit(history)).toBe(expected);
   });
 
-  test('is the master as long as no replica is healthy', () => {
+  test('may be the master while no replica is healthy', () => {
     expect(unfit([...reading, [20, readFrom(A), isUnlinked(B), isUnlinked(C)]])).toBe('');
   });
 });

@@ -19,11 +19,11 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-/** A sentinel that answers only the question for the master: it names no config epoch and no other sentinel. */
+/** A sentinel that allows only `GET-MASTER-ADDR-BY-NAME`, so it reports no config epoch and no peers. */
 const names = (sentinel: string, master: NodeAddress): ObservationAt =>
   reports(sentinel, master, 0, { of: [] });
 
-/** Three of them. */
+/** Three such sentinels. */
 const namesOnly: History = [
   [
     0,
@@ -44,15 +44,15 @@ const replica =
     role: { kind: 'replica', of: undefined, linkUp: true, offset: 0, detail: 'role' },
   });
 
-cases('with sentinels that tell only the address of the master', [
-  { title: 'that is the master', history: namesOnly, actions: [start] },
+cases('with sentinels that report only the master address', [
+  { title: 'the master is discovered', history: namesOnly, actions: [start] },
   {
-    title: 'one is enough',
+    title: 'one sentinel is enough',
     history: [[0, connecting('s1'), connected('s1'), names('s1', A), isMaster(A)]],
     actions: [start],
   },
   {
-    title: 'a crash is followed when most of them name another node, and not when one does',
+    title: 'a crash is followed once a majority reports another node',
     history: [
       ...namesOnly,
       [900, isDown(A)],
@@ -62,12 +62,12 @@ cases('with sentinels that tell only the address of the master', [
     actions: [start, '1400 move A→B announcement'],
   },
   {
-    title: 'a planned failover is followed when the old master says whose replica it is',
+    title: 'a planned failover is followed when the old master is demoted',
     history: [...namesOnly, [500, isReplicaOf(A, B)], [503, isMaster(B)]],
     actions: [start, '500 hold demoted', '503 move A→B demotion'],
   },
   {
-    title: 'a deployment whose sentinels told more before is followed on',
+    title: 'failovers are still followed after permissions were removed',
     history: [
       ...ticking,
       [1000, ...threeSentinels.map((s) => names(s, A)), isMaster(A)],
@@ -78,9 +78,9 @@ cases('with sentinels that tell only the address of the master', [
   },
 ]);
 
-cases('with nodes that tell only their role', [
+cases('with nodes that report only their role', [
   {
-    title: 'a planned failover is followed at the promotion, after a hold of half of the time until then',
+    title: 'a planned failover is held from halfway to the promotion, and followed at the promotion',
     history: [
       ...ticking,
       [100, stage('s1', 'selected', B)],
@@ -102,10 +102,10 @@ const silent: History = [
   ],
 ];
 
-cases('with nodes that tell nothing of their role: stale masters are not told of', [
-  { title: 'the sentinels say which one is the master', history: silent, actions: [start] },
+cases('with nodes that do not report their role (no stale-master events)', [
+  { title: 'the sentinels decide which node is the master', history: silent, actions: [start] },
   {
-    title: 'a failover is followed when they announce it, and not at the promotion',
+    title: 'a failover is followed at the announcement, not at the promotion',
     history: [
       ...silent,
       [100, stage('s1', 'selected', B), stage('s1', 'waiting', B), master(B, 'nothing')],
@@ -117,9 +117,9 @@ cases('with nodes that tell nothing of their role: stale masters are not told of
   },
 ]);
 
-cases('with sentinels that tell no events', [
+cases('with sentinels that send no events', [
   {
-    title: 'a replica that says that it is a master has them asked, and they tell of the failover',
+    title: 'a promoted replica triggers a query, which reveals the failover',
     history: [
       ...ticking,
       [50, isRefused('sentinel', 'SUBSCRIBE'), isReplicaOf(B, A)],
@@ -131,9 +131,9 @@ cases('with sentinels that tell no events', [
   },
 ]);
 
-cases('what is refused', [
+cases('a denied command', [
   {
-    title: 'is told once for all sentinels and once for all nodes',
+    title: 'is reported once for the sentinels and once for the nodes',
     history: [
       ...ticking,
       [

@@ -19,9 +19,9 @@ import {
   promotedChanges,
 } from './history.ts';
 
-cases('rule 6: stale masters', [
+cases('stale masters', [
   {
-    title: 'the old master is told of as long as it says master',
+    title: 'the old master is reported for as long as it has the role master',
     history: [
       ...promoted,
       [1200, isMaster(A)],
@@ -32,7 +32,7 @@ cases('rule 6: stale masters', [
     actions: [...promotedChanges, '1200 stale A', '2200 stale A'],
   },
   {
-    title: 'one that cannot be reached may come back as a master, for a minute',
+    title: 'an unreachable old master is polled for a minute',
     history: [
       ...promoted,
       [1200, isDown(A)],
@@ -45,9 +45,9 @@ cases('rule 6: stale masters', [
   },
 ]);
 
-cases('rule 7: no sentinel in reach', [
+cases('with no sentinel reachable', [
   {
-    title: 'traffic goes on, and the master stays the master',
+    title: 'traffic continues on the current master',
     history: [
       ...settled,
       [100, ...threeSentinels.map((s) => lost(s))],
@@ -59,14 +59,14 @@ cases('rule 7: no sentinel in reach', [
   },
 ]);
 
-cases('rule 10: the master is watched', [
+cases('monitoring the master', [
   {
-    title: 'a master that was demoted behind the sentinels leads to its own master',
+    title: 'a manually demoted master leads to its new master',
     history: [...settled, [100, isReplicaOf(A, C)], [105, isMaster(C)]],
     actions: [start, '100 hold demoted', '105 move A→C demotion'],
   },
   {
-    title: 'a master that leads nowhere is held for no longer than allowed, until it is a master again',
+    title: 'a demoted master without a successor is held only until the timeout, once per demotion',
     history: [
       ...settled,
       [100, isReplicaOf(A, C)],
@@ -82,41 +82,42 @@ cases('rule 10: the master is watched', [
     ],
   },
   {
-    title: 'what it names must confirm it',
+    title: 'the successor must confirm its role',
     history: [...settled, [100, isReplicaOf(A, C)], [105, isReplicaOf(C, A)], [900, isMaster(A)]],
     actions: [start, '100 hold demoted', '900 release confirmed'],
   },
   {
-    title: 'a suspicion alone moves nobody',
+    title: 'a suspicion alone causes no move',
     history: [...settled, [100, suspect(A)], [101, isMaster(A)]],
     actions: [start],
   },
 ]);
 
-cases('rule 11: minority', [
+cases('minority', [
   {
-    title: 'who is told of again is in sight all the while',
+    title: 'a repeated `connected` state keeps a sentinel reachable',
     history: [...settled, [100, connected('s1'), connected('s2')], [9000, tick]],
     actions: [start],
   },
   {
-    title: 'who was forgotten does not count',
+    title: 'a removed sentinel does not count',
     history: [...settled, [100, lost('s1'), lost('s2'), forgotten('s1'), forgotten('s2')], [9000, tick]],
     actions: [start],
   },
   {
-    title: 'one of three out of sight is none',
+    title: 'one unreachable sentinel of three is not a minority',
     history: [...settled, [100, lost('s1')], [9000, tick]],
     actions: [start],
   },
   {
-    title: "onMinority 'hold' holds when two of three are gone for longer than their ping deadline",
+    title: "onMinority 'hold' holds when two of three are unreachable for longer than the ping timeout",
     history: [...settled, [100, lost('s1'), lost('s2')], [3000, connected('s1')], [3005, reports('s1', A)]],
     settings: { onMinority: 'hold' },
     actions: [start, '1100 minority', '1100 hold minority', '3005 majority back', '3005 release majority'],
   },
   {
-    title: 'who is back is listened to before anything is released: there may be another master',
+    title:
+      'traffic is released only after a reconnected sentinel has reported, since the master may have changed',
     history: [
       ...settled,
       [100, lost('s1'), lost('s2')],
@@ -131,7 +132,7 @@ cases('rule 11: minority', [
     ],
   },
   {
-    title: 'who is back for a moment, and says nothing, was not back',
+    title: 'a brief reconnect without a report does not count',
     history: [
       ...settled,
       [100, lost('s1'), lost('s2')],
@@ -143,13 +144,13 @@ cases('rule 11: minority', [
     actions: [start, '1100 minority', '1100 hold minority'],
   },
   {
-    title: 'silence counts from the last byte, not from when it was noticed',
+    title: 'the timeout runs from the last received byte',
     history: [...settled, [1200, lost('s1', 100), lost('s2', 200)]],
     settings: { onMinority: 'hold' },
     actions: [start, '1200 minority', '1200 hold minority'],
   },
   {
-    title: 'one that was replaced, and that nobody names any more, does not count',
+    title: 'a replaced sentinel that no peer lists does not count',
     history: [
       ...settled,
       [100, connected('s4'), connected('s5'), lost('s1'), lost('s2')],
@@ -160,7 +161,7 @@ cases('rule 11: minority', [
     actions: [start],
   },
   {
-    title: 'a move goes through while held, and holding goes on after it',
+    title: 'a move during the hold is applied, and the hold continues',
     history: [...settled, [100, lost('s1'), lost('s2')], [2000, reports('s3', B, 2), isMaster(B)]],
     settings: { onMinority: 'hold' },
     actions: [

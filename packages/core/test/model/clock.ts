@@ -7,7 +7,7 @@ interface Timer {
   run: (() => void) | undefined;
 }
 
-/** Time that passes only when told to, and takes none. */
+/** A simulated clock that advances only when `advance()` is called. */
 export class VirtualClock {
   #now = 0;
   #order = 0;
@@ -17,7 +17,7 @@ export class VirtualClock {
     return this.#now;
   }
 
-  /** Returns its undo. */
+  /** Returns a function that cancels the timer. */
   after(delayMs: number, run: () => void): () => void {
     const timer: Timer = { at: this.#now + Math.max(0, delayMs), order: (this.#order += 1), run };
     this.#timers.push(timer);

@@ -16,7 +16,7 @@ export interface Setup {
   readonly wantsReplicas: boolean;
   /** `replica-priority` of B, C and D. */
   readonly priorities?: readonly number[];
-  /** By default nobody writes. */
+  /** By default, there are no writes. */
   readonly writeEveryMs?: number;
 }
 
@@ -26,7 +26,7 @@ export interface TriggeredFault {
   readonly inject: (leader: Sentinel) => void;
 }
 
-/** A small world: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, … that watch them. */
+/** A simulated deployment: nodes A, B, …, of which A starts as the master, and sentinels s1, s2, …. */
 export class Deployment {
   readonly clock: VirtualClock = new VirtualClock();
   readonly client: ClientProcess = new ClientProcess(this.clock);
@@ -42,7 +42,7 @@ export class Deployment {
   readonly quorum = 2;
   observer: Record<'chosen' | 'promoted', (failover: Failover) => void> | undefined;
   readonly #triggeredFaults: TriggeredFault[] = [];
-  #calm = false;
+  #faultsCleared = false;
 
   constructor(setup: Setup, timings: Timings, seed: number, withTrace: boolean) {
     this.setup = setup;
@@ -69,29 +69,29 @@ export class Deployment {
     return this.sentinels.find((sentinel) => sentinel.name === name) ?? assert.fail(`no sentinel ${name}`);
   }
 
-  /** The end of a turn: followers that were added follow from then on. */
+  /** Lets followers that were just added start following. */
   flushMicrotasks(): Promise<void> {
     return Promise.resolve();
   }
 
-  /** Strikes once, at the next event on this channel. */
+  /** Injects a fault once, at the next event on its channel. */
   addTrigger(fault: TriggeredFault): void {
     this.#triggeredFaults.push(fault);
   }
 
-  /** A sentinel has published something. */
+  /** Called for each event that a sentinel publishes. */
   onEvent(sentinel: Sentinel, channel: string): void {
     const index = this.#triggeredFaults.findIndex((fault) => fault.channel === channel);
     const [fault] = index < 0 ? [] : this.#triggeredFaults.splice(index, 1);
     if (fault === undefined) return;
     this.clock.after(this.random.between(0, 30), () => {
-      if (!this.#calm) fault.inject(sentinel);
+      if (!this.#faultsCleared) fault.inject(sentinel);
     });
   }
 
-  /** No more faults: everything runs, and reaches everything. */
+  /** Restarts all servers and repairs the network. */
   clearFaults(): void {
-    this.#calm = true;
+    this.#faultsCleared = true;
     this.#triggeredFaults.length = 0;
     this.network.heal();
     this.misrouted.clear();
@@ -99,7 +99,7 @@ export class Deployment {
     this.trace?.log('-', 'the faults stop');
   }
 
-  /** The master that all sentinels name, if it has that role and no failover is under way. */
+  /** The master that all sentinels report, if it has that role and no failover is in progress. */
   agreedMaster(): string | undefined {
     const [first, ...others] = this.sentinels;
     const master = first?.master;
@@ -109,8 +109,8 @@ export class Deployment {
   }
 
   /**
-   * An operator picks one master and tells all sentinels. Sentinels cannot agree by themselves with equal epochs, or
-   * with a demoted master that has no replica.
+   * Simulates an operator who configures the same master everywhere. Sentinels cannot agree by themselves if their
+   * epochs are equal, or if a demoted master has no replica.
    */
   repair(): void {
     const [first] = [...this.sentinels].sort((a, b) => b.configEpoch - a.configEpoch);

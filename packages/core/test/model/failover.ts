@@ -18,18 +18,18 @@ const stages: Readonly<Partial<Record<State, FailoverStage>>> = {
   update_config: 'promoted',
 };
 
-/** `sentinelSelectSlave()`. Where nobody writes, chance stands in for the offsets. */
+/** Simulates `sentinelSelectSlave()`. Without writes, a random choice replaces the offsets. */
 export function selectReplica(sentinel: Sentinel): string | undefined {
   const { setup, random } = sentinel.world;
   const validMs = sentinel.watchedMaster.isDown ? 5000 : 30_000;
-  const fit = sentinel
+  const eligible = sentinel
     .replicas()
     .filter(({ isUp, priority, infoAgeMs }) => isUp && priority !== 0 && infoAgeMs <= validMs)
     .sort((a, b) => a.priority - b.priority || b.offset - a.offset || (a.runId < b.runId ? -1 : 1));
-  return (setup.writeEveryMs ? fit[0] : random.pick(fit))?.address.host;
+  return (setup.writeEveryMs ? eligible[0] : random.pick(eligible))?.address.host;
 }
 
-/** A failover, which its leader takes one state further at each tick. */
+/** A failover, which advances by one state at each tick of its leader. */
 export class Failover {
   readonly leader: Sentinel;
   readonly master: string;
@@ -39,7 +39,7 @@ export class Failover {
   readonly #epoch: number;
   #state: State = 'wait_start';
   #since: number;
-  readonly #told = new Map<string, number>();
+  readonly #reconfiguredAt = new Map<string, number>();
 
   constructor(leader: Sentinel, isForced: boolean) {
     this.leader = leader;
@@ -74,7 +74,7 @@ export class Failover {
     }
   }
 
-  /** `INFO` of the candidate says master: from here on it is the master under the new config epoch. */
+  /** Called when the candidate's `INFO` shows the role `master`. The new config epoch applies from now on. */
   sawPromotion(): void {
     if (this.#state !== 'wait_promotion') return;
     this.leader.configEpoch = this.#epoch;
@@ -92,7 +92,7 @@ export class Failover {
     } else if (now - triedAt > world.timings.electionMs) this.#abort('-failover-abort-not-elected');
   }
 
-  /** A sentinel votes for the one that has the most votes, and for itself if nobody has any. */
+  /** A sentinel votes for the one with the most votes, or for itself if there are none. */
   #isElected(): boolean {
     const { peers, name, world } = this.leader;
     const epoch = this.#epoch;
@@ -132,12 +132,12 @@ export class Failover {
   #reconfigure(): void {
     const { now, world, nodes } = this.leader;
     for (const [name, { node, hasLink, isDown }] of nodes) {
-      if (name === this.master || name === this.candidate || this.#told.has(name)) continue;
+      if (name === this.master || name === this.candidate || this.#reconfiguredAt.has(name)) continue;
       if (isDown || !hasLink || !this.leader.reaches(node)) continue;
-      this.#told.set(name, now);
+      this.#reconfiguredAt.set(name, now);
       return node.replicate(this.candidate);
     }
-    const settled = [...this.#told.values()].every((at) => now - at >= world.timings.eagerInfoMs);
+    const settled = [...this.#reconfiguredAt.values()].every((at) => now - at >= world.timings.eagerInfoMs);
     if (!settled && !this.#isOverdue()) return;
     this.#enter('update_config');
     this.leader.announce(settled ? '+failover-end' : '+failover-end-for-timeout');

@@ -3,7 +3,7 @@ import type { Deployment } from './deployment.ts';
 import { client } from './network.ts';
 import type { Sentinel } from './sentinel.ts';
 
-/** The steps of a failover, at each of which somebody may be struck. */
+/** The events of a failover at which a fault can be injected. */
 const steps = [
   '+sdown',
   '+odown',
@@ -30,7 +30,7 @@ const nodeFaults = [
   'demote',
 ] as const;
 const sentinelFaults = [
-  ...['crash', 'restart', 'restart with an old file', 'freeze', 'thaw', 'failover', 'reset', 'monitor anew'],
+  ...['crash', 'restart', 'restart with an old file', 'freeze', 'thaw', 'failover', 'reset', 'monitor again'],
   ...['break its connection', 'cut off from the client', 'reuse its address'],
 ] as const;
 const networkFaults = ['partition', 'heal', 'lossy', 'slow'] as const;
@@ -41,7 +41,7 @@ export type Fault =
   | { readonly at: 'sentinel'; readonly which: number; readonly what: string }
   | { readonly at: 'network'; readonly island: readonly boolean[]; readonly what: string }
   | { readonly at: 'client'; readonly which: number; readonly what: string }
-  /** Strikes at a step of the next failover: its leader, its candidate or its master. */
+  /** Injected at an event of the next failover. The target is its leader, candidate or master. */
   | { readonly at: 'step'; readonly step: string; readonly whom: string; readonly what: string };
 
 export interface TimedFault {
@@ -79,7 +79,7 @@ const afterMs = fc.oneof(fc.nat(150), fc.nat(2500));
 const some = (maxLength: number): fc.Arbitrary<TimedFault[]> =>
   fc.array(fc.record({ afterMs, fault: anyFault }), { maxLength, size: 'max' });
 
-/** What makes sentinels fail over, planned or not. */
+/** A fault that causes a failover, planned or not. */
 const trigger: fc.Arbitrary<Fault> = fc.oneof(
   weighted(1, 'sentinel', { which: ordinal, what: fc.constant('failover') }),
   weighted(1, 'node', { which: fc.constant(0), what: fc.constantFrom('crash', 'freeze') }),
@@ -98,7 +98,7 @@ export const faults: fc.Arbitrary<TimedFault[]> = fc
   )
   .map(([before, first, after, last]) => [...before, first, ...after, { afterMs: last, fault: nothing }]);
 
-/** What a fault may do to the clients of the resolver. */
+/** The faults that involve the resolver's clients. */
 export interface Clients {
   join(): void;
   leave(which: number): void;
@@ -157,7 +157,7 @@ function injectSentinelFault(world: Deployment, clients: Clients, nth: number, w
   else if (what === 'thaw') sentinel.thaw();
   else if (what === 'failover') sentinel.forceFailover();
   else if (what === 'reset') sentinel.reset(undefined);
-  else if (what === 'monitor anew') sentinel.reset(sentinel.master);
+  else if (what === 'monitor again') sentinel.reset(sentinel.master);
   else if (what === 'break its connection') clients.breakLink(which);
   else if (what === 'cut off from the client') world.network.cut(client, sentinel.name);
   else if (what === 'reuse its address') {
@@ -187,16 +187,16 @@ function injectAtStep(
   leader: Sentinel,
   { whom, what, step }: Extract<Fault, { at: 'step' }>,
 ): void {
-  const struck =
+  const targetName =
     whom === 'leader' ? leader.name : whom === 'master' ? leader.master : leader.failover?.candidate;
-  if (!struck) return;
-  world.trace?.log('fault', `${step} of ${leader.name}: ${what} ${struck}`);
-  const target = whom === 'leader' ? leader : world.node(struck);
+  if (!targetName) return;
+  world.trace?.log('fault', `${step} of ${leader.name}: ${what} ${targetName}`);
+  const target = whom === 'leader' ? leader : world.node(targetName);
   if (what === 'crash') target.crash();
   else if (what === 'freeze') target.freeze();
-  else if (what === 'cut off') world.network.partition([struck]);
+  else if (what === 'cut off') world.network.partition([targetName]);
   else if (what === 'stop the client') stopClient(world);
-  else if (what === 'stale name') misrouteNode(world, whom === 'leader' ? leader.master : struck);
+  else if (what === 'stale name') misrouteNode(world, whom === 'leader' ? leader.master : targetName);
   else leader.reset(undefined);
 }
 

@@ -11,10 +11,10 @@ import { realSubject, type Subject } from './resolver.ts';
 import { sentinelPort } from './sentinel.ts';
 import { Trace } from './trace.ts';
 
-/** Observations in an order that no Sentinel would produce. The promises must hold here too. */
+/** Random observations, in orders that no sentinel would produce. The invariants must hold here too. */
 export interface FuzzHistory {
   readonly settings: Pick<Settings, 'switchOn' | 'holdTimeoutMs' | 'onMinority'>;
-  readonly seen: readonly { readonly afterMs: number; readonly observation: Observation }[];
+  readonly steps: readonly { readonly afterMs: number; readonly observation: Observation }[];
 }
 
 const sentinelNames = ['s1', 's2', 's3', 's4', 's5'];
@@ -64,7 +64,9 @@ const role = fc.oneof(
     weight: 4,
     arbitrary: fc
       .record({ kind: only('master'), offset, replicas: fc.nat(1), wantsReplicas: fc.boolean() })
-      .chain((master) => fc.record({ history: past, before: past }).map((told) => ({ ...master, ...told }))),
+      .chain((master) =>
+        fc.record({ history: past, before: past }).map((fields) => ({ ...master, ...fields })),
+      ),
   },
   {
     weight: 2,
@@ -87,7 +89,7 @@ const view = fc
     ago,
   }));
 
-/** `askedAt` and `lastSeenAt` are generated as ages, and become moments when they are played. */
+/** `askedAt` and `lastSeenAt` are generated as ages, and converted to timestamps during the run. */
 const anyObservation: fc.Arbitrary<Observation> = fc.oneof(
   {
     weight: 4,
@@ -114,7 +116,7 @@ const anyObservation: fc.Arbitrary<Observation> = fc.oneof(
 
 export const fuzzHistories: fc.Arbitrary<FuzzHistory> = fc.record({
   settings,
-  seen: fc.array(
+  steps: fc.array(
     fc.record({ afterMs: fc.oneof(fc.nat(20), fc.nat(300), fc.nat(3000)), observation: anyObservation }),
     {
       maxLength: 60,
@@ -123,21 +125,21 @@ export const fuzzHistories: fc.Arbitrary<FuzzHistory> = fc.record({
   ),
 });
 
-/** Plays the observations and the due ticks on `topology/` alone. Throws if a promise is broken. */
+/** Runs the observations and due ticks through `step()` alone. Throws if an invariant is violated. */
 export async function runFuzzHistory(
   history: FuzzHistory,
   subject: Subject = realSubject,
-  told = false,
+  withTrace = false,
 ): Promise<string[]> {
   const clock = new VirtualClock();
-  const story = told ? new Trace(clock) : undefined;
-  const referee = new InvariantChecker(story);
-  const followers = subject.followers((error) => referee.followerThrew(error));
+  const trace = withTrace ? new Trace(clock) : undefined;
+  const checker = new InvariantChecker(trace);
+  const followers = subject.followers((error) => checker.followerThrew(error));
   let topology = emptyTopology(
     { discoveryTimeoutMs: 300, minorityAfterMs: 1500, holdLeadMs: 10, ...history.settings },
     clock.now,
   );
-  const see = (observation: Observation): void => {
+  const observe = (observation: Observation): void => {
     const before = topology;
     const { now } = clock;
     const [after, changes] = subject.step(before, observation, now);
@@ -146,14 +148,14 @@ export async function runFuzzHistory(
       if (change.type === 'hold' || change.type === 'release') followers.notify(change);
       else if (change.type === 'move' && change.from) followers.notify(change);
     }
-    referee.checkTransition({ before, observation, after, changes, now });
-    referee.checkPollTargets(after, pollTargets(after, now), subject.nextDeadline(after, now), now);
+    checker.checkTransition({ before, observation, after, changes, now });
+    checker.checkPollTargets(after, pollTargets(after, now), subject.nextDeadline(after, now), now);
   };
-  const client = referee.client('client');
+  const client = checker.client('client');
   followers.add(client.follower);
   await Promise.resolve();
   client.joined(topology);
-  for (const { afterMs, observation } of history.seen) {
+  for (const { afterMs, observation } of history.steps) {
     const until = clock.now + afterMs;
     for (
       let due = subject.nextDeadline(topology, clock.now);
@@ -161,17 +163,17 @@ export async function runFuzzHistory(
       due = subject.nextDeadline(topology, clock.now)
     ) {
       clock.advance(due - clock.now);
-      see({ type: 'tick' });
+      observe({ type: 'tick' });
     }
     clock.advance(until - clock.now);
-    see(withTimestamps(observation, clock.now));
-    if (!told) referee.check();
+    observe(withTimestamps(observation, clock.now));
+    if (!withTrace) checker.check();
   }
-  return story?.lines ?? [];
+  return trace?.lines ?? [];
 }
 
-function withTimestamps(seen: Observation, now: number): Observation {
-  if (seen.type === 'report') return { ...seen, askedAt: now - seen.askedAt };
-  if (seen.type !== 'sentinel') return seen;
-  return { ...seen, view: { ...seen.view, lastSeenAt: now - seen.view.lastSeenAt } };
+function withTimestamps(observation: Observation, now: number): Observation {
+  if (observation.type === 'report') return { ...observation, askedAt: now - observation.askedAt };
+  if (observation.type !== 'sentinel') return observation;
+  return { ...observation, view: { ...observation.view, lastSeenAt: now - observation.view.lastSeenAt } };
 }

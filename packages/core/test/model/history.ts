@@ -12,7 +12,7 @@ export interface History {
   readonly settings: Pick<Settings, 'switchOn' | 'holdTimeoutMs' | 'onMinority'>;
   readonly resp3: boolean;
   readonly faults: readonly TimedFault[];
-  /** Decides the delays and the random choices of the sentinels. */
+  /** Seeds the network delays and the sentinels' random choices. */
   readonly seed: number;
 }
 
@@ -39,14 +39,14 @@ const recovery = {
   stepMs: 500,
   /** A history ends when the sentinels and the resolver have agreed for this long. */
   restMs: 3000,
-  /** A refresh (6 s at most), and what it takes to act on it. */
+  /** One refresh interval (at most 6 s), plus the time to act on it. */
   graceMs: 8000,
   /** After this an operator helps sentinels that cannot agree. */
   repairAfterMs: 20_000,
   endMs: 120_000,
 } as const;
 
-/** Plays a history, and throws if a promise is broken. With `told`, returns the story instead. */
+/** Runs a history, and throws if an invariant is violated. With `withTrace`, returns the trace instead. */
 export async function runHistory(
   history: History,
   subject: Subject = realSubject,
@@ -80,7 +80,7 @@ export async function runHistory(
   return world.trace?.lines ?? [];
 }
 
-/** The faults are over: the sentinels come to agree, and soon after them the resolver and its followers. */
+/** Ends all faults, and checks that the resolver reaches the master that the sentinels agree on. */
 function settle(world: Deployment, resolver: ModelResolver, checker: InvariantChecker): void {
   world.clearFaults();
   world.clock.advance(Math.max(0, world.client.resumesAt - world.clock.now));

@@ -11,7 +11,7 @@ import type { Change, Observation, Settings, Topology, Unreachable } from '../..
 import { foreignId, foreignMaster } from './foreign-deployment.ts';
 import type { Trace } from './trace.ts';
 
-/** What must hold at all times. */
+/** The properties that must hold at all times; see `docs/model.md`. */
 export const invariants = [
   'one master',
   'no move without ROLE',
@@ -21,7 +21,7 @@ export const invariants = [
   'epochs only go up',
   'ends on the master',
   'readers stay',
-  'one last word',
+  'final loss is last',
   'writes reach our master',
 ] as const;
 export type Invariant = (typeof invariants)[number];
@@ -43,20 +43,20 @@ export interface Transition {
   readonly now: number;
 }
 
-/** An older answer to `ROLE` does not count. */
+/** The maximum age of a `ROLE` reply at a move. */
 const freshMs = 250;
 
-/** Causes that last for as long as going on would lose writes, as the documentation says. */
+/** Hold reasons that have no timeout. */
 const unlimited: ReadonlySet<HoldReason> = new Set(['minority', 'leader-lost']);
 
 function limitOf(reason: HoldReason, { holdTimeoutMs }: Settings): number | undefined {
   return reason === 'few-replicas' && holdTimeoutMs !== undefined ? fewReplicasMs : holdTimeoutMs;
 }
 
-/** The error that followers throw on purpose. Any other error breaks a promise. */
-const refusal = new Error('this follower throws');
+/** The error that followers throw on purpose. Any other error is a violation. */
+const followerError = new Error('this follower throws');
 
-/** A client as an adapter moves it. */
+/** The state of a simulated follower. */
 interface Client {
   readonly name: string;
   state: 'joining' | 'following' | 'left';
@@ -66,16 +66,16 @@ interface Client {
   throws: boolean;
 }
 
-/** Watches everything that the resolver decides and tells, and says which promise is broken. */
+/** Checks each transition and follower call against the invariants, and records the first violation. */
 export class InvariantChecker {
   readonly #trace: Trace | undefined;
   readonly #resumedAt: () => number;
   readonly #clients: Client[] = [];
-  readonly #answers = new Map<
+  readonly #roleReplies = new Map<
     string,
     { readonly kind: string; readonly linkUp: boolean; readonly at: number }
   >();
-  /** When the hold for each occasion began. An occasion is over when its hold ends before the deadline. */
+  /** When the hold for each cause began. Cleared when a hold ends before its timeout. */
   readonly #heldSince = new Map<string, number>();
   #violation: Violation | undefined;
 
@@ -85,7 +85,7 @@ export class InvariantChecker {
     this.#trace = trace;
   }
 
-  /** Throws the first broken promise. */
+  /** Throws the first violation. */
   check(): void {
     if (this.#violation) throw this.#violation;
   }
@@ -100,7 +100,7 @@ export class InvariantChecker {
     this.#logTransition(transition);
     if (observation.type === 'role') {
       const { address, role } = observation;
-      this.#answers.set(addressKey(address), { kind: role.kind, linkUp: isLinked(role), at: now });
+      this.#roleReplies.set(addressKey(address), { kind: role.kind, linkUp: isLinked(role), at: now });
     }
     for (const change of changes) if (change.type === 'move') this.#checkMove(change, now);
     this.#checkChain(transition);
@@ -113,14 +113,14 @@ export class InvariantChecker {
       if (client.state === 'following') this.#checkClient(client, transition);
   }
 
-  /** The master and the candidate must be watched, and no alarm may lie in the past. */
-  checkPollTargets(t: Topology, watched: readonly PollTarget[], deadline: number, now: number): void {
-    const keys = watched.map(({ address }) => addressKey(address));
+  /** The master must be polled, no node may be polled twice, and the next deadline must be in the future. */
+  checkPollTargets(t: Topology, targets: readonly PollTarget[], deadline: number, now: number): void {
+    const keys = targets.map(({ address }) => addressKey(address));
     if (new Set(keys).size !== keys.length)
-      this.fail('ends on the master', `watched twice: ${keys.join(' ')}`);
+      this.fail('ends on the master', `polled twice: ${keys.join(' ')}`);
     if (t.master && !keys.includes(addressKey(t.master)))
-      this.fail('ends on the master', 'the master is not watched');
-    if (deadline <= now) this.fail('holds end', `an alarm for ${deadline} at ${now}`);
+      this.fail('ends on the master', 'the master is not polled');
+    if (deadline <= now) this.fail('holds end', `a timer for ${deadline} at ${now}`);
   }
 
   client(name: string): { readonly follower: Follower; joined(topology: Topology): void; left(): void } {
@@ -128,13 +128,13 @@ export class InvariantChecker {
     this.#clients.push(client);
     const call = (what: string, isInOrder: boolean, then: () => void): void => {
       this.#trace?.log(name, what);
-      if (client.state === 'left') this.fail('nothing after unfollow', `${name} was told to ${what}`);
+      if (client.state === 'left') this.fail('nothing after unfollow', `${name} received ${what}`);
       if (!isInOrder)
-        this.fail('calls in order', `${name} was told to ${what}, ${client.held ? '' : 'not '}held`);
+        this.fail('calls in order', `${name} received ${what}, ${client.held ? '' : 'not '}held`);
       then();
       if (!client.throws) return;
       client.throws = false;
-      throw refusal;
+      throw followerError;
     };
     const setHeld = (held: boolean): void => void (client.held = held);
     return {
@@ -160,26 +160,26 @@ export class InvariantChecker {
   }
 
   followerThrew(error: unknown): void {
-    if (error !== refusal) this.fail('calls in order', `a follower threw ${String(error)}`);
+    if (error !== followerError) this.fail('calls in order', `a follower threw ${String(error)}`);
   }
 
   #logTransition({ observation, changes, after }: Transition): void {
     if (this.#trace === undefined) return;
-    const told = changes.filter(({ type }) => type !== 'ask' && type !== 'fault');
-    if (observation.type === 'tick' && told.length === 0) return;
+    const logged = changes.filter(({ type }) => type !== 'ask' && type !== 'fault');
+    if (observation.type === 'tick' && logged.length === 0) return;
     this.#trace.log('resolver', `← ${formatObservation(observation)}`);
-    for (const change of told) this.#trace.log('resolver', `→ ${formatChange(change)}`);
-    if (told.length > 0) this.#trace.log('resolver', `  config epoch ${after.configEpoch}`);
+    for (const change of logged) this.#trace.log('resolver', `→ ${formatChange(change)}`);
+    if (logged.length > 0) this.#trace.log('resolver', `  config epoch ${after.configEpoch}`);
   }
 
   #checkMove({ to }: Extract<Change, { type: 'move' }>, now: number): void {
-    const answer = this.#answers.get(addressKey(to));
-    if (answer?.kind === 'master' && now - answer.at <= freshMs) return;
-    const said = answer ? `said ${answer.kind} ${now - answer.at} ms ago` : 'was never asked';
-    this.fail('no move without ROLE', `${formatAddress(to)} ${said}`);
+    const reply = this.#roleReplies.get(addressKey(to));
+    if (reply?.kind === 'master' && now - reply.at <= freshMs) return;
+    const lastReply = reply ? `reported ${reply.kind} ${now - reply.at} ms ago` : 'was never polled';
+    this.fail('no move without ROLE', `${formatAddress(to)} ${lastReply}`);
   }
 
-  /** A move begins where the last move ended. A judgement has at most one move. */
+  /** A move starts where the last one ended, and a transition has at most one. */
   #checkChain({ before, after, changes }: Transition): void {
     const keyOf = (address: NodeAddress | undefined): string => (address ? addressKey(address) : '-');
     const moves = changes.filter((change) => change.type === 'move');
@@ -203,16 +203,16 @@ export class InvariantChecker {
       this.fail('epochs only go up', `${before.configEpoch} → ${after.configEpoch} ${faults.join(', ')}`);
   }
 
-  /** A master that is gone for good, while all in sight name another. */
+  /** The master has stayed down, and all reachable sentinels report another one. */
   #wasRecreated({ before, after, now }: Transition): boolean {
-    const gone = before.master && this.#answers.get(addressKey(before.master));
+    const gone = before.master && this.#roleReplies.get(addressKey(before.master));
     const { master } = after;
     const named = reportingSentinels(after.sentinels).map(
       ([, report]) => report.master && addressKey(report.master),
     );
-    const isForsaken = master !== undefined && named.every((one) => one === addressKey(master));
+    const isUnanimous = master !== undefined && named.every((one) => one === addressKey(master));
     const { downAt = now } = before.phases;
-    return gone?.kind === 'unreachable' && now - downAt >= recreatedAfterMs && isForsaken;
+    return gone?.kind === 'unreachable' && now - downAt >= recreatedAfterMs && isUnanimous;
   }
 
   #whyNoReset(master: NodeAddress | undefined, { sentinels }: Topology): string | undefined {
@@ -221,23 +221,23 @@ export class InvariantChecker {
       ([, { master: named }]) => named && addressKey(named) === key,
     );
     if (supporters.length < majorityOf(voters(sentinels).length))
-      return `by the word of ${supporters.length}`;
-    const saysMaster = key !== undefined && this.#answers.get(key)?.kind === 'master';
-    return saysMaster ? undefined : 'without ROLE';
+      return `with only ${supporters.length} sentinels`;
+    const isConfirmed = key !== undefined && this.#roleReplies.get(key)?.kind === 'master';
+    return isConfirmed ? undefined : 'without ROLE';
   }
 
-  /** Each occasion is held for once, and no longer than allowed. */
+  /** Each cause is held once, and no longer than its timeout. */
   #checkHold({ before, after, changes, now }: Transition): void {
     const { hold, settings } = after;
     const dueAt = Math.max(this.#dueAt(before), this.#resumedAt());
     if (now > dueAt + 1)
-      this.fail('holds end', `'${before.hold?.id ?? ''}' was not looked at for ${now - dueAt} ms`);
+      this.fail('holds end', `'${before.hold?.id ?? ''}' was checked ${now - dueAt} ms late`);
     const isOver = changes.some(
       ({ type, ...change }) =>
         type === 'move' || (type === 'release' && !('reason' in change && change.reason === 'deadline')),
     );
     if (isOver) this.#heldSince.clear();
-    // A master that says master again may be demoted again: that is another occasion.
+    // A second demotion of a master that had recovered is a new cause.
     if (after.verified) this.#heldSince.delete(`demoted ${after.master ? addressKey(after.master) : ''}`);
     if (hold === undefined) return;
     if (hold.id === replacedId) {
@@ -245,23 +245,23 @@ export class InvariantChecker {
       return;
     }
     if (unlimited.has(hold.reason)) {
-      const stands = hold.reason === 'minority' ? after.minority : after.provisional?.leaderLost === true;
-      if (!stands) this.fail('holds end', `'${hold.reason}' without its cause`);
+      const hasCause = hold.reason === 'minority' ? after.minority : after.provisional?.leaderLost === true;
+      if (!hasCause) this.fail('holds end', `'${hold.reason}' without its cause`);
       return;
     }
     const limitMs = limitOf(hold.reason, settings);
-    if (limitMs === undefined) return this.fail('holds end', 'there should be none');
+    if (limitMs === undefined) return this.fail('holds end', 'holds are disabled');
     const since = this.#heldSince.get(hold.id) ?? now;
     this.#heldSince.set(hold.id, since);
     if (now - since > limitMs) this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
   }
 
-  /** Readers stay on a replica that says it is in step. */
+  /** Readers stay on a replica that is linked to its master. */
   #checkReaders({ after }: Transition): void {
     for (const address of after.unfit) {
       const isMaster = after.master && addressKey(after.master) === addressKey(address);
-      if (!isMaster && this.#answers.get(addressKey(address))?.linkUp)
-        this.fail('readers stay', `${formatAddress(address)} is to be left`);
+      if (!isMaster && this.#roleReplies.get(addressKey(address))?.linkUp)
+        this.fail('readers stay', `${formatAddress(address)} is marked as unusable`);
     }
   }
 
@@ -287,7 +287,8 @@ export class InvariantChecker {
     const isOver = before.masterChange?.loss?.isFinal === true;
     const isMoved = changes.some(({ type }) => type === 'move');
     const loss = changes.find((change) => change.type === 'loss');
-    if (loss && isOver && !isMoved) this.fail('one last word', `${loss.loss.bytes ?? 'unknown'} after it`);
+    if (loss && isOver && !isMoved)
+      this.fail('final loss is last', `${loss.loss.bytes ?? 'unknown'} after the final event`);
   }
 
   /** The deadline of the current hold. */
@@ -320,36 +321,36 @@ function isLinked(role: NodeRole | Unreachable): boolean {
   return role.kind === 'replica' && role.linkUp;
 }
 
-function formatObservation(seen: Observation): string {
-  switch (seen.type) {
+function formatObservation(observation: Observation): string {
+  switch (observation.type) {
     case 'sentinel':
-      return `${seen.sentinel} ${seen.view.state}`;
+      return `${observation.sentinel} ${observation.view.state}`;
     case 'forgotten':
-      return `${seen.sentinel} forgotten`;
+      return `${observation.sentinel} forgotten`;
     case 'report': {
-      const { master, configEpoch, leading, failover } = seen.report;
+      const { master, configEpoch, leading, failover } = observation.report;
       const leads = leading
         ? `, leads ${failover ? `${failover.candidate.host} ${failover.stage}` : ''}`
         : '';
-      return `${seen.sentinel} names ${master?.host ?? 'nobody'} @${configEpoch}${leads}`;
+      return `${observation.sentinel} reports ${master?.host ?? 'none'} @${configEpoch}${leads}`;
     }
     case 'notice': {
-      const { notice } = seen;
+      const { notice } = observation;
       const candidate = notice.kind === 'failover' ? ` ${notice.candidate.host} ${notice.stage}` : '';
-      return `${seen.sentinel} ${notice.kind}${candidate}`;
+      return `${observation.sentinel} ${notice.kind}${candidate}`;
     }
     case 'role': {
-      const of = seen.role.kind === 'replica' ? ` of ${seen.role.of?.host ?? 'nobody'}` : '';
-      return `${seen.address.host} is ${seen.role.kind}${of}`;
+      const of = observation.role.kind === 'replica' ? ` of ${observation.role.of?.host ?? 'none'}` : '';
+      return `${observation.address.host} is ${observation.role.kind}${of}`;
     }
     case 'suspect':
-      return `suspects ${seen.address.host}`;
+      return `suspects ${observation.address.host}`;
     case 'lacks-replicas':
-      return `${seen.address.host} lacks replicas`;
+      return `${observation.address.host} lacks replicas`;
     case 'readers':
-      return `read from: ${seen.nodes.map(({ host }) => host).join(', ')}`;
+      return `read from: ${observation.nodes.map(({ host }) => host).join(', ')}`;
     case 'restriction':
-      return `${seen.restriction.server} refuses ${seen.restriction.command}`;
+      return `${observation.restriction.server} denies ${observation.restriction.command}`;
     case 'tick':
       return 'tick';
   }
@@ -369,7 +370,7 @@ function formatChange(change: Change): string {
     case 'minority':
       return change.minority ? 'minority' : 'majority back';
     case 'restricted':
-      return `${change.restriction.command} is refused`;
+      return `${change.restriction.command} is denied`;
     case 'reconnect':
     case 'ask':
     case 'fault':

@@ -6,26 +6,26 @@ import type { Subject } from './resolver.ts';
 
 export interface SearchResult {
   readonly numRuns: number;
-  /** The shortest failing history that was found. `path` plays it again. */
+  /** The shortest failing history that was found. `path` replays it. */
   readonly failure: { readonly error: Error; readonly path: string; readonly trace: string[] } | undefined;
 }
 
 export interface Search {
   readonly runs: number;
   readonly seed: number;
-  /** Plays only the failing history with this path. */
+  /** Replays only the failing history with this path. */
   readonly path?: string | undefined;
   readonly subject?: Subject;
   readonly shrink?: boolean;
 }
 
 /** The default kinds: faults around simulated sentinels, and observations in any order. */
-export const kinds = ['sentinel', 'nonsense'] as const;
-/** The guard's histories take longer, so they are played only on request. */
-export const allKinds: readonly ['sentinel', 'nonsense', 'guard'] = [...kinds, 'guard'];
+export const kinds = ['sentinel', 'fuzz'] as const;
+/** The guard's histories take longer, so they run only on request. */
+export const allKinds: readonly ['sentinel', 'fuzz', 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
 
-/** Plays histories until a promise is broken. */
+/** Runs random histories until an invariant is violated. */
 export function search(kind: Kind, options: Search): Promise<SearchResult> {
   if (kind === 'guard')
     return find(

@@ -12,10 +12,10 @@ interface RunOptions {
   readonly part: boolean;
 }
 
-/** A fixed size, so that every machine plays the same histories. */
+/** A fixed size, so that every machine runs the same histories. */
 const runsPerPart = 5000;
 
-// `pnpm model -- --seed 1` hands the two dashes on.
+// `pnpm model -- --seed 1` passes the `--` on.
 const argv = process.argv.slice(2);
 const { runs, seed, path, ...choice } = createCommand()
   .parse(argv[0] === '--' ? argv.slice(1) : argv, { from: 'user' })
@@ -31,45 +31,47 @@ if (choice.part || path !== undefined) {
 async function run(kind: Kind): Promise<boolean> {
   const { failure } = await search(kind, { runs, seed, path });
   if (failure === undefined) {
-    if (path !== undefined) process.stdout.write(`${kind}: that history breaks no promise\n`);
+    if (path !== undefined) process.stdout.write(`${kind}: that history violates no invariant\n`);
     return true;
   }
   const replay = `pnpm model --kind ${kind} --seed ${seed} --path ${failure.path}`;
-  process.stdout.write([...failure.trace, '', failure.error.message, `Again: ${replay}`].join('\n') + '\n');
+  process.stdout.write(
+    [...failure.trace, '', failure.error.message, `To replay: ${replay}`].join('\n') + '\n',
+  );
   return false;
 }
 
-/** Each part has its own process and seed, so a failure can be played again without the other parts. */
+/** Each part has its own process and seed, so a failure can be replayed without the other parts. */
 async function runInParts(kind: Kind): Promise<boolean> {
-  const begun = performance.now();
+  const startedAt = performance.now();
   let next = 0;
-  let isWell = true;
+  let hasPassed = true;
   const work = async (): Promise<void> => {
     for (let part = next++; part * runsPerPart < runs; part = next++) {
       const count = Math.min(runsPerPart, runs - part * runsPerPart);
       const options = ['--part', '--kind', kind, '--runs', `${count}`, '--seed', `${seed + part}`];
       const [code] = (await once(fork(import.meta.filename, options), 'exit')) as [number | null];
-      isWell &&= code === 0;
+      hasPassed &&= code === 0;
     }
   };
   await Promise.all(Array.from({ length: availableParallelism() }, work));
-  const seconds = ((performance.now() - begun) / 1000).toFixed(0);
+  const seconds = ((performance.now() - startedAt) / 1000).toFixed(0);
   process.stdout.write(
-    `${kind}: ${runs} histories in ${seconds} s, ${isWell ? 'no promise broken' : 'FAILED'}\n`,
+    `${kind}: ${runs} histories in ${seconds} s, ${hasPassed ? 'no violations' : 'FAILED'}\n`,
   );
-  return isWell;
+  return hasPassed;
 }
 
 function createCommand(): Command {
   return new Command('model')
     .usage('[options]')
-    .description('Failovers of simulated deployments, on all processors. See docs/model.md.')
-    .option('--runs <number>', 'how many histories of each kind', wholeNumber(1), 100_000)
-    .option('--seed <number>', 'which ones', wholeNumber(0), 1)
-    .addOption(new Option('--kind <kind>', 'one kind only').choices(allKinds))
-    .option('--path <path>', 'play the failure that was found there, and tell its story')
-    .addOption(new Option('--part', 'for the processes that this one starts').default(false).hideHelp())
-    .helpOption('-h, --help', 'show this')
+    .description('Runs simulated failovers on all CPU cores. See docs/model.md.')
+    .option('--runs <number>', 'number of histories of each kind', wholeNumber(1), 100_000)
+    .option('--seed <number>', 'random seed', wholeNumber(0), 1)
+    .addOption(new Option('--kind <kind>', 'run only this kind').choices(allKinds))
+    .option('--path <path>', 'replay a failure and print its trace')
+    .addOption(new Option('--part', 'run as a worker process').default(false).hideHelp())
+    .helpOption('-h, --help', 'show this help')
     .allowExcessArguments(false);
 }
 
@@ -77,6 +79,6 @@ function wholeNumber(from: number): (text: string) => number {
   return (text) => {
     const number = Number(text);
     if (text.trim() !== '' && Number.isSafeInteger(number) && number >= from) return number;
-    throw new InvalidArgumentError(`Expected a whole number from ${from} on.`);
+    throw new InvalidArgumentError(`Expected an integer of at least ${from}.`);
   };
 }

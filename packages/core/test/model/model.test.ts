@@ -5,21 +5,21 @@ import { mutants } from './mutants.ts';
 import { invariants } from './invariants.ts';
 
 describe('the model', () => {
-  // `pnpm model` plays as many as it is asked to.
+  // `pnpm model` runs many more histories.
   test.each([
     ['sentinel', isFullRun ? 300 : 100],
-    ['nonsense', isFullRun ? 1000 : 300],
+    ['fuzz', isFullRun ? 1000 : 300],
   ] as const)(
-    'finds no broken promise: %s',
+    'finds no violation: %s',
     async (kind, runs) => {
       const { failure } = await search(kind, { runs, seed: 20 });
       expect(failure?.trace.join('\n')).toBeUndefined();
-      // It is all computing: on a busy machine it takes many times as long.
+      // CPU-bound, so it takes many times as long on a busy machine.
     },
     240_000,
   );
 
-  test.each(mutants)('notices that $what', async ({ breaks, subject }) => {
+  test.each(mutants)('detects that $what', async ({ breaks, subject }) => {
     let noticed: string | undefined;
     for (const kind of kinds) {
       if (noticed?.startsWith(breaks)) break;
@@ -29,11 +29,11 @@ describe('the model', () => {
     expect(noticed).toContain(`${breaks}: `);
   });
 
-  test('has a broken copy for every promise', () => {
+  test('has a mutant for every invariant', () => {
     expect(invariants.filter((one) => !mutants.some(({ breaks }) => breaks === one))).toEqual([]);
   });
 
-  test('tells the same story for the same seed', async () => {
+  test('produces the same trace for the same seed', async () => {
     const subject = mutants[0]?.subject;
     if (subject === undefined) throw new Error('no mutant');
     const first = await search('sentinel', { runs: 50, seed: 3, subject });

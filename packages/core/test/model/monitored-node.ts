@@ -11,9 +11,9 @@ export class MonitoredNode {
   downSince: number | undefined;
   readonly #sentinel: Sentinel;
   #dialledAt: number;
-  /** When the unanswered ping was sent. */
+  /** When the pending ping was sent. */
   #pingedAt: number | undefined;
-  #askedAt: number;
+  #infoSentAt: number;
   #info: Pick<RedisNode, 'of' | 'offset' | 'hasLink'> & { readonly at: number };
   #roleSince: number;
   #runId: string;
@@ -25,9 +25,9 @@ export class MonitoredNode {
     this.#runId = node.instance.runId;
     this.hasLink = node.state !== 'down';
     this.lastOkAt = this.#dialledAt = this.#roleSince = now;
-    this.#askedAt = now - world.random.between(0, world.timings.infoMs);
+    this.#infoSentAt = now - world.random.between(0, world.timings.infoMs);
     const of = node.name === master ? undefined : master;
-    this.#info = { at: this.#askedAt, of, offset: node.offset, hasLink: true };
+    this.#info = { at: this.#infoSentAt, of, offset: node.offset, hasLink: true };
   }
 
   get isDown(): boolean {
@@ -51,7 +51,7 @@ export class MonitoredNode {
     this.hasLink = false;
   }
 
-  /** Dials, pings and asks for `INFO`, each if it is due. */
+  /** Reconnects, pings and sends `INFO`, each when it is due. */
   poll(isFailoverNear: boolean): void {
     const { now, world, master } = this.#sentinel;
     const { pingMs, infoMs, eagerInfoMs } = world.timings;
@@ -60,16 +60,16 @@ export class MonitoredNode {
       this.#dialledAt = now;
       this.hasLink = isOpen && this.node.state !== 'down';
     }
-    const answers = this.hasLink && isOpen && this.node.state === 'up';
+    const isResponsive = this.hasLink && isOpen && this.node.state === 'up';
     if (now - this.lastOkAt >= pingMs) {
-      this.#pingedAt = answers ? undefined : (this.#pingedAt ?? now);
-      if (answers) this.lastOkAt = now;
+      this.#pingedAt = isResponsive ? undefined : (this.#pingedAt ?? now);
+      if (isResponsive) this.lastOkAt = now;
     }
     this.#checkDown();
     const isEager = this.node.name !== master && (isFailoverNear || !this.#info.hasLink);
     const isDue = now - this.#info.at > (isEager ? eagerInfoMs : infoMs);
-    if (!answers || !isDue || now - this.#askedAt < eagerInfoMs) return;
-    this.#askedAt = now;
+    if (!isResponsive || !isDue || now - this.#infoSentAt < eagerInfoMs) return;
+    this.#infoSentAt = now;
     world.network.later(() => this.node.receive(() => this.#sentinel.receive(() => this.#readInfo())));
   }
 
@@ -95,11 +95,11 @@ export class MonitoredNode {
     if (name === master) {
       for (const node of world.nodes) if (node.of === name) this.#sentinel.watch(node.name);
     } else if (of === undefined && failover?.candidate === name) failover.sawPromotion();
-    else if (of !== master && !failover && !isTilted) this.#correct();
+    else if (of !== master && !failover && !isTilted) this.#reconfigure();
   }
 
   /** Makes a second master, or the replica of another master, a replica of the sentinel's master. */
-  #correct(): void {
+  #reconfigure(): void {
     const { now, world, watchedMaster: master } = this.#sentinel;
     if (this.isDown || master.isDown || master.#info.of !== undefined) return;
     const [afterMs, channel] = this.node.isMaster

@@ -7,7 +7,7 @@ import type { Change, Observation, Topology } from '../../src/topology/topology.
 import type { Invariant } from './invariants.ts';
 import { realSubject, type Subject } from './resolver.ts';
 
-/** The code under test, broken in one way on purpose, and the promise that it then breaks. */
+/** A deliberately broken version of the code under test, and the invariant that it violates. */
 export interface Mutant {
   readonly what: string;
   readonly breaks: Invariant;
@@ -16,33 +16,34 @@ export interface Mutant {
 
 type Step = typeof step;
 
-/** Looks at what was decided, and may decide otherwise. */
-const withStep = (judge: Step): Subject => ({ ...realSubject, step: judge });
+/** Replaces `step()`. */
+const withStep = (replacement: Step): Subject => ({ ...realSubject, step: replacement });
 
 /** Switches a rule off by ignoring its effect. */
-const without = (isMeant: (change: Change, before: Topology) => boolean): Subject =>
-  withStep((before, seen, now) => {
-    const [after, changes] = step(before, seen, now);
-    return changes.some((change) => isMeant(change, before)) ? [before, []] : [after, changes];
+const without = (matches: (change: Change, before: Topology) => boolean): Subject =>
+  withStep((before, observation, now) => {
+    const [after, changes] = step(before, observation, now);
+    return changes.some((change) => matches(change, before)) ? [before, []] : [after, changes];
   });
 
 const rewritingChanges = (rewrite: (change: Change) => Change[]): Subject =>
-  withStep((before, seen, now) => {
-    const [after, changes] = step(before, seen, now);
+  withStep((before, observation, now) => {
+    const [after, changes] = step(before, observation, now);
     return [after, changes.flatMap(rewrite)];
   });
 
-const rewritingObservations = (rewrite: (seen: Observation, before: Topology) => Observation): Subject =>
-  withStep((before, seen, now) => step(before, rewrite(seen, before), now));
+const rewritingObservations = (
+  rewrite: (observation: Observation, before: Topology) => Observation,
+): Subject => withStep((before, observation, now) => step(before, rewrite(observation, before), now));
 
-/** As if this node had just said `master`. */
-const assumingMaster = (candidateIn: (seen: Observation) => NodeAddress | undefined): Subject =>
-  withStep((before, seen, now) => {
-    const [after, changes] = step(before, seen, now);
-    const address = candidateIn(seen);
+/** Pretends that this node has just reported the role `master`. */
+const assumingMaster = (candidateIn: (observation: Observation) => NodeAddress | undefined): Subject =>
+  withStep((before, observation, now) => {
+    const [after, changes] = step(before, observation, now);
+    const address = candidateIn(observation);
     if (address === undefined) return [after, changes];
-    const [believed, more] = step(after, { type: 'role', address, role: { kind: 'master', offset: 0 } }, now);
-    return [believed, [...changes, ...more]];
+    const [assumed, more] = step(after, { type: 'role', address, role: { kind: 'master', offset: 0 } }, now);
+    return [assumed, [...changes, ...more]];
   });
 
 class IgnoresUnfollow extends Followers {
@@ -54,58 +55,62 @@ class IgnoresUnfollow extends Followers {
 
 export const mutants: readonly Mutant[] = [
   {
-    what: 'a notification is taken for the fact',
+    what: 'an event is trusted without ROLE',
     breaks: 'no move without ROLE',
-    subject: assumingMaster((seen) =>
-      seen.type === 'notice' && seen.notice.kind === 'failover' ? seen.notice.candidate : undefined,
+    subject: assumingMaster((observation) =>
+      observation.type === 'notice' && observation.notice.kind === 'failover'
+        ? observation.notice.candidate
+        : undefined,
     ),
   },
   {
-    what: 'what a sentinel names is taken for the fact',
+    what: 'a report is trusted without ROLE',
     breaks: 'no move without ROLE',
-    subject: assumingMaster((seen) => (seen.type === 'report' ? seen.report.master : undefined)),
+    subject: assumingMaster((observation) =>
+      observation.type === 'report' ? observation.report.master : undefined,
+    ),
   },
   {
-    what: 'a move is not told',
+    what: 'followers are not notified of a move',
     breaks: 'one master',
     subject: rewritingChanges((change) => (change.type === 'move' && change.from ? [] : [change])),
   },
   {
-    what: 'no alarm is ever set',
+    what: 'no timer is ever set',
     breaks: 'holds end',
     subject: { ...realSubject, nextDeadline: () => Infinity },
   },
   {
-    what: 'a hold has no deadline',
+    what: 'a hold has no timeout',
     breaks: 'holds end',
     subject: without((change) => change.type === 'release' && change.reason === 'deadline'),
   },
   {
-    what: 'occasions are forgotten, so that each is held for again',
+    what: 'an expired hold starts again',
     breaks: 'holds end',
-    subject: withStep((before, seen, now) => step({ ...before, holdCauses: [] }, seen, now)),
+    subject: withStep((before, observation, now) => step({ ...before, holdCauses: [] }, observation, now)),
   },
   {
-    what: 'a release is not told',
+    what: 'followers are not notified of a release',
     breaks: 'calls in order',
     subject: rewritingChanges((change) => (change.type === 'release' ? [] : [change])),
   },
   {
-    what: 'a hold is told twice',
+    what: 'followers are notified of a hold twice',
     breaks: 'calls in order',
     subject: rewritingChanges((change) => (change.type === 'hold' ? [change, change] : [change])),
   },
   {
-    what: 'followers hear on after they stopped',
+    what: 'followers are called after unfollow()',
     breaks: 'nothing after unfollow',
     subject: { ...realSubject, followers: (onError) => new IgnoresUnfollow(onError) },
   },
   {
-    what: 'the config epoch is that of whoever spoke last',
+    what: 'the config epoch follows the latest report',
     breaks: 'epochs only go up',
-    subject: withStep((before, seen, now) => {
-      const configEpoch = seen.type === 'report' ? seen.report.configEpoch : before.configEpoch;
-      return step({ ...before, configEpoch }, seen, now);
+    subject: withStep((before, observation, now) => {
+      const configEpoch = observation.type === 'report' ? observation.report.configEpoch : before.configEpoch;
+      return step({ ...before, configEpoch }, observation, now);
     }),
   },
   {
@@ -117,22 +122,22 @@ export const mutants: readonly Mutant[] = [
     ),
   },
   {
-    what: 'promotions are not followed back',
+    what: 'promotions are never undone',
     breaks: 'ends on the master',
     subject: without((change) => change.type === 'move' && ['undone', 'demotion'].includes(change.reason)),
   },
   {
     what: 'reports are not read once there is a master',
     breaks: 'ends on the master',
-    subject: rewritingObservations((seen, { master }) =>
-      master && seen.type === 'report' ? { type: 'tick' } : seen,
+    subject: rewritingObservations((observation, { master }) =>
+      master && observation.type === 'report' ? { type: 'tick' } : observation,
     ),
   },
   {
-    what: 'readers leave whatever a sentinel calls down',
+    what: 'readers leave any replica that one sentinel reports as down',
     breaks: 'readers stay',
-    subject: withStep((before, seen, now) => {
-      const [after, changes] = step(before, seen, now);
+    subject: withStep((before, observation, now) => {
+      const [after, changes] = step(before, observation, now);
       const seenReplicas = [...after.sentinels.values()].flatMap(({ report }) => report?.replicas ?? []);
       const isDown = (address: NodeAddress): boolean =>
         seenReplicas.some((one) => one.isDown && sameAddress(one, address));
@@ -140,12 +145,12 @@ export const mutants: readonly Mutant[] = [
     }),
   },
   {
-    what: 'a loss is told again after the last word',
-    breaks: 'one last word',
-    subject: withStep((before, seen, now) => {
-      const [after, changes] = step(before, seen, now);
+    what: 'a loss is reported after the final one',
+    breaks: 'final loss is last',
+    subject: withStep((before, observation, now) => {
+      const [after, changes] = step(before, observation, now);
       const { masterChange, master } = after;
-      if (!masterChange?.loss?.isFinal || master === undefined || seen.type !== 'role')
+      if (!masterChange?.loss?.isFinal || master === undefined || observation.type !== 'role')
         return [after, changes];
       return [
         after,
@@ -166,8 +171,8 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'traffic returns to a replaced master',
     breaks: 'writes reach our master',
-    subject: withStep((before, seen, now) => {
-      const [after, changes] = step(before, seen, now);
+    subject: withStep((before, observation, now) => {
+      const [after, changes] = step(before, observation, now);
       return [after.hold?.id === replacedId ? { ...after, hold: undefined } : after, changes];
     }),
   },

@@ -1,12 +1,12 @@
 import type { Random } from './random.ts';
 import type { VirtualClock } from './clock.ts';
 
-/** The process that the resolver runs in; sentinels and nodes go by their own names. */
+/** The network name of the process that runs the resolver. */
 export const client = 'client';
 
-/** Who reaches whom, and how long it takes. */
+/** Simulates reachability and latency. */
 export class Network {
-  /** Messages without a connection get lost, and arrive twice. */
+  /** Whether messages between sentinels can be lost or duplicated. */
   lossy = false;
   slow = false;
   readonly #clock: VirtualClock;
@@ -24,7 +24,7 @@ export class Network {
     return this.#cut.size === 0 || !this.#cut.has(pairOf(a, b));
   }
 
-  /** Nobody on the island reaches anybody who is not. */
+  /** Isolates these processes from all others. */
   partition(island: readonly string[]): void {
     this.#island = new Set(island);
   }
@@ -48,14 +48,14 @@ export class Network {
     this.#clock.after(this.latencyMs(), arrive);
   }
 
-  /** A message that may be overtaken, lost or repeated. */
+  /** Sends a message that may be reordered, lost or duplicated. */
   send(from: string, to: string, arrive: () => void): void {
     if (!this.isOpen(from, to) || (this.lossy && this.#random.oneIn(3))) return;
     this.later(arrive);
     if (this.lossy && this.#random.oneIn(4)) this.later(arrive);
   }
 
-  /** One direction of a connection: in order, each thing once, late while the way is blocked. */
+  /** One direction of a TCP connection: ordered, without duplicates, and delayed while it is blocked. */
   stream(isBlocked: () => boolean): Stream {
     return new Stream(this.#clock, () => this.latencyMs(), isBlocked);
   }

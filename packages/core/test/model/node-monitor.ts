@@ -6,10 +6,10 @@ import { foreignRole } from './foreign-deployment.ts';
 import { client } from './network.ts';
 import type { RedisNode } from './redis-node.ts';
 
-/** Shorter pauses would add steps to a history, and change no decision. */
+/** Shorter delays would add steps to a history without changing any decision. */
 const minDelayMs = 20;
 const idleMs = 1000;
-const answerTimeoutMs = 1000;
+const commandTimeoutMs = 1000;
 
 const unreachable: Unreachable = { kind: 'unreachable', error: new Error('unreachable') };
 
@@ -22,18 +22,18 @@ export interface MonitorOwner {
 
 interface Poll {
   readonly since: number;
-  /** The first question was lost with its connection. */
-  readonly isSecond: boolean;
+  /** Whether this is the retry after a broken connection. */
+  readonly isRetry: boolean;
 }
 
-/** What `node-watch.ts` does for one node, without the socket. */
+/** Simulates `nodes/node-monitor.ts` without sockets. */
 export class ModelNodeMonitor {
   readonly #world: Deployment;
   readonly #node: RedisNode;
   readonly #owner: MonitorOwner;
   #rate: PollRate;
   #pending: Poll | undefined;
-  #times = 0;
+  #pollCount = 0;
   #failures = 0;
   #closed = false;
   #cancel: () => void = () => {};
@@ -44,7 +44,7 @@ export class ModelNodeMonitor {
     this.#node = node;
     this.#rate = rate;
     this.#owner = owner;
-    this.#disconnect = node.connect(() => this.#broken());
+    this.#disconnect = node.connect(() => this.#onDisconnect());
     this.#poll();
   }
 
@@ -52,7 +52,7 @@ export class ModelNodeMonitor {
     if (rate === this.#rate) return;
     const before = this.#delayMs();
     this.#rate = rate;
-    this.#times = 0;
+    this.#pollCount = 0;
     if (this.#delayMs() < before) this.#poll();
   }
 
@@ -62,17 +62,17 @@ export class ModelNodeMonitor {
     this.#disconnect();
   }
 
-  #poll(isSecond = false): void {
+  #poll(isRetry = false): void {
     this.#cancel();
     if (this.#pending || this.#closed) return;
     const { clock, network } = this.#world;
-    const pending = { since: clock.now, isSecond };
+    const pending = { since: clock.now, isRetry };
     this.#pending = pending;
-    this.#times += 1;
+    this.#pollCount += 1;
     const attempt = (): void => {
       if (this.#pending !== pending) return;
       const isOpen = network.isOpen(client, this.#node.name);
-      const late = clock.now - pending.since >= answerTimeoutMs;
+      const late = clock.now - pending.since >= commandTimeoutMs;
       const role = this.#world.misrouted.has(this.#node.name)
         ? foreignRole
         : isOpen && this.#node.state === 'up'
@@ -81,28 +81,28 @@ export class ModelNodeMonitor {
             ? unreachable
             : undefined;
       if (role)
-        network.later(() => this.#world.client.read(() => this.#answered(pending, this.#verify(role))));
+        network.later(() => this.#world.client.read(() => this.#onReply(pending, this.#verify(role))));
       else clock.after(50, attempt);
     };
     clock.after(network.latencyMs(), attempt);
   }
 
-  /** An unanswered question is repeated once, on a fresh connection. */
-  #broken(): void {
+  /** A query in flight is retried once, on a new connection. */
+  #onDisconnect(): void {
     const pending = this.#pending;
     this.#world.client.after(1, () => {
-      if (pending?.isSecond) return this.#answered(pending, unreachable);
+      if (pending?.isRetry) return this.#onReply(pending, unreachable);
       if (this.#pending === pending) this.#pending = undefined;
       this.#poll(pending !== undefined);
     });
   }
 
-  #answered(pending: Poll, role: NodeRole | Unreachable): void {
+  #onReply(pending: Poll, role: NodeRole | Unreachable): void {
     if (this.#pending !== pending || this.#closed) return;
     this.#pending = undefined;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
     this.#owner.report(role);
-    // The report may have changed the pace, or closed this watch.
+    // The callback may have started another poll, or closed this monitor.
     if (this.#isIdle()) this.#cancel = this.#world.client.after(this.#delayMs(), () => this.#poll());
   }
 
@@ -117,7 +117,7 @@ export class ModelNodeMonitor {
   }
 
   #delayMs(): number {
-    const asked = { rate: this.#rate, count: this.#times, failures: this.#failures, idleMs };
-    return Math.max(minDelayMs, nextPollDelay(asked, this.#world.random.fraction()));
+    const history = { rate: this.#rate, count: this.#pollCount, failures: this.#failures, idleMs };
+    return Math.max(minDelayMs, nextPollDelay(history, this.#world.random.fraction()));
   }
 }

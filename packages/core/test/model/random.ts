@@ -1,7 +1,7 @@
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 
-/** Everything that is left to chance within a history; the same seed, the same chances. */
+/** The seeded source of all randomness in a history. */
 export class Random {
   readonly #generator: ReturnType<typeof xoroshiro128plus>;
 

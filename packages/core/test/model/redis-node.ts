@@ -4,7 +4,7 @@ import { Server } from './server.ts';
 
 export const nodePort = 6379;
 
-/** A guard may miss a process that runs for less than the time between two of its looks. */
+/** A guard may miss a process that runs for less than its polling interval. */
 const unseenMs = 80;
 
 export class RedisNode extends Server {
@@ -15,7 +15,7 @@ export class RedisNode extends Server {
   /** The master of a replica; `undefined` for a master. */
   of: string | undefined;
   offset = 1000;
-  /** The times without a process. `to` is `Infinity` until the restart. */
+  /** The periods in which the process was down. `to` is `Infinity` until the restart. */
   readonly downtimes: { readonly from: number; to: number }[] = [];
   /** When the master's last write arrives. The replica cannot notice the end of the connection earlier. */
   #lastDueAt = 0;
@@ -47,7 +47,7 @@ export class RedisNode extends Server {
     return { kind: 'master', offset, replicas, wantsReplicas: world.setup.wantsReplicas, instance };
   }
 
-  /** A write that is on its way to a replica arrives even if the master dies. */
+  /** A write that was already sent to a replica arrives even if the master crashes. */
   write(): void {
     if (!this.isMaster || this.state !== 'up') return;
     const { nodes, clock, network } = this.world;
@@ -80,7 +80,7 @@ export class RedisNode extends Server {
     for (const killed of [...this.#connections]) killed();
   }
 
-  /** Calls `killed` when the connection breaks. Returns its undo. */
+  /** Calls `killed` when the connection breaks. Returns a function that disconnects. */
   connect(killed: () => void): () => void {
     this.#connections.add(killed);
     return () => void this.#connections.delete(killed);

@@ -19,7 +19,7 @@ import { ModelNodeMonitor, type MonitorOwner } from './node-monitor.ts';
 import type { InvariantChecker } from './invariants.ts';
 import { linkTimings, SentinelLink, type LinkOwner } from './sentinel-link.ts';
 
-/** The code under test, or a broken copy of it that the model has to notice. */
+/** The code under test, or a mutant of it. */
 export interface Subject {
   readonly step: typeof step;
   readonly nextDeadline: typeof nextDeadline;
@@ -36,7 +36,7 @@ export const realSubject: Subject = {
   followers: (onError) => new Followers(onError),
 };
 
-/** The acting loop of `resolver.ts` on virtual time: the same inbox, judgement, watches, alarm and followers. */
+/** Simulates `resolver/master-monitor.ts` on virtual time. */
 export class ModelResolver {
   readonly followers: Followers;
   topology: Topology;
@@ -44,7 +44,7 @@ export class ModelResolver {
   readonly #world: Deployment;
   readonly #subject: Subject;
   readonly #checker: InvariantChecker;
-  readonly #watches = new Map<string, ModelNodeMonitor>();
+  readonly #monitors = new Map<string, ModelNodeMonitor>();
   readonly #inbox: Observation[] = [];
   readonly #accepted = new Set<string>();
   #membership = noMembers;
@@ -129,17 +129,17 @@ export class ModelResolver {
   #updateMonitors(): void {
     const wanted = pollTargets(this.topology, this.#world.clock.now);
     const names = new Set(wanted.map(({ address }) => address.host));
-    for (const [name, watch] of this.#watches) {
+    for (const [name, monitor] of this.#monitors) {
       if (names.has(name)) continue;
-      this.#watches.delete(name);
-      watch.close();
+      this.#monitors.delete(name);
+      monitor.close();
     }
     for (const { address, rate } of wanted) {
-      const known = this.#watches.get(address.host);
+      const known = this.#monitors.get(address.host);
       if (known) known.setRate(rate);
       else if (address.host !== foreignMaster) {
         const node = this.#world.node(address.host);
-        this.#watches.set(
+        this.#monitors.set(
           address.host,
           new ModelNodeMonitor(this.#world, node, rate, this.#ownerFor(address)),
         );

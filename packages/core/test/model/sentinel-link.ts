@@ -15,11 +15,11 @@ export const linkTimings = {
   backoff: { initialMs: 50, maxMs: 1000 },
 } as const;
 
-/** As `link.ts` has it: on RESP2 events and answers come over two connections, each in its own order. */
+/** With RESP2, events and replies use two connections, so they can overtake each other. */
 interface LinkState {
   readonly process: number;
   readonly requests: Stream;
-  readonly answers: Stream;
+  readonly replies: Stream;
   readonly events: Stream;
   readonly subscriber: Subscriber;
   lastByteAt: number;
@@ -34,7 +34,7 @@ export interface LinkOwner {
   hasMember(): boolean;
 }
 
-/** What `link.ts` and `sentinel-set.ts` do for one sentinel, without the sockets. */
+/** Simulates `link.ts` and `sentinel-set.ts` for one sentinel, without sockets. */
 export class SentinelLink {
   readonly sentinel: Sentinel;
   readonly #key: string;
@@ -42,7 +42,7 @@ export class SentinelLink {
   readonly #resp3: boolean;
   readonly #owner: LinkOwner;
   #session: LinkState | undefined;
-  #asking: 'no' | 'once' | 'again' = 'no';
+  #pendingQuery: 'no' | 'once' | 'again' = 'no';
   #backoff = backoff(linkTimings.backoff);
   #lastSeenAt: number;
 
@@ -54,33 +54,35 @@ export class SentinelLink {
     this.#owner = owner;
     this.#lastSeenAt = world.clock.now;
     this.#emitState('connecting');
-    this.#startOver();
+    this.#resetBackoff();
     this.#dial();
   }
 
-  /** Another question of the same kind waits for the answer of the first. */
+  /** Requests a report. If a query is in flight, it is repeated afterwards. */
   ask(): void {
     const session = this.#session;
     if (session === undefined) return;
-    if (this.#asking !== 'no') return void (this.#asking = 'again');
-    this.#asking = 'once';
+    if (this.#pendingQuery !== 'no') return void (this.#pendingQuery = 'again');
+    this.#pendingQuery = 'once';
     const askedAt = this.#world.clock.now;
-    const cancelDeadline = this.#world.client.after(linkTimings.commandTimeoutMs, () => this.#lose(session));
+    const cancelDeadline = this.#world.client.after(linkTimings.commandTimeoutMs, () =>
+      this.#disconnect(session),
+    );
     session.requests.push(() => {
       const report = reportOf(this.sentinel);
-      session.answers.push(() =>
+      session.replies.push(() =>
         this.#world.client.read(() => {
           cancelDeadline();
-          this.#answered(session, report, askedAt);
+          this.#onReport(session, report, askedAt);
         }),
       );
     });
   }
 
-  /** The connection is reset. */
+  /** Resets the connection. */
   break(): void {
     const session = this.#session;
-    if (session) this.#world.client.read(() => this.#lose(session));
+    if (session) this.#world.client.read(() => this.#disconnect(session));
   }
 
   #dial(): void {
@@ -99,13 +101,13 @@ export class SentinelLink {
   #reachForeign(): void {
     if (this.#owner.hasMember()) {
       this.#emitState('connected', foreignId);
-      const seen = {
+      const observation = {
         type: 'report',
         sentinel: this.#key,
         report: foreignReport,
         askedAt: this.#world.clock.now,
       } as const;
-      if (this.#owner.admit(this.#key, foreignId, foreignReport)) return this.#owner.observe(seen);
+      if (this.#owner.admit(this.#key, foreignId, foreignReport)) return this.#owner.observe(observation);
     }
     this.#retry();
   }
@@ -114,24 +116,24 @@ export class SentinelLink {
     const { network, clock } = this.#world;
     const isBlocked = (): boolean =>
       !network.isOpen(client, this.sentinel.name) || this.sentinel.state !== 'up';
-    const answers = network.stream(isBlocked);
-    const events = this.#resp3 ? answers : network.stream(isBlocked);
+    const replies = network.stream(isBlocked);
+    const events = this.#resp3 ? replies : network.stream(isBlocked);
     const session: LinkState = {
-      ...{ process: this.sentinel.process, requests: network.stream(isBlocked), answers, events },
+      ...{ process: this.sentinel.process, requests: network.stream(isBlocked), replies, events },
       subscriber: (channel, payload) =>
         events.push(() => this.#world.client.read(() => this.#notice(session, channel, payload))),
       lastByteAt: clock.now,
     };
     this.#session = session;
     this.sentinel.subscribers.add(session.subscriber);
-    this.#startOver();
+    this.#resetBackoff();
     this.#lastSeenAt = clock.now;
     this.#emitState('connected');
     this.ask();
     this.#world.client.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
 
-  #startOver(): void {
+  #resetBackoff(): void {
     this.#backoff = backoff({ ...linkTimings.backoff, random: this.#world.random.fraction });
   }
 
@@ -144,7 +146,7 @@ export class SentinelLink {
     const silentMs = clock.now - session.lastByteAt;
     const isReset = isOpen && !isThere;
     if (isReset || silentMs >= linkTimings.pingIntervalMs + linkTimings.commandTimeoutMs) {
-      return this.#lose(session);
+      return this.#disconnect(session);
     }
     this.#world.client.after(linkTimings.pingIntervalMs, () => this.#ping(session));
   }
@@ -156,22 +158,22 @@ export class SentinelLink {
     if (notice && name === masterName) this.#owner.observe({ type: 'notice', sentinel: this.#key, notice });
   }
 
-  #answered(session: LinkState, report: Report, askedAt: number): void {
+  #onReport(session: LinkState, report: Report, askedAt: number): void {
     if (this.#session !== session) return;
     session.lastByteAt = this.#world.clock.now;
-    if (!this.#owner.admit(this.#key, this.sentinel.name, report)) return this.#lose(session);
+    if (!this.#owner.admit(this.#key, this.sentinel.name, report)) return this.#disconnect(session);
     this.#owner.observe({ type: 'report', sentinel: this.#key, report, askedAt });
-    const again = this.#asking === 'again';
-    this.#asking = 'no';
+    const again = this.#pendingQuery === 'again';
+    this.#pendingQuery = 'no';
     if (again) this.ask();
   }
 
-  #lose(session: LinkState): void {
+  #disconnect(session: LinkState): void {
     if (this.#session !== session) return;
-    for (const stream of [session.requests, session.answers, session.events]) stream.close();
+    for (const stream of [session.requests, session.replies, session.events]) stream.close();
     this.sentinel.subscribers.delete(session.subscriber);
     this.#session = undefined;
-    this.#asking = 'no';
+    this.#pendingQuery = 'no';
     this.#lastSeenAt = session.lastByteAt;
     this.#retry();
   }

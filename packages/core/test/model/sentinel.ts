@@ -18,7 +18,7 @@ interface Configuration {
   readonly peers: readonly string[];
 }
 
-/** Another sentinel, and its last answer to `IS-MASTER-DOWN-BY-ADDR`. */
+/** Another sentinel, and its last reply to `IS-MASTER-DOWN-BY-ADDR`. */
 interface Peer {
   down: boolean;
   vote: Vote | undefined;
@@ -35,7 +35,7 @@ interface Hello {
 /** A subscribed client. */
 export type Subscriber = (channel: string, payload: string) => void;
 
-/** A sentinel after `sentinel.c`: pings, INFO, votes, hellos; the failover that it leads is in `Failover`. */
+/** Simulates `sentinel.c`: pings, `INFO`, votes and hello messages. Its failovers are in `failover.ts`. */
 export class Sentinel extends Server {
   /** Counts the restarts. A connection belongs to one process. */
   process = 1;
@@ -75,9 +75,9 @@ export class Sentinel extends Server {
   }
 
   watch(name: string): MonitoredNode {
-    const watched = this.nodes.get(name) ?? new MonitoredNode(this, this.world.node(name));
-    this.nodes.set(name, watched);
-    return watched;
+    const monitored = this.nodes.get(name) ?? new MonitoredNode(this, this.world.node(name));
+    this.nodes.set(name, monitored);
+    return monitored;
   }
 
   replicas(): ListedReplica[] {
@@ -149,14 +149,14 @@ export class Sentinel extends Server {
     this.announce(to === undefined ? '+reset-master' : '+monitor');
   }
 
-  /** `SENTINEL FAILOVER`: without a vote, whatever the others do. */
+  /** `SENTINEL FAILOVER`, which needs no election. */
   forceFailover(): void {
     if (this.state === 'up' && !this.failover && selectReplica(this)) this.#startFailover(true);
   }
 
-  #tickAfter(leastMs: number): void {
+  #tickAfter(minMs: number): void {
     const { clock, random, timings } = this.world;
-    clock.after(random.between(leastMs, timings.tickMs), () => {
+    clock.after(random.between(minMs, timings.tickMs), () => {
       if (this.state === 'up') this.#tick();
       this.#tickAfter(timings.minTickMs);
     });
@@ -183,7 +183,7 @@ export class Sentinel extends Server {
     this.#helloAt = this.now;
     const { name, currentEpoch, namedMaster, configEpoch } = this;
     const hello: Hello = { from: name, currentEpoch, master: namedMaster, configEpoch };
-    // Hellos go through a channel of the nodes.
+    // Hello messages are published through the nodes.
     const carriers = [...this.nodes.values()].filter(({ node }) => node.state === 'up' && this.reaches(node));
     for (const other of this.world.sentinels) {
       if (other !== this && carriers.some(({ node }) => other.reaches(node)))

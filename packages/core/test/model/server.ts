@@ -9,7 +9,7 @@ export abstract class Server {
   state: 'up' | 'frozen' | 'down' = 'up';
   /** When `state` last changed. */
   since = 0;
-  /** When the server last stopped answering. */
+  /** When the server last stopped replying. */
   silentSince = 0;
   readonly #unread: (() => void)[] = [];
 

@@ -1,6 +1,6 @@
 import type { VirtualClock } from './clock.ts';
 
-/** A history in words, one line for each thing that happened. */
+/** A readable log of a history, with one line per event. */
 export class Trace {
   readonly lines: string[] = [];
   readonly #clock: VirtualClock;
