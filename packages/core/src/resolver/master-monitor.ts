@@ -1,6 +1,5 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, deadline, now } from '../clock.ts';
-import { publish } from '../emitter.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
@@ -8,7 +7,7 @@ import { nextDeadline, step } from '../topology/decisions.ts';
 import { pollTargets } from '../topology/poll-targets.ts';
 import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
-import { toEvent, type ChangeEvents, type ResolverEvents, type SwitchEvent } from '../topology/events.ts';
+import { toEvent, type SwitchEvent } from '../topology/events.ts';
 import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
 import type { FollowerCall } from '../topology/follower.ts';
 import { safeUntil } from '../topology/safe-until.ts';
@@ -19,7 +18,6 @@ import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
 import { nextHoldAt } from '../topology/holding.ts';
 import { isSameTopology, hasSameInputs, snapshot, type TopologySnapshot } from '../topology/snapshot.ts';
 import { emptyTopology, type Change, type Observation, type Topology } from '../topology/topology.ts';
-import type { StaleSocketReason } from '../nodes/node-monitor.ts';
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
@@ -28,23 +26,10 @@ import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import { scheduleHold } from './due-holds.ts';
+import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
 import { expectPromotion, maxEventAgeMs, monitorEventLoop } from './event-loop-lag.ts';
-
-/** A resolver's callbacks for its {@link MasterMonitor}. */
-export interface Subscriber {
-  notifyFollowers(call: FollowerCall): void;
-  /** See {@link Follower.prepare}. */
-  prepare(finishWithinMs: number): void;
-  emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
-  /** A node's role check failed. */
-  onNodeUnreachable(error: Error): void;
-  /** Clients' sockets to this node may be stale. */
-  onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
-  /** An observation was processed, so waiting calls should check their condition again. */
-  onUpdate(): void;
-}
 
 /**
  * Monitors one master: passes each observation to `step()` and applies the resulting changes. Resolvers with equal
@@ -53,7 +38,7 @@ export interface Subscriber {
 export class MasterMonitor {
   readonly #options: ParsedResolverOptions;
   readonly #source: TopologySource;
-  readonly #subscribers = new Set<Subscriber>();
+  readonly #subscribers = new Subscribers();
   readonly #nodeMonitors: NodeMonitors;
   readonly #guard: Guard | undefined;
   /** The sockets of clients with `role: 'replica'`. */
@@ -99,10 +84,10 @@ export class MasterMonitor {
       options.roleIntervalMs,
       (address, { role, ...rest }) => {
         if (role.kind === 'unreachable')
-          this.#forEach((subscriber) => subscriber.onNodeUnreachable(role.error));
+          this.#subscribers.forEach((subscriber) => subscriber.onNodeUnreachable(role.error));
         this.observe({ type: 'role', address, role, ...rest });
       },
-      (address, why) => this.#forEach((subscriber) => subscriber.onStaleSockets(address, why)),
+      (address, why) => this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, why)),
     );
     this.#unregister = unregister;
     this.#guard = options.guard && this.#createGuard(options.guard);
@@ -131,7 +116,10 @@ export class MasterMonitor {
     this.#subscribers.add(subscriber);
     if (this.#hold) subscriber.notifyFollowers(this.#hold);
     const known = this.#lastSwitch;
-    if (known) queueMicrotask(() => this.#replayState(subscriber, known));
+    if (known)
+      queueMicrotask(() =>
+        this.#subscribers.replay(subscriber, known, this.#snapshot, this.#topology.restrictions),
+      );
     return () => {
       this.#subscribers.delete(subscriber);
       if (this.#subscribers.size === 0) this.#close();
@@ -222,7 +210,7 @@ export class MasterMonitor {
   }
 
   #destroySockets(address: NodeAddress): void {
-    this.#forEach((subscriber) => subscriber.onStaleSockets(address, 'address-reused'));
+    this.#subscribers.forEach((subscriber) => subscriber.onStaleSockets(address, 'address-reused'));
   }
 
   #process(observation: Observation): void {
@@ -236,9 +224,9 @@ export class MasterMonitor {
     for (const change of changes) this.#apply(change, at);
     if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
     const withinMs = finishWithinMs(topology, observation);
-    if (withinMs !== undefined) this.#forEach((subscriber) => subscriber.prepare(withinMs));
+    if (withinMs !== undefined) this.#subscribers.forEach((subscriber) => subscriber.prepare(withinMs));
     this.#guard?.observe(topology, observation);
-    this.#forEach((subscriber) => subscriber.onUpdate());
+    this.#subscribers.forEach((subscriber) => subscriber.onUpdate());
   }
 
   #apply(change: Change, at: number): void {
@@ -251,46 +239,19 @@ export class MasterMonitor {
     const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at);
     if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
     this.#trace.record(emitted);
-    this.#emit(emitted);
+    this.#subscribers.publish(emitted.type, emitted.event);
   }
 
   #notifyFollowers(call: FollowerCall): void {
     this.#hold = call.type === 'hold' ? call : undefined;
-    this.#forEach((subscriber) => subscriber.notifyFollowers(call));
-  }
-
-  #emit<Name extends keyof ChangeEvents>(emitted: { type: Name; event: ResolverEvents[Name] }): void {
-    publish(emitted.type, emitted.event);
-    this.#forEach((subscriber) => subscriber.emit(emitted.type, emitted.event));
-  }
-
-  /** Replays the current master to a new subscriber as a discovery. */
-  #replayState(subscriber: Subscriber, { name, to, configEpoch }: SwitchEvent): void {
-    if (!this.#subscribers.has(subscriber)) return;
-    const phases = Object.freeze({});
-    subscriber.emit('topology', this.#snapshot);
-    for (const restriction of this.#topology.restrictions)
-      subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
-    subscriber.emit(
-      'switch',
-      Object.freeze({
-        name,
-        from: undefined,
-        to,
-        reason: 'discovery',
-        configEpoch,
-        phases,
-        lossless: false,
-        at: now(),
-      }),
-    );
+    this.#subscribers.forEach((subscriber) => subscriber.notifyFollowers(call));
   }
 
   #refreshSnapshot(): void {
     const fresh = snapshot(this.#options.name, this.#topology);
     const hasChanged = !isSameTopology(fresh, this.#snapshot);
     this.#snapshot = fresh;
-    if (hasChanged) this.#forEach((subscriber) => subscriber.emit('topology', fresh));
+    if (hasChanged) this.#subscribers.forEach((subscriber) => subscriber.emit('topology', fresh));
   }
 
   #scheduleTick(due: number, at: number): void {
@@ -310,24 +271,14 @@ export class MasterMonitor {
       sentinels: () => this.#topology.sentinels,
       request: (sentinel, commands) => this.#source.request(sentinel, commands),
       endpoint: (address) => this.endpoint(address),
-      emit: (event) => {
-        publish('guard', event);
-        this.#forEach((subscriber) => subscriber.emit('guard', event));
-      },
+      emit: (event) => this.#subscribers.publish('guard', event),
       fail: (error) => this.#fail(error),
     });
   }
 
   #fail(error: unknown): void {
     const failure = asSwitchmasterError(error, 'PROTOCOL_ERROR');
-    this.#forEach((subscriber) => subscriber.emit('error', failure));
-  }
-
-  #forEach(act: (subscriber: Subscriber) => void): void {
-    for (const subscriber of [...this.#subscribers]) {
-      // An earlier callback may have removed this subscriber.
-      if (this.#subscribers.has(subscriber)) act(subscriber);
-    }
+    this.#subscribers.forEach((subscriber) => subscriber.emit('error', failure));
   }
 
   #close(): void {

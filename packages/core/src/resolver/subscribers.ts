@@ -1,0 +1,79 @@
+import type { NodeAddress } from '../address.ts';
+import { now } from '../clock.ts';
+import { publish } from '../emitter.ts';
+import type { StaleSocketReason } from '../nodes/node-monitor.ts';
+import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/events.ts';
+import type { FollowerCall } from '../topology/follower.ts';
+import type { TopologySnapshot } from '../topology/snapshot.ts';
+import type { Restriction } from '../wire/permissions.ts';
+
+/** A resolver's callbacks for its `MasterMonitor`. */
+export interface Subscriber {
+  notifyFollowers(call: FollowerCall): void;
+  /** See {@link Follower.prepare}. */
+  prepare(finishWithinMs: number): void;
+  emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
+  /** A node's role check failed. */
+  onNodeUnreachable(error: Error): void;
+  /** Clients' sockets to this node may be stale. */
+  onStaleSockets(address: NodeAddress, why: StaleSocketReason): void;
+  /** An observation was processed, so waiting calls should check their condition again. */
+  onUpdate(): void;
+}
+
+/** The resolvers that share one `MasterMonitor`. */
+export class Subscribers {
+  readonly #all = new Set<Subscriber>();
+
+  get size(): number {
+    return this.#all.size;
+  }
+
+  add(subscriber: Subscriber): void {
+    this.#all.add(subscriber);
+  }
+
+  delete(subscriber: Subscriber): void {
+    this.#all.delete(subscriber);
+  }
+
+  forEach(callback: (subscriber: Subscriber) => void): void {
+    for (const subscriber of [...this.#all]) {
+      // An earlier callback may have removed this subscriber.
+      if (this.#all.has(subscriber)) callback(subscriber);
+    }
+  }
+
+  /** Publishes an event once on its diagnostics channel, and emits it on every resolver. */
+  publish<Name extends keyof DiagnosticMessages>(name: Name, event: ResolverEvents[Name]): void {
+    publish(name, event);
+    this.forEach((subscriber) => subscriber.emit(name, event));
+  }
+
+  /** Replays the current state to a new subscriber, with the current master as a discovery. */
+  replay(
+    subscriber: Subscriber,
+    { name, to, configEpoch }: SwitchEvent,
+    snapshot: TopologySnapshot,
+    restrictions: readonly Restriction[],
+  ): void {
+    if (!this.#all.has(subscriber)) return;
+    subscriber.emit('topology', snapshot);
+    for (const restriction of restrictions)
+      subscriber.emit('restricted', Object.freeze({ name, ...restriction, at: now() }));
+    const phases = Object.freeze({});
+    subscriber.emit(
+      'switch',
+      Object.freeze({
+        name,
+        from: undefined,
+        to,
+        reason: 'discovery',
+        configEpoch,
+        phases,
+        lossless: false,
+        at: now(),
+      }),
+    );
+  }
+}
