@@ -4,7 +4,7 @@ kind: ConfigMap
 metadata:
   name: redis-start
 data:
-  # Prints the host name of the current master. Only at the very first start may no sentinel know it: then it is redis-0.
+  # Prints the host name of the current master. On the very first start no sentinel is running yet, and it is redis-0.
   master.sh: |
     while :; do
       master=$(timeout 2 redis-cli -h sentinel -p 26379 --raw SENTINEL GET-MASTER-ADDR-BY-NAME mymaster 2>/dev/null | head -n 1)
@@ -20,7 +20,7 @@ data:
     exec redis-server --dir /data --appendonly yes --protected-mode no \
       --replica-announce-ip "$me" --min-replicas-to-write 1 --min-replicas-max-lag 10 "$@"
   sentinel.sh: |
-    # Sentinel writes its state into this file: it survives a restart on the volume.
+    # Sentinel saves its state in this file, so the file is kept on the volume.
     [ -f /data/sentinel.conf ] || cat > /data/sentinel.conf <<END
     port 26379
     protected-mode no
@@ -31,6 +31,28 @@ data:
     sentinel down-after-milliseconds mymaster 5000
     END
     exec redis-server /data/sentinel.conf --sentinel
+  # The preStop hook of both containers. It fails over if this pod is the master, and keeps the sentinel running
+  # until it has announced the new master.
+  stop.sh: |
+    me=$(hostname).redis
+    for _ in $(seq 25); do
+      state=$(timeout 2 redis-cli -p 26379 --raw SENTINEL MASTER mymaster)
+      if ! echo "$state" | grep -q failover_in_progress; then
+        echo "$state" | grep -qxF "$me" || exit 0
+        timeout 2 redis-cli -p 26379 SENTINEL FAILOVER mymaster
+      fi
+      sleep 1
+    done
+---
+# A drain evicts one pod at a time, so a majority of the sentinels stays up.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: redis
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app: redis }
 ---
 # Gives each pod a name: redis-0.redis, redis-1.redis, redis-2.redis.
 apiVersion: v1
@@ -43,7 +65,7 @@ spec:
   selector: { app: redis }
   ports: [{ name: redis, port: 6379 }]
 ---
-# One name for all sentinels: what applications are given.
+# The address that applications use to reach any sentinel.
 apiVersion: v1
 kind: Service
 metadata:
@@ -65,18 +87,21 @@ spec:
     metadata:
       labels: { app: redis }
     spec:
-      # Without this, one lost machine can take the majority of the sentinels with it.
+      # Spreads the pods, so that losing one machine does not take down a majority of the sentinels.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway
           labelSelector:
             matchLabels: { app: redis }
+      terminationGracePeriodSeconds: 40
       containers:
         - name: redis
           image: redis:8
           command: [sh, /start/redis.sh]
           ports: [{ containerPort: 6379 }]
+          lifecycle:
+            preStop: { exec: { command: [sh, /start/stop.sh] } }
           volumeMounts:
             - { name: start, mountPath: /start }
             - { name: data, mountPath: /data, subPath: redis }
@@ -84,6 +109,8 @@ spec:
           image: redis:8
           command: [sh, /start/sentinel.sh]
           ports: [{ containerPort: 26379 }]
+          lifecycle:
+            preStop: { exec: { command: [sh, /start/stop.sh] } }
           readinessProbe:
             exec: { command: [redis-cli, -p, '26379', PING] }
           volumeMounts:

@@ -1,0 +1,42 @@
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { promisify } from 'node:util';
+import { startCluster } from '@switchmaster/testing';
+import { expect, it } from 'vitest';
+import { at } from './support.ts';
+
+const manifest = await readFile(new URL('../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
+const hook = /stop\.sh: \|\n((?: {4}.*\n)+)/.exec(manifest)?.[1] ?? 'exit 1';
+
+it.runIf(process.platform === 'linux')(
+  "the manifest's preStop hook fails over only in the master's pod, and waits for the end",
+  async () => {
+    await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
+    const sentinel = at(cluster.sentinelHandles, 0);
+    const reportedPort = async (): Promise<unknown> =>
+      sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', cluster.name);
+    const old = await cluster.master();
+    const replica = at(
+      cluster.nodes.filter((node) => node !== old),
+      0,
+    );
+    // All nodes share one host here, so the port identifies the pod.
+    const runInPodOf = (port: number): Promise<unknown> =>
+      promisify(execFile)('sh', [
+        '-c',
+        hook
+          .replace('$(hostname).redis', String(port))
+          .replaceAll('-p 26379', `-h ${sentinel.host} -p ${sentinel.port}`)
+          .replaceAll('mymaster', cluster.name),
+      ]);
+
+    await runInPodOf(replica.port);
+    expect(await reportedPort()).toContain(String(old.port));
+
+    await Promise.all([runInPodOf(old.port), runInPodOf(old.port)]);
+    expect(await reportedPort()).toContain(String(replica.port));
+    expect(JSON.stringify(await sentinel.command('SENTINEL', 'MASTER', cluster.name))).not.toContain(
+      'failover_in_progress',
+    );
+  },
+);
