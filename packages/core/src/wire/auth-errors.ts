@@ -5,8 +5,6 @@ import { describeEndpoint, type Endpoint } from './dial.ts';
 import type { Query, Restriction } from './permissions.ts';
 import { ReplyError } from './resp/reply.ts';
 
-export { isAuthError as isRefusal, type Command } from './command.ts';
-
 const warnedKinds = new Set<Endpoint['kind']>();
 
 /** Warns once per process for sentinels, and once for nodes. */
