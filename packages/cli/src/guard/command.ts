@@ -7,7 +7,7 @@ import {
   isSwitchmasterError,
   type Resolver,
 } from '@switchmaster/core';
-import { openStatus, type Status } from '@switchmaster/proxy';
+import { startHealthServer, type HealthServer } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   addConnectionOptions,
@@ -123,16 +123,16 @@ async function serve(
   resolver: Resolver,
   registry: { metrics(): Promise<string> },
   output: Output,
-): Promise<Status> {
-  const served = await openStatus(status, {
-    obstacle: () => notReadyReason(resolver),
+): Promise<HealthServer> {
+  const served = await startHealthServer(status, {
+    notReadyReason: () => notReadyReason(resolver),
     metrics: () => registry.metrics(),
   }).catch((cause: unknown) => {
     if (!isSwitchmasterError(cause)) throw cause;
     throw new UsageError(cause.message.replace('`status`', '--status'), { cause });
   });
-  const where = 'path' in served.place ? served.place.path : formatAddress(served.place);
-  output.json({ type: 'listening', status: served.place, at: Date.now() });
+  const where = 'path' in served.address ? served.address.path : formatAddress(served.address);
+  output.json({ type: 'listening', status: served.address, at: Date.now() });
   output.text(`${new Date().toISOString()} Serving /livez, /readyz and /metrics on ${where}.`);
   return served;
 }
