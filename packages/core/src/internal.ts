@@ -26,3 +26,4 @@ export {
   type SentinelMasterView,
   type SentinelReplicaView,
 } from './replica-selection.ts';
+export { commandInfo } from './commands/table.ts';

@@ -1,18 +1,18 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
 import type { GlideClient } from '@valkey/valkey-glide';
-import { Following } from './following.ts';
-import { clientOf } from './methods.ts';
+import { Calls } from './calls.ts';
+import { createFacade } from './methods.ts';
 import type { GlideOptions } from './options.ts';
 
 export type { GlideOptions } from './options.ts';
 
 /**
- * A client of Valkey GLIDE that follows the master: an object with all of GLIDE's methods, which outlives every failover. It
- * connects at once, and commands wait for that.
+ * Creates a Valkey GLIDE client that follows the master through every failover. It has all methods of `GlideClient`. It
+ * connects in the background, and commands wait for the connection.
  *
- * Options of a resolver may take the place of a resolver: the one that is made of them is closed with the client.
+ * `source` is a resolver, or the options or URL for a resolver that is closed with the client.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, at once.
+ * @throws SwitchmasterError `INVALID_OPTION`.
  *
  * @example
  * const resolver = createResolver({ name: 'mymaster', sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
@@ -20,8 +20,8 @@ export type { GlideOptions } from './options.ts';
  * await client.set('key', 'value');
  *
  * @example
- * const client = createGlideClient(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with Sentinel or without
+ * const client = createGlideClient(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with or without Sentinel
  */
 export function createGlideClient(source: Resolver | Deployment, options: GlideOptions = {}): GlideClient {
-  return clientOf(new Following(source, options));
+  return createFacade(new Calls(source, options));
 }

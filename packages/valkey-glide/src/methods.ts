@@ -1,69 +1,84 @@
-import { GlideClient, type Batch, type Decoder, type GlideString } from '@valkey/valkey-glide';
-import { ruleOf } from './commands.ts';
-import type { Following } from './following.ts';
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
+import { commandInfo } from '@switchmaster/core/internal';
+import { ClosingError, GlideClient, type Decoder } from '@valkey/valkey-glide';
+import { closedMessage, type CallKind, type Calls } from './calls.ts';
 
-type Method = (...args: readonly unknown[]) => unknown;
+type Method = (this: Facade, ...args: unknown[]) => unknown;
 
-const followingOf: unique symbol = Symbol('switchmaster.following');
+const callsOf: unique symbol = Symbol('switchmaster.calls');
 
-interface Followed {
-  readonly [followingOf]: Following;
+interface Facade {
+  readonly [callsOf]: Calls;
 }
 
-/** An object with all of GLIDE's methods, that is a `GlideClient` for `instanceof` as well. */
-export function clientOf(following: Following): GlideClient {
-  return Object.create(methods, { [followingOf]: { value: following } }) as GlideClient;
+/** GLIDE creates its clients asynchronously. This object exists at once, has all methods and passes `instanceof`. */
+export function createFacade(calls: Calls): GlideClient {
+  return Object.create(methods, { [callsOf]: { value: calls } }) as GlideClient;
 }
 
-/** The methods that are not simply passed on to the current master's client. */
-const own = {
-  close(this: Followed, message?: string): void {
-    this[followingOf].close(message);
+const ownMethods = {
+  close(this: Facade, message?: string): void {
+    this[callsOf].close(message);
   },
-  getPubSubMessage(this: Followed) {
-    return this[followingOf].messages.next();
+  tryGetPubSubMessage(this: Facade, decoder?: Decoder) {
+    if (this[callsOf].isClosed) throw new ClosingError(closedMessage);
+    return this[callsOf].connection.client?.tryGetPubSubMessage(decoder) ?? null;
   },
-  tryGetPubSubMessage(this: Followed, decoder?: Decoder) {
-    return this[followingOf].messages.take(decoder);
-  },
-  customCommand(this: Followed, words: GlideString[], ...options: readonly unknown[]) {
-    const call = { name: 'customCommand', args: [words, ...options], words };
-    return ruleOf(String(words[0]))(this[followingOf], call);
-  },
-  exec(this: Followed, batch: Batch, raiseOnError: boolean, options?: object) {
-    return this[followingOf].transactions.exec(batch, raiseOnError, options);
-  },
-  watch(this: Followed, keys: GlideString[]) {
-    return this[followingOf].transactions.watch(keys);
-  },
-  unwatch(this: Followed) {
-    return this[followingOf].transactions.unwatch();
+  /** GLIDE's own password is that of the private listener, and stays. */
+  async updateConnectionPassword(this: Facade & GlideClient, password: string | null, immediateAuth = false) {
+    const { connection, isClosed } = this[callsOf];
+    if (isClosed) throw new ClosingError(closedMessage);
+    const username = connection.credentials?.username;
+    if (immediateAuth) await this.customCommand(['AUTH', ...(username ? [username] : []), password ?? '']);
+    connection.credentials = password ? { username, password } : undefined;
+    return 'OK';
   },
 };
 
-/** These need no connection. */
-const local: ReadonlySet<string> = new Set(['constructor', 'getStatistics']);
+const methods: object = Object.assign(
+  Object.create(GlideClient.prototype) as object,
+  forwardedMethods(),
+  ownMethods,
+);
 
-const methods: object = Object.assign(Object.create(GlideClient.prototype) as object, ofGlide(), own);
-
-/** Each method of GLIDE gives its call to the client of the current master. */
-function ofGlide(): Record<string, Method> {
-  const found: Record<string, Method> = {};
+function forwardedMethods(): Record<string, Method> {
+  const forwarded: Record<string, Method> = {};
   for (
     let type = GlideClient.prototype as object;
     type !== Object.prototype;
     type = Object.getPrototypeOf(type) as object
   ) {
     for (const name of Object.getOwnPropertyNames(type)) {
-      if (!local.has(name)) found[name] = passedOn(name);
+      if (name !== 'constructor' && name !== 'getStatistics') forwarded[name] = forward(name);
     }
   }
-  return found;
+  return forwarded;
 }
 
-function passedOn(name: string): Method {
-  const rule = ruleOf(name);
-  return function method(this: Followed, ...args: readonly unknown[]) {
-    return rule(this[followingOf], { name, args });
+function forward(name: string): Method {
+  const kindOf = kindRule(name);
+  return function method(...args) {
+    return this[callsOf].run(kindOf(args), (client) =>
+      Reflect.apply(Reflect.get(client, name) as Method, client, args),
+    );
   };
+}
+
+function kindRule(method: string): (args: readonly unknown[]) => CallKind {
+  if (method === 'getPubSubMessage') return () => 'local';
+  if (method === 'customCommand')
+    return ([command]) => (blocks(command as string[]) ? 'blocking' : 'command');
+  if (method === 'exec') return (args) => (hasOption(args, 'timeout') ? 'untimed' : 'command');
+  if (method.startsWith('xread')) return (args) => (hasOption(args, 'block') ? 'blocking' : 'command');
+  if (/subscribe/i.test(method)) return () => 'untimed';
+  const kind = commandInfo(method).isBlocking ? 'blocking' : 'command';
+  return () => kind;
+}
+
+function blocks(command: readonly string[]): boolean {
+  return commandInfo(String(command[0])).isBlocking && withRemainingTimeout(command, 0) !== undefined;
+}
+
+function hasOption(args: readonly unknown[], name: string): boolean {
+  return args.length > 1 && (args.at(-1) as Record<string, unknown> | undefined)?.[name] !== undefined;
 }

@@ -1,15 +1,95 @@
+import {
+  sameZone,
+  SwitchmasterError,
+  type AdapterStreamOptions,
+  type Credentials,
+  type DurableOptions,
+  type ReadReplicasOptions,
+  type ServerOptions,
+} from '@switchmaster/core';
+import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
+import { validate } from '@switchmaster/core/internal';
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 
-/** The options that the resolver replaces. */
-type Decided = 'addresses' | 'addressResolver' | 'nodeDiscoveryMode' | 'readOnly';
+const addressOptions = ['addresses', 'addressResolver', 'nodeDiscoveryMode', 'readOnly'] as const;
 
 /** GLIDE's own options, without those that say where to connect. */
-export type GlideOptions = Omit<GlideClientConfiguration, Decided> & {
+export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions)[number]> & {
   /**
-   * Gives a command again whose answer was lost with a crashed master: it is run at least once, and `INCR` may count twice.
-   * Batches are never given again. Default: `false`, at most once.
+   * Resends a write that was in flight when its connection was lost. It then runs at least once, so `INCR` may count twice.
+   * Default: `false`, at most once.
    */
   readonly repeat?: boolean | undefined;
-  /** How long a command waits while there is no master, in milliseconds. Default 10,000. */
+  /** How long a command waits while there is no master, in milliseconds. Default: 10000. */
   readonly masterTimeoutMs?: number | undefined;
+  /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
+  readonly durable?: DurableOptions | undefined;
+  /** Reads from a replica, except shortly after the client's own writes. `readFrom` makes no such exception. */
+  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 };
+
+/** Commands without keys that GLIDE's `readFrom` sends to a replica. */
+const replicaCommands = ['role', 'time', 'lastsave'];
+
+/** GLIDE's timers would also count the wait for a master, so they are turned off. */
+const unlimited = 2 ** 31 - 1;
+
+/** @throws SwitchmasterError `INVALID_OPTION`. */
+export function streamOptionsOf(
+  options: GlideOptions,
+): AdapterStreamOptions & { readonly masterTimeoutMs: number } {
+  const given = addressOptions.find((name) => name in options);
+  if (given !== undefined) {
+    const message = `The resolver decides where to connect, so leave out \`${given}\`. To rewrite addresses, use its \`mapAddress\`.`;
+    throw new SwitchmasterError('INVALID_OPTION', message);
+  }
+  const { durable, readReplicas, readFrom = 'primary', clientAz } = options;
+  return {
+    reconnect: true,
+    inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
+    masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', 10_000),
+    durable: durable && parseDurable(durable, 'master'),
+    ...(readFrom !== 'primary' && { readReplicas: { afterWriteMs: Number.MIN_VALUE }, replicaCommands }),
+    ...(readReplicas && { readReplicas: { afterWriteMs: parseReadReplicas(readReplicas, 'master') } }),
+    prefer: readFrom.startsWith('AZ') && clientAz ? sameZone(clientAz) : undefined,
+    // GLIDE creates IAM tokens itself, so the listener cannot have a password of its own.
+    shareCredentials: !usesIam(options),
+  };
+}
+
+/** The configuration with which GLIDE connects to the private listener. */
+export function glideConfigOf(
+  options: GlideOptions,
+  listener: { port: number; secret: string },
+  database: number | undefined,
+): GlideClientConfiguration {
+  const { tlsAdvancedConfiguration: _, ...advanced } = options.advancedConfiguration ?? {};
+  const databaseId = options.databaseId ?? database;
+  return {
+    ...options,
+    ...(databaseId !== undefined && { databaseId }),
+    ...(!usesIam(options) && { credentials: { username: 'default', password: listener.secret } }),
+    addresses: [{ host: '127.0.0.1', port: listener.port }],
+    useTLS: false,
+    readFrom: 'primary',
+    lazyConnect: false,
+    requestTimeout: unlimited,
+    inflightRequestsLimit: unlimited,
+    advancedConfiguration: { ...advanced, connectionTimeout: unlimited },
+  };
+}
+
+export function credentialsOf({ credentials }: GlideOptions): Credentials | undefined {
+  return credentials && 'password' in credentials ? credentials : undefined;
+}
+
+/** The client's TLS options, for a resolver that is created for it. */
+export function tlsOf({ useTLS, advancedConfiguration }: GlideOptions): ServerOptions['tls'] {
+  const { insecure = false, rootCertificates } = advancedConfiguration?.tlsAdvancedConfiguration ?? {};
+  const ca = rootCertificates === undefined ? {} : { ca: String(rootCertificates) };
+  return useTLS ? { rejectUnauthorized: !insecure, ...ca } : undefined;
+}
+
+export function usesIam({ credentials }: GlideOptions): boolean {
+  return credentials !== undefined && 'iamConfig' in credentials;
+}

@@ -2,11 +2,11 @@ import { rmSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 import { StartSocketConnection } from '@valkey/valkey-glide';
 
-let isAsked = false;
+let isRegistered = false;
 
-/** GLIDE talks to its core through a file in the temporary folder, one for each process, and leaves it there. */
+/** GLIDE reaches its native core through a socket file in the temporary folder, and never deletes it. */
 export function removeSocketFileAtExit(): void {
-  if (isAsked || !isMainThread) return;
-  isAsked = true;
+  if (isRegistered || !isMainThread) return;
+  isRegistered = true;
   void StartSocketConnection().then((path) => process.once('exit', () => rmSync(path, { force: true })));
 }

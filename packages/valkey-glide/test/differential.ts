@@ -1,6 +1,7 @@
 import { connectRedis } from '@switchmaster/testing';
 import {
   ofGlide,
+  type ClientOptions,
   type DifferentialClient,
   type DifferentialDeployment,
   type DifferentialHarness,
@@ -8,24 +9,43 @@ import {
 import * as library from '@valkey/valkey-glide';
 import { follow } from './harness.ts';
 
-/** GLIDE's own deadline of 250 ms is short for a busy machine. */
+/** GLIDE's own default timeout of 250 ms is too short for a busy machine. */
 const requestTimeout = 10_000;
 
-/** The client, by the name that `pnpm chaos twins --client` takes. */
+/** The client, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   glide: {
     name: 'valkey-glide',
-    plain: (deployment) => ({ connect: () => plain(deployment) }),
+    options: ['durable', 'readReplicas', 'repeat', 'database', 'protocol'],
+    plain: (deployment) => ({ connect: (options) => plain(deployment, options) }),
     subject: ({ name, sentinels }) => ({
-      connect: async () => follow({ name, sentinels }, { requestTimeout }),
+      connect: async ({ durable, readReplicas, repeat, ...options }) =>
+        follow({ name, sentinels }, { ...glideOptions(options), durable, readReplicas, repeat }),
     }),
   },
 };
 
-/** GLIDE's own client. It leaves a command that waits at the server, and would take an item when it has ended. */
-async function plain({ master }: DifferentialDeployment): Promise<DifferentialClient> {
+function glideOptions({
+  database = 0,
+  protocol,
+}: ClientOptions): Omit<library.GlideClientConfiguration, 'addresses'> {
+  return {
+    requestTimeout,
+    databaseId: database,
+    protocol: library.ProtocolVersion[protocol === 2 ? 'RESP2' : 'RESP3'],
+  };
+}
+
+/** Plain GLIDE leaves a blocked command on the server when it closes, so this unblocks it. */
+async function plain(
+  { master }: DifferentialDeployment,
+  options: ClientOptions,
+): Promise<DifferentialClient> {
   const { host, port } = master;
-  const client = await library.GlideClient.createClient({ addresses: [{ host, port }], requestTimeout });
+  const client = await library.GlideClient.createClient({
+    addresses: [{ host, port }],
+    ...glideOptions(options),
+  });
   const id = await client.clientId();
   const destroy = async (): Promise<void> => {
     client.close();

@@ -1,5 +1,5 @@
 import { createResolver, createSentinelSet, type Resolver, type SentinelSet } from '@switchmaster/core';
-import type { ConformanceHarness } from '@switchmaster/testing/conformance';
+import type { ConformanceClient, ConformanceHarness } from '@switchmaster/testing/conformance';
 import { ofGlide, type DifferentialClient } from '@switchmaster/testing/differential';
 import * as library from '@valkey/valkey-glide';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
@@ -19,22 +19,33 @@ export const harness: ConformanceHarness<Resolver, SentinelSet> = {
   name: 'valkey-glide',
   createResolver,
   createSentinelSet,
-  connect: async (resolver, { role }) => {
-    const client = follow(resolver, { readFrom: role === 'replica' ? 'preferReplica' : 'primary' });
-    let isEnded = false;
-    const noted =
-      <Answer>(end: () => Answer) =>
-      (): Answer => {
-        isEnded = true;
-        return end();
+  connect: async (resolver, { role }) =>
+    wrap(follow(resolver, { readFrom: role === 'replica' ? 'preferReplica' : 'primary' })),
+  rotations: {
+    'updateConnectionPassword()': async (deployment, credentials) => {
+      const client = createGlideClient(deployment, { masterTimeoutMs, credentials });
+      return {
+        ...wrap(ofGlide(client, library)),
+        setPassword: async (password) => void (await client.updateConnectionPassword(password)),
       };
-    return {
-      ...client,
-      duplicate: undefined,
-      multi: async (commands) => (await client.multi(commands)) ?? [],
-      isEnded: () => isEnded,
-      close: noted(() => client.close()),
-      destroy: noted(() => client.destroy()),
-    };
+    },
   },
 };
+
+function wrap(client: DifferentialClient): ConformanceClient {
+  let isEnded = false;
+  const ending =
+    <Result>(end: () => Result) =>
+    (): Result => {
+      isEnded = true;
+      return end();
+    };
+  return {
+    ...client,
+    duplicate: undefined,
+    multi: async (commands) => (await client.multi(commands)) ?? [],
+    isEnded: () => isEnded,
+    close: ending(() => client.close()),
+    destroy: ending(() => client.destroy()),
+  };
+}

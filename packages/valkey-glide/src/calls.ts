@@ -1,0 +1,121 @@
+import { AsyncResource } from 'node:async_hooks';
+import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
+import { restoreError } from '@switchmaster/core/adapter';
+import { ClosingError, ConnectionError, TimeoutError, type GlideClient } from '@valkey/valkey-glide';
+import { Connection } from './connection.ts';
+import { streamOptionsOf, type GlideOptions } from './options.ts';
+import { Timeouts } from './timeouts.ts';
+
+/**
+ * - `command`: `requestTimeout` applies.
+ * - `blocking`: waits at the server, and has a timeout of its own.
+ * - `untimed`: has a timeout of its own.
+ * - `local`: needs no server.
+ */
+export type CallKind = 'command' | 'blocking' | 'untimed' | 'local';
+
+interface WaitingCall {
+  readonly start: (client: GlideClient) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+/** GLIDE's text. */
+export const closedMessage = 'Unable to execute requests; the client is closed. Please create a new client.';
+
+const defaultRequestTimeoutMs = 250;
+const closeGraceMs = 50;
+
+/** Passes calls to GLIDE in order. They wait here while there is no master, so that this does not count as their timeout. */
+export class Calls {
+  readonly connection: Connection;
+  isClosed = false;
+  readonly #waiting = new Set<WaitingCall>();
+  readonly #masterTimeouts: Timeouts;
+  readonly #requestTimeouts: Timeouts;
+  readonly #isDurable: boolean;
+  #inFlight = 0;
+  #blocking = 0;
+
+  constructor(source: Resolver | Deployment, options: GlideOptions) {
+    const streamOptions = streamOptionsOf(options);
+    this.#isDurable = options.durable !== undefined;
+    this.#masterTimeouts = new Timeouts(streamOptions.masterTimeoutMs, () => false);
+    // A durable write has the timeout of its WAIT on top.
+    const timeoutMs =
+      (options.requestTimeout ?? defaultRequestTimeoutMs) + (streamOptions.durable?.timeoutMs ?? 0);
+    this.#requestTimeouts = new Timeouts(timeoutMs, () => this.connection.isHeld);
+    this.connection = new Connection(source, options, streamOptions, {
+      onReady: () => this.#startWaiting(),
+      onError: (error) => this.#rejectWaiting(error),
+    });
+    if (!options.lazyConnect) this.connection.start();
+  }
+
+  run(kind: CallKind, call: (client: GlideClient) => unknown): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      if (this.isClosed) throw new ClosingError(closedMessage);
+      const { client, isHeld } = this.connection;
+      const start = (ready: GlideClient): void => this.#start(kind, () => call(ready), resolve, reject);
+      if (client && (kind === 'local' || (!isHeld && this.#waiting.size === 0))) start(client);
+      else this.#wait(kind, AsyncResource.bind(start), reject);
+    });
+  }
+
+  close(message: string = ''): void {
+    if (this.isClosed) return;
+    this.isClosed = true;
+    this.#rejectWaiting(new ClosingError(message));
+    // A blocked command must not take an item that nobody receives.
+    this.connection.close(message, this.#inFlight > 0 && this.#blocking === 0 ? closeGraceMs : 0);
+  }
+
+  #start(
+    kind: CallKind,
+    call: () => unknown,
+    resolve: (reply: unknown) => void,
+    reject: (error: unknown) => void,
+  ): void {
+    const cancel =
+      kind === 'command' ? this.#requestTimeouts.add(() => reject(new TimeoutError('timed out'))) : undefined;
+    const count = (change: 1 | -1): void => {
+      if (kind !== 'local') this.#inFlight += change;
+      if (kind === 'blocking') this.#blocking += change;
+      if (change < 0) cancel?.();
+    };
+    count(1);
+    new Promise((settle) => settle(call())).then(
+      (reply) => (count(-1), resolve(reply)),
+      (error: unknown) => (count(-1), reject(this.#translate(error))),
+    );
+  }
+
+  #translate(error: unknown): unknown {
+    if (!restoreError(error) || error.code !== 'IN_DOUBT' || this.#isDurable) return error;
+    return Object.assign(new ConnectionError(error.message), { code: error.code });
+  }
+
+  #wait(kind: CallKind, start: WaitingCall['start'], reject: WaitingCall['reject']): void {
+    const expire = (): void => call.reject(this.connection.resolver.diagnose() ?? noMaster());
+    const cancel = kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
+    const leave = (): void => (cancel?.(), void this.#waiting.delete(call));
+    const call: WaitingCall = {
+      start: (client) => (leave(), start(client)),
+      reject: (error) => (leave(), reject(error)),
+    };
+    this.#waiting.add(call);
+    this.connection.start();
+  }
+
+  #startWaiting(): void {
+    const { client, isHeld } = this.connection;
+    if (client && !isHeld) for (const call of this.#waiting) call.start(client);
+  }
+
+  #rejectWaiting(error: unknown): void {
+    for (const call of this.#waiting) call.reject(error);
+  }
+}
+
+function noMaster(): SwitchmasterError {
+  return new SwitchmasterError('TIMED_OUT', 'The master accepted no connection within `masterTimeoutMs`.');
+}

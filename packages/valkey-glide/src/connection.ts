@@ -1,0 +1,136 @@
+import {
+  createFailoverStream,
+  isSwitchmasterError,
+  SwitchmasterError,
+  type AdapterStreamOptions,
+  type Credentials,
+  type Deployment,
+  type FailoverStream,
+  type Resolver,
+} from '@switchmaster/core';
+import { clientCredentials, nodeConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
+import { GlideClient } from '@valkey/valkey-glide';
+import { PrivateListener } from './listener.ts';
+import { credentialsOf, glideConfigOf, tlsOf, usesIam, type GlideOptions } from './options.ts';
+import { removeSocketFileAtExit } from './socket-file.ts';
+
+export interface ConnectionEvents {
+  /** Commands may be sent. */
+  onReady(): void;
+  /** The client could not be created. */
+  onError(error: unknown): void;
+}
+
+const retryMs = 500;
+const optionNames = { username: 'credentials.username', password: 'credentials.password' };
+
+/** One client of GLIDE, connected to a failover stream. */
+export class Connection {
+  readonly resolver: Resolver;
+  client: GlideClient | undefined;
+  credentials: Credentials | undefined;
+  readonly #options: GlideOptions;
+  readonly #events: ConnectionEvents;
+  readonly #lease: ResolverLease;
+  readonly #listener: PrivateListener;
+  readonly #closing = new AbortController();
+  #stream: FailoverStream | undefined;
+  #isStarting = false;
+  #retry: NodeJS.Timeout | undefined;
+
+  constructor(
+    source: Resolver | Deployment,
+    options: GlideOptions,
+    streamOptions: AdapterStreamOptions,
+    events: ConnectionEvents,
+  ) {
+    this.#options = options;
+    this.#events = events;
+    this.credentials = credentialsOf(options);
+    const credentials = (): Credentials | undefined => this.credentials;
+    this.#lease = new ResolverLease(source, {
+      node: { credentials: clientCredentials(credentials, optionNames), tls: tlsOf(options) },
+    });
+    this.resolver = this.#lease.acquire(this);
+    const createStream = (): FailoverStream => this.#createStream({ ...streamOptions, credentials });
+    this.#listener = new PrivateListener({ createStream, credentials, requiresSecret: !usesIam(options) });
+  }
+
+  /** Whether a command would have to wait for a master. */
+  get isHeld(): boolean {
+    return this.#stream?.isHeld ?? true;
+  }
+
+  /** Creates the client, unless that is done or in progress. */
+  start(): void {
+    if (this.client || this.#isStarting) return;
+    this.#isStarting = true;
+    clearTimeout(this.#retry);
+    this.#createClient().then(
+      (client) => {
+        if (this.#closing.signal.aborted) return client.close();
+        this.client = client;
+        this.#events.onReady();
+      },
+      (error: unknown) => this.#failed(error),
+    );
+  }
+
+  /** Commands that GLIDE has already taken get `graceMs` to reach the server. */
+  close(message: string, graceMs: number): void {
+    this.#closing.abort();
+    clearTimeout(this.#retry);
+    // GLIDE prints an error if it is closed in the tick in which it got a command.
+    setImmediate(() => this.client?.close(message));
+    const closeListener = (): void => {
+      this.#listener.close();
+      this.#lease.release(this);
+    };
+    if (graceMs > 0) setTimeout(closeListener, graceMs);
+    else closeListener();
+  }
+
+  async #createClient(): Promise<GlideClient> {
+    const { signal } = this.#closing;
+    await this.resolver.master({ signal });
+    await this.#checkTls();
+    const port = await this.#listener.listen();
+    if (signal.aborted) this.#listener.close();
+    signal.throwIfAborted();
+    removeSocketFileAtExit();
+    return await GlideClient.createClient(
+      glideConfigOf(this.#options, { port, secret: this.#listener.secret }, this.#lease.database),
+    );
+  }
+
+  async #checkTls(): Promise<void> {
+    if (!this.#options.useTLS && !usesIam(this.#options)) return;
+    const { tls } = await nodeConnectionOptions(this.resolver);
+    if (this.#options.useTLS && !tls)
+      throw invalid('`useTLS` is set, but the resolver connects without TLS. Set its `node.tls`.');
+    if (usesIam(this.#options) && (tls?.cert ?? tls?.pfx ?? tls?.secureContext))
+      throw invalid('`credentials.iamConfig` cannot be combined with a client certificate in `node.tls`.');
+  }
+
+  #failed(error: unknown): void {
+    this.#isStarting = false;
+    if (this.#closing.signal.aborted) return;
+    this.#events.onError(error);
+    // A subscriber sends no command that would start the next attempt.
+    this.#retry = setTimeout(() => this.start(), retryMs);
+    if (!this.#options.pubsubSubscriptions || (isSwitchmasterError(error) && error.permanent))
+      this.#retry.unref();
+  }
+
+  #createStream(options: AdapterStreamOptions): FailoverStream {
+    const stream = (this.#stream = createFailoverStream(this.resolver, options));
+    this.#lease.acquire(stream);
+    stream.on('close', () => this.#lease.release(stream));
+    stream.on('connect', () => this.#events.onReady()).on('release', () => this.#events.onReady());
+    return stream.on('auth', (credentials: Credentials) => (this.credentials = credentials));
+  }
+}
+
+function invalid(message: string): SwitchmasterError {
+  return new SwitchmasterError('INVALID_OPTION', message);
+}

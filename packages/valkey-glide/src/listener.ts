@@ -1,0 +1,106 @@
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
+import type { Credentials, FailoverStream } from '@switchmaster/core';
+
+export interface ListenerOwner {
+  createStream(): FailoverStream;
+  /** The client's own credentials. Without any, it has those of the resolver. */
+  credentials(): Credentials | undefined;
+  /** `false` if the client authenticates with the server itself, and a connection carries no permissions. */
+  readonly requiresSecret: boolean;
+}
+
+/** GLIDE begins with `HELLO 3 AUTH user password` or `AUTH user password`. */
+const greeting =
+  /^\*\d\r\n(\$5\r\nHELLO\r\n\$1\r\n3\r\n)?\$4\r\nAUTH\r\n(?:\$\d+\r\n.*\r\n)??\$\d+\r\n(.*)\r\n(?=\*|$)/;
+const maxGreetingBytes = 16_384;
+const greetingTimeoutMs = 10_000;
+
+/**
+ * GLIDE connects from native code, so it reaches the engine through a loopback port. Any local process can connect there.
+ * Only a connection that presents the secret gets a stream, and with it the resolver's credentials and certificate.
+ */
+export class PrivateListener {
+  readonly secret: string = randomBytes(32).toString('hex');
+  readonly #server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) =>
+    this.#accept(socket),
+  ).unref();
+  readonly #owner: ListenerOwner;
+  readonly #sockets = new Map<Socket, FailoverStream | undefined>();
+
+  constructor(owner: ListenerOwner) {
+    this.#owner = owner;
+  }
+
+  /** Resolves to the port. */
+  async listen(): Promise<number> {
+    // `exclusive` keeps the workers of a Node.js cluster from sharing one port.
+    if (!this.#server.listening)
+      await once(this.#server.listen({ host: '127.0.0.1', port: 0, exclusive: true }), 'listening');
+    return (this.#server.address() as AddressInfo).port;
+  }
+
+  /** Ends all connections, also those of blocked commands, which GLIDE would leave open. */
+  close(): void {
+    this.#server.close();
+    for (const [socket, stream] of this.#sockets) {
+      socket.destroy();
+      stream?.end();
+    }
+  }
+
+  #accept(socket: Socket): void {
+    this.#sockets.set(socket, undefined);
+    socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
+    if (!this.#owner.requiresSecret) return void this.#connect(socket);
+    let received = '';
+    const authenticate = (chunk: Buffer): void => {
+      received += chunk.toString('latin1');
+      const [command, hello, password = ''] = greeting.exec(received) ?? [];
+      if (command === undefined || !this.#accepts(password))
+        return void (received.length > maxGreetingBytes && socket.destroy());
+      socket.off('data', authenticate).setTimeout(0).ref();
+      const stream = this.#connect(socket);
+      const own = greetingFor(hello !== undefined, this.#owner.credentials());
+      if (own === undefined) socket.write('+OK\r\n');
+      stream.write(
+        Buffer.concat([Buffer.from(own ?? ''), Buffer.from(received.slice(command.length), 'latin1')]),
+      );
+    };
+    socket
+      .unref()
+      .on('data', authenticate)
+      .setTimeout(greetingTimeoutMs, () => socket.destroy());
+  }
+
+  /** After the client's own `AUTH`, GLIDE reconnects with that password. */
+  #accepts(password: string): boolean {
+    const digest = (bytes: Buffer): Buffer => createHash('sha256').update(bytes).digest();
+    const given = digest(Buffer.from(password, 'latin1'));
+    return [this.secret, this.#owner.credentials()?.password].some(
+      (known) => known && timingSafeEqual(given, digest(Buffer.from(known))),
+    );
+  }
+
+  #connect(socket: Socket): FailoverStream {
+    const stream = this.#owner.createStream();
+    this.#sockets.set(socket, stream);
+    socket.on('data', (chunk: Buffer) => {
+      stream.cork();
+      stream.write(chunk);
+      stream.uncork();
+    });
+    socket.on('end', () => stream.end()).on('close', () => stream.end());
+    // GLIDE reports a closed connection by itself, and reconnects.
+    stream.on('error', () => {}).on('close', () => socket.destroySoon());
+    return stream.on('data', (chunk: Buffer) => socket.writable && socket.write(chunk));
+  }
+}
+
+function greetingFor(isResp3: boolean, { username, password }: Credentials = {}): string | undefined {
+  const auth = password ? ['AUTH', ...(isResp3 || username ? [username || 'default'] : []), password] : [];
+  const args = isResp3 ? ['HELLO', '3', ...auth] : auth;
+  if (args.length === 0) return undefined;
+  return `*${args.length}\r\n${args.map((arg) => `$${Buffer.byteLength(arg)}\r\n${arg}\r\n`).join('')}`;
+}

@@ -1,0 +1,42 @@
+interface Entry {
+  readonly dueAt: number;
+  readonly expire: () => void;
+}
+
+/**
+ * Timeouts of equal length, on a clock that stands still while `isPaused()` and during event-loop stalls. GLIDE's own
+ * timers would count the time that a command is held.
+ */
+export class Timeouts {
+  readonly #entries = new Set<Entry>();
+  readonly #timeoutMs: number;
+  readonly #tickMs: number;
+  readonly #isPaused: () => boolean;
+  #now = 0;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(timeoutMs: number, isPaused: () => boolean) {
+    this.#timeoutMs = timeoutMs;
+    this.#tickMs = Math.min(Math.ceil(timeoutMs / 10), 100);
+    this.#isPaused = isPaused;
+  }
+
+  /** Returns a function that cancels the timeout. */
+  add(expire: () => void): () => void {
+    const entry = { dueAt: this.#now + this.#timeoutMs + this.#tickMs, expire };
+    this.#entries.add(entry);
+    this.#timer ??= setInterval(() => this.#tick(), this.#tickMs).unref();
+    return () => void this.#entries.delete(entry);
+  }
+
+  #tick(): void {
+    if (!this.#isPaused()) this.#now += this.#tickMs;
+    for (const entry of this.#entries) {
+      if (entry.dueAt > this.#now) return;
+      this.#entries.delete(entry);
+      entry.expire();
+    }
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+  }
+}
