@@ -106,16 +106,16 @@ export function toSentence(text: string): string {
   return /[.!?]$/.test(capitalized) ? capitalized : `${capitalized}.`;
 }
 
-const permanentErrors = new WeakSet<Error>();
+const wrongServerErrors = new WeakSet<Error>();
 
 /** Marks an error that shows that the options point to the wrong kind of server. Waiting calls fail at once. */
-export function markPermanent(error: SwitchmasterError): SwitchmasterError {
-  permanentErrors.add(error);
+export function markWrongServer(error: SwitchmasterError): SwitchmasterError {
+  wrongServerErrors.add(error);
   return error;
 }
 
-export function isPermanent(error: Error | undefined): boolean {
-  return error !== undefined && permanentErrors.has(error);
+export function isWrongServer(error: Error | undefined): boolean {
+  return error !== undefined && wrongServerErrors.has(error);
 }
 
 const transientErrors = new WeakSet<Error>();

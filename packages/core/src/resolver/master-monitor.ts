@@ -1,5 +1,5 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
-import { after, deadline, now } from '../clock.ts';
+import { after, deadline, microtask, now } from '../clock.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
@@ -117,7 +117,7 @@ export class MasterMonitor {
     if (this.#hold) subscriber.notifyFollowers(this.#hold);
     const known = this.#lastSwitch;
     if (known)
-      queueMicrotask(() =>
+      microtask(() =>
         this.#subscribers.replay(subscriber, known, this.#snapshot, this.#topology.restrictions),
       );
     return () => {

@@ -1,4 +1,4 @@
-import { markPermanent, SwitchmasterError, toSentence } from '../errors.ts';
+import { markWrongServer, SwitchmasterError, toSentence } from '../errors.ts';
 import { sentinelEventsQuery, sentinelIdQuery } from '../topology/queries.ts';
 import { CHANNELS, maxIdLength } from '../topology/sentinel-messages.ts';
 import { isUnsupportedOrDenied } from '../wire/command.ts';
@@ -87,7 +87,7 @@ async function queryId(connection: Connection, endpoint: Endpoint): Promise<stri
   if (!command) return undefined;
   const [reply] = await connection.requestAll([command]);
   if (isUnsupportedOrDenied(reply)) {
-    if (await isNode(connection)) throw markPermanent(notASentinelError(endpoint));
+    if (await isNode(connection)) throw markWrongServer(notASentinelError(endpoint));
     fallbacks.markDenied(connection, sentinelIdQuery, command, reply);
   }
   return typeof reply === 'string' && reply.length <= maxIdLength ? reply : undefined;

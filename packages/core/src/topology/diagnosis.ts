@@ -1,7 +1,7 @@
 import { addressKey, formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import {
   asSwitchmasterError,
-  isPermanent,
+  isWrongServer,
   SwitchmasterError,
   toSentence,
   type SwitchmasterErrorCode,
@@ -31,7 +31,7 @@ export function isFatal(t: Topology, diagnosis: SwitchmasterError): boolean {
   if (t.master !== undefined || views.some(isPending)) return false;
   if (diagnosis.code === 'NAME_UNKNOWN' || diagnosis.code === 'AUTH_REFUSED') return true;
   // An unreachable sentinel may come back and report the master.
-  return isPermanent(diagnosis) && views.every(({ error }) => isPermanent(error));
+  return isWrongServer(diagnosis) && views.every(({ error }) => isWrongServer(error));
 }
 
 function diagnoseStandalone(name: string, t: Topology): SwitchmasterError {

@@ -1,6 +1,6 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
-import { deadline, now } from '../clock.ts';
+import { deadline, nextTick, now } from '../clock.ts';
 
 /*
  * `dns.lookup()` occupies a thread of libuv's pool and cannot be cancelled. Starting one per connection attempt would
@@ -58,8 +58,9 @@ export function lookupHost(
   };
   lookup.waiters.add(waiter);
   lookups.set(key, lookup);
-  if (lookup.late) process.nextTick(finish, lookup.late.result);
-  else if (isNew) start(host, options, custom ?? dns.lookup, (result) => process.nextTick(finish, result));
+  const { late } = lookup;
+  if (late) nextTick(() => finish(late.result));
+  else if (isNew) start(host, options, custom ?? dns.lookup, (result) => nextTick(() => finish(result)));
   return stopWaiting;
 }
 
