@@ -1,4 +1,4 @@
-import { type Cluster, connectRedis, startCluster } from '@switchmaster/testing';
+import { type Cluster, connectRedis, eventually, startCluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cli, flagsOf } from './switchover-support.ts';
 
@@ -28,6 +28,45 @@ describe('proxy', () => {
     expect(result).toMatchObject({ exitCode: 0, stderr: '' });
   });
 
+  /** Runs a proxy with `flags`, and sends it `commands` on one connection. Errors are returned as strings. */
+  async function send(
+    flags: readonly string[],
+    ...commands: readonly (readonly [string, ...string[]])[]
+  ): Promise<unknown[]> {
+    const stop = new AbortController();
+    const replies: unknown[] = [];
+    const sendAll = async ({ address }: Listening): Promise<void> => {
+      using client = await connectRedis(address);
+      for (const command of commands) replies.push(await client.command(...command).catch(String));
+    };
+    let sent: Promise<void> | undefined;
+    const onOutput = (text: string): void => {
+      sent ??= sendAll(JSON.parse(text.split('\n')[0] ?? '') as Listening).finally(() => stop.abort());
+    };
+    await cli(['proxy', '--listen', '0', '--json', ...flags, ...flagsOf(cluster)], {
+      signal: stop.signal,
+      onOutput,
+    });
+    await sent;
+    return replies;
+  }
+
+  test.each([
+    [['--durable', '--durable-timeout-ms', '20000'], /^OK$/],
+    [['--durable', 'all', '--durable-timeout-ms', '20000'], /^OK$/],
+    [['--durable', '2', '--durable-timeout-ms', '50'], /IN_DOUBT/],
+  ])('with %j and one replica, replies to a write with %s', async (flags, expected) => {
+    expect(await send(flags, ['SET', 'key', 'value'])).toEqual([expect.stringMatching(expected)]);
+  });
+
+  test('sends reads to a replica with --read-replicas', async () => {
+    const replica = cluster.nodes[1];
+    await eventually(async () => {
+      await send(['--read-replicas'], ...Array.from({ length: 50 }, () => ['STRLEN', 'key'] as const));
+      expect(await replica?.command('INFO', 'commandstats')).toContain('cmdstat_strlen');
+    });
+  });
+
   test('logs an unknown master name, and keeps running', async () => {
     const stop = new AbortController();
     const { exitCode, stdout } = await cli(
@@ -38,12 +77,15 @@ describe('proxy', () => {
       },
     );
     expect([exitCode, stdout]).toEqual([0, expect.stringContaining("No master named 'typo'")]);
-    expect(stdout).toContain('check --name against');
+    expect(stdout).toContain('Check that --name matches');
   });
 
   test.each([
-    [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a unix socket'],
+    [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a Unix socket'],
     [['--listen-cert', 'cert.pem'], 'expected --listen-cert and --listen-key together'],
+    [['--durable', 'most'], 'Expected a whole number greater than 0, or "all".'],
+    [['--durable-timeout-ms', '100'], '--durable-timeout-ms needs --durable'],
+    [['--durable', '--durable-timeout-ms', '99999999999'], '--durable-timeout-ms'],
     [['--max-clients', '0'], 'Expected a whole number greater than 0.'],
   ])('rejects %j', async (flags, message) => {
     const { exitCode, stderr } = await cli(['proxy', ...flags, ...flagsOf(cluster)]);

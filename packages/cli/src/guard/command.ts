@@ -63,7 +63,7 @@ export function registerGuard(program: Command, context: Context): void {
     .addOption(new Option('--grace <ms>').argParser(parseMs).conflicts('graceMs').hideHelp())
     .addOption(new Option('--silence <ms>').argParser(parseSilentMs).conflicts('silentMs').hideHelp())
     .option('--dry-run', 'log decisions, but never start a failover')
-    .option('--status <address>', 'port, host:port or unix socket for /livez, /readyz and /metrics')
+    .option('--status <address>', 'port, host:port or Unix socket for /livez, /readyz and /metrics')
     .option('--json', 'log one JSON object per line')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
@@ -90,7 +90,7 @@ async function runGuard(
     dryRun,
   );
   const registry = metrics?.collectMetrics(resolver, () => poller.settings);
-  const served = status && registry && (await serve(status, resolver, registry, output));
+  const server = status && registry && (await serve(status, resolver, registry, output));
   let hasStarted = false;
   try {
     while (!signal.aborted) {
@@ -102,7 +102,7 @@ async function runGuard(
     // A signal is the normal way to stop a guard.
     if (!signal.aborted) throw error;
   } finally {
-    if (served) served.close();
+    if (server) server.close();
   }
 }
 
@@ -124,17 +124,17 @@ async function serve(
   registry: { metrics(): Promise<string> },
   output: Output,
 ): Promise<HealthServer> {
-  const served = await startHealthServer(status, {
+  const server = await startHealthServer(status, {
     notReadyReason: () => notReadyReason(resolver),
     metrics: () => registry.metrics(),
   }).catch((cause: unknown) => {
     if (!isSwitchmasterError(cause)) throw cause;
     throw new UsageError(cause.message.replace('`status`', '--status'), { cause });
   });
-  const where = 'path' in served.address ? served.address.path : formatAddress(served.address);
-  output.json({ type: 'listening', status: served.address, at: Date.now() });
+  const where = 'path' in server.address ? server.address.path : formatAddress(server.address);
+  output.json({ type: 'listening', status: server.address, at: Date.now() });
   output.text(`${new Date().toISOString()} Serving /livez, /readyz and /metrics on ${where}.`);
-  return served;
+  return server;
 }
 
 /** The guard is ready while it knows the master and reaches a majority of the sentinels. */

@@ -22,6 +22,9 @@ interface Options {
   readonly listenKey?: string;
   readonly listenCa?: string;
   readonly lendCredentials?: boolean;
+  readonly durable?: true | number | 'all';
+  readonly durableTimeoutMs?: number;
+  readonly readReplicas?: boolean;
   readonly maxClients?: number;
   readonly maxHeldBytes?: number;
   readonly waitMs?: number;
@@ -42,7 +45,7 @@ export function registerProxy(program: Command, context: Context): void {
   const command = program
     .command('proxy')
     .description('serve a fixed address that follows the master')
-    .option('--listen <address>', 'port, host:port or unix socket for clients', '127.0.0.1:6379')
+    .option('--listen <address>', 'port, host:port or Unix socket for clients', '127.0.0.1:6379')
     .option('--replicas <address>', 'address for read-only clients, served by replicas')
     .option('--status <address>', 'address for /livez, /readyz and /metrics')
     .option('--listen-cert <file>', 'server certificate; clients must then use TLS')
@@ -52,6 +55,17 @@ export function registerProxy(program: Command, context: Context): void {
       '--lend-credentials',
       'let clients in without a password, with the permissions of --node-username',
     )
+    .option(
+      '--durable [replicas]',
+      'acknowledge a write only when this many replicas have it: a number or "all" (1 if omitted)',
+      parseReplicaCount,
+    )
+    .option(
+      '--durable-timeout-ms <ms>',
+      'how long --durable waits before it replies with IN_DOUBT (default: 500)',
+      parseCount,
+    )
+    .option('--read-replicas', "send reads to a replica, except for a second after the client's own write")
     .option('--max-clients <count>', 'maximum number of clients (default: 10000)', parseCount)
     .option(
       '--max-held-bytes <bytes>',
@@ -78,8 +92,18 @@ export function registerProxy(program: Command, context: Context): void {
 }
 
 async function proxyOptions(options: Options): Promise<ProxyOptions> {
-  const { listen, replicas, status, lendCredentials, maxClients, maxHeldBytes, waitMs } = options;
-  const others = { listen, replicas, status, lendCredentials, maxClients, maxHeldBytes, waitMs };
+  const { listen, replicas, status, lendCredentials, readReplicas, maxClients, maxHeldBytes, waitMs } =
+    options;
+  const limits = { maxClients, maxHeldBytes, waitMs };
+  const others = {
+    listen,
+    replicas,
+    status,
+    lendCredentials,
+    readReplicas,
+    durable: durableOptions(options),
+    ...limits,
+  };
   const { listenCert, listenKey, listenCa } = options;
   const files = { cert: listenCert, key: listenKey, ca: listenCa };
   const paths = Object.entries(files).filter(([, file]) => file !== undefined);
@@ -93,6 +117,13 @@ async function proxyOptions(options: Options): Promise<ProxyOptions> {
   return { ...others, tls: { ...tls, requestCert: listenCa !== undefined } };
 }
 
+function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['durable'] {
+  if (durable !== undefined)
+    return { replicas: durable === true ? undefined : durable, timeoutMs: durableTimeoutMs };
+  if (durableTimeoutMs !== undefined) throw new UsageError('--durable-timeout-ms needs --durable');
+  return undefined;
+}
+
 /** Starts the proxy, and rewrites option names in its errors to the matching flags. */
 async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<Proxy> {
   try {
@@ -100,15 +131,19 @@ async function start(deployment: ConnectionOptions, options: ProxyOptions): Prom
   } catch (cause) {
     if (!isSwitchmasterError(cause) || cause.code !== 'INVALID_OPTION') throw cause;
     const flag = (_: string, name: string): string =>
-      name === 'tls'
-        ? '--listen-cert'
-        : `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-    throw new UsageError(cause.message.replaceAll(/`(\w+)`/g, flag), { cause });
+      name === 'tls' ? '--listen-cert' : `--${name.replaceAll(/\.(.)|([A-Z])/g, '-$1$2').toLowerCase()}`;
+    throw new UsageError(cause.message.replaceAll(/`([\w.]+)`/g, flag), { cause });
   }
 }
 
 async function untilAborted(signal: AbortSignal): Promise<void> {
   if (!signal.aborted) await once(signal, 'abort');
+}
+
+function parseReplicaCount(text: string): number | 'all' {
+  if (text === 'all') return text;
+  if (/^[1-9]\d*$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('Expected a whole number greater than 0, or "all".');
 }
 
 function parseCount(text: string): number {

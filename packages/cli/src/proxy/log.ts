@@ -55,6 +55,6 @@ function line(at: number, text: string): string {
   return `${new Date(at).toISOString()} ${text}`;
 }
 
-function formatBoundAddress(place: BoundAddress): string {
-  return 'path' in place ? place.path : formatAddress(place);
+function formatBoundAddress(address: BoundAddress): string {
+  return 'path' in address ? address.path : formatAddress(address);
 }
