@@ -11,6 +11,7 @@ export const slowTests: readonly string[] = [
   'apps/bench/test/runtime.test.ts',
   'packages/cli/test/advice/advice.test.ts',
   'packages/cli/test/advice/fixes.test.ts',
+  'packages/cli/test/advice/recovery.test.ts',
   'packages/cli/test/completion.test.ts',
   'packages/cli/test/drill.test.ts',
   'packages/cli/test/switchover-interrupted.test.ts',

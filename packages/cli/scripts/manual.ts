@@ -4,34 +4,34 @@ import type { Command } from 'commander';
 import { initialState, type Context } from '../src/context.ts';
 import { createProgram } from '../src/main.ts';
 
-const intro = `<!-- Made of the program's own help by "pnpm --filter switchmaster run manual". -->
+const intro = `<!-- Generated from --help by "pnpm --filter switchmaster run manual". -->
 
 # switchmaster(1)
 
-The flags of each command, as \`--help\` prints them. What the commands are for, with examples:
+The flags of each command, as \`--help\` prints them. For what the commands do, with examples, see
 [packages/cli](../packages/cli/README.md).`;
 
 const connection = `## Connection
 
-Every command takes these. One sentinel that answers is enough: the others are learnt. Without \`--name\`, \`doctor\` and \`watch\`
-look at every master that the sentinels know, and the other commands take the only one, or list the names.
+Every command takes these flags. One responding sentinel is enough to discover the others. Without \`--name\`, \`doctor\` and \`watch\`
+cover every master that the sentinels monitor. The other commands need \`--name\` if there are several.
 
-\`--url redis://localhost:6379\` names a node without Sentinel, for \`watch\`, \`drill\` and \`proxy\`.`;
+\`--url redis://localhost:6379\` connects to a standalone node, for \`watch\`, \`drill\` and \`proxy\`.`;
 
 const environment = `## Environment
 
-Each of these flags has [a variable](options.md#from-the-environment), such as \`SWITCHMASTER_NODE_CA\` for \`--node-ca\`. Flags go
-before the environment, and the environment before the config file; the \`REDIS_*\` of other programs come last.
+Each of these flags has [a variable](options.md#from-the-environment), such as \`SWITCHMASTER_NODE_CA\` for \`--node-ca\`. Flags
+override the environment, which overrides the config file. The \`REDIS_*\` variables come last.
 
 Passwords come from a variable, from the first line of a file, from stdin (\`-\`; the sentinels' is the first line), or from the config
-file. \`REDISCLI_AUTH\` and \`-a\` are for servers that have no password of their own here. Other users of a machine can read \`-a\`.
+file. \`REDISCLI_AUTH\` and \`-a\` apply to servers for which no other password is set. Other users of the host can see \`-a\`.
 
-\`NO_COLOR\` turns colours off, \`FORCE_COLOR\` turns them on in a pipe.`;
+\`NO_COLOR\` turns colors off, \`FORCE_COLOR\` turns them on in a pipe.`;
 
 const files = `## Files
 
-\`switchmaster.json\` or \`switchmaster.yaml\` in the working folder, or in the nearest one above it. Every key may be left out;
-relative paths are relative to the file. Comments and a trailing comma are fine.
+\`switchmaster.json\` or \`switchmaster.yaml\` in the working directory, or the nearest one above it. Every key is optional.
+Paths are relative to the file. Comments and trailing commas are allowed.
 
 \`\`\`json
 {
@@ -44,24 +44,24 @@ relative paths are relative to the file. Comments and a trailing comma are fine.
 }
 \`\`\`
 
-Its passwords and mappings are not used if a flag or the environment names other sentinels, nor are those of the environment if a flag
-does. \`--config\` also takes a sentinel's own \`sentinel.conf\`, which has the other sentinels and the password of the nodes.
+Passwords and address mappings are ignored if a flag or variable with higher precedence points to other sentinels. \`--config\`
+also accepts a \`sentinel.conf\`, and reads the sentinels and passwords from it.
 
-\`url\` may stand in place of \`name\` and \`sentinels\`. \`sentinel\` and \`node\` know \`tls\` (true or false), `;
+\`url\` can replace \`name\` and \`sentinels\`. \`sentinel\` and \`node\` accept \`tls\` (true or false), `;
 
 const exits = `## Exit codes
 
 | code | meaning                                                                          |
 | ---- | -------------------------------------------------------------------------------- |
-| 0    | Fine.                                                                            |
-| 1    | Something is wrong, or failed.                                                   |
-| 2    | The command line, the environment or the config file is wrong; nothing was done. |
-| 3    | Nothing could be asked: no sentinel answers, or none knows the name.             |
+| 0    | Success.                                                                         |
+| 1    | A fault was found, or the command failed.                                        |
+| 2    | Invalid flags, environment or config file. Nothing was changed.                  |
+| 3    | No sentinel responds, or none monitors the name.                                 |
 | 130  | Interrupted by Ctrl-C, SIGTERM or SIGHUP.                                        |`;
 
-/** The manual page, from what the commands say of themselves. */
+/** Renders the manual from the help of each command. */
 export function renderManual(): string {
-  const program = createProgram(nowhere);
+  const program = createProgram(emptyContext);
   const commands = program.createHelp().visibleCommands(program);
   const documented = commands.filter((command) => command.name() !== 'help');
   const keys = parseSetting.serverTexts.map((key) => `\`${key}\``).join(', ');
@@ -75,7 +75,7 @@ export function renderManual(): string {
   ].join('\n\n');
 }
 
-/** Its own arguments and options. The README has the examples. */
+/** The arguments and options of one command, without the connection flags and the examples. */
 function section(command: Command): string {
   const { Arguments: args = '', Options: options = '', Rules: rules = '' } = groupsOf(command);
   const own = [args, options.replace(/^ +(-h, )?--help .*$/m, '').trimEnd(), rules];
@@ -94,9 +94,9 @@ function helpOf(command: Command): string {
   return text;
 }
 
-const silent = { write: (): void => {} };
-const nowhere: Context = {
-  ...{ stdin: Readable.from([]), stdout: silent, stderr: silent, env: {} },
+const discard = { write: (): void => {} };
+const emptyContext: Context = {
+  ...{ stdin: Readable.from([]), stdout: discard, stderr: discard, env: {} },
   signal: new AbortController().signal,
   stdoutClosed: new AbortController().signal,
   ...initialState,

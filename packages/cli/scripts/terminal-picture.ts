@@ -1,4 +1,4 @@
-/** Draws what a terminal shows as SVG: the text of a program, with the colours that it set. */
+/** Renders terminal output, with its colors, as SVG. */
 export function drawTerminal(command: string, output: string): string {
   const lines = [
     [
@@ -36,7 +36,7 @@ const styles = [
   ...['.yellow{fill:#f6c744}', '.blue{fill:#6cb6ff}', '.magenta{fill:#d2a8ff}', '.cyan{fill:#5ad4e6}'],
 ].join('');
 
-/** The codes that we use, of "select graphic rendition": what each turns on, and what it ends. */
+/** The supported SGR (color and style) codes, and their class names. */
 const codes: ReadonlyMap<number, string> = new Map([
   ...([
     [1, 'bold'],
@@ -59,7 +59,7 @@ function parse(output: string): Piece[][] {
     .split('\n')
     .map((line) =>
       line.split('\u001B[').flatMap((part, i): Piece[] => {
-        // What follows an escape begins with its code; all but colours is about the cursor.
+        // Each part after an escape starts with a code. Codes other than `m` move the cursor, and are dropped.
         const [code = '', numbers = '', kind = ''] = i === 0 ? [] : (/^([?\d;]*)([A-Za-z])/.exec(part) ?? []);
         if (kind === 'm') for (const number of numbers.split(';')) change(active, Number(number));
         const text = part.slice(code.length);
@@ -84,12 +84,12 @@ function drawLine(pieces: readonly Piece[], y: number): string {
     const x = margin + column * characterWidth;
     column += text.length;
     const length = text.length * characterWidth;
-    return `<tspan x="${fix(x)}" textLength="${fix(length)}"${style === '' ? '' : ` class="${style}"`}>${escape(text)}</tspan>`;
+    return `<tspan x="${round(x)}" textLength="${round(length)}"${style === '' ? '' : ` class="${style}"`}>${escape(text)}</tspan>`;
   });
-  return `<text y="${fix(y)}" xml:space="preserve">${drawn.join('')}</text>`;
+  return `<text y="${round(y)}" xml:space="preserve">${drawn.join('')}</text>`;
 }
 
-function fix(value: number): string {
+function round(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 

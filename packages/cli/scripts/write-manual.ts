@@ -1,4 +1,4 @@
-// Writes docs/cli.md from what the program says of itself.
+// Generates docs/cli.md from the --help output.
 
 import { writeFile } from 'node:fs/promises';
 import { renderManual } from './manual.ts';

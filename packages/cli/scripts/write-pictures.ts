@@ -1,5 +1,4 @@
-// Writes the terminal pictures of the README: what the program says of a real deployment that is not well kept, and of
-// a failover there.
+// Generates the README's screenshots: watch during a real failover, and doctor on a misconfigured deployment.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { Readable, Writable } from 'node:stream';
@@ -12,7 +11,7 @@ const folder = new URL('../docs/', import.meta.url);
 
 await mkdir(folder, { recursive: true });
 await using cluster = await startCluster({ addressing: 'hosts', nodeConfig: { appendonly: 'yes' } });
-const known = familiarAddresses(cluster);
+const known = exampleAddresses(cluster);
 
 const failover = startProgram('watch', 140);
 await until(() => failover.output.includes(cluster.nodes[0]?.address ?? ''));
@@ -21,13 +20,13 @@ await until(() => failover.output.includes('demoted'), { timeoutMs: 30_000 });
 await failover.end();
 await draw('watch', failover.output);
 
-await spoil(cluster);
+await injectFaults(cluster);
 const report = startProgram('doctor', 101);
 await report.done;
 await draw('doctor', report.output);
 
-/** A sentinel that is gone, a first attempt that had better not fail, and a replica that is never promoted. */
-async function spoil({ name, sentinels }: Cluster): Promise<void> {
+/** Sets a long failover-timeout and a replica-priority of 0, and stops a sentinel. */
+async function injectFaults({ name, sentinels }: Cluster): Promise<void> {
   for (const i of sentinels.keys())
     await cluster.sentinelCommand(i, 'SENTINEL', 'SET', name, 'failover-timeout', 180_000);
   const [replica] = await cluster.replicas();
@@ -40,13 +39,13 @@ async function spoil({ name, sentinels }: Cluster): Promise<void> {
 }
 
 interface Running {
-  /** All that it has written. */
+  /** Its output so far. */
   output: string;
   done: Promise<unknown>;
   end(): Promise<unknown>;
 }
 
-/** Runs one command as on a terminal of so many columns. */
+/** Runs one command on a fake terminal. */
 function startProgram(command: string, columns: number): Running {
   const abort = new AbortController();
   const running: Running = { output: '', done: Promise.resolve(), end: () => (abort.abort(), running.done) };
@@ -67,10 +66,10 @@ function startProgram(command: string, columns: number): Running {
   return running;
 }
 
-/** Example addresses, in place of this machine's. */
-function familiarAddresses({ nodes, sentinels }: Cluster): Map<string, string> {
+/** Maps the cluster's addresses to example addresses. */
+function exampleAddresses({ nodes, sentinels }: Cluster): Map<string, string> {
   return new Map([
-    // It stands in a column with them.
+    // This label shares a column with the addresses.
     ['switchmaster', 'switchmaster'],
     ...nodes.map(({ address }, i) => [address, `10.0.0.${i + 1}:6379`] as const),
     ...sentinels.map(({ host, port }, i) => [`${host}:${port}`, `10.0.1.${i + 1}:26379`] as const),
@@ -82,21 +81,21 @@ async function draw(command: string, output: string): Promise<void> {
   const shown = output.slice(output.lastIndexOf(`\u001B[1m${cluster.name}`));
   await writeFile(
     new URL(`${command}.svg`, folder),
-    drawTerminal(`switchmaster ${command}`, withFamiliar(shown)),
+    drawTerminal(`switchmaster ${command}`, withExampleAddresses(shown)),
   );
 }
 
-/** Puts the addresses that a reader knows in place of the real ones, in events (`host port`) too, and keeps columns. */
-function withFamiliar(text: string): string {
-  const spare = Math.max(...[...known].map(([address, familiar]) => address.length - familiar.length));
+/** Substitutes the example addresses, also in events (`host port`), and keeps columns aligned. */
+function withExampleAddresses(text: string): string {
+  const spare = Math.max(...[...known].map(([address, example]) => address.length - example.length));
   let result = text;
-  for (const [address, familiar] of known) {
+  for (const [address, example] of known) {
     const [pattern, both] = [address, address.replace(':', ' ')].map((one) => one.replaceAll('.', '\\.'));
     result = result
       .replaceAll(new RegExp(`${pattern}( {2,})?`, 'g'), (_, gap?: string) =>
-        gap ? familiar.padEnd(address.length + gap.length - spare) : familiar,
+        gap ? example.padEnd(address.length + gap.length - spare) : example,
       )
-      .replaceAll(new RegExp(`${both}\\b`, 'g'), familiar.replace(':', ' '));
+      .replaceAll(new RegExp(`${both}\\b`, 'g'), example.replace(':', ' '));
   }
   return result;
 }

@@ -7,6 +7,6 @@ it.each([
   ['doctor -h --json', 'doctor --help --json'],
   ['-h', '-h'],
   ['complete -- doctor -h', 'complete -- doctor -h'],
-])('%s is %s', (given, meant) => {
-  expect(normalizeHelpFlag(given.split(' ')).join(' ')).toBe(meant);
+])('%s becomes %s', (input, expected) => {
+  expect(normalizeHelpFlag(input.split(' ')).join(' ')).toBe(expected);
 });

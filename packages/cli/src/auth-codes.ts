@@ -1,21 +1,21 @@
 const meanings: Readonly<Record<string, string>> = {
-  WRONGPASS: 'the user or the password is wrong',
+  WRONGPASS: 'wrong username or password',
   // Before Redis 6.
-  ERR: 'the password is wrong',
-  NOAUTH: 'a password is needed',
-  NOPERM: 'the user lacks a right',
+  ERR: 'wrong password',
+  NOAUTH: 'a password is required',
+  NOPERM: 'the user lacks an ACL permission',
 };
 
-/** What the code of a refusal means: `WRONGPASS` is a wrong password. */
+/** Puts an authentication error code into words. */
 export function describeAuthCode(code: string): string {
   const meaning = meanings[code];
   return meaning === undefined ? code : `${meaning} (${code})`;
 }
 
-/** Explains the code of a refusal in a message of core. */
+/** Explains the authentication error code in one of core's messages. */
 export function explainAuthCode(message: string): string {
   return message.replace(
-    /(?<=rejected the connection: )(WRONGPASS|NOAUTH|DENIED|ERR)(?=\.)/,
+    /(?<=rejected the connection: )(WRONGPASS|NOAUTH|NOPERM|ERR)(?=\.)/,
     (_, code: string) => describeAuthCode(code),
   );
 }

@@ -14,25 +14,25 @@ const context = processContext(interrupt.signal, stdoutClosed.signal);
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => {
     if (signal === 'SIGHUP' && context.ignoresHangup === true) return;
-    // Ctrl-C reaches the process twice where a package manager has started it.
+    // Under a package manager, one Ctrl-C arrives twice.
     if (interrupt.signal.aborted && !context.mustFinish) process.exit(128 + constants.signals[signal]);
     interrupt.abort();
   });
 }
-/** A service goes on when its log cannot be written. */
+/** Long-running commands continue if their log cannot be written. */
 const isService = ['guard', 'proxy'].includes(process.argv[2] ?? '');
 let hasReported = false;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   stdoutClosed.abort();
-  // A closed pipe or terminal is no error. A full disk is one.
+  // A closed pipe or terminal is not an error, but a full disk is.
   if (error.code === 'EPIPE' || error.code === 'EIO' || hasReported) return;
   hasReported = true;
-  process.stderr.write(`error: the result cannot be written: ${error.message}\n`);
+  process.stderr.write(`error: cannot write to stdout: ${error.message}\n`);
   if (!isService) process.once('exit', (code) => (process.exitCode = code || exitCodes.failed));
 });
 process.stderr.on('error', () => {});
 if (process.listenerCount('warning') > 0) {
-  // Node's own line names a process id, and says how to trace the warning.
+  // Node's default format adds a process ID and a hint about --trace-warnings.
   process.removeAllListeners('warning');
   process.on('warning', ({ message, code }: NodeJS.ErrnoException) => {
     if (code === 'SWITCHMASTER_PASSWORD_UNASKED' && context.hasSharedPassword) return;

@@ -4,19 +4,19 @@ import { completeNames, NamesOption } from './names-option.ts';
 
 const installation = `
 Examples:
-  $ switchmaster completion bash >> ~/.bashrc      # needs the package bash-completion
-  $ switchmaster completion zsh > "\${fpath[1]}/_switchmaster"
-  $ switchmaster completion fish > ~/.config/fish/completions/switchmaster.fish`;
+  switchmaster completion bash >> ~/.bashrc    # needs bash-completion
+  switchmaster completion zsh > "\${fpath[1]}/_switchmaster"
+  switchmaster completion fish > ~/.config/fish/completions/switchmaster.fish`;
 
 /**
- * Adds `completion <shell>`, which prints a script for the shell, and the hidden `complete`, which the script
- * asks at each Tab. To be called when all commands are there.
+ * Adds `completion <shell>`, which prints a completion script, and the hidden `complete`, which that script runs on
+ * Tab. Call it after all other commands are registered.
  */
 export function registerCompletion(program: Command): void {
   const completions = tab(program, { completionCommandName: 'completion' });
   findCommand(program, 'completion')
-    ?.summary('print the script that completes command lines in a shell')
-    .description('Prints the script that completes command lines of this program in a shell.')
+    ?.summary('print a shell completion script')
+    .description('Prints a completion script for bash, zsh, fish or powershell.')
     .addHelpText('after', installation);
   for (const command of program.commands) {
     for (const option of command.options.filter((one) => one instanceof NamesOption)) {

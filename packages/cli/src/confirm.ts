@@ -7,17 +7,17 @@ interface Consent {
   readonly yes?: boolean | undefined;
 }
 
-/** Refuses a script without `--yes`, before anything is dialled. */
+/** Fails before connecting if there is neither a terminal nor `--yes`. */
 export function requireConsent({ stdin }: Context, { yes }: Consent): void {
   if (yes !== true && stdin.isTTY !== true)
-    throw new UsageError('expected --yes, since there is no terminal to ask on');
+    throw new UsageError('stdin is not a terminal, so there is no way to confirm. Pass --yes.');
 }
 
-/** Asks on the terminal before something is changed. A no is the result of the command. */
+/** Prompts for confirmation. If the user declines, prints that as the command's result. */
 export async function confirm(context: Context, output: Output, { yes }: Consent): Promise<boolean> {
-  if (yes === true || (await prompt('Go on?', context))) return true;
+  if (yes === true || (await prompt('Continue?', context))) return true;
   output.json({ verdict: 'declined' });
-  output.note('Nothing was done.');
+  output.note('Nothing was changed.');
   return false;
 }
 
@@ -25,7 +25,7 @@ async function prompt(question: string, { stdin, stderr, signal }: Context): Pro
   stderr.write(`${question} [y/N] `);
   const lines = createInterface({ input: stdin });
   const interrupted = new AbortController();
-  // A terminal that is read line by line hands Ctrl-C to the reader.
+  // While readline is active, Ctrl-C goes to it instead of the process.
   lines.on('SIGINT', () => interrupted.abort());
   try {
     const answer = await lines.question('', { signal: AbortSignal.any([signal, interrupted.signal]) });

@@ -11,6 +11,7 @@ import type { ConnectionOptions, UnnamedConnectionOptions } from './connection/o
 import { PasswordReader } from './connection/password-reader.ts';
 import { mergeSettings, type Kind, type Settings } from './connection/settings.ts';
 import type { Context } from './context.ts';
+import type { TimedOutServers } from './deployment.ts';
 import { asUsage, UsageError } from './errors.ts';
 import { quote } from './quote.ts';
 import { explainAuthCode } from './auth-codes.ts';
@@ -23,27 +24,30 @@ export function addConnectionOptions(command: Command): Command {
   return command;
 }
 
-/** Reads the options for one master. Flags go before the environment, and the environment before the file. */
+/** Reads the options for one master. Flags override the environment, which overrides the config file. */
 export async function readConnectionOptions(command: Command, context: Context): Promise<ConnectionOptions> {
   const [first, ...others] = await readAllConnectionOptions(command, context);
   if (first && others.length === 0) return first;
+  if (!first)
+    throw new UsageError('the sentinels monitor no master. Check "sentinel monitor" in sentinel.conf');
   const names = [first, ...others].map((one) => quote(one?.name ?? '', 'terminal')).join(', ');
-  throw new UsageError(`say which master, with --name: ${names}`);
+  throw new UsageError(`the sentinels monitor several masters. Pass --name with one of: ${names}`);
 }
 
-/** Reads the options for the named master. Without a name, it asks the sentinels for all their masters. */
+/** Reads the options for the named master or, without a name, for every master that the sentinels monitor. */
 export async function readAllConnectionOptions(
   command: Command,
   context: Context,
+  timedOut: TimedOutServers = new Map(),
 ): Promise<readonly ConnectionOptions[]> {
   const { settings, origins } = await readSettings(command, context);
-  const secrets = new PasswordReader(context);
+  const passwords = new PasswordReader(context);
   const timeoutMs = settings.timeoutMs ?? defaultTimeoutMs;
   const unnamed = {
     sentinels: locationOf(settings),
-    // One after the other: both may ask stdin for a password.
-    sentinel: await serverOptions('sentinel', settings, secrets, origins),
-    node: await serverOptions('node', settings, secrets, origins),
+    // Sequential, because both may read a password from stdin.
+    sentinel: await serverOptions('sentinel', settings, passwords, origins),
+    node: await serverOptions('node', settings, passwords, origins),
     mapAddress: addressMap(settings.mapAddress ?? {}, origins),
     connectTimeoutMs: timeoutMs,
     commandTimeoutMs: timeoutMs,
@@ -56,7 +60,7 @@ export async function readAllConnectionOptions(
     const name = settings.name ?? masterNameInUrl(url);
     const names =
       name === undefined && hasSentinels(options)
-        ? await discoverMasterNames(options, context.signal)
+        ? await discoverMasterNames(options, context.signal, timedOut)
         : [name];
     return names.map((one) => withName(options, one));
   } catch (cause) {
@@ -89,19 +93,22 @@ interface ResolvedSettings {
 }
 
 async function readSettings(command: Command, context: Context): Promise<ResolvedSettings> {
-  const { config: flagged, ...flags } = asUsage(() => settingsFromFlags(command));
+  const { config: configFlag, ...flags } = asUsage(() => settingsFromFlags(command));
   const { config, ...environment } = settingsFromEnvironment(context.env);
-  const above = mergeSettings([environment, flags]);
-  const file = await settingsFromFile(flagged ?? config, above);
+  const overrides = mergeSettings([environment, flags]);
+  const file = await settingsFromFile(configFlag ?? config, overrides);
   const variables = { settings: environment, nameOf: (path: SettingPath) => variableOf(path, context.env) };
   const note = (line: string): void => void context.stderr.write(`${line}\n`);
-  const own = [
-    dropOverridden(above, file, note),
+  const explicit = [
+    dropOverridden(overrides, file, note),
     dropOverridden(flags, variables, note),
     { settings: flags, nameOf: flagOf },
   ];
-  const common = { ...variables, settings: settingsFromRedisVariables(context.env) };
-  const sources = [dropForeignEnv(mergeSettings(own.map(({ settings }) => settings)), common), ...own];
+  const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
+  const sources = [
+    dropForeignEnv(mergeSettings(explicit.map(({ settings }) => settings)), redisVariables),
+    ...explicit,
+  ];
   const origins = new Origins(sources);
   context.translate = (message) => explainAuthCode(origins.translate(message));
   const auth = context.env['REDISCLI_AUTH'];
@@ -115,8 +122,8 @@ function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentine
   if (url !== undefined && sentinels !== undefined)
     throw new UsageError('expected a URL or a list of sentinels, got both');
   if (url === undefined && sentinels === undefined) {
-    const ways = `-h <host> -p <port>, --sentinel <host:port>, --url <url>, SWITCHMASTER_SENTINEL, ${fileName} or --config sentinel.conf`;
-    throw new UsageError(`say where the sentinels are: ${ways}`);
+    const choices = `-h <host> -p <port>, --sentinel <host:port>, --url <url>, SWITCHMASTER_SENTINEL, ${fileName} or --config sentinel.conf`;
+    throw new UsageError(`no sentinel is configured. Use ${choices}`);
   }
   return url ?? sentinels ?? [];
 }
@@ -124,18 +131,20 @@ function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentine
 async function serverOptions(
   kind: Kind,
   { url, auth, [kind]: settings = {} }: Settings,
-  secrets: PasswordReader,
+  passwords: PasswordReader,
   origins: Origins,
 ): Promise<ServerOptions> {
   const { username, passwordFile } = settings;
-  // The password of a URL goes before `auth`.
+  // A password in the URL overrides `auth`.
   const password = settings.password ?? (url?.includes('@') ? undefined : auth);
-  const where = (path: SettingPath): string => origins.of(path) ?? path;
-  const tls = asUsage(() => parseSetting.tls(settings, (key) => where(`${kind}.${key}`)));
+  const originOf = (path: SettingPath): string => origins.of(path) ?? path;
+  const tls = asUsage(() => parseSetting.tls(settings, (key) => originOf(`${kind}.${key}`)));
   return {
     username,
     password:
-      passwordFile === undefined ? password : await secrets.read(passwordFile, where(`${kind}.passwordFile`)),
+      passwordFile === undefined
+        ? password
+        : await passwords.read(passwordFile, originOf(`${kind}.passwordFile`)),
     tls,
   };
 }
@@ -144,8 +153,8 @@ function addressMap(
   mappings: Readonly<Record<string, string>>,
   origins: Origins,
 ): UnnamedConnectionOptions['mapAddress'] {
-  const where = (from: string): string =>
+  const originOf = (from: string): string =>
     origins.of('mapAddress', (value) => value instanceof Object && Object.hasOwn(value, from)) ??
     'mapAddress';
-  return asUsage(() => parseSetting.addressMap(mappings, where));
+  return asUsage(() => parseSetting.addressMap(mappings, originOf));
 }

@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import { exitCodes, type ExitCode } from './exit-code.ts';
 
-/** Where text goes; a terminal also says how large it is. */
+/** An output stream. A terminal also has a size. */
 export interface Stream {
   readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
@@ -9,25 +9,25 @@ export interface Stream {
   write(text: string): unknown;
 }
 
-/** The surroundings of one run. Commands use this in place of `process`. */
+/** The environment of one run. Commands use it instead of `process`, so that tests can run them in-process. */
 export interface Context {
   readonly stdin: Readable & { readonly isTTY?: boolean | undefined };
   readonly stdout: Stream;
   readonly stderr: Stream;
   readonly env: Readonly<Record<string, string | undefined>>;
-  /** Fires at Ctrl-C, SIGTERM and SIGHUP: end in order. A second signal ends the process at once. */
+  /** Aborted on Ctrl-C, SIGTERM and SIGHUP to request a clean shutdown. A second signal exits immediately. */
   readonly signal: AbortSignal;
-  /** Fires when nobody reads stdout any more, as in `watch | head`. */
+  /** Aborted when stdout is closed, as in `watch | head`. */
   readonly stdoutClosed: AbortSignal;
   /** Set by the command that ran. */
   exitCode: ExitCode;
-  /** Set by a command while it changes a deployment: no second signal ends the process then. */
+  /** Set while a command changes a deployment. A second signal is then ignored. */
   mustFinish: boolean;
   /** Set by a command that keeps running when its terminal closes. */
   ignoresHangup?: boolean;
-  /** Set when the connection options are read: one password is for all, and some servers may ask for none. */
+  /** Whether one password is used for all servers, some of which may not require it. */
   hasSharedPassword: boolean;
-  /** Set when the connection options are read: names flags, variables and keys where core names its options. */
+  /** Replaces core's option names in a message with the flags, variables or config keys that the user set. */
   translate: (message: string) => string;
 }
 

@@ -2,6 +2,7 @@ import {
   addressKey,
   createServers,
   formatAddress,
+  isSwitchmasterError,
   ReplyError,
   SwitchmasterError,
   type NodeAddress,
@@ -10,10 +11,10 @@ import {
   type ServerKind,
   type Servers,
 } from '@switchmaster/core';
-import type { ConnectionOptions } from './connection-options.ts';
+import type { ConnectionOptions } from './connection/options.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from './replies.ts';
 
-/** A sentinel or node, and the connection to it or why there is none. */
+/** A sentinel or node, with either a connection or the error that prevented one. */
 export interface Member {
   readonly kind: ServerKind;
   /** The configured or announced address. */
@@ -22,35 +23,54 @@ export interface Member {
   readonly error: Error | undefined;
 }
 
-/** All servers of a master name, with an open connection to each one in reach. */
+/** All servers of one master name, with an open connection to each reachable one. */
 export interface Deployment extends Disposable {
   readonly name: string;
   readonly servers: Servers;
   readonly sentinels: readonly Member[];
-  /** Every node that a sentinel names, the master or masters first. */
+  /** Every node that a sentinel reports, masters first. */
   readonly nodes: readonly Member[];
 }
 
-/** A limit for sentinels that name servers without end. No real deployment has more. */
+/** Bounds discovery if a sentinel keeps reporting new servers. */
 const maxMembers = 256;
 
-/** @throws SwitchmasterError `INVALID_OPTION` where the options name nodes without Sentinel. */
+/** The timeout errors of one run, by address key. Sharing it makes a hung server cost one timeout for all masters. */
+export type TimedOutServers = Map<string, Error>;
+
+/** Adds an error to `timedOut` if it is a timeout. */
+export function recordTimeout(timedOut: TimedOutServers, address: NodeAddress, error: unknown): void {
+  if (isSwitchmasterError(error) && error.code === 'TIMED_OUT') timedOut.set(addressKey(address), error);
+}
+
+/** @throws SwitchmasterError `INVALID_OPTION` if the options point to a standalone node. */
 export function serversWithSentinels(options: ConnectionOptions): Servers {
   const servers = createServers(options);
   if (servers.sentinels.length > 0) return servers;
-  const message = '`sentinels`: expected sentinels, whom this command asks, got nodes without Sentinel';
+  const message = '`sentinels`: this command needs sentinels, but the address is that of a standalone node';
   throw new SwitchmasterError('INVALID_OPTION', message);
 }
 
 /**
- * Connects to the sentinels given, to those that they name, and to every node that any of them names. Throws
- * where nothing can be learnt: no sentinel answers, or none knows the name.
+ * Connects to the configured sentinels, to the sentinels that those report, and to every node that any of them
+ * reports. Throws if no sentinel responds or none monitors the name.
  */
-export async function openDeployment(options: ConnectionOptions, signal: AbortSignal): Promise<Deployment> {
+export async function openDeployment(
+  options: ConnectionOptions,
+  signal: AbortSignal,
+  timedOut: TimedOutServers = new Map(),
+): Promise<Deployment> {
   const servers = serversWithSentinels(options);
   const opened: Member[] = [];
   const open = async (kind: ServerKind, addresses: readonly NodeAddress[]): Promise<Member[]> => {
-    const members = await Promise.all(addresses.map((address) => openMember(servers, kind, address, signal)));
+    const members = await Promise.all(
+      addresses.map(async (address): Promise<Member> => {
+        const error = timedOut.get(addressKey(address));
+        return error
+          ? { kind, address, connection: undefined, error }
+          : await openMember(servers, kind, address, signal);
+      }),
+    );
     opened.push(...members);
     return members;
   };
@@ -58,6 +78,7 @@ export async function openDeployment(options: ConnectionOptions, signal: AbortSi
   try {
     const { sentinels, nodeAddresses } = await findSentinels(servers, open);
     const nodes = await open('node', nodeAddresses);
+    for (const { address, error } of [...sentinels, ...nodes]) recordTimeout(timedOut, address, error);
     return { name: servers.name, servers, sentinels, nodes, [Symbol.dispose]: close };
   } catch (error) {
     close();
@@ -65,7 +86,7 @@ export async function openDeployment(options: ConnectionOptions, signal: AbortSi
   }
 }
 
-/** Sends one command. An error reply is a value; a connection that breaks is thrown. */
+/** Sends one command. Returns an error reply as a value, and throws if the connection breaks. */
 export async function query(
   connection: ServerConnection,
   ...command: readonly (string | number)[]
@@ -80,7 +101,7 @@ export async function query(
 
 type Open = (kind: ServerKind, addresses: readonly NodeAddress[]) => Promise<Member[]>;
 
-/** Each round asks the sentinels that were named in the round before. */
+/** Each round queries the sentinels that the previous round discovered. */
 async function findSentinels(
   servers: Servers,
   open: Open,
@@ -91,7 +112,7 @@ async function findSentinels(
   const processes = new Set<string>();
   const nodes = new Map<string, NodeAddress>();
   let next: readonly NodeAddress[] = servers.sentinels;
-  let named = false;
+  let isMonitored = false;
   let rejection: Rejection | undefined;
   while (next.length > 0) {
     const opened = await open('sentinel', unique(next));
@@ -109,7 +130,7 @@ async function findSentinels(
       if (process !== undefined) processes.add(process);
       if (id !== undefined) ids.add(id);
     });
-    named ||= found.some(({ masters }) => masters.length > 0);
+    isMonitored ||= found.some(({ masters }) => masters.length > 0);
     members.forEach(({ address }, i) => {
       const reply = found[i]?.rejection;
       if (reply) rejection ??= { address, reply };
@@ -123,21 +144,21 @@ async function findSentinels(
       .slice(0, Math.max(0, maxMembers - visited.size));
   }
   const sentinels = [...known.values()];
-  if (!named) throw await noMasterError(sentinels, servers.name, rejection);
+  if (!isMonitored) throw await noMasterError(sentinels, servers.name, rejection);
   return { sentinels, nodeAddresses: [...nodes.values()] };
 }
 
-/** A server that answers with an error. */
+/** An error reply, and the server that sent it. */
 interface Rejection {
   readonly address: NodeAddress;
   readonly reply: ReplyError;
 }
 
 interface SentinelView {
-  /** Why there is no answer. */
+  /** Why the sentinel could not be queried. */
   readonly error?: Error;
   readonly id: string | undefined;
-  /** Tells two sentinels apart that share an id, as those do whose `sentinel.conf` was copied. */
+  /** Distinguishes sentinels that share an ID because their `sentinel.conf` was copied. */
   readonly process: string | undefined;
   readonly rejection: ReplyError | undefined;
   readonly masters: readonly NodeAddress[];
@@ -150,7 +171,7 @@ const emptyView: SentinelView = {
   ...{ masters: [], replicas: [], peers: [] },
 };
 
-/** The servers that a sentinel names. Empty if the sentinel is unreachable or refuses. */
+/** The servers that a sentinel reports. Empty if it is unreachable or rejects the commands. */
 async function querySentinelView({ connection }: Member, name: string): Promise<SentinelView> {
   if (!connection) return emptyView;
   const replies = await Promise.all([
@@ -179,7 +200,7 @@ async function querySentinelView({ connection }: Member, name: string): Promise<
   };
 }
 
-/** Connects to a server. A server that accepts no client shows that only in its first reply. */
+/** Connects to a server. Sends `PING`, because a server at `maxclients` reports that only in its first reply. */
 export async function openMember(
   servers: Servers,
   kind: ServerKind,
@@ -201,27 +222,28 @@ async function noMasterError(
   name: string,
   rejection: Rejection | undefined,
 ): Promise<Error> {
-  const reached = sentinels.find(({ connection }) => connection);
-  if (!reached) return sentinels.find(({ error }) => error)?.error ?? new Error('no sentinel was given');
+  const connected = sentinels.find(({ connection }) => connection);
+  if (!connected)
+    return sentinels.find(({ error }) => error)?.error ?? new Error('No sentinel is configured.');
   if (rejection && /unknown command/i.test(rejection.reply.message)) {
-    const hint = "name the sentinels' port (26379 by default)";
-    const message = `${formatAddress(rejection.address)} is a Redis node and no sentinel; ${hint}`;
+    const hint = "Use a sentinel's port (26379 by default).";
+    const message = `${formatAddress(rejection.address)} is a data node, not a sentinel. ${hint}`;
     return new SwitchmasterError('PROTOCOL_ERROR', message);
   }
   if (rejection) {
     const hint = 'Check `sentinel.username` and `sentinel.password`.';
     return new SwitchmasterError(
       'AUTH_REFUSED',
-      `the sentinels rejected the connection: ${rejection.reply.code}. ${hint}`,
+      `Sentinel ${formatAddress(rejection.address)} rejected the connection: ${rejection.reply.code}. ${hint}`,
     );
   }
-  const rows = await reached.connection?.request('SENTINEL', 'MASTERS').catch(() => null);
+  const rows = await connected.connection?.request('SENTINEL', 'MASTERS').catch(() => null);
   const others = toRows(rows ?? null).map((row) => `'${row.get('name')}'`);
   const known =
     others.length > 0
-      ? `${formatAddress(reached.address)} monitors ${others.join(', ')}`
-      : '"sentinel monitor" in their configuration has the name';
-  const message = `no sentinel that answers monitors a master named '${name}'; ${known}`;
+      ? `${formatAddress(connected.address)} monitors ${others.join(', ')}.`
+      : 'Check the "sentinel monitor" line in sentinel.conf.';
+  const message = `No responding sentinel monitors a master named '${name}'. ${known}`;
   return new SwitchmasterError('NAME_UNKNOWN', message);
 }
 

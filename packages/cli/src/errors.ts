@@ -3,12 +3,12 @@ import { CommanderError } from 'commander';
 import type { Context } from './context.ts';
 import { exitCodes, type ExitCode } from './exit-code.ts';
 
-/** Wrong input. The message is one line: where the value was given, what was expected and what came. */
+/** Invalid input. The message is one line: where the value was set, what was expected and what was found. */
 export class UsageError extends Error {
   override readonly name: string = 'UsageError';
 }
 
-/** Runs one of core's readers of settings. Its error names a flag or a variable, which needs no backticks here. */
+/** Runs one of core's setting parsers, and turns its error into a `UsageError`. */
 export function asUsage<T>(read: () => T): T {
   try {
     return read();
@@ -19,7 +19,7 @@ export function asUsage<T>(read: () => T): T {
 }
 
 export function exitCodeOf(error: unknown, interrupt: AbortSignal): ExitCode {
-  // Help and the version end a run in this way, too.
+  // Commander also throws after printing help or the version.
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage;
   if (interrupt.aborted) return exitCodes.interrupted;
   if (error instanceof UsageError) return exitCodes.usage;
@@ -27,13 +27,13 @@ export function exitCodeOf(error: unknown, interrupt: AbortSignal): ExitCode {
   return error.code === 'INVALID_OPTION' ? exitCodes.usage : exitCodes.unreachable;
 }
 
-/** Messages of core name options, which are translated into flags and variables. */
+/** An error's message, with core's option names replaced by flags and variables. */
 export function messageOf(error: unknown, { translate }: Pick<Context, 'translate'>): string {
   if (isSwitchmasterError(error)) return translate(error.message);
   return error instanceof Error ? error.message : String(error);
 }
 
-/** What `--json` prints in place of a result. `code` is one of core's, `USAGE`, `INTERRUPTED` or `FAILED`. */
+/** The `--json` output for an error. `code` is one of core's codes, `USAGE`, `INTERRUPTED` or `FAILED`. */
 export function errorJson(error: unknown, message: string, interrupt: AbortSignal): object {
   return { error: { code: codeOf(error, interrupt), message: message.replace(/^error: /, '') } };
 }

@@ -1,13 +1,13 @@
-/** How a command ends. Scripts depend on these numbers: they never change their meaning. */
+/** Exit codes. Scripts depend on them, so their meaning never changes. */
 export const exitCodes = {
   ok: 0,
   /** The command found a problem, or failed. */
   failed: 1,
-  /** The command line, the environment or the config file is wrong; nothing was done. */
+  /** The command line, the environment or the config file is invalid. Nothing was changed. */
   usage: 2,
-  /** Nothing could be asked: no sentinel answers, or none knows the name. */
+  /** No sentinel responds, or none monitors the name. */
   unreachable: 3,
-  /** Ctrl-C, SIGTERM or SIGHUP; what had been changed was undone first. */
+  /** Interrupted by Ctrl-C, SIGTERM or SIGHUP. Changes were rolled back first. */
   interrupted: 130,
 } as const;
 

@@ -17,18 +17,19 @@ import { registerSwitchover } from './switchover/command.ts';
 import { registerWatch } from './watch/command.ts';
 
 const epilogue = `
-Exit codes: 0 fine, 1 something is wrong or failed, 2 wrong usage, 3 nothing could be asked, 130 interrupted.
+Exit codes: 0 success, 1 a fault was found or the command failed, 2 invalid
+usage, 3 no sentinel responds or monitors the name, 130 interrupted.
 
-Every command takes its connection from flags, from the environment, or from a config file, in this order:
-"switchmaster doctor --help" lists them.`;
+Connection settings come from flags, then the environment, then a config file.
+"switchmaster doctor --help" lists the flags.`;
 
-/** The whole command line. What a command does is in a folder of its own. */
+/** Builds the program. Each command lives in its own folder. */
 export function createProgram(context: Context): Command {
   const program = new Command('switchmaster')
-    .description('Looks after Redis and Valkey Sentinel deployments.')
+    .description('Diagnose and operate Redis and Valkey Sentinel deployments.')
     .version(version, '-V, --version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'print help of a command')
+    .helpCommand('help [command]', 'print help for a command')
     .configureOutput({
       writeOut: (text) => context.stdout.write(text),
       writeErr: (text) => context.stderr.write(text),
@@ -38,7 +39,7 @@ export function createProgram(context: Context): Command {
       getErrHasColors: () => hasColors(context.stderr, context.env),
     })
     .addHelpText('after', epilogue)
-    .showHelpAfterError('(add --help for the options)')
+    .showHelpAfterError('(add --help to list the options)')
     .exitOverride();
   const commands = [
     registerDoctor,
@@ -56,7 +57,7 @@ export function createProgram(context: Context): Command {
   return program;
 }
 
-/** Runs one command line. Never throws, and never ends the process. */
+/** Runs one command line. Never throws, and never exits the process. */
 export async function run(argv: readonly string[], context: Context): Promise<ExitCode> {
   try {
     await createProgram(context).parseAsync(normalizeHelpFlag(argv), { from: 'user' });
@@ -74,7 +75,7 @@ export async function run(argv: readonly string[], context: Context): Promise<Ex
   }
 }
 
-// The same path from `src` and from `dist`.
+// This relative path works from both `src` and `dist`.
 const manifest = readFileSync(new URL('../package.json', import.meta.url), 'utf8');
 
 export const version: string = (JSON.parse(manifest) as { readonly version: string }).version;

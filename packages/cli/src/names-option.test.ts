@@ -9,6 +9,6 @@ it.each<[string, string[]]>([
   ['tilt,', ['tilt,quorum']],
   ['tilt,q', ['tilt,quorum']],
   ['tilt,quorum,', []],
-])('after %j a shell offers %j', (word, offered) => {
+])('completes %j with %j', (word, offered) => {
   expect(completeNames(word, known).map(({ name }) => name)).toEqual(offered);
 });

@@ -6,7 +6,7 @@ export interface Named {
   readonly summary: string;
 }
 
-/** An option that takes names, separated by commas. Shells complete each of them. */
+/** An option that takes comma-separated names, each of which shells can complete. */
 export class NamesOption extends Option {
   readonly known: readonly Named[];
 
@@ -16,7 +16,7 @@ export class NamesOption extends Option {
   }
 }
 
-/** The completions of a word: the names before its last comma, and one more name. The shell filters them. */
+/** Completes a comma-separated list with each name that it does not contain yet. The shell filters by prefix. */
 export function completeNames(word: string, known: readonly Named[]): Named[] {
   const typed = word.split(',').slice(0, -1);
   return known

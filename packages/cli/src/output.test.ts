@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aContext } from '../test/program.ts';
 import { createOutput, hasColors } from './output.ts';
 
-describe('colours', () => {
+describe('hasColors()', () => {
   it.each<[boolean, Record<string, string>, boolean]>([
     [true, {}, true],
     [false, {}, false],
@@ -12,12 +12,12 @@ describe('colours', () => {
     [false, { FORCE_COLOR: '1' }, true],
     [true, { FORCE_COLOR: '0' }, false],
     [false, { FORCE_COLOR: '1', NO_COLOR: '1' }, false],
-  ])('on a terminal: %j, with %j: %j', (isTTY, env, expected) => {
+  ])('TTY %j with %j: %j', (isTTY, env, expected) => {
     expect(hasColors({ isTTY, write: () => {} }, env)).toBe(expected);
   });
 });
 
-describe('one form at a time', () => {
+describe('prints either text or JSON', () => {
   it.each([
     [false, 'text\n'],
     [true, '{"a":1}\n'],

@@ -2,30 +2,30 @@ import { createColors } from 'picocolors';
 import type { Context, Stream } from './context.ts';
 import { printable, printableJson } from './quote.ts';
 
-/** Columns of help texts, wherever they are shown: the manual has them too. */
-export const helpWidth: number = 100;
+/** The width of `--help` and of the manual that is generated from it. */
+export const helpWidth: number = 80;
 
-/** The colours of a stream, or functions that leave the text as it is. */
+/** Color functions. They return their input unchanged if colors are off. */
 export type Colors = ReturnType<typeof createColors>;
 
 /** A command's output, as text or as JSON. */
 export interface Output {
   readonly format: 'text' | 'json';
-  /** Of stdout. */
+  /** Colors for stdout. */
   readonly colors: Colors;
-  /** Columns to lay text out for. */
+  /** The column at which to wrap text. */
   readonly width: number;
   /** Rows of the terminal, if stdout is one. */
   readonly height: number | undefined;
-  /** Whether stdout is a terminal that can be drawn upon. */
+  /** Whether stdout is a terminal that supports cursor movement. */
   readonly live: boolean;
-  /** The result as text, on stdout; silent with `--json`. */
+  /** Prints the result to stdout. Does nothing with `--json`. */
   text(text: string): void;
-  /** The result as one line of JSON, on stdout; silent without `--json`. */
+  /** Prints the result to stdout as one line of JSON. Does nothing without `--json`. */
   json(value: unknown): void;
-  /** Progress, warnings and questions, always on stderr. */
+  /** Prints a warning or status message to stderr. */
   note(text: string): void;
-  /** What is being done, on a terminal only. The next text or note takes its place. */
+  /** Shows a progress line on a terminal. The next output replaces it. */
   progress(text: string): void;
 }
 
@@ -35,10 +35,10 @@ export function createOutput(context: Context, options: { readonly json?: boolea
   const translated = (_key: string, value: unknown): unknown =>
     typeof value === 'string' ? context.translate(value) : value;
   const live = stdout.isTTY === true && env['TERM'] !== 'dumb';
-  let isBusy = false;
+  let hasProgressLine = false;
   const clear = (): void => {
-    if (isBusy) stdout.write('\r\u001B[2K');
-    isBusy = false;
+    if (hasProgressLine) stdout.write('\r\u001B[2K');
+    hasProgressLine = false;
   };
   return {
     format,
@@ -60,7 +60,7 @@ export function createOutput(context: Context, options: { readonly json?: boolea
       if (format !== 'text' || !live) return;
       clear();
       stdout.write(printable(text));
-      isBusy = true;
+      hasProgressLine = true;
     },
   };
 }
@@ -73,7 +73,7 @@ export function hasColors({ isTTY }: Stream, env: Context['env']): boolean {
   return isTTY === true && env['TERM'] !== 'dumb';
 }
 
-/** The last column stays free: some terminals break the line there. Long lines are hard to read anywhere. */
+/** Leaves the last column free, because some terminals wrap there, and caps the width for readability. */
 export function widthOf({ isTTY, columns }: Stream): number {
   const available = isTTY ? (columns ?? 80) : 100;
   return Math.max(40, Math.min(available, 110) - 1);

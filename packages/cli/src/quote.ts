@@ -1,9 +1,9 @@
-/** The destination of an untrusted text. redis-cli and configuration files split words alike. */
+/** Where an untrusted string is used. redis-cli and config files split arguments the same way. */
 export type QuoteTarget = 'shell' | 'redis-cli' | 'config' | 'terminal';
 
 /**
- * Escapes an untrusted text. It becomes one word for a shell, redis-cli or a configuration file. In a terminal, it
- * cannot move or hide other text.
+ * Escapes an untrusted string. For a shell, redis-cli or a config file it becomes a single argument. In a terminal, it
+ * cannot move the cursor or hide text.
  */
 export function quote(text: string, target: QuoteTarget): string {
   if (target === 'terminal') return text.replaceAll(invisible, codePoint);
@@ -14,7 +14,7 @@ export function quote(text: string, target: QuoteTarget): string {
   return `"${escape(text, '"')}"`;
 }
 
-/** Escapes lines for a terminal as `quote()` does, but keeps our colours. */
+/** Escapes text for a terminal as `quote()` does, but keeps newlines and color codes. */
 export function printable(text: string): string {
   return text
     .split(colorOrNewline)
@@ -22,7 +22,7 @@ export function printable(text: string): string {
     .join('');
 }
 
-/** The same JSON, in characters that a terminal shows. */
+/** Escapes invisible characters in JSON, without changing its value. */
 export function printableJson(json: string): string {
   return json.replaceAll(invisible, (one) =>
     [...Array(one.length).keys()]
@@ -31,20 +31,26 @@ export function printableJson(json: string): string {
   );
 }
 
-/** A name where a pattern is expected, as in `SENTINEL RESET`: it matches itself alone. Brackets survive a shell, too. */
+/**
+ * Escapes a name for a command that takes a glob, such as `SENTINEL RESET`. Brackets, unlike backslashes, survive a
+ * shell.
+ */
 export function escapeGlob(name: string): string {
   return name.replaceAll(/[*?[]/g, '[$&]').replaceAll('\\', String.raw`\\`);
 }
 
-/** Characters that a terminal obeys or hides: controls, line ends, direction marks and zero-width characters. */
+/**
+ * Characters that a terminal interprets or hides: controls, line separators, direction marks and zero-width
+ * characters.
+ */
 const invisible =
   /[\p{Cc}\p{Zl}\p{Zp}\u{AD}\u{61C}\u{180E}\u{200B}\u{200E}\u{200F}\u{202A}-\u{202E}\u{2060}-\u{206F}\u{FEFF}\u{E0000}-\u{E007F}]/gu;
 
-/** Line ends, and the colours of `picocolors`. */
+/** Newlines, and the color codes of `picocolors`. */
 const sequence = '\u001B';
 const colorOrNewline = new RegExp(`(\n|${sequence}\\[(?:[012]|22|3\\d|90)m)`);
 
-/** A word that needs no quotes. */
+/** Strings that need no quotes. */
 const plain = { shell: /^[\w.:/@%+,=-]+$/, 'redis-cli': /^[^\s"'\\]+$/, config: /^[^\s"'\\]+$/ };
 
 function codePoint(character: string): string {
@@ -52,7 +58,7 @@ function codePoint(character: string): string {
   return code < 256 ? byte(code) : String.raw`\u{${code.toString(16)}}`;
 }
 
-/** Escaped bytes are the only spelling of invisible characters that both a shell and a server read. */
+/** `\xNN` is the only escape for invisible characters that both shells and Redis understand. */
 function escape(text: string, quotes: string): string {
   return text
     .replaceAll(/["'\\]/g, (one) => (one === quotes || one === '\\' ? `\\${one}` : one))

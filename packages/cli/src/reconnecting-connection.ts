@@ -8,7 +8,7 @@ import {
   type Servers,
 } from '@switchmaster/core';
 
-/** A connection to one server that dials again when needed, since a promotion ends all connections. */
+/** A connection to one server that reconnects on demand, because a role change closes all client connections. */
 export class ReconnectingConnection implements Disposable {
   readonly address: NodeAddress;
   /** `host:port`, for messages. */
@@ -25,13 +25,15 @@ export class ReconnectingConnection implements Disposable {
     this.label = formatAddress(address);
   }
 
-  /** One command. An error reply is thrown. */
+  /** Sends one command. Throws on an error reply. */
   async request(...command: readonly (string | number)[]): Promise<Reply> {
     const connection = (this.#connection ??= await this.#connect());
-    return await connection.request(...command);
+    return await connection.request(...command).catch((error: unknown) => {
+      throw this.#kind === 'sentinel' ? explainSaveError(error) : error;
+    });
   }
 
-  /** Several commands that happen together or not at all. Returns their replies, and throws an error reply of any of them. */
+  /** Runs commands in `MULTI`/`EXEC` and returns their replies. Throws if any of them fails. */
   async transaction(...commands: readonly (readonly (string | number)[])[]): Promise<readonly Reply[]> {
     const connection = (this.#connection ??= await this.#connect());
     const queue = [['MULTI'], ...commands, ['EXEC']].map((command) => connection.request(...command));
@@ -61,4 +63,12 @@ export class ReconnectingConnection implements Disposable {
     if (this.#closed) connection.close();
     return connection;
   }
+}
+
+/** A sentinel applies a change in memory first, and replies with an error if it then cannot save it. */
+function explainSaveError(error: unknown): unknown {
+  if (!(error instanceof ReplyError) || !/Failed to save config/i.test(error.message)) return error;
+  return new ReplyError(
+    'ERR sentinel.conf or its directory is read-only, or the disk is full. The change is active, but is lost when the sentinel restarts',
+  );
 }

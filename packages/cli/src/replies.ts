@@ -1,9 +1,9 @@
 import type { Reply, NodeAddress } from '@switchmaster/core';
 
-/** Fields and values: a row of `SENTINEL REPLICAS`, `INFO`, `CONFIG GET`. */
+/** Field-value pairs, such as an entry of `SENTINEL REPLICAS` or the reply to `INFO` or `CONFIG GET`. */
 export type Row = ReadonlyMap<string, string>;
 
-/** Fields and values in turn. Empty where it is something else, such as an error reply. */
+/** Parses an array of alternating fields and values. Empty for any other reply, such as an error. */
 export function toRow(reply: Reply): Row {
   const row = new Map<string, string>();
   const strings = toStrings(reply);
@@ -11,7 +11,7 @@ export function toRow(reply: Reply): Row {
   return row;
 }
 
-/** A list of scalars; anything else in it is an empty text. */
+/** Parses an array of scalars. Any other element becomes an empty string. */
 export function toStrings(reply: Reply): string[] {
   if (!Array.isArray(reply)) return [];
   return reply.map((one) => (one === null || typeof one === 'object' ? '' : String(one)));
@@ -21,14 +21,14 @@ export function toRows(reply: Reply): Row[] {
   return Array.isArray(reply) ? reply.map(toRow) : [];
 }
 
-/** `INFO`: lines `field:value` and headings. */
+/** Parses the `field:value` lines of `INFO`. */
 export function parseInfo(reply: Reply): Row {
   if (typeof reply !== 'string') return new Map();
   const lines = reply.split(/\r?\n/).filter((line) => line.includes(':') && !line.startsWith('#'));
   return new Map(lines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1)]));
 }
 
-/** `a=1,b=2`, as `INFO` has it in `slave0` and `master0`. */
+/** Parses `a=1,b=2`, the format of `slave0` and `master0` in `INFO`. */
 export function parseFields(text: string): Row {
   const pairs = text.split(',').map((pair): [string, string] => {
     const at = pair.indexOf('=');
@@ -44,13 +44,13 @@ export function toAddress(host: string | undefined, port: string | undefined): N
     : undefined;
 }
 
-/** A number, or `undefined` where the field is missing or is none. */
+/** Returns `undefined` if the field is missing or is not a number. */
 export function toNumber(text: string | undefined): number | undefined {
   const number = text === undefined || text === '' ? Number.NaN : Number(text);
   return Number.isFinite(number) ? number : undefined;
 }
 
-/** One row for each connection, of `CLIENT LIST`. */
+/** Parses `CLIENT LIST` into one row per connection. */
 export function clientRows(clients: Reply): Row[] {
   if (typeof clients !== 'string') return [];
   const lines = clients.split('\n').filter((line) => line !== '');

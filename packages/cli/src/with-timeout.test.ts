@@ -8,17 +8,17 @@ import { withTimeout } from './with-timeout.ts';
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
-it('fires after its time, though nobody else holds the timer', async () => {
+it('aborts after the timeout even if garbage is collected', async () => {
   const signal = withTimeout(200, new AbortController().signal);
   const fired = once(signal, 'abort');
-  // What a turn has used is kept until its end.
+  // Weakly held objects stay alive until the current event-loop iteration ends.
   await setImmediate();
   collectGarbage();
   await fired;
   expect(signal.reason).toMatchObject({ name: 'TimeoutError' });
 });
 
-it('fires with the signal that it is given', () => {
+it('aborts with the given signal', () => {
   const interrupted = new AbortController();
   const signal = withTimeout(60_000, interrupted.signal);
   interrupted.abort();

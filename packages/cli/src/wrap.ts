@@ -1,9 +1,9 @@
-/** A list with a dash before each text. */
-export function bulletList(texts: readonly string[], width: number): string[] {
-  return texts.flatMap((text) => wrap(text, width - 4).map((line, i) => `  ${i === 0 ? '-' : ' '} ${line}`));
+/** Formats items as a list with dashes. */
+export function bulletList(items: readonly string[], width: number): string[] {
+  return items.flatMap((text) => wrap(text, width - 4).map((line, i) => `  ${i === 0 ? '-' : ' '} ${line}`));
 }
 
-/** Lines of at most `width` columns, broken at spaces; a longer word has a line of its own. */
+/** Wraps text at spaces. A word that is longer than `width` gets its own line. */
 export function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {

@@ -23,31 +23,47 @@ const seeingDown = [1, 2, 3].map((number) => aSentinel(number, { replicas: viewO
 
 const memory = { maxmemory: 1_000_000, maxmemory_policy: 'noeviction' };
 
-/** What is spoilt, how, and what the rules find: `severity rule`. */
+/** A title, the change to a healthy snapshot, and the expected findings as `severity rule`. */
 export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly string[]][] = [
-  ['nothing', {}, []],
+  ['a healthy deployment', {}, []],
   [
-    'one sentinel names another master',
+    'a node has no config file',
+    nodes({ '10.0.0.2': { info: info('10.0.0.2', { config_file: '' }) } }),
+    ['warning no-config-file'],
+  ],
+  [
+    'a replica fails PING with MISCONF',
+    { ...nodes({ '10.0.0.2': { pingError: 'MISCONF' } }), sentinels: seeingDown },
+    ['warning refuses-writes'],
+  ],
+  [
+    'the master fails PING with MISCONF',
+    { ...nodes({ '10.0.0.1': { pingError: 'MISCONF' } }), ...settings({ flags: 'master,s_down' }) },
+    ['problem refuses-writes'],
+  ],
+  ['writes are paused', nodes({ '10.0.0.1': { writesPaused: true } }), ['problem refuses-writes']],
+  [
+    'one sentinel reports another master',
     sentinels({ 2: { masterAddress: { host: '10.0.0.2', port: 6379 } } }),
     ['problem master-address'],
   ],
   [
-    'one sentinel is behind',
+    'one sentinel has a lower config epoch',
     sentinels({ 2: { master: masterRow({ 'config-epoch': 2 }) } }),
     ['warning config-epoch'],
   ],
   ['quorums differ', sentinels({ 2: { master: masterRow({ quorum: 3 }) } }), ['warning sentinel-settings']],
-  ['one sentinel knows nobody', sentinels({ 2: { peers: [] } }), ['warning sentinel-peers']],
+  ['one sentinel knows no other sentinel', sentinels({ 2: { peers: [] } }), ['warning sentinel-peers']],
   [
-    'one sentinel does not watch it',
+    'one sentinel does not monitor the master',
     sentinels({ 2: { masterAddress: undefined, master: row({}), peers: [] } }),
     ['problem name-unknown'],
   ],
-  ['the quorum is larger than their number', settings({ quorum: 4 }), ['problem quorum']],
-  ['the quorum is as large as their number', settings({ quorum: 3 }), []],
+  ['the quorum exceeds the number of sentinels', settings({ quorum: 4 }), ['problem quorum']],
+  ['the quorum equals the number of sentinels', settings({ quorum: 3 }), []],
   ['the quorum is one', settings({ quorum: 1 }), ['warning quorum']],
   [
-    'one of three is frozen',
+    'one of three sentinels is frozen',
     sentinels({ 2: { failure: { ...unreachable, reason: 'silent' }, masterAddress: undefined } }),
     ['warning unreachable-address'],
   ],
@@ -74,7 +90,11 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
   ],
   ['CKQUORUM fails', sentinels({ 3: { quorumError: 'NOQUORUM 1 usable Sentinels.' } }), ['problem ckquorum']],
   ['TILT', sentinels({ 3: { info: row({ sentinel_tilt: 1, redis_version: '7.0.15' }) } }), ['problem tilt']],
-  ['detection is hasty', settings({ 'down-after-milliseconds': 999 }), ['problem down-after']],
+  [
+    'down-after-milliseconds is below 1000',
+    settings({ 'down-after-milliseconds': 999 }),
+    ['problem down-after'],
+  ],
   [
     'the master has a second name',
     sentinels({
@@ -94,42 +114,46 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning down-after'],
   ],
   ['the sentinels are paused', settings({ 'down-after-milliseconds': 1_800_500 }), ['warning paused']],
-  ['CONFIG has another name', nodes({ '10.0.0.2': { renamed: ['CONFIG'] } }), ['problem renamed-commands']],
+  ['CONFIG is renamed', nodes({ '10.0.0.2': { renamed: ['CONFIG'] } }), ['problem renamed-commands']],
   [
-    'a replica takes writes',
+    'a replica is writable',
     nodes({ '10.0.0.2': { config: config({ 'replica-read-only': 'no' }) } }),
     ['warning writable-replica'],
   ],
-  ['detection is in time', settings({ 'down-after-milliseconds': 29_999, 'failover-timeout': 180_000 }), []],
   [
-    'detection takes half a minute',
+    'down-after-milliseconds is just below the default',
+    settings({ 'down-after-milliseconds': 29_999, 'failover-timeout': 180_000 }),
+    [],
+  ],
+  [
+    'down-after-milliseconds is the default',
     settings({ 'down-after-milliseconds': 30_000, 'failover-timeout': 180_000 }),
     ['note down-after'],
   ],
   [
-    'detection takes minutes',
+    'down-after-milliseconds is above a minute',
     settings({ 'down-after-milliseconds': 61_000, 'failover-timeout': 180_000 }),
     ['warning down-after'],
   ],
-  ['failovers have no time', settings({ 'failover-timeout': 2999 }), ['problem failover-timeout']],
-  ['the next attempt comes late', settings({ 'failover-timeout': 180_000 }), ['note failover-timeout']],
+  ['failover-timeout is too short', settings({ 'failover-timeout': 2999 }), ['problem failover-timeout']],
+  ['failover-timeout is too long', settings({ 'failover-timeout': 180_000 }), ['note failover-timeout']],
   [
-    'a failover is under way',
+    'a failover is in progress',
     sentinels({ 1: { master: masterRow({ flags: 'master,failover_in_progress' }) } }),
     ['warning failover-under-way'],
   ],
   [
-    'a sentinel is announced elsewhere',
+    'a sentinel announces an unreachable address',
     sentinels({ 1: { announcedFailure: unreachable } }),
     ['warning unreachable-address'],
   ],
   [
-    'a replica is reached by the sentinels only',
+    'only the sentinels reach a replica',
     nodes({ '10.0.0.2': { failure: unreachable } }),
     ['warning unreachable-address'],
   ],
   [
-    'the master is reached by the sentinels only',
+    'only the sentinels reach the master',
     nodes({ '10.0.0.1': { failure: unreachable, replicas: [] } }),
     ['problem unreachable-address'],
   ],
@@ -154,7 +178,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem replica-link', 'warning node-down'],
   ],
   [
-    'a replica announces an address that nobody reaches',
+    'a replica announces an unreachable address',
     { ...nodes({ '10.0.0.2': { failure: unreachable } }), sentinels: seeingDown },
     ['warning unreachable-address'],
   ],
@@ -185,7 +209,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning replica-link'],
   ],
   [
-    'all replicas have',
+    'all replicas have lost their master',
     nodes({
       '10.0.0.2': { info: row({ master_link_status: 'down' }) },
       '10.0.0.3': { info: row({ master_link_status: 'down' }) },
@@ -193,7 +217,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem replica-link'],
   ],
   [
-    'a replica has been silent for 3 s',
+    'a replica has not acknowledged for 3 s',
     nodes({
       '10.0.0.1': { replicas: [row({ ip: '10.0.0.2', port: 6379, state: 'online', offset: 5000, lag: 3 })] },
     }),
@@ -219,7 +243,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['note replica-priority'],
   ],
   [
-    'no replica ever is',
+    'no replica can be promoted',
     nodes({
       '10.0.0.2': { info: info('10.0.0.2', { slave_priority: 0 }) },
       '10.0.0.3': { info: info('10.0.0.3', { slave_priority: 0 }) },
@@ -227,7 +251,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem replica-priority'],
   ],
   [
-    'one replica is promoted before the other, whatever data it has',
+    'the replicas have different priorities',
     nodes({ '10.0.0.2': { info: info('10.0.0.2', { slave_priority: 50 }) } }),
     ['note replica-priority'],
   ],
@@ -243,7 +267,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem stale-master'],
   ],
   [
-    'no master at all',
+    'the reported master is a replica',
     nodes({ '10.0.0.1': { role: 'replica', replicates: { host: '10.0.0.2', port: 6379 } } }),
     ['problem stale-master'],
   ],
@@ -253,12 +277,12 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning min-replicas'],
   ],
   [
-    'min-replicas-to-write is their number',
+    'min-replicas-to-write equals the number of replicas',
     nodes({ '10.0.0.2': { config: config({ 'min-replicas-to-write': 2 }) } }),
     ['warning min-replicas'],
   ],
   [
-    'min-replicas-to-write is 0, and has to be',
+    'min-replicas-to-write is 0 with a single replica',
     {
       nodes: [
         aNode('10.0.0.1', { config: config({ 'min-replicas-to-write': 0 }) }),
@@ -278,7 +302,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning refuses-writes'],
   ],
   [
-    'the memory is full of buffers, which do not count',
+    'the memory is full only if buffers are counted',
     nodes({
       '10.0.0.1': {
         info: info('10.0.0.1', { ...memory, used_memory: 1_100_000, mem_not_counted_for_evict: 300_000 }),
@@ -325,7 +349,7 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem refuses-writes'],
   ],
   [
-    'a snapshot failed, and writes go on',
+    'a snapshot failed, but stop-writes-on-bgsave-error is off',
     nodes({
       '10.0.0.1': {
         info: info('10.0.0.1', { rdb_last_bgsave_status: 'err' }),
@@ -347,17 +371,17 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['problem refuses-writes'],
   ],
   [
-    'a user of clients is known to the master alone',
+    "only the master has a client's ACL user",
     nodes({ '10.0.0.2': { users: row({ default: 'a' }) } }),
     ['problem client-users'],
   ],
   [
-    'a user of clients has another password',
+    "a client's ACL user has another password on a replica",
     nodes({ '10.0.0.2': { users: row({ default: 'a', app: 'c' }) } }),
     ['warning client-users'],
   ],
   [
-    'another version describes a user in other words',
+    'another version describes the same ACL user differently',
     nodes({
       '10.0.0.2': {
         users: row({ default: 'c', app: 'd' }),
@@ -366,9 +390,9 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     }),
     ['note mixed-versions'],
   ],
-  ['we may not ask for users', nodes({ '10.0.0.2': { users: row({}) } }), []],
+  ['ACL GETUSER is denied', nodes({ '10.0.0.2': { users: row({}) } }), []],
   [
-    'the master alone has a setting',
+    'a setting differs on the master',
     nodes({ '10.0.0.1': { config: config({ 'notify-keyspace-events': 'Ex' }) } }),
     ['warning node-settings'],
   ],
@@ -381,23 +405,27 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     ['warning unfinished-switchover', 'warning sentinel-settings'],
   ],
   [
-    'min-replicas-to-write is more',
+    'min-replicas-to-write exceeds the number of replicas',
     nodes({ '10.0.0.2': { config: config({ 'min-replicas-to-write': 3 }) } }),
     ['problem min-replicas'],
   ],
   [
-    'nothing is kept',
+    'persistence is off',
     nodes({ '10.0.0.2': { config: config({ appendonly: 'no' }) } }),
     ['warning persistence'],
   ],
-  ['snapshots are kept', nodes({ '10.0.0.2': { config: config({ appendonly: 'no', save: '3600 1' }) } }), []],
+  [
+    'only RDB persistence is on',
+    nodes({ '10.0.0.2': { config: config({ appendonly: 'no', save: '3600 1' }) } }),
+    [],
+  ],
   [
     'protected mode without a password',
     nodes({ '10.0.0.2': { config: config({ 'protected-mode': 'yes' }), allowsAnonymous: true } }),
     ['problem protected-mode'],
   ],
   [
-    'protected mode before Redis 7.0, with an address to listen at',
+    'protected mode with bind before Redis 7.0',
     nodes({
       '10.0.0.1': { info: info('10.0.0.1', { redis_version: '6.2.14' }) },
       '10.0.0.2': {
@@ -420,22 +448,22 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     [],
   ],
   [
-    'a node is closed to other machines',
+    'a node rejects other hosts',
     nodes({ '10.0.0.2': { failure: { reason: 'protected', message: 'DENIED' } } }),
     ['problem protected-mode'],
   ],
   [
-    'a node refuses us',
+    'a node rejects the credentials',
     nodes({ '10.0.0.2': { failure: { reason: 'refused', message: 'WRONGPASS' } } }),
     ['problem own-rights'],
   ],
   [
-    'we may not ask',
+    'CONFIG GET is denied',
     nodes({ '10.0.0.2': { deniedCommands: ['CONFIG GET'] }, '10.0.0.3': { deniedCommands: ['CONFIG GET'] } }),
     ['note own-rights'],
   ],
   [
-    'sentinels may not demote',
+    "the sentinels' user may not run SLAVEOF",
     nodes({
       '10.0.0.2': {
         missingPermissions: [{ user: 's', purpose: 'sentinels', command: 'SLAVEOF', aclRules: ['+slaveof'] }],
@@ -443,9 +471,9 @@ export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly stri
     }),
     ['problem server-rights'],
   ],
-  ['a node could not follow', nodes({ '10.0.0.1': { hasMasterAuth: false } }), ['problem master-auth']],
+  ['a node lacks masterauth', nodes({ '10.0.0.1': { hasMasterAuth: false } }), ['problem master-auth']],
   [
-    'nodes are open to all',
+    'the nodes need no password',
     nodes(
       Object.fromEntries(
         ['10.0.0.1', '10.0.0.2', '10.0.0.3'].map((host) => [

@@ -12,8 +12,7 @@ let folder: string;
 let env: NodeJS.ProcessEnv;
 
 /*
- * The program on the PATH, as an installation would put it there, and shells as a person would use them. All shells ask
- * it the same, so it keeps its answers.
+ * Puts the CLI on the PATH and drives real shells. All shells send the same requests, so a wrapper caches the output.
  */
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'switchmaster-cli-'));
@@ -32,7 +31,7 @@ type Shell = (lines: readonly string[]) => Promise<string[][]>;
 
 /** What each shell offers when Tab is pressed at the end of each line. */
 const shells: Readonly<Record<'bash' | 'zsh' | 'fish', Shell>> = {
-  /* The first function stands in for the package bash-completion. */
+  /* The first function replaces the bash-completion package. */
   bash: async (lines) => {
     const press = (line: string): string => `
       COMP_WORDS=(${line.replace(/ $/, " ''")}); COMP_CWORD=$((\${#COMP_WORDS[@]} - 1))
@@ -51,7 +50,7 @@ const shells: Readonly<Record<'bash' | 'zsh' | 'fish', Shell>> = {
       .map((line) => line.split(' '));
   },
 
-  /* An interactive zsh in a terminal of its own. Ctrl-X ends each line and shows what it has become. */
+  /* Runs an interactive zsh in a pseudo-terminal. Ctrl-X prints the completed line and clears it. */
   zsh: async (lines) => {
     const settings = `
       fpath=($ZDOTDIR $fpath); autoload -U compinit && compinit -u -D
@@ -69,8 +68,8 @@ const shells: Readonly<Record<'bash' | 'zsh' | 'fish', Shell>> = {
     const { stdout } = await run('zsh', ['-f', '-c', script, 'zsh', ...lines], {
       env: { ...env, ZDOTDIR: folder, TERM: 'dumb' },
     });
-    const answers = stdout.replaceAll('\r', '').matchAll(/(?<shown>[^]*?)\n<(?<line>.*)>\n/g);
-    return [...answers].map(({ groups: { shown = '', line = '' } = {} }) => {
+    const results = stdout.replaceAll('\r', '').matchAll(/(?<shown>[^]*?)\n<(?<line>.*)>\n/g);
+    return [...results].map(({ groups: { shown = '', line = '' } = {} }) => {
       const listed = shown.split('\n').filter((one) => !one.trimStart().startsWith('switchmaster'));
       const words = listed.join(' ').split(/\s+/).filter(Boolean);
       return words.length > 0 ? words : [line.trimEnd().split(' ').at(-1) ?? ''];
@@ -81,8 +80,8 @@ const shells: Readonly<Record<'bash' | 'zsh' | 'fish', Shell>> = {
     const presses = lines.map((line) => `complete -C '${line}'; printf '%s\\n' ''`).join('\n');
     const script = `switchmaster completion fish | source\n${presses}`;
     const { stdout } = await run('fish', ['--no-config', '-c', script], { env });
-    const answers = stdout.trimEnd().split('\n\n');
-    return answers.map((answer) => answer.split('\n').map((line) => line.split('\t', 1).join()));
+    const results = stdout.trimEnd().split('\n\n');
+    return results.map((result) => result.split('\n').map((line) => line.split('\t', 1).join()));
   },
 };
 

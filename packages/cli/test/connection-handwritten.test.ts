@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** `%` stands for the first sentinel. */
+/** `%h` and `%p` stand for the host and port of the first sentinel. */
 const run = (line: string, env: Record<string, string> = {}): ReturnType<typeof runProgram> => {
   const { host = '', port = 0 } = cluster.sentinels[0] ?? {};
   const fill = (text: string): string => text.replaceAll('%h', host).replaceAll('%p', String(port));
@@ -20,7 +20,7 @@ const run = (line: string, env: Record<string, string> = {}): ReturnType<typeof 
   return runProgram(fill(line).split(' '), { env: Object.fromEntries(filled) as Record<string, string> });
 };
 
-describe('what hands type', () => {
+describe('common ways to pass the connection', () => {
   it.each([
     ['-h %h -p %p -a secret -n queue', {}],
     ['-p %p -n queue', { REDISCLI_AUTH: 'secret' }],
@@ -33,10 +33,10 @@ describe('what hands type', () => {
   ])('doctor %s', async (flags, env) => {
     const { code, stdout, stderr } = await run(`doctor --fail-on never ${flags}`, env);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(stdout).toMatch(/^queue: Writes go on at /);
+    expect(stdout).toMatch(/^queue: Master \S+ accepts writes/);
   });
 
-  it('a wrong password is called that', async () => {
+  it('reports a wrong password without printing it', async () => {
     const { code, stderr } = await run('doctor -h %h -p %p -a mistake');
     expect(stderr).toMatch(/wrong/);
     expect(stderr).not.toContain('mistake');
@@ -45,17 +45,17 @@ describe('what hands type', () => {
 });
 
 describe('without a name', () => {
-  it('the doctor looks at every master', async () => {
+  it('the doctor checks every master', async () => {
     const { stdout, code } = await run('doctor -h %h -p %p -a secret --fail-on never');
-    expect(stdout).toMatch(
-      /^Writes go on at all 2 masters\.\n\ncache: Writes go on at .*\nqueue: Writes go on at /,
-    );
+    expect(stdout).toMatch(/^All 2 masters accept writes\.\n\ncache: Master .*\nqueue: Master /);
     expect(code).toBe(0);
   });
 
-  it('whoever changes something has to say which one', async () => {
+  it('a command that changes something requires --name', async () => {
     const { stderr, code } = await run('switchover --yes -h %h -p %p -a secret');
-    expect(stderr).toBe('error: say which master, with --name: cache, queue\n');
+    expect(stderr).toBe(
+      'error: the sentinels monitor several masters. Pass --name with one of: cache, queue\n',
+    );
     expect(code).toBe(2);
   });
 });

@@ -27,7 +27,7 @@ async function file(name: string, content: string | object): Promise<string> {
   return path;
 }
 
-/** What is read of these flags, without a config file that happens to be near. */
+/** Reads the connection options from flags, an environment and stdin. */
 async function read(
   flags: readonly string[],
   env: Context['env'] = {},
@@ -39,11 +39,11 @@ async function read(
   return await readConnectionOptions(command, context);
 }
 
-const least = ['-s', 's1:26379,s2', '-n', 'mymaster'];
+const minimalFlags = ['-s', 's1:26379,s2', '-n', 'mymaster'];
 
-describe('where the deployment is', () => {
+describe('addresses and name', () => {
   it.each<[string, string[], Record<string, string>, string[] | string, string]>([
-    ['flags', least, {}, ['s1:26379', 's2:26379'], 'mymaster'],
+    ['flags', minimalFlags, {}, ['s1:26379', 's2:26379'], 'mymaster'],
     [
       'repeated flags',
       ['-s', 's1', '--sentinel', '[::1]:5', '--name', 'm'],
@@ -60,7 +60,7 @@ describe('where the deployment is', () => {
       'm',
     ],
     [
-      'the environment, named as the flag',
+      'a variable that is named after the flag',
       [],
       { SWITCHMASTER_SENTINEL: 's1, s2,\r', SWITCHMASTER_NAME: ' m\r' },
       ['s1:26379', 's2:26379'],
@@ -74,8 +74,8 @@ describe('where the deployment is', () => {
       'm',
     ],
     [
-      'flags before the environment',
-      least,
+      'flags override the environment',
+      minimalFlags,
       { SWITCHMASTER_URL: 'redis+sentinel://s9/mymaster' },
       ['s1:26379', 's2:26379'],
       'mymaster',
@@ -84,7 +84,7 @@ describe('where the deployment is', () => {
     expect(await read(flags, env)).toMatchObject({ sentinels, name });
   });
 
-  it('flags go before the environment, and that before the file', async () => {
+  it('flags override the environment, which overrides the file', async () => {
     const config = await file('all.json', {
       ...{ name: 'of-file', sentinels: ['s9'], timeoutMs: 900 },
       ...{ sentinel: { username: 'of-file', password: 'p' }, node: { username: 'of-file', password: 'p' } },
@@ -103,28 +103,28 @@ describe('where the deployment is', () => {
 
   it.each<[string, string[], Record<string, string>, object, object]>([
     [
-      'in a URL that was typed before all others',
+      'in --url override all others',
       ['-u', 'redis+sentinel://typed:pw/#@s1/m'],
       { SWITCHMASTER_NODE_PASSWORD: 'of-env', SWITCHMASTER_SENTINEL_PASSWORD: 'of-env' },
       { node: { username: 'of-file', password: 'of-file' } },
       { node: { username: undefined, password: undefined }, sentinel: { password: 'of-env' } },
     ],
     [
-      'in a URL of the environment before those of the file',
+      'in SWITCHMASTER_URL override those in the file',
       [],
       { SWITCHMASTER_URL: 'redis+sentinel://:of-env@s1/m' },
       { sentinels: ['s1'], node: { username: 'of-file', passwordFile: '/nowhere' } },
       { node: { username: undefined, password: undefined } },
     ],
     [
-      'beside a URL before those in it',
+      'in a variable override those in SWITCHMASTER_URL',
       [],
       { SWITCHMASTER_URL: 'redis+sentinel://:in-url@s1/m', SWITCHMASTER_NODE_PASSWORD: 'beside' },
       {},
       { node: { password: 'beside' } },
     ],
     [
-      'beside a URL that has none',
+      'from other sources apply if the URL has none',
       ['-u', 'redis+sentinel://s1/m'],
       { SWITCHMASTER_NODE_PASSWORD: 'of-env' },
       { sentinel: { password: 'of-file' } },
@@ -137,25 +137,25 @@ describe('where the deployment is', () => {
 
   it.each<[string, string[], Record<string, string>, string]>([
     [
-      'in a URL before one of the environment',
+      'in --url overrides the environment',
       ['-u', 'redis+sentinel://s9/typed'],
       { SWITCHMASTER_NAME: 'm' },
       'typed',
     ],
     [
-      'before one in a URL of the environment',
+      'in --name overrides SWITCHMASTER_URL',
       ['-n', 'typed'],
       { SWITCHMASTER_URL: 'redis+sentinel://:pw@s9/m/2' },
       'typed',
     ],
     [
-      'in a URL of the environment before one of the file',
+      'in SWITCHMASTER_URL overrides the file',
       [],
       { SWITCHMASTER_URL: 'redis+sentinel://s9/of-env' },
       'of-env',
     ],
     [
-      'of a plain node is its address, whatever the environment and the file say',
+      'of a standalone node is always its address',
       ['-u', 'redis://127.0.0.1:1'],
       { SWITCHMASTER_NAME: 'm' },
       '127.0.0.1:1',
@@ -165,10 +165,10 @@ describe('where the deployment is', () => {
     expect(await read(flags, { ...env, SWITCHMASTER_CONFIG })).toMatchObject({ name });
   });
 
-  it('the dialled address of an announced one', async () => {
+  it('merges address mappings from all sources', async () => {
     const config = await file('map.json', { mapAddress: { '10.0.0.1:6379': 'localhost:7001' } });
     const { mapAddress } = await read([
-      ...least,
+      ...minimalFlags,
       '-c',
       config,
       '--map-address',
@@ -180,54 +180,60 @@ describe('where the deployment is', () => {
   });
 });
 
-describe('how to get in', () => {
+describe('credentials and TLS', () => {
   it('passwords come from files, from lines of stdin and from the environment', async () => {
     const path = await file('password', 'from file\n');
     const env = { SWITCHMASTER_SENTINEL_PASSWORD: 'from env', SWITCHMASTER_NODE_PASSWORD: 'from env' };
-    const one = await read([...least, '--node-password-file', path], env);
+    const one = await read([...minimalFlags, '--node-password-file', path], env);
     expect([one.sentinel.password, one.node.password]).toEqual(['from env', 'from file']);
     const both = ['--sentinel-password-file', '-', '--node-password-file', '-'];
-    const two = await read([...least, ...both], env, 'first\nsecond\n');
+    const two = await read([...minimalFlags, ...both], env, 'first\nsecond\n');
     expect([two.sentinel.password, two.node.password]).toEqual(['first', 'second']);
   });
 
-  it('TLS is on where it is asked for, or anything of it is given', async () => {
+  it('any TLS option turns TLS on', async () => {
     const { cert, key } = selfSignedCertificate();
     const [ca, keyFile] = [await file('ca.pem', cert), await file('key.pem', key)];
     const flags = ['--sentinel-tls', '--node-ca', ca, '--node-cert', ca, '--node-key', keyFile];
-    const options = await read([...least, ...flags, '--node-servername', 'redis.example']);
+    const options = await read([...minimalFlags, ...flags, '--node-servername', 'redis.example']);
     expect(options.sentinel.tls).toEqual({});
     expect(options.node.tls).toEqual({ ca: cert, cert, key, servername: 'redis.example' });
-    expect((await read(least)).node.tls).toBe(false);
-    expect((await read(least, { SWITCHMASTER_NODE_TLS: '1' })).node.tls).toEqual({});
+    expect((await read(minimalFlags)).node.tls).toBe(false);
+    expect((await read(minimalFlags, { SWITCHMASTER_NODE_TLS: '1' })).node.tls).toEqual({});
   });
 
-  it('files that a config file names lie beside it', async () => {
+  it('paths in a config file are relative to it', async () => {
     await file('beside.txt', 'secret');
     const config = await file('relative.json', { node: { passwordFile: 'beside.txt' } });
-    expect((await read([...least, '--config', config])).node.password).toBe('secret');
+    expect((await read([...minimalFlags, '--config', config])).node.password).toBe('secret');
   });
 });
 
-describe('a config file of another deployment', () => {
-  const ours = { sentinels: ['s1', 's2'], name: 'm', node: { password: 'secret' }, timeoutMs: 7 };
+describe('a config file for another deployment', () => {
+  const settings = { sentinels: ['s1', 's2'], name: 'm', node: { password: 'secret' }, timeoutMs: 7 };
   it.each<[string, object, string[], Record<string, string>, string | undefined]>([
-    ['a flag names others', ours, ['-s', 's9'], {}, undefined],
-    ['a URL names others', ours, ['-u', 'redis+sentinel://s1,s9/m'], {}, undefined],
-    ['the environment names others', ours, [], { SWITCHMASTER_SENTINEL: 's9' }, undefined],
+    ['a flag points to other sentinels', settings, ['-s', 's9'], {}, undefined],
+    ['--url points to other sentinels', settings, ['-u', 'redis+sentinel://s1,s9/m'], {}, undefined],
+    ['the environment points to other sentinels', settings, [], { SWITCHMASTER_SENTINEL: 's9' }, undefined],
     [
-      'a flag names others than its URL',
-      { ...ours, sentinels: undefined, url: 'redis+sentinel://s1/m' },
+      'a flag points to other sentinels than its URL',
+      { ...settings, sentinels: undefined, url: 'redis+sentinel://s1/m' },
       ['-s', 's9'],
       {},
       undefined,
     ],
-    ['a flag names one of the same', ours, ['-s', 's2:26379'], {}, 'secret'],
-    ['a URL in --sentinel names others', ours, ['-s', 'redis+sentinel://s9/m'], {}, undefined],
-    ['a URL names a node', ours, ['-u', 'redis://s9'], {}, undefined],
-    ['it names no deployment', { ...ours, sentinels: undefined }, ['-s', 's9'], {}, 'secret'],
-    ['nobody names another', ours, [], {}, 'secret'],
-  ])('keeps its password to itself when %s', async (_, content, flags, env, password) => {
+    ['a flag points to one of its sentinels', settings, ['-s', 's2:26379'], {}, 'secret'],
+    [
+      'a URL in --sentinel points to other sentinels',
+      settings,
+      ['-s', 'redis+sentinel://s9/m'],
+      {},
+      undefined,
+    ],
+    ['--url points to a standalone node', settings, ['-u', 'redis://s9'], {}, undefined],
+    ['it has no sentinels', { ...settings, sentinels: undefined }, ['-s', 's9'], {}, 'secret'],
+    ['nothing overrides its sentinels', settings, [], {}, 'secret'],
+  ])('its password applies only to its own sentinels: %s', async (_, content, flags, env, password) => {
     const config = await file('ours.json', content);
     const options = await read(['-c', config, ...flags], env);
     expect(options.node.password).toBe(password);
@@ -235,7 +241,7 @@ describe('a config file of another deployment', () => {
   });
 });
 
-it('the mappings of another deployment are its own', async () => {
+it('address mappings apply only to the sentinels of their file', async () => {
   const mapAddress = { '10.0.0.1:6379': 'localhost:7001' };
   const config = await file('mapped.json', { sentinels: ['s1'], mapAddress });
   const dialled = async (sentinel: string): Promise<number> => {
@@ -246,24 +252,29 @@ it('the mappings of another deployment are its own', async () => {
 });
 
 describe('passwords in the environment', () => {
-  const beside = { SWITCHMASTER_SENTINELS: 's1,s2', SWITCHMASTER_NODE_PASSWORD: 'secret' };
+  const sameSource = { SWITCHMASTER_SENTINELS: 's1,s2', SWITCHMASTER_NODE_PASSWORD: 'secret' };
   it.each<[string, Record<string, string>, string[], string | undefined]>([
-    ['beside sentinels, where a flag names others', beside, ['-s', 's9'], undefined],
-    ['beside sentinels, where a flag names one of them', beside, ['-s', 's2'], 'secret'],
-    ['beside no sentinels', { SWITCHMASTER_NODE_PASSWORD: 'secret' }, ['-s', 's9'], 'secret'],
+    ['are dropped if a flag points to other sentinels', sameSource, ['-s', 's9'], undefined],
+    ['apply if a flag points to one of the same sentinels', sameSource, ['-s', 's2'], 'secret'],
+    [
+      'apply if the environment has no sentinels',
+      { SWITCHMASTER_NODE_PASSWORD: 'secret' },
+      ['-s', 's9'],
+      'secret',
+    ],
   ])('%s', async (_, env, flags, password) => {
     expect((await read([...flags, '-n', 'm'], env)).node.password).toBe(password);
   });
 });
 
-describe('files as people save them', () => {
+describe('file encodings', () => {
   const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
   it.each<[string, (text: string) => string | Buffer]>([
     ['a byte order mark', (text) => `\ufeff${text}`],
     ['UTF-16, as PowerShell writes it', utf16],
-    ['UTF-16 without a mark', (text) => utf16(text).subarray(2)],
-    ['UTF-16 the other way round', (text) => utf16(text).swap16()],
-    ['lines that end as on Windows', (text) => text.replaceAll('\n', '\r\n')],
+    ['UTF-16 without a byte order mark', (text) => utf16(text).subarray(2)],
+    ['big-endian UTF-16', (text) => utf16(text).swap16()],
+    ['CRLF line endings', (text) => text.replaceAll('\n', '\r\n')],
   ])('%s', async (_, write) => {
     const password = join(folder, 'password.txt');
     const config = join(folder, 'saved.json');
@@ -274,16 +285,16 @@ describe('files as people save them', () => {
   });
 });
 
-describe('config files as people write them', () => {
+describe('hand-written config files', () => {
   it.each<[string, string, string]>([
     [
-      'comments, and a comma too many',
+      'comments and trailing commas',
       'json',
       '{ // ours\n"name": "m", /* two */ "sentinels": ["s1", "s2",],\n}',
     ],
-    ['sentinels as one text', 'JSON', '{"$schema": "x", "name": " m ", "sentinels": "s1:26379, s2"}'],
+    ['sentinels as one string', 'JSON', '{"$schema": "x", "name": " m ", "sentinels": "s1:26379, s2"}'],
     [
-      'addresses as in code',
+      'addresses as objects',
       'json',
       '{"name": "m", "sentinels": [{"host": "s1", "port": "26379"}, {"host": "s2", "port": 26379}]}',
     ],
@@ -293,7 +304,7 @@ describe('config files as people write them', () => {
     expect(options).toMatchObject({ name: 'm', sentinels: ['s1:26379', 's2:26379'] });
   });
 
-  it('in an older encoding are refused: a password would be another one', async () => {
+  it('rejects Latin-1, which would change a password', async () => {
     const path = join(folder, 'latin1.json');
     await writeFile(path, Buffer.from('{"node": {"password": "s3crét"}}', 'latin1'));
     await expect(read(['-c', path])).rejects.toThrow('latin1.json: the file is neither UTF-8 nor UTF-16');
@@ -302,14 +313,26 @@ describe('config files as people write them', () => {
   it.each([
     ['{\n"name": "m"\n"url": "hunter2"}', 'JSON', 3],
     ['name: m\n  url: hunter2\n', 'JSON or YAML', 2],
-  ])('%j is refused with its line, and not repeated', async (content, expected, line) => {
+  ])('rejects %j with its line number, without quoting it', async (content, expected, line) => {
     const path = await file('wrong.txt', content);
     const message = `${path}: expected ${expected}, or a sentinel.conf with "sentinel monitor" (line ${line})`;
     await expect(read(['-c', path])).rejects.toThrow(message);
   });
 });
 
-describe("a sentinel's own configuration", () => {
+it.each([
+  ['node:\n\tusername: app\n', 'line 2 is indented with a tab'],
+  ['name: m\nsentinels: &all\n  - *all\n', 'Remove the circular alias'],
+])('names the mistake in the YAML %j', async (content, message) => {
+  await expect(read(['-c', await file('mistake.yaml', content)])).rejects.toThrow(message);
+});
+
+it('accepts a YAML alias that is not circular', async () => {
+  const path = await file('alias.yaml', 'sentinel: &login\n  password: secret\nnode: *login\n');
+  expect((await read([...minimalFlags, '-c', path])).node.password).toBe('secret');
+});
+
+describe('a sentinel.conf', () => {
   const conf = `# Made by hand
 port 26379
 dir "/tmp"
@@ -323,7 +346,7 @@ sentinel known-sentinel mymaster fe80::1 26380 ${'b'.repeat(40)}
 sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
 `;
 
-  it('may have its directives in other files', async () => {
+  it('may include other files', async () => {
     await file('common.conf', 'sentinel auth-pass mymaster included\n');
     const path = await file(
       'including.conf',
@@ -332,7 +355,7 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     expect((await read(['-c', path, '-n', 'mymaster'])).node.password).toBe('included');
   });
 
-  it('says where the others are, and how to get in at the nodes', async () => {
+  it('provides the other sentinels and the node credentials', async () => {
     const path = await file('sentinel.conf', conf);
     expect(await read(['-c', path, '-n', 'mymaster'])).toMatchObject({
       name: 'mymaster',
@@ -342,10 +365,10 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     });
   });
 
-  it('names itself where it says how it is reached, or knows no other', async () => {
+  it('provides its own address if it announces one or knows no other sentinel', async () => {
     const announced = `${conf}sentinel announce-ip 10.0.1.1\nrequirepass 'own'\n`;
-    const told = await read(['-c', await file('told.conf', announced), '-n', 'other']);
-    expect(told).toMatchObject({
+    const announcing = await read(['-c', await file('told.conf', announced), '-n', 'other']);
+    expect(announcing).toMatchObject({
       sentinels: ['10.0.1.1:26379', '10.0.1.9:26379'],
       sentinel: { password: 'own' },
       node: { password: undefined },
@@ -354,41 +377,51 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     expect((await read(['-c', await file('alone.conf', alone)])).sentinels).toEqual(['127.0.0.1:5000']);
   });
 
-  it('with several masters asks for a name', async () => {
+  it('requires --name if it has several masters', async () => {
     const path = await file('several.conf', conf);
     const message = '--name to be one of its masters, mymaster, other, got';
     await expect(read(['-c', path])).rejects.toThrow(`${message} none`);
     await expect(read(['-c', path, '-n', 'x'])).rejects.toThrow(`${message} 'x'`);
   });
 
-  it('has nothing to say of a deployment elsewhere', async () => {
+  it('is ignored for another deployment', async () => {
     const SWITCHMASTER_CONFIG = await file('elsewhere.conf', conf);
     const options = await read(['-u', 'redis+sentinel://s9/theirs'], { SWITCHMASTER_CONFIG });
     expect(options).toMatchObject({ name: 'theirs', node: { username: undefined, password: undefined } });
   });
 
-  it('any other text is refused, and not repeated', async () => {
+  it('is told apart from broken JSON, which is not quoted', async () => {
     const path = await file('broken.json', '{\n"node": { "password": "hunter2 }');
     await expect(read(['-c', path])).rejects.toThrow(/^(?!.*hunter2).*broken.json: expected JSON/);
   });
 });
 
-describe('what is wrong is told at once, and where it was given', () => {
+describe('errors name the flag, variable or key', () => {
   it.each<[string, string[], Record<string, string>, RegExp]>([
-    ['nothing', [], {}, /where the sentinels are: -h <host>/],
-    ['both', [...least, '-u', 'redis+sentinel://s1/m'], {}, /got both/],
+    ['nothing', [], {}, /no sentinel is configured. Use -h <host>/],
+    ['both', [...minimalFlags, '-u', 'redis+sentinel://s1/m'], {}, /got both/],
     ['a port', ['-s', 's1:99999', '-n', 'm'], {}, /65535, got 99999/],
-    ['a duration', [...least, '--timeout-ms', 'soon'], {}, /^--timeout-ms: expected .* 'soon'/],
+    ['a duration', [...minimalFlags, '--timeout-ms', 'soon'], {}, /^--timeout-ms: expected .* 'soon'/],
     [
       'a duration in the environment',
-      least,
+      minimalFlags,
       { SWITCHMASTER_TIMEOUT_MS: '0' },
       /^SWITCHMASTER_TIMEOUT_MS: expected/,
     ],
-    ['a switch', least, { SWITCHMASTER_NODE_TLS: 'maybe' }, /^SWITCHMASTER_NODE_TLS: expected 1 or 0/],
-    ['a mapping', [...least, '--map-address', 'a:1'], {}, /^--map-address: expected announced=dialled/],
-    ['a file that is not there', [...least, '--node-ca', '/nowhere'], {}, /^--node-ca: cannot read/],
-    ['a config file that is not there', [...least, '-c', '/nowhere.json'], {}, /^\/nowhere\.json: /],
+    [
+      'a boolean',
+      minimalFlags,
+      { SWITCHMASTER_NODE_TLS: 'maybe' },
+      /^SWITCHMASTER_NODE_TLS: expected 1 or 0/,
+    ],
+    [
+      'a mapping',
+      [...minimalFlags, '--map-address', 'a:1'],
+      {},
+      /^--map-address: expected announced=actual/,
+    ],
+    ['a missing file', [...minimalFlags, '--node-ca', '/nowhere'], {}, /^--node-ca: cannot read/],
+    ['a missing config file', [...minimalFlags, '-c', '/nowhere.json'], {}, /^\/nowhere\.json: /],
   ])('%s', async (_, flags, env, message) => {
     await expect(read(flags, env)).rejects.toThrow(message);
     await expect(read(flags, env)).rejects.toMatchObject({ name: 'UsageError' });
@@ -415,70 +448,82 @@ describe('what is wrong is told at once, and where it was given', () => {
       ['-u', 'redis+sentinel://s1/m', '-n', 'other'],
       {},
       {},
-      "--name: expected the same as in the URL in --url, 'm', got 'other'",
+      "--name: expected 'm' to match the URL, got 'other'",
     ],
     [
       'a user without a password',
-      [...least, '--node-username', 'app'],
+      [...minimalFlags, '--node-username', 'app'],
       {},
       {},
-      '--node-password-file or SWITCHMASTER_NODE_PASSWORD: expected a string, as --node-username is given',
+      '--node-password-file or SWITCHMASTER_NODE_PASSWORD: expected a string because --node-username is set',
     ],
-    ['a user without a password', least, broken, {}, 'as SWITCHMASTER_NODE_USERNAME is given'],
+    ['a user without a password', minimalFlags, broken, {}, 'because SWITCHMASTER_NODE_USERNAME is set'],
     [
       'a user without a password',
-      least,
+      minimalFlags,
       {},
       { sentinel: { username: 'app' } },
-      '--sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD: expected a string, as $FILE: `sentinel.username`',
+      '--sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD: expected a string because $FILE: `sentinel.username`',
     ],
-    ['a certificate', [...least, '--node-cert', '$FILE'], {}, {}, '--node-cert: expected options'],
+    ['a certificate', [...minimalFlags, '--node-cert', '$FILE'], {}, {}, '--node-cert: expected options'],
     [
       'a certificate',
-      [...least, '--node-cert', '$FILE'],
+      [...minimalFlags, '--node-cert', '$FILE'],
       { SWITCHMASTER_NODE_KEY: '$FILE' },
       {},
       '--node-cert, SWITCHMASTER_NODE_KEY: expected options',
     ],
-    ['a file', least, { SWITCHMASTER_NODE_CA: '/nowhere' }, {}, 'SWITCHMASTER_NODE_CA: cannot read the file'],
-    ['a file', least, {}, { node: { key: '/nowhere' } }, '$FILE: `node.key`: cannot read the file'],
+    [
+      'a file',
+      minimalFlags,
+      { SWITCHMASTER_NODE_CA: '/nowhere' },
+      {},
+      'SWITCHMASTER_NODE_CA: cannot read the file',
+    ],
+    ['a file', minimalFlags, {}, { node: { key: '/nowhere' } }, '$FILE: `node.key`: cannot read the file'],
     [
       'a password file',
-      least,
+      minimalFlags,
       { SWITCHMASTER_SENTINEL_PASSWORD_FILE: '/dev/null' },
       {},
       'SWITCHMASTER_SENTINEL_PASSWORD_FILE: expected a password',
     ],
-    ['a duration', [...least, '--timeout-ms', '99999999999'], {}, {}, '--timeout-ms: expected a duration'],
     [
       'a duration',
-      least,
+      [...minimalFlags, '--timeout-ms', '99999999999'],
+      {},
+      {},
+      '--timeout-ms: expected a duration',
+    ],
+    [
+      'a duration',
+      minimalFlags,
       { SWITCHMASTER_TIMEOUT_MS: '99999999999' },
       {},
       'SWITCHMASTER_TIMEOUT_MS: expected',
     ],
-    ['a mapping', [...least, '--map-address', 'a=b:x'], {}, {}, '--map-address: expected host'],
+    ['a mapping', [...minimalFlags, '--map-address', 'a=b:x'], {}, {}, '--map-address: expected host'],
     [
       'a mapping',
-      least,
+      minimalFlags,
       { SWITCHMASTER_MAP_ADDRESS: 'a=b:0' },
       {},
       'SWITCHMASTER_MAP_ADDRESS: expected a port',
     ],
     [
       'one mapping of two',
-      [...least, '--map-address', 'c=d'],
+      [...minimalFlags, '--map-address', 'c=d'],
       {},
       { mapAddress: { a: 'b:0' } },
       '$FILE: `mapAddress`: expected a port',
     ],
-  ])('%s, given with %j, %j and a config file with %j', async (_, flags, env, config, message) => {
+  ])('%s, from flags %j, environment %j and config %j', async (_, flags, env, config, message) => {
     const path = await file('given.json', config);
     const named = (text: string): string => text.replaceAll('$FILE', path);
-    const given = Object.entries({ ...env, SWITCHMASTER_CONFIG: path });
+    const variables = Object.entries({ ...env, SWITCHMASTER_CONFIG: path });
     const reading = read(
       flags.map(named),
-      Object.fromEntries(given.map(([key, value]) => [key, named(value)])),
+      Object.fromEntries(variables.map(([key, value]) => [key, named(value)])),
     );
     await expect(reading).rejects.toThrow(named(message));
     await expect(reading).rejects.toMatchObject({
@@ -489,19 +534,19 @@ describe('what is wrong is told at once, and where it was given', () => {
 
   it.each<[object, RegExp]>([
     [{ nmae: 'm' }, /`nmae`: expected one of name, url/],
-    [{ name: 1 }, /`name`: expected a text, in quotes/],
+    [{ name: 1 }, /`name`: expected a string \(put the number in quotes/],
     [{ node: { tls: 'maybe' } }, /`node.tls`: expected true or false/],
     [{ node: { pass: 'x' } }, /`node.pass`: expected one of username, password/],
     [{ timeoutMs: -1 }, /`timeoutMs`: expected a whole number/],
   ])('a config file with %j', async (content, message) => {
     const config = await file('wrong.json', content);
-    await expect(read([...least, '-c', config])).rejects.toThrow(message);
+    await expect(read([...minimalFlags, '-c', config])).rejects.toThrow(message);
   });
 
-  it('a password that is no text is not shown', async () => {
+  it('does not print a password of the wrong type', async () => {
     const config = await file('secret.json', { node: { password: ['hunter2'] } });
-    await expect(read([...least, '-c', config])).rejects.toThrow(
-      /^(?!.*hunter2).*`node.password`: expected a text$/,
+    await expect(read([...minimalFlags, '-c', config])).rejects.toThrow(
+      /^(?!.*hunter2).*`node.password`: expected a string$/,
     );
   });
 
@@ -512,17 +557,19 @@ describe('what is wrong is told at once, and where it was given', () => {
     ['the config file', ['--config', pem], {}, {}],
     ['SWITCHMASTER_SENTINEL_KEY', [], { SWITCHMASTER_SENTINEL_KEY: pem }, {}],
     ['`node.key`', [], {}, { node: { key: pem } }],
-  ])('a PEM text as %s is not shown', async (where, flags, env, config) => {
+  ])('does not print PEM content that was passed as %s', async (where, flags, env, config) => {
     const SWITCHMASTER_CONFIG = await file('pem.json', config);
-    const printed = await read([...least, ...flags], { ...env, SWITCHMASTER_CONFIG }).catch(inspect);
+    const printed = await read([...minimalFlags, ...flags], { ...env, SWITCHMASTER_CONFIG }).catch(inspect);
     expect(printed).toContain(`${where}: expected the path of a file, got PEM content`);
     expect(printed).not.toContain('hunter2');
   });
 
-  it('a password from a terminal would be seen', async () => {
+  it('does not read a password from a terminal', async () => {
     const command = addConnectionOptions(new Command());
-    command.parse([...least, '--node-password-file', '-'], { from: 'user' });
+    command.parse([...minimalFlags, '--node-password-file', '-'], { from: 'user' });
     const { context } = aContext({ stdin: Object.assign(Readable.from([]), { isTTY: true }) });
-    await expect(readConnectionOptions(command, context)).rejects.toThrow('got a terminal');
+    await expect(readConnectionOptions(command, context)).rejects.toThrow(
+      'cannot read a password from a terminal',
+    );
   });
 });

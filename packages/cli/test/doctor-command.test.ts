@@ -20,16 +20,16 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 const env = { SWITCHMASTER_NODE_PASSWORD: 'node secret', SWITCHMASTER_SENTINEL_PASSWORD: 'sentinel secret' };
-const unmendable = ['--ignore', 'single-host,persistence,unconfirmed-replica'];
+const ignoreTestSetup = ['--ignore', 'single-host,persistence,unconfirmed-replica'];
 
 describe('the report', () => {
-  it('says who is there, and what is wrong, why and what to do', async () => {
+  it('lists the servers, the findings and their fixes', async () => {
     const { code, stdout, stderr } = await runProgram([...flags, '--rule', 'min-replicas'], { env });
     expect(stdout).toMatch(
-      /^mymaster: Writes go on at \S+\.\n\n {2}master +127\.0\.0\.1:\d+ +\d+\.\d+\.\d+ +ok\n {2}replica /,
+      /^mymaster: Master \S+ accepts writes\.\n\n {2}master +127\.0\.0\.1:\d+ +\d+\.\d+\.\d+ +ok\n {2}replica /,
     );
     expect(stdout).toMatch(
-      /! warning {2}min-replicas\n {2}min-replicas-to-write is 0 at .*\n {2}why {2}A master .*\n(.*\n)* {2}do {3}.*\n {7}for at in .*; do\n {9}\S+ redis-cli .* CONFIG SET /,
+      /! warning {2}min-replicas\n {2}min-replicas-to-write is 0 at .*\n {2}why {2}A master .*\n(.*\n)* {2}do {3}.*\n {7}if .*; else\n {7}for at in .*; do\n {9}\S+ redis-cli .* CONFIG SET /,
     );
     expect(stdout).toMatch(/\n\n1 warning\.\n$/);
     expect({ code, stderr }).toEqual({ code: 1, stderr: '' });
@@ -47,7 +47,7 @@ describe('the report', () => {
     ]);
   });
 
-  it('has colours on a terminal only, and fits its width', async () => {
+  it('uses colors only on a terminal, and fits its width', async () => {
     let shown = '';
     const terminal = { isTTY: true, columns: 60, write: (text: string) => (shown += text) };
     await runProgram(flags, { env: { ...env, TERM: 'xterm' }, stdout: terminal });
@@ -58,12 +58,12 @@ describe('the report', () => {
     const simple = { ...terminal, write: (text: string) => (plain += text) };
     await runProgram(flags, { env: { ...env, NO_COLOR: '1' }, stdout: simple });
     expect(plain).not.toContain('\u001B[');
-    // A terminal wraps what is to be copied, so that it stays one line.
-    const withoutCommands = plain.split('\n').filter((line) => !/redis-cli|for at in/.test(line));
+    // Commands are not wrapped, so that they can be copied.
+    const withoutCommands = plain.split('\n').filter((line) => !/redis-cli|for at in|if \[/.test(line));
     expect(Math.max(...withoutCommands.map((line) => line.length))).toBeLessThan(60);
   });
 
-  it('never holds a password', async () => {
+  it('never contains a password', async () => {
     const { stdout, stderr } = await runProgram([...flags, '--json'], { env });
     expect(stdout + stderr).not.toContain('secret');
     const wrong = { ...env, SWITCHMASTER_NODE_PASSWORD: 'wrong secret' };
@@ -79,7 +79,7 @@ describe('exit codes', () => {
     [['--fail-on', 'problem'], 0],
     [['--fail-on', 'never'], 0],
     [['--fail-on', 'note'], 1],
-    [[...unmendable], 1],
+    [[...ignoreTestSetup], 1],
     [['--ignore', 'min-replicas,single-host,persistence,unconfirmed-replica'], 0],
     [['--rule', 'quorum'], 0],
   ])('%j: %d', async (more, expected) => {
@@ -87,10 +87,10 @@ describe('exit codes', () => {
   });
 
   it.each<[string, string[], RegExp]>([
-    ['an unknown rule', ['--rule', 'nope'], /There is no rule 'nope'/],
+    ['an unknown rule', ['--rule', 'nope'], /Unknown rule 'nope'/],
     ['an unknown severity', ['--fail-on', 'maybe'], /Allowed choices are problem, warning, note, never/],
     ['an unknown flag', ['--fast'], /unknown option '--fast'/],
-    ['an argument too much', ['s1'], /too many arguments/],
+    ['an extra argument', ['s1'], /too many arguments/],
     ['a missing name', ['--name', ''], /--name: expected the master's name/],
   ])('2 with %s', async (_, more, message) => {
     const { code, stdout, stderr } = await runProgram([...flags, ...more], { env });
@@ -100,18 +100,18 @@ describe('exit codes', () => {
 
   it.each<[string, string[], RegExp]>([
     [
-      'no sentinel answers',
+      'no sentinel responds',
       ['-s', '127.0.0.1:1', '-n', 'mymaster'],
       /Sentinel 127\.0\.0\.1:1 cannot be reached/,
     ],
-    ['none knows the name', [], /monitors a master named 'other'/],
-    ['none lets us in', [], /rejected the connection|NOAUTH/],
+    ['none monitors the name', [], /monitors a master named 'other'/],
+    ['all reject the credentials', [], /rejected the connection|NOAUTH/],
   ])('3 when %s', async (what, argv, message) => {
-    const given =
+    const input =
       argv.length > 0
         ? ['doctor', ...argv]
         : [...flags.slice(0, -1), what.includes('name') ? 'other' : cluster.name];
-    const { code, stderr } = await runProgram(given, { env: what.includes('lets') ? {} : env });
+    const { code, stderr } = await runProgram(input, { env: what.includes('credentials') ? {} : env });
     expect(stderr).toMatch(message);
     expect(code).toBe(3);
   });
@@ -120,9 +120,14 @@ describe('exit codes', () => {
 describe('an error', () => {
   it.each<[string, string[], string, RegExp]>([
     ['a wrong flag', ['--fast'], 'USAGE', /unknown option '--fast'/],
-    ['nothing to ask', ['-s', '127.0.0.1:1', '-n', 'm'], 'SENTINELS_UNREACHABLE', /cannot be reached/],
     [
-      'a password that is missing',
+      'an unreachable sentinel',
+      ['-s', '127.0.0.1:1', '-n', 'm'],
+      'SENTINELS_UNREACHABLE',
+      /cannot be reached/,
+    ],
+    [
+      'a missing password',
       ['-s', '$SENTINEL', '-n', 'mymaster'],
       'AUTH_REFUSED',
       /Check --sentinel-username and --sentinel-password-file or SWITCHMASTER_SENTINEL_PASSWORD\.$/,
@@ -131,23 +136,23 @@ describe('an error', () => {
       "a node's port in place of a sentinel's",
       ['-s', '$NODE', '-n', 'mymaster'],
       'PROTOCOL_ERROR',
-      /is a Redis node and no sentinel; name the sentinels' port/,
+      /is a data node, not a sentinel\. Use a sentinel's port/,
     ],
   ])('is an object with --json, and names flags: %s', async (_, argv, code, message) => {
-    // The nodes of the cluster want a password first.
+    // The cluster's nodes would reply NOAUTH first.
     await using node = await startFakeNode();
     node.reply('sentinel', "-ERR unknown command 'SENTINEL'\r\n");
     const addresses = { $SENTINEL: flags[2]?.split(',')[0] ?? '', $NODE: `${node.host}:${node.port}` };
-    const given = argv.map((one) => (one in addresses ? addresses[one as keyof typeof addresses] : one));
-    const { stdout } = await runProgram(['doctor', '--json', ...given]);
+    const input = argv.map((one) => (one in addresses ? addresses[one as keyof typeof addresses] : one));
+    const { stdout } = await runProgram(['doctor', '--json', ...input]);
     expect(JSON.parse(stdout)).toEqual({
       error: { code, message: expect.stringMatching(message) as unknown },
     });
   });
 
-  it('names the variable that is at fault, after dialling as well', async () => {
-    const given = { SWITCHMASTER_SENTINEL_TLS: '1', SWITCHMASTER_TIMEOUT_MS: '200' };
-    const { stderr } = await runProgram(flags, { env: given });
+  it('names the responsible variable in a connection error', async () => {
+    const input = { SWITCHMASTER_SENTINEL_TLS: '1', SWITCHMASTER_TIMEOUT_MS: '200' };
+    const { stderr } = await runProgram(flags, { env: input });
     expect(stderr).toMatch(/no TLS handshake .*remove SWITCHMASTER_SENTINEL_TLS\.$/m);
   });
 });

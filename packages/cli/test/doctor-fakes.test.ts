@@ -1,11 +1,13 @@
+import { createServers } from '@switchmaster/core';
 import { type FakeNode, type FakeSentinel, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ReconnectingConnection } from '../src/reconnecting-connection.ts';
 import { findings, assertNoLeaks, ofRule } from './doctor-support.ts';
 import { runProgram } from './program.ts';
 
 assertNoLeaks();
 
-/* What takes two versions of the server, or a moment that is over before one can look. */
+/* States that need two server versions, or that last too briefly to catch on real servers. */
 let master: FakeNode;
 let replica: FakeNode;
 let sentinel: FakeSentinel;
@@ -23,46 +25,46 @@ const bulk = (lines: readonly string[]): string => {
   const text = lines.join('\r\n');
   return `$${text.length}\r\n${text}\r\n`;
 };
-const asked = () => findings({ name: 'mymaster', sentinels: [sentinel] });
+const diagnose = () => findings({ name: 'mymaster', sentinels: [sentinel] });
 const nameOf = ({ host, port }: FakeNode): string => `${host}:${port}`;
 
 it('a replica that is older than its master', async () => {
   replica.reply('info', bulk(['redis_version:6.2.6', 'role:slave', 'master_link_status:up']));
-  const found = ofRule('mixed-versions', await asked());
+  const found = ofRule('mixed-versions', await diagnose());
   replica.reply('info', undefined);
   expect(found.map(({ severity }) => severity)).toEqual(['warning', 'note']);
   expect(found[0]?.about).toEqual([nameOf(replica)]);
   expect(found[1]?.what).toContain('6.2.6');
   expect(found[0]?.todo).toContain('Upgrade');
-  expect(ofRule('mixed-versions', await asked())).toEqual([]);
+  expect(ofRule('mixed-versions', await diagnose())).toEqual([]);
 });
 
-it('a replica that is online for the master, and has acknowledged nothing', async () => {
+it('a replica that is online but has acknowledged nothing', async () => {
   const row = `slave0:ip=${replica.host},port=${replica.port},state=online,offset=0,lag=0`;
   master.reply('info', bulk(['redis_version:7.0.15', 'role:master', row, 'master_repl_offset:900']));
-  const found = ofRule('unconfirmed-replica', await asked());
+  const found = ofRule('unconfirmed-replica', await diagnose());
   master.reply('info', undefined);
   expect(found).toMatchObject([{ severity: 'warning', about: [nameOf(replica)] }]);
 });
 
-it('a node in protected mode that lets nobody in', async () => {
+it('a node in protected mode that rejects every command', async () => {
   replica.reply('*', '-DENIED Redis is running in protected mode because protected mode is enabled\r\n');
-  const found = ofRule('protected-mode', await asked());
+  const found = ofRule('protected-mode', await diagnose());
   replica.reply('*', undefined);
   expect(found).toMatchObject([{ severity: 'problem', about: [nameOf(replica)] }]);
 });
 
-it('a sentinel that is listed under an address of its own and an old id is asked once under each', async () => {
+it('a sentinel that is listed under a second address and an old ID counts once', async () => {
   const { port } = sentinel;
   sentinel.group('mymaster').others = [{ host: '127.0.0.1', port, id: 'f'.repeat(40) }];
-  const given = { name: 'mymaster', sentinels: [{ host: 'localhost', port }] };
-  const found = await findings(given);
+  const options = { name: 'mymaster', sentinels: [{ host: 'localhost', port }] };
+  const found = await findings(options);
   sentinel.group('mymaster').others = [];
   expect(ofRule('sentinel-count', found)[0]?.what).toBe('There is only 1 sentinel.');
 });
 
 it.each([['doctor'], ['watch', '--once'], ['switchover', '--dry-run']])(
-  'what a server says moves and hides nothing in the terminal of %s',
+  '%s escapes control characters from servers',
   async (...command) => {
     const version = 'redis_version:7.0.15\u001B[2J\u202E\u0007\u009B1m';
     replica.reply('info', bulk([version, 'role:slave', 'master_link_status:up\u001B[8m']));
@@ -79,4 +81,26 @@ it('repair --json keeps its keys', async () => {
   const flags = ['--dry-run', '--json', '-p', String(sentinel.port), '-n', 'mymaster'];
   const { stdout } = await runProgram(['repair', ...flags]);
   expect(JSON.parse(stdout)).toEqual({ verdict: 'dry-run', remedies: [] });
+});
+
+it('a hung sentinel is dialled once, however many masters there are', async () => {
+  await using hung = await startFakeSentinel({ master });
+  await using healthy = await startFakeSentinel({ master });
+  hung.hang();
+  const names = ['a', 'b', 'c'];
+  for (const name of names) healthy.monitor(name, { master });
+  const sentinels = [healthy, hung].map(({ host, port }) => `${host}:${port}`).join();
+  const { stdout } = await runProgram(['doctor', '--json', '-s', sentinels, '--timeout-ms', '1000']);
+  expect(JSON.parse(stdout)).toMatchObject({ masters: [...names, 'mymaster'].map((name) => ({ name })) });
+  expect(hung.accepted).toBe(1);
+});
+
+it('a sentinel that cannot save its config file says so', async () => {
+  await using readOnly = await startFakeSentinel({ master });
+  readOnly.reply('sentinel set', '-ERR Failed to save config file. Check server logs.\r\n');
+  const servers = createServers({ name: 'mymaster', sentinels: [readOnly] });
+  using connection = new ReconnectingConnection(servers, 'sentinel', readOnly);
+  await expect(connection.request('SENTINEL', 'SET', 'mymaster', 'quorum', 2)).rejects.toThrow(
+    'sentinel.conf or its directory is read-only',
+  );
 });

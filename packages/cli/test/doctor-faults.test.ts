@@ -5,7 +5,7 @@ import { findings, assertNoLeaks, ofRule, titles } from './doctor-support.ts';
 
 assertNoLeaks();
 
-/* Faults that come one after the other, on one deployment; the last ones are not mended. */
+/* The tests share one deployment and run in order. The last ones leave their faults in place. */
 let cluster: Cluster;
 let master: ClusterNode;
 let replicas: readonly ClusterNode[];
@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-const fine = (): Promise<void> =>
+const expectNoFindings = (): Promise<void> =>
   eventually(async () => expect(await findings(cluster)).toEqual([]), {
     timeoutMs: 30_000,
     what: 'no finding',
@@ -36,14 +36,14 @@ describe('replication', () => {
       ]),
     );
     const [denied] = ofRule('server-rights', await findings(cluster));
-    const told = isRedis7OrLater ? "The user 'nobody' of its replicas may not run" : '';
-    expect(denied?.what ?? '').toContain(told);
+    const expected = isRedis7OrLater ? "The user 'nobody' of the replicas may not run" : '';
+    expect(denied?.what ?? '').toContain(expected);
     await one?.command('CONFIG', 'SET', 'masteruser', '');
     await one?.command('CONFIG', 'SET', 'masterauth', '');
-    await fine();
+    await expectNoFindings();
   });
 
-  it('a replica that hangs is behind', async () => {
+  it('a frozen replica lags', async () => {
     const [one] = replicas;
     await cluster.freeze(one?.address ?? '');
     try {
@@ -59,19 +59,19 @@ describe('replication', () => {
     } finally {
       await cluster.thaw(one?.address ?? '');
     }
-    await fine();
+    await expectNoFindings();
   });
 });
 
 describe('addresses', () => {
-  const elsewhere =
+  const makeUnreachable =
     (address: string) =>
     (announced: { host: string; port: number }): { host: string; port: number } =>
       `${announced.host}:${announced.port}` === address ? { host: '127.0.0.1', port: 1 } : announced;
 
-  it('an announced address that the sentinels reach and we do not, of a replica, the master, a sentinel', async () => {
+  it('a replica, master or sentinel that only the sentinels reach', async () => {
     const found = async (address = ''): Promise<unknown[]> =>
-      ofRule('unreachable-address', await findings(cluster, { mapAddress: elsewhere(address) }));
+      ofRule('unreachable-address', await findings(cluster, { mapAddress: makeUnreachable(address) }));
     expect(await found(replicas[0]?.address)).toMatchObject([
       { severity: 'warning', about: [replicas[0]?.address] },
     ]);
@@ -80,16 +80,16 @@ describe('addresses', () => {
     expect(await found(sentinel)).toMatchObject([{ severity: 'warning', about: [sentinel] }]);
   });
 
-  it('a sentinel that is announced under an address which we do not reach', async () => {
+  it('a sentinel that announces an unreachable address', async () => {
     const [first] = cluster.sentinelHandles;
-    const given = { host: 'localhost', port: 26_379 };
+    const configured = { host: 'localhost', port: 26_379 };
     const found = await findings(
-      { name: cluster.name, sentinels: [given] },
+      { name: cluster.name, sentinels: [configured] },
       {
         mapAddress: (address) =>
-          address.host === given.host
+          address.host === configured.host
             ? { host: first?.host ?? '', port: first?.port ?? 0 }
-            : elsewhere(first?.address ?? '')(address),
+            : makeUnreachable(first?.address ?? '')(address),
       },
     );
     expect(ofRule('unreachable-address', found)).toMatchObject([
@@ -97,7 +97,7 @@ describe('addresses', () => {
     ]);
   });
 
-  it('a replica that is down for everybody', async () => {
+  it('a replica that is down', async () => {
     const [one] = replicas;
     await cluster.kill(one?.address ?? '');
     await eventually(async () =>
@@ -106,12 +106,12 @@ describe('addresses', () => {
       ]),
     );
     await cluster.restart(one?.address ?? '');
-    await fine();
+    await expectNoFindings();
   });
 });
 
 describe('failovers', () => {
-  it('a failover that is under way, and an old master that has come back as one', async () => {
+  it('a failover in progress, and an old master that is not demoted yet', async () => {
     await cluster.failover();
     await eventually(async () =>
       expect(titles(await findings(cluster))).toContain('warning failover-under-way'),
@@ -125,7 +125,7 @@ describe('failovers', () => {
 
   it('a sentinel that has missed a failover', async () => {
     const { address } = cluster.sentinelHandles[2] ?? {};
-    // The others tell it within two seconds, perhaps before the doctor has asked: then it forgets once more.
+    // The other sentinels update it within 2 s, possibly before the doctor runs, so the fault is repeated.
     await eventually(async () => {
       await cluster.sentinelCommand(2, 'SENTINEL', 'REMOVE', cluster.name);
       await cluster.sentinelCommand(2, 'SENTINEL', 'MONITOR', cluster.name, master.host, master.port, 2);
@@ -137,26 +137,23 @@ describe('failovers', () => {
 });
 
 describe('sentinels', () => {
-  it.runIf(isRedis7OrLater)(
-    'a sentinel that was not run for a while is in TILT mode, until it has been well for a while',
-    async () => {
-      const debug = (setting: string, ms: number): Promise<unknown> =>
-        cluster.sentinelCommand(2, 'SENTINEL', 'DEBUG', setting, ms);
-      // In place of two seconds, any time is long.
-      await debug('TILT-TRIGGER', 1);
-      await eventually(async () =>
-        expect(ofRule('tilt', await findings(cluster))).toMatchObject([
-          { severity: 'problem', about: [cluster.sentinelHandles[2]?.address] },
-        ]),
-      );
-      await debug('TILT-TRIGGER', 2000);
-      // In place of 30 seconds.
-      await debug('TILT-PERIOD', 100);
-      await eventually(async () => expect(ofRule('tilt', await findings(cluster))).toEqual([]));
-    },
-  );
+  it.runIf(isRedis7OrLater)('a sentinel in TILT mode', async () => {
+    const debug = (setting: string, ms: number): Promise<unknown> =>
+      cluster.sentinelCommand(2, 'SENTINEL', 'DEBUG', setting, ms);
+    // With 1 ms instead of 2 s, every timer tick counts as a stall.
+    await debug('TILT-TRIGGER', 1);
+    await eventually(async () =>
+      expect(ofRule('tilt', await findings(cluster))).toMatchObject([
+        { severity: 'problem', about: [cluster.sentinelHandles[2]?.address] },
+      ]),
+    );
+    await debug('TILT-TRIGGER', 2000);
+    // Instead of 30 s.
+    await debug('TILT-PERIOD', 100);
+    await eventually(async () => expect(ofRule('tilt', await findings(cluster))).toEqual([]));
+  });
 
-  it('an even number of them, and one that is gone and still counted', async () => {
+  it('an even number of sentinels, and one that is down but still counted', async () => {
     const extra = await cluster.addSentinel();
     expect(ofRule('sentinel-count', await findings(cluster))).toMatchObject([{ severity: 'note' }]);
     await cluster.stopSentinel(extra.address);
@@ -167,7 +164,7 @@ describe('sentinels', () => {
     );
   });
 
-  it('a majority that is out of sight', async () => {
+  it('a majority of the sentinels is down', async () => {
     await cluster.stopSentinel(1);
     await cluster.stopSentinel(2);
     await eventually(async () => {

@@ -6,7 +6,7 @@ import { runRules, type Diagnosis } from '../src/doctor/run-rules.ts';
 import type { Snapshot } from '../src/doctor/snapshot.ts';
 import { collectSnapshot } from '../src/doctor/collect.ts';
 
-/** To be called first in a file: nothing may be left when its tests are over. */
+/** Fails the file if its tests leak sockets, timers or processes. Call it before any other hook. */
 export function assertNoLeaks(): void {
   let before: HandleCounts;
   beforeAll(() => {
@@ -15,7 +15,7 @@ export function assertNoLeaks(): void {
   afterAll(() => expectNoLeaks(before));
 }
 
-/** How the doctor reaches a cluster. The timeout is short, since some servers are frozen on purpose. */
+/** Connection options for a cluster. The timeouts are short, because some tests freeze servers. */
 export function optionsFor(
   { name, sentinels }: Pick<Cluster, 'name' | 'sentinels'>,
   more: Partial<ConnectionOptions> = {},
@@ -38,7 +38,7 @@ export async function takeSnapshot(options: ConnectionOptions): Promise<Snapshot
   return await collectSnapshot(deployment, signal);
 }
 
-/** What all rules together find. */
+/** The findings of all rules. */
 export async function findings(
   cluster: Pick<Cluster, 'name' | 'sentinels'>,
   more?: Partial<ConnectionOptions>,
@@ -46,12 +46,11 @@ export async function findings(
   return runRules(await takeSnapshot(optionsFor(cluster, more)));
 }
 
-/** `severity rule` of each finding, which is what most tests are about. */
+/** `severity rule` of each finding. */
 export function titles(found: readonly Diagnosis[]): string[] {
   return found.map(({ severity, rule }) => `${severity} ${rule}`);
 }
 
-/** What one rule finds. */
 export function ofRule(rule: string, found: readonly Diagnosis[]): Diagnosis[] {
   return found.filter((one) => one.rule === rule);
 }

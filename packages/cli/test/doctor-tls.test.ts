@@ -23,21 +23,21 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** What is said of any small deployment for tests. */
-const careless = new Set(['min-replicas', 'persistence', 'single-host']);
+/** Findings that every test deployment has. */
+const expectedRules = new Set(['min-replicas', 'persistence', 'single-host']);
 const trusting = { ca: authority.ca, servername: 'redis.example' };
 
-it('certificates that are made out to another name than the announced address', async () => {
-  const told = ofRule(
+it('certificates that do not match the announced address', async () => {
+  const found = ofRule(
     'certificate-name',
     await findings(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }),
   );
-  expect(told).toHaveLength(5);
-  expect(told[0]).toMatchObject({ severity: 'warning' });
-  expect(told[0]?.what).toContain('127.0.0.1');
+  expect(found).toHaveLength(5);
+  expect(found[0]).toMatchObject({ severity: 'warning' });
+  expect(found[0]?.what).toContain('127.0.0.1');
 });
 
-it('certificates that are not accepted', async () => {
+it('certificates that fail verification', async () => {
   const strict = { sentinel: { tls: trusting }, node: { tls: { ca: authority.ca } } };
   const rejected = ofRule('certificate-name', await findings(cluster, strict)).filter(
     ({ severity }) => severity === 'problem',
@@ -45,13 +45,13 @@ it('certificates that are not accepted', async () => {
   expect(rejected).toHaveLength(2);
 });
 
-const asked = (): Promise<Snapshot> =>
+const snapshotNow = (): Promise<Snapshot> =>
   takeSnapshot(optionsFor(cluster, { sentinel: { tls: trusting }, node: { tls: trusting } }));
 const day = 24 * 60 * 60 * 1000;
 
-it('a certificate that has expired, or soon will: a new one that names the announced address mends both', async () => {
+it('an expired or expiring certificate, and its renewal', async () => {
   const [node] = cluster.nodes;
-  // All servers read the same files, when they start or are told to.
+  // All servers share these files, and read them at startup or on CONFIG SET.
   const renew = async (options: CertificateOptions): Promise<void> => {
     const issued = issueCertificate(authority, options);
     const [cert, key] = [join(cluster.folder, 'tls.crt'), join(cluster.folder, 'tls.key')];
@@ -59,24 +59,24 @@ it('a certificate that has expired, or soon will: a new one that names the annou
     await node?.command('CONFIG', 'SET', 'tls-cert-file', cert);
   };
   await renew({ hosts: ['redis.example'], expired: true });
-  const [finding] = ofRule('certificate-expiry', runRules(await asked()));
+  const [finding] = ofRule('certificate-expiry', runRules(await snapshotNow()));
   expect(finding).toMatchObject({ severity: 'problem', about: [node?.address] });
-  expect(finding?.todo).toContain('CONFIG SET tls-cert-file with the path that it has');
+  expect(finding?.todo).toContain('CONFIG SET tls-cert-file with the current path');
 
   await renew({});
-  const renewed = await asked();
+  const renewed = await snapshotNow();
   expect(ofRule('certificate-expiry', runRules(renewed))).toEqual([]);
   const validUntil = Math.min(...renewed.sentinels.map((one) => one.certificate?.validUntil ?? 0));
   const soon = ofRule('certificate-expiry', runRules({ ...renewed, at: validUntil - 20 * day }));
   expect(soon.map(({ severity }) => severity)).toContain('warning');
-  expect(soon.at(-1)?.todo).toContain('start the sentinel again');
+  expect(soon.at(-1)?.todo).toContain('restart the sentinel');
 
   const replicas = await cluster.replicas();
   for (const server of [...replicas, ...cluster.sentinelHandles]) await cluster.restart(server);
   const known = { sentinel: { tls: { ca: authority.ca } }, node: { tls: { ca: authority.ca } } };
   await eventually(async () => {
     const found = await findings(cluster, known);
-    expect(found.filter(({ rule }) => !careless.has(rule))).toEqual([]);
+    expect(found.filter(({ rule }) => !expectedRules.has(rule))).toEqual([]);
   });
   const master = await cluster.master();
   await cluster.kill(master);

@@ -36,7 +36,7 @@ describe('a drill', () => {
   test('requires --yes without a terminal, before it connects', async () => {
     const { exitCode, stderr } = await cli(['drill', '--name', 'm', '--sentinel', '127.0.0.1:1']);
     expect(exitCode).toBe(2);
-    expect(stderr).toContain('expected --yes');
+    expect(stderr).toContain('Pass --yes');
   });
 
   test.each([

@@ -7,7 +7,7 @@ export function row(fields: Readonly<Record<string, string | number>>): Row {
   return new Map(Object.entries(fields).map(([field, value]) => [field, String(value)]));
 }
 
-/** What a node says, where nothing is wrong with it. */
+/** A healthy node. */
 export function aNode(host: string, more: Partial<NodeSnapshot> = {}): NodeSnapshot {
   const isMaster = host === hosts.master;
   return {
@@ -43,13 +43,15 @@ export function aNode(host: string, more: Partial<NodeSnapshot> = {}): NodeSnaps
     sentinelUsers: ['default'],
     clientUsers: ['default', 'app'],
     users: row({ default: 'a', app: 'b' }),
+    pingError: undefined,
+    writesPaused: false,
     ...more,
   };
 }
 
-/** What the `number`th of `of` sentinels says, where nothing is wrong. */
-export function aSentinel(number: number, more: Partial<SentinelSnapshot> = {}, of = 3): SentinelSnapshot {
-  const others = Array.from({ length: of }, (_, i) => i + 1).filter((i) => i !== number);
+/** Healthy sentinel `number` of `total`. */
+export function aSentinel(number: number, more: Partial<SentinelSnapshot> = {}, total = 3): SentinelSnapshot {
+  const others = Array.from({ length: total }, (_, i) => i + 1).filter((i) => i !== number);
   return {
     kind: 'sentinel',
     address: { host: `10.0.1.${number}`, port: 26_379 },
@@ -82,7 +84,7 @@ export function replicaRow(ip: string, more: Readonly<Record<string, string | nu
   return row({ ip, port: 6379, flags: 'slave', 'master-link-status': 'ok', 'slave-priority': 100, ...more });
 }
 
-/** A deployment of one master, two replicas and three sentinels with which nothing is wrong. */
+/** A healthy deployment with one master, two replicas and three sentinels. */
 export function healthySnapshot(more: Partial<Snapshot> = {}): Snapshot {
   return {
     name: 'mymaster',
@@ -94,12 +96,12 @@ export function healthySnapshot(more: Partial<Snapshot> = {}): Snapshot {
   };
 }
 
-/** The healthy nodes, with some facts of one of them changed. */
+/** The healthy nodes, with changes by host. */
 export function nodes(changes: Readonly<Record<string, Partial<NodeSnapshot>>>): Partial<Snapshot> {
   return { nodes: healthySnapshot().nodes.map((node) => ({ ...node, ...changes[node.address.host] })) };
 }
 
-/** The healthy sentinels, with some facts of one of them changed. */
+/** The healthy sentinels, with changes by number. */
 export function sentinels(changes: Readonly<Record<number, Partial<SentinelSnapshot>>>): Partial<Snapshot> {
   return { sentinels: [1, 2, 3].map((number) => aSentinel(number, changes[number])) };
 }
@@ -110,7 +112,7 @@ export function settings(fields: Readonly<Record<string, string | number>>): Par
   return sentinels({ 1: { master }, 2: { master }, 3: { master } });
 }
 
-/** What a healthy node says, but for these fields. */
+/** The `INFO` of a healthy node, with some fields overridden. */
 export const info = (host: string, fields: Readonly<Record<string, string | number>>): Row =>
   row({ ...Object.fromEntries(aNode(host).info), ...fields });
 

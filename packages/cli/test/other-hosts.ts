@@ -7,10 +7,10 @@ import { setInfoPeriod } from './switchover-support.ts';
 
 type Command = (...command: readonly [string, ...(string | number)[]]) => Promise<Reply>;
 
-/** Of the cluster, too. Sentinels that do not agree on a leader wait twice this time before they vote again. */
+/** Also for the cluster's own sentinels. After a split vote, they wait twice this time before they vote again. */
 export const failoverTimeoutMs = 3000;
 
-/** Servers that join a cluster whose own are all on 127.0.0.1. They have the ports of those. */
+/** Adds servers on other loopback addresses to a cluster that runs on 127.0.0.1, reusing its ports. */
 export class OtherHosts implements AsyncDisposable {
   readonly #cluster: Cluster;
   readonly #processes: ChildProcess[] = [];
@@ -44,8 +44,8 @@ export class OtherHosts implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     for (const server of this.#processes) {
-      const ended = once(server, 'exit');
-      if (server.kill('SIGKILL')) await ended;
+      const exited = once(server, 'exit');
+      if (server.kill('SIGKILL')) await exited;
     }
   }
 
@@ -60,12 +60,12 @@ export class OtherHosts implements AsyncDisposable {
     const file = join(folder, 'redis.conf');
     await writeFile(file, [`bind ${host}`, `port ${port}`, 'protected-mode no', ...lines, ''].join('\n'));
     this.#processes.push(spawn(serverBinary(), [file, ...flags], { cwd: folder, stdio: 'ignore' }));
-    // Each on a connection of its own, since a promotion ends them all.
-    const ask: Command = async (...command) => {
+    // One connection per command, because a promotion closes all connections.
+    const send: Command = async (...command) => {
       using client = await connectRedis({ host, port });
       return await client.command(...command);
     };
-    await eventually(() => ask('PING'));
-    return ask;
+    await eventually(() => send('PING'));
+    return send;
   }
 }

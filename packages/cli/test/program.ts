@@ -3,13 +3,13 @@ import { initialState, type Context } from '../src/context.ts';
 import type { ExitCode } from '../src/exit-code.ts';
 import { run } from '../src/main.ts';
 
-/** What a run of the program wrote. */
+/** The output of one run. */
 export interface Written {
   stdout: string;
   stderr: string;
 }
 
-/** A world for one run: no terminal, an empty environment and stdin, and nothing aborted. */
+/** A context with no terminal, an empty environment and empty stdin. */
 export function aContext(more: Partial<Context> = {}): { context: Context; written: Written } {
   const written: Written = { stdout: '', stderr: '' };
   const context: Context = {
@@ -25,7 +25,7 @@ export function aContext(more: Partial<Context> = {}): { context: Context; writt
   return { context, written };
 }
 
-/** One run, in this process. */
+/** Runs the CLI in this process. */
 export async function runProgram(
   argv: readonly string[],
   more?: Partial<Context>,

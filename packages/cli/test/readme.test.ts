@@ -15,8 +15,8 @@ const manual = await readFile(new URL('../../../docs/cli.md', import.meta.url), 
 const lines = [...readme.matchAll(/^```sh\n([^]*?)^```$/gm)]
   .flatMap(([, block = '']) => block.split('\n'))
   .filter((line) => /(^|\s)switchmaster /.test(line));
-/** Commands that ask, and those that ask once; the others do something to a deployment, and have tests of their own. */
-const harmless = lines.filter((line) => / doctor | watch .*--once/.test(` ${line} `));
+/** The read-only commands that terminate. The others have their own tests. */
+const readOnly = lines.filter((line) => / doctor | watch .*--once/.test(` ${line} `));
 
 let cluster: Cluster;
 let folder: string;
@@ -35,37 +35,37 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-/** A command line as a shell would take it apart, with the sentinels of the test. */
+/** Splits a command line as a shell would, and substitutes the test's sentinels. */
 function parse(line: string): { env: Record<string, string>; argv: string[] } {
   const [before = '', after = ''] = withSentinels(line.replace(/\s+#.*/, '')).split(/switchmaster /);
-  const words = (text: string): string[] =>
+  const split = (text: string): string[] =>
     [...text.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, word = '']) => quoted ?? word);
-  const given = words(before).map((pair): [string, string] => {
+  const variables = split(before).map((pair): [string, string] => {
     const [name = '', value = ''] = pair.split('=');
     return [name, value];
   });
-  const elsewhere = { SWITCHMASTER_URL: withSentinels('redis+sentinel://s1:26379/mymaster') };
-  return { env: given.length > 0 ? Object.fromEntries(given) : elsewhere, argv: words(after) };
+  const defaultEnv = { SWITCHMASTER_URL: withSentinels('redis+sentinel://s1:26379/mymaster') };
+  return { env: variables.length > 0 ? Object.fromEntries(variables) : defaultEnv, argv: split(after) };
 }
 
 function withSentinels(text: string): string {
   const [first] = cluster.sentinels;
-  const byHand = text.replace(/-h s1(?: -p 26379)?/, `-h ${first?.host} -p ${first?.port}`);
-  return byHand.replace('/etc/redis', folder).replaceAll(/\bs([123]):26379/g, (_, number: string) => {
+  const withHostFlags = text.replace(/-h s1(?: -p 26379)?/, `-h ${first?.host} -p ${first?.port}`);
+  return withHostFlags.replace('/etc/redis', folder).replaceAll(/\bs([123]):26379/g, (_, number: string) => {
     const { host, port } = cluster.sentinels[Number(number) - 1] ?? { host: '', port: 0 };
     return `${host}:${port}`;
   });
 }
 
 describe('the README', () => {
-  it.each(lines)('knows the flags of: %s', (line) => {
+  it.each(lines)('uses only existing flags: %s', (line) => {
     const [name = '', ...rest] = parse(line).argv;
     const program = createProgram(aContext().context);
     const command = program.commands.find((one) => one.name() === name);
     expect(command?.parseOptions(rest)).toEqual({ operands: [], unknown: [] });
   });
 
-  it.each(harmless)('runs: %s', async (line) => {
+  it.each(readOnly)('runs: %s', async (line) => {
     const { env, argv } = parse(line);
     const { code, stdout, stderr } = await runProgram(argv, { env });
     expect(stderr).toBe('');
@@ -73,7 +73,7 @@ describe('the README', () => {
     expect([exitCodes.ok, exitCodes.failed]).toContain(code);
   });
 
-  it('has a config file that works, where servers have no users', async () => {
+  it('has a working config file example', async () => {
     const [, content = ''] = /^```json\n([^]*?)^```$/m.exec(manual) ?? [];
     const config = join(folder, 'switchmaster.json');
     await writeFile(config, withSentinels(content).replaceAll(/^ {2}"(sentinel|node)": .*\n/gm, ''));
@@ -81,7 +81,7 @@ describe('the README', () => {
     expect(code).toBe(exitCodes.ok);
   });
 
-  it('gives the exit codes', () => {
+  it('lists all exit codes', () => {
     const [, section = ''] = manual.split('## Exit codes');
     const codes = [...section.matchAll(/^\| (\d+) +\|/gm)].map(([, code]) => Number(code));
     expect(codes).toEqual(Object.values(exitCodes));

@@ -16,7 +16,7 @@ describe('a switchover', () => {
   test('requires --yes without a terminal, before it connects', async () => {
     const { exitCode, stderr } = await cli(['switchover', '--name', 'm', '--sentinel', '127.0.0.1:1']);
     expect(exitCode).toBe(2);
-    expect(stderr).toContain('expected --yes');
+    expect(stderr).toContain('Pass --yes');
   });
 
   test.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { drawTerminal } from '../scripts/terminal-picture.ts';
 
-it('draws text with its colours, and nothing of what moves the cursor', () => {
+it('draws colored text, and drops cursor movements', () => {
   const picture = drawTerminal(
     'program',
     '\u001B[?25l\u001B[2K\u001B[1mname\u001B[22m \u001B[31m<down>\u001B[39m\nnext',

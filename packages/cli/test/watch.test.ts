@@ -25,7 +25,9 @@ describe('watch', () => {
     const master = await cluster.master();
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
     expect(exitCode).toBe(0);
-    expect(stdout).toMatch(/^mymaster: Writes go on at \S+\.\n\nmymaster {2}following {2}config epoch 0/);
+    expect(stdout).toMatch(
+      /^mymaster: Master \S+ accepts writes\.\n\nmymaster {2}following {2}config epoch 0/,
+    );
     expect(stdout).toContain(`master    ${master.address.padEnd(22)} role verified`);
     expect(stdout.match(/^replica .* healthy /gm)).toHaveLength(2);
     expect(stdout.match(/^sentinel .* connected {2}epoch 0$/gm)).toHaveLength(3);
@@ -38,7 +40,7 @@ describe('watch', () => {
     await cluster.kill(master);
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
     expect(exitCode).toBe(1);
-    expect(stdout).toContain(`mymaster: Nobody can write. The master ${master.address} is down`);
+    expect(stdout).toContain(`mymaster: Writes are unavailable. Master ${master.address} is down`);
     expect(stdout).toMatch(/replica .*\n(.*\n)*.*sentinel /);
     await cluster.masterAfter(master);
     await cluster.restart(master);

@@ -5,13 +5,16 @@ import type { Settings } from './settings.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Reads our own variables: `SWITCHMASTER_` and the name of a flag, as in `SWITCHMASTER_NODE_CA`. */
+/** Reads the `SWITCHMASTER_*` variables, which are named after the flags: `SWITCHMASTER_NODE_CA` for `--node-ca`. */
 export function settingsFromEnvironment(env: Environment): Settings & { readonly config?: string } {
   const config = env['SWITCHMASTER_CONFIG']?.trim();
   return { ...read(env, /^SWITCHMASTER_/), ...(config && { config }) };
 }
 
-/** Reads the `REDIS_*` variables. They may be meant for another program, so they are ignored if they name a plain node. */
+/**
+ * Reads the `REDIS_*` variables. They may be meant for another program, so they are ignored if they point to a
+ * standalone node.
+ */
 export function settingsFromRedisVariables(env: Environment): Settings {
   const settings = read(env, /^REDIS_/);
   return settings.url === undefined || /sentinel:/i.test(settings.url)
@@ -19,7 +22,7 @@ export function settingsFromRedisVariables(env: Environment): Settings {
     : { sentinel: {}, node: {} };
 }
 
-/** The variable that a setting was given as, or would be. */
+/** The variable that holds a setting, or else its preferred name. */
 export function variableOf(path: SettingPath, env: Environment = {}): string {
   if (path === 'auth') return 'REDISCLI_AUTH';
   const names = envVarNamesFor(path);

@@ -6,7 +6,7 @@ import { kinds, type ServerSettings, type Settings } from './settings.ts';
 /** Editors add `$schema`. */
 const knownKeys = ['name', 'url', 'sentinels', ...kinds, 'mapAddress', 'timeoutMs', '$schema'];
 
-/** Checks the keys and types of a config file, and makes its paths absolute. Core checks the addresses. */
+/** Validates the keys and types of a config file, and makes its paths absolute. Core validates the addresses. */
 export function checkSettings(value: unknown, file: string): Settings {
   const { $schema: _, ...entries } = expectKeys(value, undefined, knownKeys, file);
   const { mapAddress, timeoutMs } = entries;
@@ -33,7 +33,7 @@ function checkServer(server: unknown, kind: string, file: string): ServerSetting
     .map((key): [string, string] => [key, expectString(entries[key], `${kind}.${key}`, file)]);
   return {
     ...Object.fromEntries(
-      strings.map(([key, text]) => [key, isPath(key) ? resolve(dirname(file), text) : text]),
+      strings.map(([key, string]) => [key, isPath(key) ? resolve(dirname(file), string) : string]),
     ),
     ...(tls !== undefined && { tls }),
   };
@@ -52,31 +52,31 @@ function checkMappings(mappings: unknown, file: string): Record<string, string> 
 
 function expectKeys(
   value: unknown,
-  where: string | undefined,
+  keyPath: string | undefined,
   keys: readonly string[],
   file: string,
 ): Record<string, unknown> {
-  const entries = expectObject(value, where ?? 'file', file);
+  const entries = expectObject(value, keyPath ?? 'file', file);
   const unknown = Object.keys(entries).find((key) => !keys.includes(key));
   if (unknown === undefined) return entries;
-  throw invalidKey([where, unknown].filter(Boolean).join('.'), `one of ${keys.join(', ')}`, file);
+  throw invalidKey([keyPath, unknown].filter(Boolean).join('.'), `one of ${keys.join(', ')}`, file);
 }
 
-/** A key with `null` counts as left out. */
-function expectObject(value: unknown, where: string, file: string): Record<string, unknown> {
+/** A key whose value is `null` counts as absent. */
+function expectObject(value: unknown, keyPath: string, file: string): Record<string, unknown> {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw invalidKey(where, 'an object', file);
+    throw invalidKey(keyPath, 'an object', file);
   return Object.fromEntries(Object.entries(value).filter(([, one]) => one !== null));
 }
 
 /** The error does not show the value, which may be a password. */
-function expectString(value: unknown, where: string, file: string): string {
-  if (typeof value === 'number') throw invalidKey(where, 'a text, in quotes', file);
-  if (typeof value !== 'string' || value.trim() === '') throw invalidKey(where, 'a text', file);
-  // A password may have blanks of its own.
-  return where.endsWith('.password') ? value.replace(/[\r\n]+$/, '') : value.trim();
+function expectString(value: unknown, keyPath: string, file: string): string {
+  if (typeof value === 'number') throw invalidKey(keyPath, 'a string (put the number in quotes)', file);
+  if (typeof value !== 'string' || value.trim() === '') throw invalidKey(keyPath, 'a string', file);
+  // A password may start or end with whitespace.
+  return keyPath.endsWith('.password') ? value.replace(/[\r\n]+$/, '') : value.trim();
 }
 
-function invalidKey(where: string, expected: string, file: string): UsageError {
-  return new UsageError(`${file}: \`${where}\`: expected ${expected}`);
+function invalidKey(keyPath: string, expected: string, file: string): UsageError {
+  return new UsageError(`${file}: \`${keyPath}\`: expected ${expected}`);
 }

@@ -15,10 +15,10 @@ export const fileName = 'switchmaster.json';
 const extensions = ['.json', '.JSON', '.jsonc', '.json5', '.yaml', '.yml'];
 
 /**
- * Reads the config file that is named, which may be a `sentinel.conf`, or the nearest `switchmaster.json` (or
- * `.yaml`) from the working folder upwards, if there is any.
+ * Reads the config file at `path`, which may be a `sentinel.conf`. Without a path, reads the nearest
+ * `switchmaster.json` or `switchmaster.yaml` in or above the working directory, if there is one.
  *
- * @param overrides What flags and the environment say.
+ * @param overrides The settings from flags and the environment.
  */
 export async function settingsFromFile(path: string | undefined, overrides: Settings): Promise<Source> {
   const file =
@@ -52,7 +52,7 @@ async function readConfig(file: string): Promise<string> {
 
 const maxIncludes = 16;
 
-/** A `sentinel.conf` may have its directives in other files. */
+/** Expands the `include` directives of a `sentinel.conf`. */
 async function withIncludes(text: string, file: string, depth = 0): Promise<string> {
   if (depth > maxIncludes || /^\s*[{[/]/.test(text)) return text;
   const lines = text.split(/\r\n?|\n/).map(async (line) => {
@@ -64,19 +64,44 @@ async function withIncludes(text: string, file: string, depth = 0): Promise<stri
   return (await Promise.all(lines)).join('\n');
 }
 
-/** JSON as people write it, with comments and commas too many, or YAML. */
+/** Parses YAML, or JSON that may have comments and trailing commas. */
 function parse(text: string, file: string): unknown {
   const isJson = /^\s*(?:\{|\/[/*])/.test(text);
-  let where = '';
+  let position = '';
+  let value: unknown;
   try {
-    const value: unknown = isJson ? parseJSON5(text) : parseYAML(text);
-    if (typeof value === 'object' && value !== null) return value;
+    value = isJson ? parseJSON5(text) : parseYAML(text);
   } catch (error) {
-    // The parser's message may quote the text, and that may be a password.
+    // The parser's message may quote the file, which can contain a password.
     const { lineNumber, mark } = error as { lineNumber?: number; mark?: { line: number } };
     const line = lineNumber ?? (mark && mark.line + 1);
-    where = line === undefined ? '' : ` (line ${line})`;
+    position = line === undefined ? '' : ` (line ${line})`;
+    if (!isJson) expectNoTabs(text, file);
   }
+  if (isCircular(value))
+    throw new UsageError(
+      `${file}: a YAML alias refers to a value that contains it. Remove the circular alias`,
+    );
+  if (typeof value === 'object' && value !== null) return value;
   const expected = `${isJson ? 'JSON' : 'JSON or YAML'}, or a sentinel.conf with "sentinel monitor"`;
-  throw new UsageError(`${file}: expected ${expected}${text.trim() === '' ? ', got an empty file' : where}`);
+  throw new UsageError(
+    `${file}: expected ${expected}${text.trim() === '' ? ', got an empty file' : position}`,
+  );
+}
+
+function expectNoTabs(yaml: string, file: string): void {
+  const index = yaml.split(/\r\n?|\n/).findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
+  if (index !== -1)
+    throw new UsageError(`${file}: line ${index + 1} is indented with a tab. YAML allows only spaces`);
+}
+
+/** `visiting` is true for the ancestors of `value`, and false for objects that were already checked. */
+function isCircular(value: unknown, visiting = new Map<object, boolean>()): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  const known = visiting.get(value);
+  if (known !== undefined) return known;
+  visiting.set(value, true);
+  const result = Object.values(value).some((child) => isCircular(child, visiting));
+  visiting.set(value, false);
+  return result;
 }

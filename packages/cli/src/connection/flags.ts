@@ -6,38 +6,38 @@ import { kinds, type Kind, type ServerSettings, type Settings } from './settings
 
 export const defaultTimeoutMs = 2000;
 
-/** Adds the flags that say which deployment a command is about, and how to get in. */
+/** Adds the flags for the addresses, credentials and TLS settings of a deployment. */
 export function addConnectionFlags(command: Command): void {
   const add = (flags: string, description: string): void =>
     void command.addOption(new Option(flags, description).helpGroup('Connection:'));
   const addList = (flags: string, description: string): void =>
     void command.addOption(new Option(flags, description).argParser(append).helpGroup('Connection:'));
 
-  addList('-s, --sentinel <host:port>', 'a sentinel; repeat it, or use commas');
-  add('-n, --name <name>', "the master's name in the sentinels' configuration");
-  add('-h, --host <host>', 'a sentinel, as in redis-cli; -h alone prints help');
-  add('-p, --port <port>', 'the port of --host (default: 26379)');
+  addList('-s, --sentinel <host:port>', 'sentinel address (repeatable, or comma-separated)');
+  add('-n, --name <name>', 'master name, as in "sentinel monitor"');
+  add('-h, --host <host>', 'sentinel host (-h alone prints help)');
+  add('-p, --port <port>', 'sentinel port (default: 26379)');
   add(
     '-a, --pass <password>',
-    'for sentinels and nodes; other users can see it, so prefer REDISCLI_AUTH or a file',
+    'password for sentinels and nodes; visible to other users, so prefer REDISCLI_AUTH or a file',
   );
-  add('-u, --url <url>', 'sentinels and name: redis+sentinel://s1:26379,s2:26379/mymaster');
+  add('-u, --url <url>', 'sentinels and master name, as in redis+sentinel://s1,s2/mymaster');
   for (const kind of kinds) {
-    add(`--${kind}-username <name>`, `ACL user at the ${kind}s`);
-    add(`--${kind}-password-file <file>`, 'file with the password, - for stdin');
-    add(`--${kind}-tls`, `speak TLS to the ${kind}s`);
-    add(`--${kind}-ca <file>`, `authorities to trust, implies --${kind}-tls`);
-    add(`--${kind}-cert <file>`, 'certificate to show');
-    add(`--${kind}-key <file>`, 'its private key');
-    add(`--${kind}-servername <name>`, 'name to expect in their certificates');
+    add(`--${kind}-username <name>`, `ACL user for the ${kind}s`);
+    add(`--${kind}-password-file <file>`, 'password file, or - for stdin');
+    add(`--${kind}-tls`, `use TLS for the ${kind}s`);
+    add(`--${kind}-ca <file>`, 'CA certificates (implies TLS)');
+    add(`--${kind}-cert <file>`, 'client certificate');
+    add(`--${kind}-key <file>`, 'private key of the client certificate');
+    add(`--${kind}-servername <name>`, 'name to verify in server certificates');
   }
-  addList('--map-address <from=to>', 'dial another address than the announced one (NAT)');
-  add('--timeout-ms <ms>', `deadline of each connection and answer (default: ${defaultTimeoutMs})`);
-  add('-c, --config <file>', 'config file, or a sentinel.conf (default: the nearest switchmaster.json)');
+  addList('--map-address <from=to>', 'replace an announced address (NAT)');
+  add('--timeout-ms <ms>', `connect and command timeout (default: ${defaultTimeoutMs})`);
+  add('-c, --config <file>', 'config file or sentinel.conf (default: the nearest switchmaster.json)');
 }
 
-function append(text: string, before: string[] = []): string[] {
-  return [...before, text];
+function append(text: string, previous: string[] = []): string[] {
+  return [...previous, text];
 }
 
 export function settingsFromFlags(command: Command): Settings & { readonly config?: string } {
@@ -83,18 +83,18 @@ function joinHostPort(host = '127.0.0.1', port = '26379'): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** `--node-password-file` is kept by commander as `nodePasswordFile`. */
+/** Commander stores `--node-password-file` as `nodePasswordFile`. */
 function serverFromFlags(command: Command, kind: Kind): ServerSettings {
   const prefix = new RegExp(`^${kind}(?=[A-Z])`);
-  const own = Object.entries<unknown>(command.opts()).filter(([key]) => prefix.test(key));
-  const renamed = own.map(([key, value]): [string, unknown] => {
+  const entries = Object.entries<unknown>(command.opts()).filter(([key]) => prefix.test(key));
+  const renamed = entries.map(([key, value]): [string, unknown] => {
     const name = key.replace(prefix, '');
     return [name.charAt(0).toLowerCase() + name.slice(1), value];
   });
   return Object.fromEntries(renamed) as ServerSettings;
 }
 
-/** `node.passwordFile` is given as `--node-password-file`. */
+/** The flag for a setting: `--node-password-file` for `node.passwordFile`. */
 export function flagOf(path: SettingPath): string {
   if (path === 'sentinels') return '--sentinel';
   if (path === 'auth') return '--pass';

@@ -6,6 +6,6 @@ it.each([
   ['rediss://user:p/w@s1:26379/0?x=1', 'rediss+sentinel://user:p/w@s1:26379'],
   ['redis+sentinel://s1/m', 'redis+sentinel://s1/m'],
   ['s1:26379', 's1:26379'],
-])('%s leads to the sentinels of %s', (url, expected) => {
+])('%s becomes %s', (url, expected) => {
   expect(asSentinelUrl(url)).toBe(expected);
 });

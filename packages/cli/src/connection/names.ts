@@ -5,17 +5,24 @@ import {
   type ServerKind,
   type Servers,
 } from '@switchmaster/core';
+import { recordTimeout, type TimedOutServers } from '../deployment.ts';
 import { toRows, toStrings } from '../replies.ts';
 import type { UnnamedConnectionOptions } from './options.ts';
 
-/** Every master that the given sentinels watch, in alphabetical order. Throws where none of them answers. */
+/** The names of all masters that the configured sentinels monitor, sorted. Throws if none of them responds. */
 export async function discoverMasterNames(
   options: UnnamedConnectionOptions,
   signal: AbortSignal,
+  timedOut: TimedOutServers,
 ): Promise<string[]> {
   const servers = serversOf(options);
   const results = await Promise.allSettled(
-    servers.sentinels.map((sentinel) => queryMasterNames(servers, 'sentinel', sentinel, signal)),
+    servers.sentinels.map((sentinel) =>
+      queryMasterNames(servers, 'sentinel', sentinel, signal).catch((error: unknown) => {
+        recordTimeout(timedOut, sentinel, error);
+        throw error;
+      }),
+    ),
   );
   const names = results.flatMap((result) => (result.status === 'fulfilled' ? (result.value ?? []) : []));
   const failure = results.find((result) => result.status === 'rejected');
@@ -40,7 +47,7 @@ export async function pointsToSentinel(
   return names !== undefined;
 }
 
-/** `redis://s1:26379/0` as `redis+sentinel://s1:26379`. */
+/** Turns `redis://s1:26379/0` into `redis+sentinel://s1:26379`. */
 export function asSentinelUrl(text: string): string {
   return isPlainUrl(text) ? text.replace(/^(\w+):(\/\/(?:.*@)?[^/?#@]*).*$/s, '$1+sentinel:$2') : text;
 }
@@ -50,7 +57,7 @@ function serversOf(options: UnnamedConnectionOptions): Servers {
   return createServers({ ...options, name: 'any' });
 }
 
-/** A sentinel answers ROLE with the names of its masters. `undefined` for another server. */
+/** A sentinel's reply to `ROLE` lists its master names. Returns `undefined` for a data node. */
 async function queryMasterNames(
   servers: Servers,
   kind: ServerKind,

@@ -1,10 +1,10 @@
 import type { NodeAddress, ServerOptions } from '@switchmaster/core';
 import type { Settings } from './settings.ts';
 
-/** Where a deployment is and how to get in. `createResolver()` and `createServers()` take it as it is. */
+/** The addresses and credentials of a deployment. `createResolver()` and `createServers()` accept it unchanged. */
 export interface ConnectionOptions {
   readonly name: string;
-  /** Texts `host:port`, or one URL. */
+  /** `host:port` strings, or one URL. */
   readonly sentinels: readonly string[] | string;
   readonly sentinel: ServerOptions;
   readonly node: ServerOptions;

@@ -1,15 +1,15 @@
 import type { Kind, ServerSettings, Settings } from './settings.ts';
 
-/** A setting, as the config file calls it. */
+/** A setting's key in the config file. */
 export type SettingPath = Exclude<keyof Settings, Kind> | `${Kind}.${keyof ServerSettings}`;
 
-/** Settings, and the name that the user knows each by: a flag, a variable, a key of a file. */
+/** The settings from flags, the environment or a file, and what each is called there. */
 export interface Source {
   readonly settings: Settings;
   readonly nameOf: (path: SettingPath) => string;
 }
 
-/** Says where a setting was given, so that messages can name what the user has typed. */
+/** Tracks where each setting came from, so that messages can name the flag, variable or key that the user set. */
 export class Origins {
   readonly #sources: readonly Source[];
 
@@ -18,7 +18,7 @@ export class Origins {
     this.#sources = sources;
   }
 
-  /** Where a setting was given, if anywhere. `isMeant` chooses the source if several gave a part. */
+  /** The flag, variable or key that set a setting, if any. `matches` picks the source if several contributed. */
   of(
     path: SettingPath,
     matches: (value: unknown) => boolean = (value) => value !== undefined,
@@ -26,7 +26,9 @@ export class Origins {
     return this.#sources.findLast(({ settings }) => matches(valueAt(settings, path)))?.nameOf(path);
   }
 
-  /** Replaces the options in a message of core with flags, variables and keys, and drops "got undefined". */
+  /**
+   * Replaces the option names in one of core's messages with flags, variables and keys, and drops "got undefined".
+   */
   translate(message: string): string {
     return message
       .replace(/, got undefined(, as from .*)?$/, '')
@@ -42,7 +44,7 @@ function valueAt(settings: Settings, path: SettingPath): unknown {
   return second === undefined ? settings[first] : (settings[first] as ServerSettings | undefined)?.[second];
 }
 
-/** The settings that an option is made from. */
+/** The settings that make up one of core's options. */
 function pathsOf(option: string): readonly SettingPath[] {
   if (/^(connect|command)TimeoutMs$/.test(option)) return ['timeoutMs'];
   const [, name, key] = /^(name|sentinels|sentinel|node)(?:\[\d+\])?(?:\.(\w+))?$/.exec(option) ?? [];

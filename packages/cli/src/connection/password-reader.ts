@@ -11,11 +11,11 @@ export class PasswordReader {
     this.#context = context;
   }
 
-  /** `where` is the flag that names the file. Each `-` takes the next line of stdin. */
-  async read(file: string, where: string): Promise<string> {
-    const [line = ''] = file === '-' ? await this.#take() : (await readText(file, where)).split(/\r?\n/);
-    if (line === '') throw new UsageError(`${where}: expected a password, got an empty line`);
-    expectDecoded(line, where);
+  /** `origin` is the flag that names the file. Each `-` takes the next line of stdin. */
+  async read(file: string, origin: string): Promise<string> {
+    const [line = ''] = file === '-' ? await this.#take() : (await readText(file, origin)).split(/\r?\n/);
+    if (line === '') throw new UsageError(`${origin}: expected a password, got an empty line`);
+    expectDecoded(line, origin);
     return line;
   }
 
@@ -23,7 +23,7 @@ export class PasswordReader {
     const { stdin } = this.#context;
     if (stdin.isTTY === true)
       throw new UsageError(
-        'a password from stdin: expected a pipe or a file, got a terminal, which would show it',
+        'cannot read a password from a terminal, which would echo it. Pipe it to stdin, or use a file',
       );
     this.#lines ??= (await stdin.setEncoding('utf8').toArray()).join('').split(/\r?\n/);
     return this.#lines.splice(0, 1);

@@ -2,21 +2,23 @@ import { addressKey, createServers } from '@switchmaster/core';
 import type { Source } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 
-/** Removes the settings of a source that conflict with `above`, which goes first. `note` reports dropped passwords. */
+/** Removes the settings of a source that conflict with `overrides`. Calls `note` if it drops credentials. */
 export function dropOverridden(
   overrides: Settings,
   { settings, nameOf }: Source,
   note: (line: string) => void,
 ): Source {
-  const home = withoutForeignCredentials(settings, overrides);
-  if (home !== settings) {
-    const where = nameOf(settings.url === undefined ? 'sentinels' : 'url');
-    note(`${where} names other sentinels: the credentials and mappings beside it are not used`);
+  const kept = withoutForeignCredentials(settings, overrides);
+  if (kept !== settings) {
+    const origin = nameOf(settings.url === undefined ? 'sentinels' : 'url');
+    note(
+      `${origin} points to other sentinels, so the credentials and address mappings next to it are ignored`,
+    );
   }
-  return { settings: dropConflicts(overrides, home), nameOf };
+  return { settings: dropConflicts(overrides, kept), nameOf };
 }
 
-/** The name in a URL competes with `name`, and its user and password compete with those of `node`. */
+/** A URL can contain the master name and the node credentials, so it conflicts with `name` and `node`. */
 function dropConflicts(overrides: Settings, own: Settings): Settings {
   const { name, url, ...rest } = own;
   const isNamed = masterNameInUrl(overrides.url) !== undefined;
@@ -30,22 +32,22 @@ function dropConflicts(overrides: Settings, own: Settings): Settings {
   };
 }
 
-/** Drops the credentials and mappings of a source if `above` names another deployment. */
+/** Drops the credentials and address mappings of a source if `overrides` points to another deployment. */
 function withoutForeignCredentials(own: Settings, overrides: Settings): Settings {
-  const named = addressKeysOf(overrides);
-  const home = addressKeysOf(own);
+  const overrideKeys = addressKeysOf(overrides);
+  const ownKeys = addressKeysOf(own);
   const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = own;
   const hasAny = Object.keys({ ...sentinel, ...node, ...mapAddress }).length > 0;
-  if (!hasAny || !named || !home || [...named].every((one) => home.has(one))) return own;
+  if (!hasAny || !overrideKeys || !ownKeys || [...overrideKeys].every((one) => ownKeys.has(one))) return own;
   return rest;
 }
 
-/** Drops the variables of other programs unless they name the servers in use. */
+/** Drops the `REDIS_*` variables unless they point to the servers in use. */
 export function dropForeignEnv(overrides: Settings, { settings, nameOf }: Source): Source {
-  const named = addressKeysOf(overrides);
-  const home = addressKeysOf(settings);
-  const isElsewhere = named && !(home && [...named].every((one) => home.has(one)));
-  return { settings: isElsewhere ? {} : dropConflicts(overrides, settings), nameOf };
+  const overrideKeys = addressKeysOf(overrides);
+  const ownKeys = addressKeysOf(settings);
+  const isForeign = overrideKeys && !(ownKeys && [...overrideKeys].every((one) => ownKeys.has(one)));
+  return { settings: isForeign ? {} : dropConflicts(overrides, settings), nameOf };
 }
 
 function withoutCredentials(server: ServerSettings = {}): ServerSettings {
@@ -53,13 +55,16 @@ function withoutCredentials(server: ServerSettings = {}): ServerSettings {
   return rest;
 }
 
-/** `scheme://`, `user:password@` and the hosts of a URL, without the name after them. A password may have any letter. */
+/**
+ * Splits a URL into `scheme://`, `user:password@` and hosts, and drops the rest. The password may contain any
+ * character.
+ */
 function splitUrl(url = ''): [scheme: string, login: string, hosts: string] {
   const [, scheme = '', login = '', hosts = ''] = /^([^:/]+:\/\/)(.*@)?([^/?#@]*)/s.exec(url) ?? [];
   return [scheme, login, hosts];
 }
 
-/** The master's name, or the address of a plain node. `undefined` for a URL without a name, or a wrong URL. */
+/** The master name, or the address of a standalone node. `undefined` if the URL has no name or is invalid. */
 export function masterNameInUrl(url: string | undefined): string | undefined {
   try {
     return url === undefined ? undefined : createServers({ url }).name;
@@ -68,15 +73,15 @@ export function masterNameInUrl(url: string | undefined): string | undefined {
   }
 }
 
-/** The keys of the addresses, if any are given. Wrong addresses are reported later. */
+/** The keys of the configured addresses, if any. Invalid addresses are reported later. */
 function addressKeysOf({ url, sentinels }: Settings): ReadonlySet<string> | undefined {
   // `sentinels` may be a URL as well.
-  const texts = [url ?? sentinels].flat().filter((one) => typeof one === 'string');
-  const [scheme, , hosts] = splitUrl(texts.join(','));
-  const given = url === undefined && scheme === '' ? sentinels : `${scheme}${hosts}`;
-  if (given === undefined) return undefined;
+  const strings = [url ?? sentinels].flat().filter((one) => typeof one === 'string');
+  const [scheme, , hosts] = splitUrl(strings.join(','));
+  const addresses = url === undefined && scheme === '' ? sentinels : `${scheme}${hosts}`;
+  if (addresses === undefined) return undefined;
   try {
-    const { sentinels: found, nodes } = createServers({ name: 'any', sentinels: given });
+    const { sentinels: found, nodes } = createServers({ name: 'any', sentinels: addresses });
     return new Set([...found, ...nodes].map(addressKey));
   } catch {
     return new Set();

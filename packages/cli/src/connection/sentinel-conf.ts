@@ -4,7 +4,7 @@ import { masterNameInUrl } from './precedence.ts';
 import type { SettingPath } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 
-/** A line of the file: its words, the directive in lower case. */
+/** The arguments of one line. The first is the directive, in lowercase. */
 type Directive = readonly string[];
 
 /** The directive that each setting comes from, for messages. */
@@ -21,15 +21,15 @@ export function directiveOf(path: SettingPath): string {
   return directives[path] ?? path;
 }
 
-/** Whether a text is the configuration of a sentinel, and no JSON. */
+/** Whether a config file is a `sentinel.conf` rather than JSON or YAML. */
 export function isSentinelConf(text: string): boolean {
   return /^[^\S\r\n]*sentinel\s+monitor\s/im.test(text);
 }
 
 /**
- * What a `sentinel.conf` says of a deployment: its sentinels, and how they get in at the nodes and at each other.
+ * Reads the sentinel addresses and the credentials for nodes and sentinels from a `sentinel.conf`.
  *
- * @param overrides What flags and the environment say. The file may have several masters, or not the one that they name.
+ * @param overrides The settings from flags and the environment. Their name selects one of the file's masters.
  */
 export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings {
   const lines = text.split(/\r\n?|\n/).map(splitArgs);
@@ -38,21 +38,21 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
   const hasOtherSentinels = overrides.url !== undefined || overrides.sentinels !== undefined;
   if (hasOtherSentinels && wanted !== undefined && !names.includes(wanted)) return {};
   const name = selectName(names, file, wanted);
-  const about = (directive: string): Directive[] => {
+  const argsOf = (directive: string): Directive[] => {
     return lines
       .filter((line) => isSentinelDirective(line, directive) && line[2] === name)
       .map((line) => line.slice(3));
   };
-  const known = about('known-sentinel').map(([host = '', port = '']) => joinHostPort(host, port));
+  const known = argsOf('known-sentinel').map(([host = '', port = '']) => joinHostPort(host, port));
   const own = ownAddress(lines);
   const tls = tlsFrom(lines, file);
-  const [[nodeUser] = []] = about('auth-user');
-  const [[nodePassword] = []] = about('auth-pass');
+  const [[nodeUser] = []] = argsOf('auth-user');
+  const [[nodePassword] = []] = argsOf('auth-pass');
   const [, , sentinelUser] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-user')) ?? [];
   const [, , sentinelPassword] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-pass')) ?? [];
   return {
     name,
-    // The file may not have this sentinel's own address. The other sentinels name it then.
+    // If the file lacks this sentinel's own address, it is discovered through the others.
     sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
     sentinel: {
       ...tls,
@@ -86,14 +86,14 @@ function ownAddress(lines: readonly Directive[]): { text: string; isExplicit: bo
 
 function tlsFrom(lines: readonly Directive[], file: string): ServerSettings {
   if (valueOf(lines, 'tls-replication')?.toLowerCase() !== 'yes') return {};
-  const folder = valueOf(lines, 'dir') ?? '.';
+  const directory = valueOf(lines, 'dir') ?? '.';
   const path = (directive: string): string | undefined => {
     const value = valueOf(lines, directive);
-    return value === undefined ? undefined : resolve(dirname(file), folder, value);
+    return value === undefined ? undefined : resolve(dirname(file), directory, value);
   };
   const files = { ca: path('tls-ca-cert-file'), cert: path('tls-cert-file'), key: path('tls-key-file') };
-  const given = Object.entries(files).filter(([, value]) => value !== undefined);
-  return { tls: true, ...(Object.fromEntries(given) as ServerSettings) };
+  const present = Object.entries(files).filter(([, value]) => value !== undefined);
+  return { tls: true, ...(Object.fromEntries(present) as ServerSettings) };
 }
 
 function credentials(username: string | undefined, password: string | undefined): ServerSettings {
@@ -114,19 +114,19 @@ function joinHostPort(host: string, port: string): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** Words as the server splits them: `"…"` with escapes, `'…'` without. */
+/** Splits a line as Redis does: double quotes support escapes, single quotes do not. */
 export function splitArgs(line: string): Directive {
   if (/^\s*(#|$)/.test(line)) return [];
-  const words = [...line.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'|(\S+)/g)].map(
+  const args = [...line.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\'|[^'])*)'|(\S+)/g)].map(
     ([, double, single, plain = '']) =>
       double === undefined ? (single?.replaceAll("\\'", "'") ?? plain) : unescape(double),
   );
-  return words.map((word, i) => (i === 0 ? word.toLowerCase() : word));
+  return args.map((arg, i) => (i === 0 ? arg.toLowerCase() : arg));
 }
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\u0007' };
 
-/** The server writes bytes: `ü` is `\xc3\xbc`. */
+/** Escapes stand for bytes: `ü` is `\xc3\xbc`. */
 function unescape(text: string): string {
   const bytes = Buffer.from(text)
     .toString('latin1')

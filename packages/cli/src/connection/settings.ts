@@ -8,7 +8,7 @@ export const kinds: readonly Kind[] = ['sentinel', 'node'];
 /** The settings of one source: the flags, the environment or the config file. */
 export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels' | 'database'>> {
   readonly sentinels?: SentinelSetOptions['sentinels'];
-  /** The password for servers that have no other one here, as in redis-cli. */
+  /** The fallback password for all servers, from `-a` or `REDISCLI_AUTH`. */
   readonly auth?: string;
 }
 
@@ -22,7 +22,7 @@ export function mergeSettings(sources: readonly Settings[]): Settings {
   }));
 }
 
-/** Merges two sources. If `above` has one of the `alternatives`, all of them are dropped from `below`. */
+/** Merges two sources. If `overrides` has one of the `alternatives`, all of them are dropped from `base`. */
 function override<T extends object>(base: T, overrides: T, alternatives: readonly (keyof T)[]): T {
   const isOverridden = alternatives.some((key) => overrides[key] !== undefined);
   const kept = Object.entries(base).filter(

@@ -1,75 +1,79 @@
-import { isQueryable, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { quote } from '../quote.ts';
 import { list } from './format.ts';
+import { isQueryable, isSameProcess, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
-/** Stands for a password in a command: no output ever holds one. */
-export const nodePassword: unique symbol = Symbol('the password of the nodes');
+/** A placeholder for the password that sentinels use for the nodes, so that no output contains it. */
+export const nodePassword: unique symbol = Symbol('node password');
 
 export type Arg = string | number | typeof nodePassword;
 
-/** One command for one server, as it is typed. */
+/** A Redis command for one server. */
 export interface Command {
   readonly at: NodeAddress;
   readonly args: readonly Arg[];
-  /** How long to wait before it. */
+  /** How long to wait before sending it. */
   readonly afterMs?: number;
+  /** It restores a setting that an earlier command changed, so it must run even if another command fails. */
+  readonly isCleanup?: boolean;
 }
 
-/** A precondition of an advice. Returns a sentence about the obstacle, or `undefined` if there is none. */
+/** Returns what to do instead of running the commands, or `undefined` if they are safe. */
 export type Precondition = (snapshot: Snapshot) => string | undefined;
 
-/** Commands, their servers and their preconditions. */
+/** What to do about a finding. */
 export interface Advice {
-  /** Whole sentences that explain the commands, or that say what to do without any. */
+  /** Whole sentences. The first one is the action: in an outage it appears in the report's first line. */
   readonly text: string;
   readonly commands: readonly Command[];
-  /** A question that the survey cannot answer. The commands apply only if the user's answer is yes. */
+  /** A question that only the user can answer. The commands apply only if the answer is yes. */
   readonly question?: string | undefined;
-  /** What the survey must show before the commands are given. Default: {@link writesGoOn}. */
+  /** Default: the master is healthy and no failover is in progress. */
   readonly preconditions?: readonly Precondition[];
+  /** Set if the commands end an outage by making this node the master. `switchmaster repair` runs such commands. */
+  readonly newMaster?: NodeAddress | undefined;
 }
 
-/** An advice whose preconditions were checked against the survey. */
-export interface RenderedAdvice {
-  /** The advice in words, with its commands. */
+/** Advice whose preconditions were checked. */
+export interface RenderedAdvice extends Omit<Advice, 'text' | 'preconditions'> {
+  /** The advice's text alone. */
+  readonly explanation: string;
+  /** The text and the question, leading up to a list of the commands. */
+  readonly intro: string;
+  /** The text, the question and the commands as one string. */
   readonly todo: string;
-  /** The advice without its commands. */
-  readonly text: string;
-  readonly commands: readonly Command[];
-  readonly question: string | undefined;
 }
 
-/** Gives an advice, or says what is in the way of it. */
+/** Formats advice. If a precondition fails, its message replaces the advice. */
 export function renderAdvice(
   advice: Advice | string,
   snapshot: Snapshot,
   defaultPrecondition: Precondition,
 ): RenderedAdvice {
   if (typeof advice === 'string') return withoutCommands(advice);
-  const { text, question, commands, preconditions = [defaultPrecondition] } = advice;
-  const blockers = commands.length === 0 ? [] : preconditions.flatMap((check) => check(snapshot) ?? []);
-  if (blockers.length > 0) return withoutCommands([...new Set(blockers)].join(' '));
+  const { text, question, commands, newMaster, preconditions = [defaultPrecondition] } = advice;
   if (commands.length === 0) return withoutCommands(text);
-  const then = question === undefined ? 'Run' : 'If so, run';
-  const args = [text, question].filter(Boolean).join(' ');
+  const blockers = preconditions.flatMap((check) => check(snapshot) ?? []);
+  if (blockers.length > 0) return withoutCommands([...new Set(blockers)].join(' '));
+  const run = question === undefined ? 'Run' : `${question} If so, run`;
+  const viaRepair =
+    ' "switchmaster repair", which rechecks the deployment first. Or, if nothing has changed since this report, run';
+  const intro = `${text} ${run}${newMaster ? viaRepair : ''}`.trim();
   return {
-    todo: `${args} ${then} ${groupSteps(commands).map(formatStep).join(', then ')}.`,
-    text: question === undefined ? args : `${args} If so:`,
+    todo: `${intro} ${groupSteps(commands).map(formatStep).join(', then ')}.`,
+    explanation: text,
+    intro: `${intro}:`,
     commands,
     question,
+    newMaster,
   };
 }
 
-function formatStep({ at, commands }: Step): string {
-  return `${formatCommands(commands)} at ${list(at.map(formatAddress))}`;
-}
-
 function withoutCommands(text: string): RenderedAdvice {
-  return { todo: text, text, commands: [], question: undefined };
+  return { todo: text, explanation: text, intro: text, commands: [] };
 }
 
-/** The same commands for each of these servers, one server after the other. */
+/** The same commands for each server in turn. */
 export function runAt(
   servers: readonly { readonly address: NodeAddress }[],
   ...commands: readonly Command['args'][]
@@ -77,50 +81,64 @@ export function runAt(
   return servers.flatMap(({ address }) => commands.map((args) => ({ at: address, args })));
 }
 
-/** The command as redis-cli takes it at its prompt. */
+/** The same commands for each node that responds, followed by `CONFIG REWRITE` if the node has a config file. */
+export function persist(nodes: readonly NodeSnapshot[], ...commands: readonly Command['args'][]): Command[] {
+  return nodes.filter(isQueryable).flatMap((node) => {
+    const hasFile = node.info.get('config_file') !== '';
+    return runAt([node], ...commands, ...(hasFile ? [['CONFIG', 'REWRITE']] : []));
+  });
+}
+
+/** `REPLICAOF` for each node, except the master itself under any of its addresses. */
+export function replicate(nodes: readonly NodeSnapshot[], master: NodeSnapshot): Command[] {
+  const others = nodes.filter((node) => !isSameProcess(node, master));
+  return runAt(others, ['REPLICAOF', master.address.host, master.address.port]);
+}
+
+/** Adds a wait before the first command. */
+export function delayed(afterMs: number, commands: readonly Command[]): Command[] {
+  return commands.map((command, i) => (i === 0 && afterMs > 0 ? { ...command, afterMs } : command));
+}
+
+/** Formats a command for the redis-cli prompt. */
 export function formatCommand({ args }: Pick<Command, 'args'>): string {
   return args
-    .map((word) => (word === nodePassword ? '<password of the nodes>' : quote(String(word), 'redis-cli')))
+    .map((arg) => (arg === nodePassword ? '<password of the nodes>' : quote(String(arg), 'redis-cli')))
     .join(' ');
 }
 
-/** The same commands for one server or several. */
+/** A sequence of commands, and the servers that each get that sequence. */
 export interface Step {
   readonly at: readonly NodeAddress[];
   readonly commands: readonly Command[];
 }
 
-/** Keeps the order of commands, and groups servers that get the same ones. */
+/** Groups consecutive servers that get the same commands. The order of commands is kept. */
 export function groupSteps(commands: readonly Command[]): Step[] {
-  const runs: { at: NodeAddress[]; commands: Command[] }[] = [];
+  const perServer: { at: NodeAddress[]; commands: Command[] }[] = [];
   for (const command of commands) {
-    const last = runs.at(-1);
-    if (last?.at[0] && sameAddress(last.at[0], command.at)) last.commands.push(command);
-    else runs.push({ at: [command.at], commands: [command] });
+    const last = perServer.at(-1);
+    const continues = last?.at[0] && sameAddress(last.at[0], command.at) && command.afterMs === undefined;
+    if (continues) last.commands.push(command);
+    else perServer.push({ at: [command.at], commands: [command] });
   }
-  const steps: { at: NodeAddress[]; commands: Command[] }[] = [];
-  for (const run of runs) {
+  const steps: typeof perServer = [];
+  for (const step of perServer) {
     const last = steps.at(-1);
-    if (last && formatCommands(last.commands) === formatCommands(run.commands)) last.at.push(...run.at);
-    else steps.push(run);
+    const hasWait = step.commands[0]?.afterMs !== undefined;
+    if (last && !hasWait && formatCommands(last) === formatCommands(step)) last.at.push(...step.at);
+    else steps.push(step);
   }
   return steps;
 }
 
-/** `CONFIG SET x 1 and CONFIG REWRITE`. */
-function formatCommands(commands: readonly Command[]): string {
-  return commands
-    .map((command) => {
-      const { afterMs } = command;
-      return `${afterMs === undefined ? '' : `${afterMs / 1000} seconds later `}${formatCommand(command)}`;
-    })
-    .join(' and ');
+/** For example `after 2 s CONFIG SET x 1 and CONFIG REWRITE at a:6379 and b:6379`. */
+export function formatStep(step: Step): string {
+  const afterMs = step.commands[0]?.afterMs;
+  const wait = afterMs === undefined ? '' : `after ${afterMs / 1000} s `;
+  return `${wait}${formatCommands(step)} at ${list(step.at.map(formatAddress))}`;
 }
 
-/** Commands that change settings of nodes that answer, and `CONFIG REWRITE` wherever there is a file to keep them in. */
-export function persist(nodes: readonly NodeSnapshot[], ...commands: readonly Command['args'][]): Command[] {
-  return nodes.filter(isQueryable).flatMap((node) => {
-    const isKept = node.info.get('config_file') !== '';
-    return runAt([node], ...commands, ...(isKept ? [['CONFIG', 'REWRITE']] : []));
-  });
+function formatCommands({ commands }: Step): string {
+  return commands.map(formatCommand).join(' and ');
 }

@@ -14,9 +14,9 @@ import { toConnectionFailure } from './connection-failure.ts';
 import { queryUsers } from './users.ts';
 
 /**
- * Asks all servers at once, and records which do not answer.
+ * Queries all servers concurrently, and records which ones fail.
  *
- * @param extraNodes Nodes that belong to it, and that the sentinels may have forgotten.
+ * @param extraNodes Nodes of this deployment that the sentinels may have forgotten.
  */
 export async function collectSnapshot(
   deployment: Deployment,
@@ -28,15 +28,15 @@ export async function collectSnapshot(
     Promise.all(deployment.sentinels.map((member) => querySentinel(member, name))),
     queryNodes(deployment.nodes),
   ]);
-  const others = await queryUnmonitored(nodes, extraNodes, deployment, signal);
-  const snapshot: Snapshot = { name, at: Date.now(), sentinels, nodes, unmonitored: others };
+  const unmonitored = await queryUnmonitored(nodes, extraNodes, deployment, signal);
+  const snapshot: Snapshot = { name, at: Date.now(), sentinels, nodes, unmonitored };
   return {
     ...snapshot,
     sentinels: await Promise.all(sentinels.map((one) => withAnnounced(one, snapshot, deployment, signal))),
   };
 }
 
-/** In two rounds: any node may be the next master, and has to know the users that are connected to another one. */
+/** Takes two rounds, because every node must know the users that are connected to any other node. */
 async function queryNodes(members: readonly Member[]): Promise<NodeSnapshot[]> {
   const nodes = await Promise.all(members.map((member) => queryNode(member)));
   const names = [...new Set(nodes.flatMap(({ clientUsers }) => clientUsers))];
@@ -46,7 +46,7 @@ async function queryNodes(members: readonly Member[]): Promise<NodeSnapshot[]> {
 
 const maxUnmonitored = 32;
 
-/** The masters and replicas of the nodes that no sentinel names. A chain of replicas has a second round. */
+/** Follows replication links to nodes that no sentinel reports. The second round finds chained replicas. */
 async function queryUnmonitored(
   nodes: readonly NodeSnapshot[],
   extraNodes: readonly NodeAddress[],
@@ -54,24 +54,24 @@ async function queryUnmonitored(
   signal: AbortSignal,
 ): Promise<NodeSnapshot[]> {
   const known = new Set(nodes.map(({ address }) => addressKey(address)));
-  const others: NodeSnapshot[] = [];
+  const unmonitored: NodeSnapshot[] = [];
   let next = [...extraNodes, ...nodes.flatMap(replicationPeers)];
   for (let round = 0; round < 2; round++) {
-    const strangers = new Map(next.map((address) => [addressKey(address), address]));
-    const asked = [...strangers].filter(([key]) => !known.has(key)).slice(0, maxUnmonitored);
-    for (const [key] of asked) known.add(key);
+    const candidates = new Map(next.map((address) => [addressKey(address), address]));
+    const unknown = [...candidates].filter(([key]) => !known.has(key)).slice(0, maxUnmonitored);
+    for (const [key] of unknown) known.add(key);
     const found = await Promise.all(
-      asked.map(async ([, address]) => {
+      unknown.map(async ([, address]) => {
         const member = await openMember(servers, 'node', address, signal);
         using _ = member.connection;
         return await queryNode(member);
       }),
     );
-    // Nodes may name each other by addresses that lead nowhere from here.
-    others.push(...found.filter(isQueryable));
+    // Nodes may refer to each other by addresses that are unreachable from here.
+    unmonitored.push(...found.filter(isQueryable));
     next = found.flatMap(replicationPeers);
   }
-  return others;
+  return unmonitored;
 }
 
 function replicationPeers({ replicates, replicas }: NodeSnapshot): NodeAddress[] {
@@ -79,7 +79,7 @@ function replicationPeers({ replicates, replicas }: NodeSnapshot): NodeAddress[]
   return replicates ? [replicates, ...rows] : rows;
 }
 
-/** A sentinel that was given under one address may be announced under another, which clients will dial. */
+/** A sentinel may announce another address than the configured one. Clients dial the announced one. */
 async function withAnnounced(
   sentinel: SentinelSnapshot,
   snapshot: Snapshot,

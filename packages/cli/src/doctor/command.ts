@@ -6,7 +6,7 @@ import {
   readAllConnectionOptions,
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
-import { openDeployment } from '../deployment.ts';
+import { openDeployment, type TimedOutServers } from '../deployment.ts';
 import { exitCodes } from '../exit-code.ts';
 import { checkGuardReadiness } from '../guard/readiness.ts';
 import { checkGuardPermissions } from '../guard/permissions.ts';
@@ -20,7 +20,7 @@ import { renderReport } from './render.ts';
 import { severities, type Rule, type Severity } from './rule.ts';
 import { wrap } from '../wrap.ts';
 import { rules } from './rules/index.ts';
-import { cliTargets, shellLines } from './shell.ts';
+import { shellLines } from './shell.ts';
 import { sortSnapshot } from './snapshot.ts';
 import { collectSnapshot } from './collect.ts';
 
@@ -33,50 +33,55 @@ interface DoctorOptions {
   readonly json?: boolean;
 }
 
+/** How many masters are checked at a time. */
+const concurrency = 16;
+
 const examples = `
 Examples:
-  $ switchmaster doctor -h s1                       # every master that this sentinel knows
-  $ switchmaster doctor --sentinel s1:26379 --name mymaster
-  $ SWITCHMASTER_NODE_PASSWORD=… switchmaster doctor --url redis+sentinel://s1,s2,s3/mymaster
-  $ switchmaster doctor --ignore persistence,single-host --fail-on problem
-  $ switchmaster doctor --json | jq '.findings[].what'
+  switchmaster doctor -h s1    # every master that this sentinel monitors
+  switchmaster doctor --sentinel s1:26379 --name mymaster
+  switchmaster doctor --url redis+sentinel://s1,s2,s3/mymaster
+  switchmaster doctor --ignore persistence,single-host --fail-on problem
+  switchmaster doctor --json | jq '.findings[].what'
 
 Exit codes:
-  0  nothing is wrong, or nothing as bad as --fail-on says
-  1  something is wrong
-  2  wrong usage
-  3  no sentinel answers, or none knows the name`;
+  0  no finding reaches the severity of --fail-on
+  1  at least one finding does
+  2  invalid usage
+  3  no sentinel responds, or none monitors the name`;
 
 export function registerDoctor(program: Command, context: Context): void {
   const command = program
     .command('doctor')
-    .summary('say what is wrong with a deployment, why it matters and what to do')
+    .summary('find faults in a deployment and say how to fix them')
     .description(
-      'Asks all sentinels and nodes, and says what is wrong, why it matters and what to do, in order of severity. It changes nothing.',
+      'Queries all sentinels and nodes, and reports what is wrong, why it matters and what to do, most severe first. It changes nothing.',
     )
+    .addOption(ruleOption('--rule <names>', 'run only these rules (comma-separated)').default(rules, 'all'))
+    .addOption(ruleOption('--ignore <names>', 'skip these rules').default([], 'none'))
     .addOption(
-      ruleOption('--rule <names>', 'check only these rules, with commas between them').default(rules, 'all'),
-    )
-    .addOption(ruleOption('--ignore <names>', 'leave out these rules').default([], 'none'))
-    .addOption(
-      new Option('--fail-on <severity>', 'exit with 1 from this severity on')
+      new Option('--fail-on <severity>', 'exit with 1 at this severity or above')
         .choices([...severities, 'never'])
         .default('warning'),
     )
-    .option('--node <host:port>', 'also ask this node, which the sentinels may have forgotten', toAddresses)
-    .option('--guard', 'also check what "switchmaster guard" needs')
-    .option('--json', 'print one line of JSON')
+    .option('--node <host:port>', 'also query a node that the sentinels do not list', toAddresses)
+    .option('--guard', 'also check the requirements of the guard')
+    .option('--json', 'print the result as one line of JSON')
     .addHelpText('after', `${listRules()}\n${examples}`);
   addConnectionOptions(command).action(async (options: DoctorOptions) => {
     const output = createOutput(context, options);
-    const connections = await readAllConnectionOptions(command, context);
+    const timedOut: TimedOutServers = new Map();
+    const connections = await readAllConnectionOptions(command, context, timedOut);
     const all: MasterReport[] = [];
-    for (const connection of connections) all.push(await diagnoseMaster(connection, options, context));
+    for (let i = 0; i < connections.length; i += concurrency) {
+      const batch = connections.slice(i, i + concurrency);
+      all.push(...(await Promise.all(batch.map((one) => diagnoseMaster(one, options, context, timedOut)))));
+    }
     const [only] = all;
     const [connection] = connections;
     if (only && connection && all.length === 1) {
-      const entries = cliTargets(connection, only.snapshot, context.env);
-      const lines = (commands: readonly ServerCommand[]): string[] => shellLines(commands, entries);
+      const shell = { options: connection, snapshot: only.snapshot, env: context.env };
+      const lines = (commands: readonly ServerCommand[]): string[] => shellLines(commands, shell);
       output.text(renderReport(only.snapshot, only.findings, { ...output, lines }));
       output.json(reportJson(only.snapshot, only.findings));
     } else {
@@ -93,8 +98,9 @@ async function diagnoseMaster(
   connection: ConnectionOptions,
   { rule, ignore, guard, node = [] }: DoctorOptions,
   { signal }: Context,
+  timedOut: TimedOutServers,
 ): Promise<MasterReport> {
-  using deployment = await openDeployment(connection, signal);
+  using deployment = await openDeployment(connection, signal, timedOut);
   const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, node));
   signal.throwIfAborted();
   const guardFindings =
@@ -103,10 +109,10 @@ async function diagnoseMaster(
   return { snapshot, findings: [...guardFindings, ...runRules(snapshot, chosen)] };
 }
 
-function toAddresses(text: string, before: readonly NodeAddress[] = []): NodeAddress[] {
+function toAddresses(text: string, previous: readonly NodeAddress[] = []): NodeAddress[] {
   try {
-    const given = text.split(',').map((one) => parseAddress(one.trim(), 6379));
-    return [...before, ...given];
+    const addresses = text.split(',').map((one) => parseAddress(one.trim(), 6379));
+    return [...previous, ...addresses];
   } catch (error) {
     throw new InvalidArgumentError(`${(error as Error).message}.`);
   }
@@ -114,16 +120,14 @@ function toAddresses(text: string, before: readonly NodeAddress[] = []): NodeAdd
 
 function ruleOption(flags: string, description: string): Option {
   return new NamesOption(flags, description, rules).argParser((text) =>
-    text.split(',').map((name) => ruleNamed(name.trim())),
+    text.split(',').map((name) => findRule(name.trim())),
   );
 }
 
-function ruleNamed(name: string): Rule {
+function findRule(name: string): Rule {
   const found = rules.find((rule) => rule.name === name);
   if (!found)
-    throw new InvalidArgumentError(
-      `There is no rule '${name}'. See "switchmaster doctor --help" for their names.`,
-    );
+    throw new InvalidArgumentError(`Unknown rule '${name}'. "switchmaster doctor --help" lists the rules.`);
   return found;
 }
 

@@ -2,21 +2,21 @@ import { formatAddress, isSwitchmasterError, ReplyError, type ServerKind } from 
 import { describeAuthCode } from '../auth-codes.ts';
 import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
 
-/** What an error that ended a connection says of the server. */
+/** Classifies an error from connecting to a server or querying it. */
 export function toConnectionFailure(error: unknown): ConnectionFailure {
   const message = error instanceof Error ? error.message : String(error);
-  // The finding names the server and the cure itself.
+  // The finding has its own address and hint.
   const short = message.replace(/^.* rejected the connection: (\w+)\. Check .*$/s, (_, code: string) =>
     describeAuthCode(code),
   );
   return { reason: classify(error, message), message: short };
 }
 
-/** Why a master cannot be asked, and what to check; `undefined` if it can. */
+/** Why the master cannot be queried and what to check, or `undefined` if it can. */
 export function describeMasterFailure({ address, failure }: NodeSnapshot): string | undefined {
   if (!failure) return undefined;
   const hint = failure.reason === 'refused' ? `. ${credentialsHint('node')}` : '';
-  return `the master ${formatAddress(address)} cannot be asked: ${failure.message.replace(/\.$/, '')}${hint}`;
+  return `the master ${formatAddress(address)} cannot be queried: ${failure.message.replace(/\.$/, '')}${hint}`;
 }
 
 function classify(error: unknown, message: string): ConnectionFailure['reason'] {
@@ -31,7 +31,7 @@ function classify(error: unknown, message: string): ConnectionFailure['reason'] 
   return 'unreachable';
 }
 
-/** What to do where a server refuses us. */
+/** The hint for an authentication error. */
 export function credentialsHint(kind: ServerKind): string {
   const variable = `SWITCHMASTER_${kind.toUpperCase()}_PASSWORD`;
   return `Check --${kind}-username and the password (--${kind}-password-file or ${variable}).`;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { bytes, count, duration, list, failureReason, sentence } from './format.ts';
 
-describe('words', () => {
+describe('formatting helpers', () => {
   it.each([
     [duration(499), '499 ms'],
     [duration(1500), '1.5 s'],
@@ -22,7 +22,7 @@ describe('words', () => {
       failureReason({ message: 'node 10.0.0.1:6379 cannot be reached: connect ECONNREFUSED 10.0.0.1:6379' }),
       'connect ECONNREFUSED',
     ],
-  ])('%j', (said, expected) => {
-    expect(said).toBe(expected);
+  ])('%j', (actual, expected) => {
+    expect(actual).toBe(expected);
   });
 });

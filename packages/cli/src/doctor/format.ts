@@ -14,7 +14,7 @@ export function list(items: readonly string[]): string {
   return `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 }
 
-/** Why a server does not answer, without its address, for a sentence that has it already. */
+/** A failure's message without the server's address, for a sentence that already contains it. */
 export function failureReason(failure: { readonly message: string } | undefined): string {
   return (failure?.message ?? '')
     .replace(/^(sentinel|node) \S+ cannot be reached: (.*?)\.?$/is, '$2')

@@ -1,47 +1,61 @@
 import { formatAddress } from '@switchmaster/core';
-import { pauseOf, formatPause } from '../pause/state.ts';
-import { type Diagnosis, runRules } from './run-rules.ts';
+import { formatPause, pauseOf } from '../pause/state.ts';
+import { credentialsHint } from './connection-failure.ts';
+import { failureReason, sentence } from './format.ts';
 import { isFailingOver, masterState } from './outage.ts';
 import { nodeDown } from './rules/node-down.ts';
 import { refusesWrites } from './rules/refuses-writes.ts';
 import { staleMaster } from './rules/stale-master.ts';
-import { isQueryable, masterOf, type Snapshot } from './snapshot.ts';
-import { credentialsHint } from './connection-failure.ts';
-import { sentence } from './format.ts';
+import { type Diagnosis, runRules } from './run-rules.ts';
+import { masterOf, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
-/** The first sentence of a report, and its finding. */
+/** The first line of a report. */
 export interface Headline {
   readonly text: string;
-  /** Why nobody can write; `undefined` while writes go on. */
+  /** Whether the master accepts writes, or `undefined` if that is unknown. */
+  readonly writable: boolean | undefined;
+  /** The finding that explains why it does not. */
   readonly outage: Diagnosis | undefined;
 }
 
-/** The rules that know why the master takes no writes. */
 const outageRules = [nodeDown, staleMaster, refusesWrites];
 
-/** Whether writes go on, why not, and the one thing to do now. */
+/** Says whether the master accepts writes and, if not, why and what to do first. A pause comes before all of that. */
 export function headlineOf(snapshot: Snapshot): Headline {
-  const master = masterOf(snapshot);
-  if (!master) return { text: 'Nobody can write. The sentinels name no master.', outage: undefined };
-  const where = formatAddress(master.address);
-  const outage = runRules(snapshot, outageRules).find(
-    ({ severity, about }) => severity === 'problem' && about.includes(where),
-  );
-  const who = masterState(snapshot) === 'full' ? 'No further client' : 'Nobody';
-  if (outage) return { text: `${who} can write. ${outage.what} ${firstSentence(outage.todo)}`, outage };
-  if (masterState(snapshot) === 'well') {
-    const more = isFailingOver(snapshot) ? ', and a failover is under way' : '';
-    const pause = pauseOf(snapshot);
-    return { text: `Writes go on at ${where}${more}.${pause ? ` ${formatPause(pause)}` : ''}`, outage };
-  }
-  const isRefused = !isQueryable(master) && master.failure?.reason === 'refused';
-  const why = isRefused
-    ? `It refuses us: ${sentence(master.failure?.message ?? '')} ${credentialsHint('node')}`
-    : '';
-  return { text: `The sentinels hear the master ${where}, and we cannot ask it. ${why}`.trim(), outage };
+  const headline = writeStatus(snapshot);
+  const pause = pauseOf(snapshot);
+  return pause ? { ...headline, text: `${formatPause(pause)} ${headline.text}` } : headline;
 }
 
-/** Addresses have dots of their own. */
+function writeStatus(snapshot: Snapshot): Headline {
+  const master = masterOf(snapshot);
+  if (!master) return unknown('The sentinels report no master.');
+  const address = formatAddress(master.address);
+  const state = masterState(snapshot);
+  const outage = runRules(snapshot, outageRules).find(
+    ({ severity, about }) => severity === 'problem' && about.includes(address),
+  );
+  if (outage) {
+    const impact = state === 'full' ? 'New clients cannot write.' : 'Writes are unavailable.';
+    return { text: `${impact} ${outage.what} ${firstSentence(outage.todo)}`, writable: false, outage };
+  }
+  if (state !== 'well' || master.info.size === 0) return unknown(whyUnknown(master));
+  const failover = isFailingOver(snapshot) ? ' A failover is in progress.' : '';
+  return { text: `Master ${address} accepts writes.${failover}`, writable: true, outage };
+}
+
+function unknown(reason: string): Headline {
+  return { text: `It is unknown whether writes work. ${reason}`, writable: undefined, outage: undefined };
+}
+
+function whyUnknown({ address, failure }: NodeSnapshot): string {
+  const master = `Master ${formatAddress(address)}`;
+  if (!failure) return `${master} did not reply to INFO.`;
+  const hint = failure.reason === 'refused' ? ` ${credentialsHint('node')}` : '';
+  return sentence(`${master} cannot be queried from here: ${failureReason(failure)}`) + hint;
+}
+
+/** A dot ends a sentence only before a capital letter, because addresses contain dots. */
 function firstSentence(text: string): string {
   return /^.*?[.?!](?= [A-Z]|$)/.exec(text)?.[0] ?? text;
 }

@@ -8,12 +8,12 @@ import {
   type ConnectionFailure,
 } from './snapshot.ts';
 
-/** One line of the overview. */
+/** One row of the table of servers. */
 export interface MemberRow {
   readonly role: 'master' | 'replica' | 'sentinel';
   readonly address: NodeAddress;
   readonly version: string | undefined;
-  /** `ok`, or why there is no answer. */
+  /** `ok`, or why the server cannot be queried. */
   readonly state: 'ok' | 'down' | 'loading' | Exclude<ConnectionFailure['reason'], 'unreachable'>;
 }
 
@@ -37,7 +37,6 @@ function toMemberRow(
   return { role, address, version, state: reason === 'unreachable' ? 'down' : reason };
 }
 
-/** What `--json` prints of a member. */
 export function memberJson({ address, ...rest }: MemberRow): object {
   return { address: formatAddress(address), ...rest };
 }

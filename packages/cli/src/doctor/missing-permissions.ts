@@ -7,7 +7,10 @@ type Probe = readonly [name: string, ...rest: string[]];
 
 const hello = '__sentinel__:hello';
 
-/** The commands of sentinels and replicas: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
+/**
+ * The commands that sentinels and replicas need:
+ * https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
+ */
 const probes: Readonly<Record<MissingPermission['purpose'], readonly Probe[]>> = {
   sentinels: [
     ['PING'],
@@ -31,8 +34,8 @@ const probes: Readonly<Record<MissingPermission['purpose'], readonly Probe[]>> =
 };
 
 /**
- * Asks a node which rights the users of sentinels and replicas lack (`ACL DRYRUN`, since Redis 7.0). Any node may
- * become the master, so each node is asked about both.
+ * Checks the ACL users of sentinels and replicas with `ACL DRYRUN` (Redis 7.0). Any node may become the master, so
+ * every node is checked for both.
  */
 export async function missingPermissionsAtNode(
   queries: QueryRunner,
@@ -47,7 +50,7 @@ export async function missingPermissionsAtNode(
   return (await Promise.all(found)).flat();
 }
 
-/** The rights that the other sentinels lack at this sentinel. */
+/** Checks the ACL users that other sentinels log in as. */
 export async function missingPermissionsAtSentinel(
   queries: QueryRunner,
   clients: Reply,
@@ -69,12 +72,14 @@ async function probeUser(
   return probes[purpose].flatMap((command, i) => {
     const reply = replies[i] ?? null;
     if (!isDenied(reply)) return [];
-    const title = titleOf(command);
-    return [{ user, purpose, command: title, aclRules: aclRulesFor(command, title, reply, hasHelloChannel) }];
+    const label = commandName(command);
+    return [{ user, purpose, command: label, aclRules: aclRulesFor(command, label, reply, hasHelloChannel) }];
   });
 }
 
-/** A text other than `OK` says what is missing; the only error about a user is that there is none. */
+/**
+ * `ACL DRYRUN` replies with `OK`, with a string that says what is denied, or with an error if the user does not exist.
+ */
 function isDenied(reply: Reply): boolean {
   if (reply instanceof ReplyError) return isUnknownUser(reply);
   return typeof reply === 'string' && reply !== 'OK';
@@ -84,11 +89,11 @@ function isUnknownUser(reply: Reply): boolean {
   return reply instanceof ReplyError && /^ERR User .* not found/.test(reply.message);
 }
 
-/** A server refuses a channel for a user who has all of them already. */
-function aclRulesFor(command: Probe, title: string, reply: Reply, hasHelloChannel: boolean): string[] {
+/** `ACL SETUSER` fails if it adds a channel to a user who has `allchannels`. */
+function aclRulesFor(command: Probe, label: string, reply: Reply, hasHelloChannel: boolean): string[] {
   if (isUnknownUser(reply)) return [];
   const isAboutChannel = typeof reply === 'string' && reply.includes(' channel');
-  const rule = `+${title.replace(` ${hello}`, '').toLowerCase().replace(' ', '|')}`;
+  const rule = `+${label.replace(` ${hello}`, '').toLowerCase().replace(' ', '|')}`;
   return [
     ...(isAboutChannel ? [] : [rule]),
     ...(command.includes(hello) && !hasHelloChannel ? [`&${hello}`] : []),
@@ -100,13 +105,13 @@ function allowsHelloChannel(description: Reply): boolean {
   return channels.split(' ').some((one) => one === '&*' || one === '*' || one === `&${hello}`);
 }
 
-/** Sentinels name their connections, and `CLIENT LIST` shows the user of each. */
+/** The users that sentinels are logged in as. Sentinels give their connections a recognizable name. */
 export function sentinelUsers(clients: Reply): string[] {
-  const own = clientRows(clients).filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? ''));
-  return [...new Set(own.flatMap((row) => row.get('user') ?? []))];
+  const rows = clientRows(clients).filter((row) => /^sentinel-[0-9a-f]{8}-cmd$/.test(row.get('name') ?? ''));
+  return [...new Set(rows.flatMap((row) => row.get('user') ?? []))];
 }
 
-function titleOf([name, second = '']: Probe): string {
-  const isPart = second === hello || ['CONFIG', 'CLIENT', 'SCRIPT', 'SENTINEL'].includes(name);
-  return isPart ? `${name} ${second}` : name;
+function commandName([name, second = '']: Probe): string {
+  const hasSubcommand = second === hello || ['CONFIG', 'CLIENT', 'SCRIPT', 'SENTINEL'].includes(name);
+  return hasSubcommand ? `${name} ${second}` : name;
 }

@@ -1,45 +1,86 @@
-import type { NodeAddress } from '@switchmaster/core';
+import { formatAddress, type NodeAddress } from '@switchmaster/core';
+import type { ConnectionOptions } from '../connection-options.ts';
 import { toNumber } from '../replies.ts';
-import { type Command, nodePassword, runAt, type Arg } from './advice.ts';
-import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from './snapshot.ts';
+import { type Advice, type Arg, nodePassword, runAt } from './advice.ts';
+import { list } from './format.ts';
+import { addressesOf, monitoringSentinels, type SentinelSnapshot, type Snapshot } from './snapshot.ts';
 
-const settings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
+const copiedSettings = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'];
+const scriptSettings = ['notification-script', 'client-reconfig-script'];
 
 /**
- * Has sentinels watch a node as the master, with the settings of the other sentinels. All forget the old master first,
- * since one that remembers it would tell the rest.
+ * Makes sentinels monitor `master`, with the settings of the other sentinels. All of them remove the old master first,
+ * because one that still has it would spread it again. `text` is empty or starts with a space.
+ *
+ * `SENTINEL REMOVE` also deletes scripts and renamed commands, which cannot be set again at run time. Where the
+ * deployment uses those, there are no commands, and the text says how to edit `sentinel.conf`.
  */
-export function monitorCommands(
+export function monitorMaster(
   snapshot: Snapshot,
   sentinels: readonly SentinelSnapshot[],
-  { host, port }: NodeAddress,
-): Command[] {
+  master: NodeAddress,
+): Pick<Advice, 'text' | 'commands'> {
   const { name } = snapshot;
-  const rows = monitoringSentinels(snapshot).map(({ master }) => master);
-  const known = Math.max(1, ...monitoringSentinels(snapshot).map(({ peers }) => peers.length + 1));
-  const numberOf = (field: string): number | undefined =>
-    rows.flatMap((row) => toNumber(row.get(field)) ?? [])[0];
-  const quorum = numberOf('quorum') ?? Math.floor(known / 2) + 1;
-  const numbers = settings.flatMap((setting): Arg[] => {
-    const value = numberOf(setting);
+  const fileOnly = fileOnlySettings(snapshot);
+  const toRemove = sentinels.filter(({ masterAddress }) => masterAddress);
+  if (fileOnly.length > 0 && toRemove.length > 0) {
+    const text = ` Stop the sentinels ${list(addressesOf(sentinels))}, change the address in the "sentinel monitor" line of each sentinel.conf to ${formatAddress(master)}, delete its "known-replica" line for that address, and start them again. SENTINEL REMOVE would delete ${list(fileOnly)}.`;
+    return { text, commands: [] };
+  }
+  const majority = Math.floor(knownSentinelCount(snapshot) / 2) + 1;
+  const settings = copiedSettings.flatMap((setting): Arg[] => {
+    const value = settingOf(snapshot, setting);
     return value === undefined ? [] : [setting, value];
   });
-  return [
-    ...runAt(
-      sentinels.filter(({ masterAddress }) => masterAddress),
-      ['SENTINEL', 'REMOVE', name],
-    ),
-    ...runAt(
-      sentinels,
-      ['SENTINEL', 'MONITOR', name, host, port, quorum],
-      ['SENTINEL', 'SET', name, ...numbers, ...authOptions(snapshot)],
-    ),
-  ];
+  return {
+    text: fileOnly.length > 0 ? ` Copy ${list(fileOnly)} from another sentinel.conf too.` : '',
+    commands: [
+      ...runAt(toRemove, ['SENTINEL', 'REMOVE', name]),
+      ...runAt(
+        sentinels,
+        ['SENTINEL', 'MONITOR', name, master.host, master.port, settingOf(snapshot, 'quorum') ?? majority],
+        ['SENTINEL', 'SET', name, ...settings, ...authArgs(snapshot)],
+      ),
+    ],
+  };
 }
 
-function authOptions({ nodes, unmonitored: others }: Snapshot): Arg[] {
-  const all = [...nodes, ...others];
-  if (!all.some(({ allowsAnonymous }) => allowsAnonymous === false)) return [];
-  const user = all.flatMap(({ sentinelUsers }) => sentinelUsers).find((one) => one !== 'default');
+/** The number of sentinels, including those that do not respond. */
+export function knownSentinelCount(snapshot: Snapshot): number {
+  return Math.max(1, ...monitoringSentinels(snapshot).map(({ peers }) => peers.length + 1));
+}
+
+/** Whether the sentinels need a password for the nodes. Assumes so if `ACL GETUSER` is denied. */
+export function nodesRequireAuth(snapshot: Snapshot): boolean {
+  if (sentinelUser(snapshot) !== undefined) return true;
+  return [...snapshot.nodes, ...snapshot.unmonitored].some(
+    ({ allowsAnonymous, hasMasterAuth, deniedCommands }) =>
+      allowsAnonymous === undefined ? hasMasterAuth === true || deniedCommands.length > 0 : !allowsAnonymous,
+  );
+}
+
+/** The password that sentinels use for the nodes. It is known only if this command logs in as the same user. */
+export function sentinelNodePassword(snapshot: Snapshot, { node }: ConnectionOptions): string | undefined {
+  const isSameUser = (node.username ?? 'default') === (sentinelUser(snapshot) ?? 'default');
+  return isSameUser && node.password ? node.password : undefined;
+}
+
+function sentinelUser({ nodes, unmonitored }: Snapshot): string | undefined {
+  return [...nodes, ...unmonitored].flatMap((node) => node.sentinelUsers).find((user) => user !== 'default');
+}
+
+function authArgs(snapshot: Snapshot): Arg[] {
+  if (!nodesRequireAuth(snapshot)) return [];
+  const user = sentinelUser(snapshot);
   return [...(user === undefined ? [] : ['auth-user', user]), 'auth-pass', nodePassword];
+}
+
+function settingOf(snapshot: Snapshot, setting: string): number | undefined {
+  return monitoringSentinels(snapshot).flatMap(({ master }) => toNumber(master.get(setting)) ?? [])[0];
+}
+
+function fileOnlySettings(snapshot: Snapshot): string[] {
+  const sentinels = monitoringSentinels(snapshot);
+  const scripts = scriptSettings.filter((setting) => sentinels.some(({ master }) => master.has(setting)));
+  return snapshot.nodes.some(({ renamed }) => renamed.length > 0) ? [...scripts, 'rename-command'] : scripts;
 }

@@ -13,13 +13,15 @@ import {
 } from './snapshot.ts';
 
 /**
- * How the master is that the sentinels name:
+ * The state of the node that the sentinels report as the master:
  *
- * - `well`: it says that it is the master. Whether it takes every write is the matter of a rule.
- * - `dead`: nothing listens there. `gone`: there is no way to its machine. `hung`: it takes connections, and answers nothing.
- * - `busy`: it runs a script. `loading`: it reads its data from the disk. `full`: it takes no more connections.
- * - `replica`: it says that it is a replica.
- * - `unseen`: the sentinels hear it, and we do not, or are not let in.
+ * - `well`: it responds as a master. Rules check whether it accepts every write.
+ * - `dead`: its host refuses connections. `gone`: its host is unreachable. `hung`: it accepts connections but does not
+ * reply.
+ * - `busy`: it runs a script. `loading`: it loads its data from disk. `full`: it has reached `maxclients`.
+ * - `replica`: it responds as a replica.
+ * - `unseen`: it cannot be queried from here, but may be fine.
+ * - `unnamed`: the sentinels report no master.
  */
 export type MasterState =
   | 'well'
@@ -47,15 +49,15 @@ export function masterState(snapshot: Snapshot): MasterState {
   return isProcessDown(master) ? 'dead' : 'gone';
 }
 
-/** Whether the machine is there, and no process listens. */
+/** Whether the host is up but nothing listens on the port. */
 export function isProcessDown({ failure }: Pick<NodeSnapshot, 'failure'>): boolean {
   return failure?.reason === 'unreachable' && /ECONNREFUSED|ECONNRESET|EPIPE|closed/.test(failure.message);
 }
 
-/** Sentinels ask once a second. */
+/** Sentinels send `PING` every second. */
 const freshMs = 2000;
 
-/** Whether a sentinel had an answer from a node in the last two seconds. */
+/** Whether any sentinel got a reply from the node in the last two seconds. */
 export function wasSeenRecently(snapshot: Snapshot, { address }: NodeSnapshot): boolean {
   const rows = monitoringSentinels(snapshot).flatMap(({ master, replicas }) => [master, ...replicas]);
   return rows.filter((row) => isRowOf(row, address)).some(isFresh);
@@ -72,50 +74,50 @@ export function isFailingOver(snapshot: Snapshot): boolean {
   return monitoringSentinels(snapshot).some(({ master }) => hasFlag(master, 'failover_in_progress'));
 }
 
-/** The precondition of most advice: a change during an outage may prolong the outage. */
+/** The precondition of most advice: a change during an outage may prolong it. */
 export const masterIsHealthy: Precondition = (snapshot) => {
-  if (isFailingOver(snapshot)) return 'Wait until the failover is over, and run this again.';
+  if (isFailingOver(snapshot)) return 'Wait until the failover has finished, then run the doctor again.';
   const state = masterState(snapshot);
   if (state === 'well') return undefined;
   return state === 'unseen'
-    ? 'First run this where the master answers.'
-    : 'Leave it as it is until the outage is over, and run this again then.';
+    ? 'Run the doctor from a host that can query the master first.'
+    : 'Do not change this during the outage. Run the doctor again afterwards.';
 };
 
-/** The sentinels forget every node that is down, and an old master that comes back after that is not demoted. */
+/** `SENTINEL RESET` forgets every node that is down. An old master that returns after that is never demoted. */
 export function otherNodesAreUp(removed: readonly NodeSnapshot[]): Precondition {
   return (snapshot) =>
     snapshot.nodes.every((node) => removed.includes(node) || isQueryable(node))
       ? undefined
-      : 'First bring back the other nodes that do not answer: the sentinels would forget them.';
+      : 'First bring back the other nodes that are down, or the sentinels would forget them too.';
 }
 
-/** How much of the data a node has. */
+/** The node's replication offset. */
 export function offsetOf({ info, role }: NodeSnapshot): number {
   const field = role === 'replica' ? 'slave_repl_offset' : 'master_repl_offset';
   return toNumber(info.get(field)) ?? 0;
 }
 
-/** How many keys a node has; `undefined` where it does not tell. */
+/** The number of keys in all databases, or `undefined` if `INFO` is unavailable. */
 export function keyCount({ info }: NodeSnapshot): number | undefined {
   if (info.size === 0) return undefined;
   const databases = [...info].filter(([field]) => /^db\d+$/.test(field));
   return databases.reduce((sum, [, text]) => sum + (toNumber(/keys=(\d+)/.exec(text)?.[1]) ?? 0), 0);
 }
 
-/** Whether a master got its data from an earlier master. False for a node that started without its configuration. */
+/** Whether a master was promoted from a replica. False for a replica that restarted without its config. */
 export function wasReplica({ info }: NodeSnapshot): boolean {
   return /[1-9a-f]/.test(info.get('master_replid2') ?? '');
 }
 
 /** Whether two nodes share a replication id. A replica takes its master's id, and keeps it as a second id when promoted. */
 export function sharesReplicationId(one: NodeSnapshot, other: NodeSnapshot): boolean {
-  const [own, its] = [one, other].map(({ info }) =>
+  const [oneIds, otherIds] = [one, other].map(({ info }) =>
     ['master_replid', 'master_replid2']
       .flatMap((field) => info.get(field) ?? [])
       .filter((id) => /[1-9a-f]/.test(id)),
   );
   const follows = (a: NodeSnapshot, b: NodeSnapshot): boolean =>
     a.replicates !== undefined && sameAddress(a.replicates, b.address);
-  return (own ?? []).some((id) => its?.includes(id)) || follows(one, other) || follows(other, one);
+  return (oneIds ?? []).some((id) => otherIds?.includes(id)) || follows(one, other) || follows(other, one);
 }

@@ -1,6 +1,6 @@
 import { type Reply, ReplyError } from '@switchmaster/core';
 import type { Member } from '../deployment.ts';
-import { parseFields, parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
+import { clientRows, parseFields, parseInfo, type Row, toAddress, toRow, toStrings } from '../replies.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtNode, sentinelUsers } from './missing-permissions.ts';
 import type { NodeSnapshot } from './snapshot.ts';
@@ -26,10 +26,11 @@ const parameters = [
   'timeout',
 ] as const;
 
-/** Asks one node all that the rules want to know. */
+/** Collects everything that the rules need from one node. */
 export async function queryNode(member: Member): Promise<NodeSnapshot> {
   const queries = new QueryRunner(member);
-  const [role, info, defaultUser, clients, names, masterAuth, ...settings] = await queries.run([
+  const [ping, role, info, defaultUser, clients, commandInfo, masterAuth, ...settings] = await queries.run([
+    ['PING'],
     ['ROLE'],
     ['INFO'],
     ['ACL', 'GETUSER', 'default'],
@@ -54,10 +55,12 @@ export async function queryNode(member: Member): Promise<NodeSnapshot> {
     hasMasterAuth: hasPassword(masterAuth ?? null),
     allowsAnonymous: allowsAnonymous(defaultUser ?? null),
     missingPermissions,
-    renamed: parseRenamed(names ?? null),
+    renamed: parseRenamed(commandInfo ?? null),
     sentinelUsers: sentinelUsers(clients ?? null),
     clientUsers: usersOf(clients ?? null),
     users: new Map(),
+    pingError: ping instanceof ReplyError ? ping.code : undefined,
+    writesPaused: areWritesPaused(fields, clients ?? null),
   };
 }
 
@@ -68,27 +71,33 @@ function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates
   return { role: kind === 'slave' ? 'replica' : undefined, replicates: toAddress(host, port) };
 }
 
-/** The survey records only that a password is set. */
+/** Only Valkey 8.1 and later report a pause. Otherwise it shows within 2 s, when it blocks a sentinel's `PUBLISH`. */
+function areWritesPaused(info: Row, clients: Reply): boolean {
+  const actions = info.get('paused_actions');
+  if (actions !== undefined) return actions !== 'none';
+  return clientRows(clients).some((row) => row.get('cmd') === 'publish' && row.get('flags')?.includes('b'));
+}
+
+/** The password itself must not get into the snapshot. */
 function hasPassword(reply: Reply): boolean | undefined {
   const value = toRow(reply).get('masterauth');
   return value === undefined ? undefined : value !== '';
 }
 
-/** The flags of the default user; before Redis 6 there are none to ask for. */
+/** `undefined` if `ACL GETUSER` is denied, or before Redis 6. */
 function allowsAnonymous(reply: Reply): boolean | undefined {
   if (reply === null || reply instanceof ReplyError || !Array.isArray(reply)) return undefined;
   const flags = toStrings(reply[reply.indexOf('flags') + 1] ?? null);
   return flags.includes('nopass') && flags.includes('on');
 }
 
-/** What sentinels run on a node in a failover. */
-const needed = ['SLAVEOF', 'CONFIG', 'CLIENT', 'MULTI', 'EXEC', 'PUBLISH', 'SUBSCRIBE'] as const;
+/** The commands that sentinels send to a node in a failover. */
+const failoverCommands = ['SLAVEOF', 'CONFIG', 'CLIENT', 'MULTI', 'EXEC', 'PUBLISH', 'SUBSCRIBE'] as const;
 
-export const commandInfoQuery: readonly [string, ...string[]] = ['COMMAND', 'INFO', ...needed];
+const commandInfoQuery: readonly [string, ...string[]] = ['COMMAND', 'INFO', ...failoverCommands];
 
-/** The needed commands that `rename-command` has hidden. */
-export function parseRenamed(reply: Reply): string[] {
-  return Array.isArray(reply) && reply.length === needed.length
-    ? needed.filter((_, i) => reply[i] === null)
+function parseRenamed(reply: Reply): string[] {
+  return Array.isArray(reply) && reply.length === failoverCommands.length
+    ? failoverCommands.filter((_, i) => reply[i] === null)
     : [];
 }

@@ -6,14 +6,14 @@ import { toConnectionFailure } from './connection-failure.ts';
 
 type Command = readonly [string, ...(string | number)[]];
 
-/** After one of these replies, a server answers no other question either. */
+/** A server that replies with one of these codes rejects every other command too. */
 const blockingCodes = new Set(['NOAUTH', 'DENIED', 'BUSY']);
 
-/** Asks one server, and records the failures. */
+/** Sends commands to one server, and records the failures. */
 export class QueryRunner {
-  /** Why there are no answers. */
+  /** Why the server cannot be queried. */
   failure: ConnectionFailure | undefined;
-  /** Commands that our user may not run. */
+  /** Commands that failed with `NOPERM`. */
   readonly deniedCommands: string[] = [];
   readonly #member: Member;
 
@@ -22,7 +22,7 @@ export class QueryRunner {
     if (!member.connection) this.failure = toConnectionFailure(member.error);
   }
 
-  /** Asks all questions at once. Returns no replies if the connection breaks or is refused. */
+  /** Pipelines the commands. Returns no replies if the connection breaks or the server rejects all commands. */
   async run(commands: readonly Command[]): Promise<Reply[]> {
     const { connection } = this.#member;
     if (!connection || this.failure) return [];
@@ -32,7 +32,7 @@ export class QueryRunner {
       if (blockingError) throw blockingError;
       replies.forEach((reply, i) => {
         if (reply instanceof ReplyError && reply.code === 'NOPERM')
-          this.deniedCommands.push(titleOf(commands[i] ?? ['']));
+          this.deniedCommands.push(commandName(commands[i] ?? ['']));
       });
       return replies;
     } catch (error) {
@@ -48,11 +48,11 @@ function blocksAllCommands(reply: Reply): reply is ReplyError {
 
 const withSubcommand = new Set(['SENTINEL', 'CONFIG', 'ACL', 'CLIENT']);
 
-function titleOf([name, second]: Command): string {
+function commandName([name, second]: Command): string {
   return withSubcommand.has(name) ? `${name} ${second}` : name;
 }
 
-/** Checks a certificate against the announced address, as clients do, whatever server name was given here. */
+/** Checks the certificate against the announced address, as clients do, even if `--node-servername` is set. */
 export function certificateOf({ address, connection }: Member): Certificate | undefined {
   const certificate = connection?.certificate;
   if (!certificate?.valid_to) return undefined;

@@ -5,7 +5,7 @@ import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtSentinel } from './missing-permissions.ts';
 import type { SentinelSnapshot } from './snapshot.ts';
 
-/** Asks one sentinel all that the rules want to know. */
+/** Collects everything that the rules need from one sentinel. */
 export async function querySentinel(member: Member, name: string): Promise<SentinelSnapshot> {
   const queries = new QueryRunner(member);
   const [id, info, address, master, replicas, peers, quorum, clients] = await queries.run([
@@ -39,7 +39,7 @@ export async function querySentinel(member: Member, name: string): Promise<Senti
   };
 }
 
-/** Only `-NOQUORUM …` is about the quorum. */
+/** Other errors, such as `NOPERM`, say nothing about the quorum. */
 function quorumError(reply: Reply | undefined): string | undefined {
   return reply instanceof ReplyError && reply.code === 'NOQUORUM' ? reply.message : undefined;
 }

@@ -1,30 +1,42 @@
 import type { Output } from '../output.ts';
+import { pauseOf } from '../pause/state.ts';
 import { wrap } from '../wrap.ts';
-import type { Diagnosis } from './run-rules.ts';
+import { count, list } from './format.ts';
 import { headlineOf } from './headline.ts';
 import { formatCounts } from './render.ts';
+import type { Diagnosis } from './run-rules.ts';
 import type { Snapshot } from './snapshot.ts';
-import { count } from './format.ts';
 
-/** One master of several. */
+/** The doctor's result for one master. */
 export interface MasterReport {
   readonly snapshot: Snapshot;
   readonly findings: readonly Diagnosis[];
 }
 
-/** A paragraph for each master. Masters that take no writes come first. */
+/** A summary and one paragraph per master: outages first, then unknown states. */
 export function renderAll(all: readonly MasterReport[], { colors, width }: Output): string {
-  const lines = all.map(({ snapshot, findings }) => {
-    const { text, outage } = headlineOf(snapshot);
-    const wrapped = wrap(`${snapshot.name}: ${text} ${formatCounts(findings)}`, width);
-    return { isOut: outage !== undefined, said: outage ? wrapped.map(colors.red) : wrapped };
+  const paragraphs = all.map(({ snapshot, findings }) => {
+    const { text, writable } = headlineOf(snapshot);
+    const lines = wrap(`${snapshot.name}: ${text} ${formatCounts(findings)}`, width);
+    return { writable, lines: writable === false ? lines.map(colors.red) : lines };
   });
-  const out = lines.filter(({ isOut: isOutage }) => isOutage);
-  const sum =
-    out.length > 0
-      ? `Nobody can write to ${out.length} of ${count(all.length, 'master')}.`
-      : `Writes go on at all ${count(all.length, 'master')}.`;
-  const sorted = [...out, ...lines.filter(({ isOut: isOutage }) => !isOutage)];
-  const how = 'What is wrong with one of them, and what to do: --name and its name.';
-  return [sum, '', ...sorted.flatMap(({ said: wrapped }) => wrapped), '', how].join('\n');
+  const [down = [], unknown = [], up = []] = [false, undefined, true].map((state) =>
+    paragraphs.filter(({ writable }) => writable === state),
+  );
+  const masters = count(all.length, 'master');
+  const paused = all.filter(({ snapshot }) => pauseOf(snapshot)).map(({ snapshot }) => snapshot.name);
+  const summary = [
+    paused.length > 0 && `Failovers are paused for ${list(paused)}.`,
+    down.length > 0 && `Writes are unavailable at ${down.length} of ${masters}.`,
+    unknown.length > 0 && `It is unknown whether writes work at ${unknown.length} of ${masters}.`,
+    up.length === all.length &&
+      (all.length > 0 ? `All ${masters} accept writes.` : 'The sentinels monitor no master.'),
+  ];
+  return [
+    ...wrap(summary.filter(Boolean).join(' '), width),
+    '',
+    ...[...down, ...unknown, ...up].flatMap(({ lines }) => lines),
+    '',
+    'Add --name <name> for the findings and advice for one master.',
+  ].join('\n');
 }

@@ -12,13 +12,12 @@ import { count, groupBy, list } from './format.ts';
 
 const marks: Readonly<Record<Severity, string>> = { problem: '✗', warning: '!', note: 'i' };
 
-/** How a report is shown. */
 export interface RenderContext extends Output {
-  /** The lines that run these commands. */
+  /** Formats commands for a shell. */
   readonly lines: (commands: readonly Command[]) => readonly string[];
 }
 
-/** The whole report. During an outage, findings that can wait are only named, so that the worst stays in sight. */
+/** The full report. During an outage, warnings and notes are only named, so that the problems stay on screen. */
 export function renderReport(
   snapshot: Snapshot,
   findings: readonly Diagnosis[],
@@ -33,14 +32,14 @@ export function renderReport(
     wrap(`${snapshot.name}: ${text}`, width).map(paint).join('\n'),
     renderMembers(membersOf(snapshot), colors),
     ...groupSimilar(shown).map((group) => renderFindings(group, context)),
-    ...(later.length > 0 ? [wrap(`For later, when writes go on: ${list(later)}.`, width).join('\n')] : []),
+    ...(later.length > 0 ? [wrap(`To check after the outage: ${list(later)}.`, width).join('\n')] : []),
     renderSummary(findings, colors),
   ];
   const report = parts.join('\n\n');
   const [worst] = outage ? [outage] : findings;
   const isCutOff = height !== undefined && report.split('\n').length >= height;
   return isCutOff && worst?.severity === 'problem'
-    ? `${report}\n${wrap(`First of all: ${worst.what}`, width).map(paint).join('\n')}`
+    ? `${report}\n${wrap(`Most urgent: ${worst.what}`, width).map(paint).join('\n')}`
     : report;
 }
 
@@ -74,7 +73,7 @@ function renderFindings(findings: readonly Diagnosis[], { colors, width, lines }
       .join('\n');
   const title = `${paint(`${marks[severity]} ${severity}`)}  ${colors.dim(rule)}`;
   const body = findings.flatMap(({ what }) => wrap(what, width - 2)).map((line) => `  ${colors.bold(line)}`);
-  const summary = commands.length === 0 ? todo : (first.text ?? todo);
+  const summary = commands.length === 0 ? todo : (first.intro ?? todo);
   const commandLines = lines(commands).map((line) => `       ${line}`);
   return [title, ...body, paragraph('why', why), paragraph('do', summary), ...commandLines].join('\n');
 }
@@ -85,7 +84,7 @@ function renderSummary(findings: readonly Diagnosis[], colors: Colors): string {
 
 /** `1 problem and 2 notes.` */
 export function formatCounts(findings: readonly Diagnosis[], colors?: Colors): string {
-  if (findings.length === 0) return 'Nothing is wrong.';
+  if (findings.length === 0) return 'No findings.';
   const counts = severities.flatMap((severity) => {
     const number = findings.filter((one) => one.severity === severity).length;
     const summary = count(number, severity);

@@ -7,28 +7,20 @@ import type { Snapshot } from './snapshot.ts';
 
 /** What `--json` prints. */
 export function reportJson(snapshot: Snapshot, findings: readonly Diagnosis[]): object {
-  const { text, outage } = headlineOf(snapshot);
+  const { text, outage, writable } = headlineOf(snapshot);
   return {
     name: snapshot.name,
     headline: text,
     outage: outage !== undefined,
+    writable: writable ?? null,
     members: membersOf(snapshot).map(memberJson),
     findings: findings.map(findingJson),
   };
 }
 
-function findingJson({
-  rule,
-  severity,
-  what,
-  why,
-  todo,
-  about,
-  question: ask,
-  commands = [],
-}: Diagnosis): object {
+function findingJson({ rule, severity, what, why, todo, about, question, commands = [] }: Diagnosis): object {
   return {
-    ...{ rule, severity, what, why, todo, about, ask },
+    ...{ rule, severity, what, why, todo, about, ask: question },
     commands: commands.map((command) => ({
       at: formatAddress(command.at),
       command: formatCommand(command),

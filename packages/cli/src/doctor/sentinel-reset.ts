@@ -1,16 +1,16 @@
 import { escapeGlob } from '../quote.ts';
 import { type Advice, runAt } from './advice.ts';
-import { otherNodesAreUp, masterIsHealthy } from './outage.ts';
-import { type NodeSnapshot, type Snapshot, monitoringSentinels } from './snapshot.ts';
+import { masterIsHealthy, otherNodesAreUp } from './outage.ts';
+import { monitoringSentinels, type NodeSnapshot, type Snapshot } from './snapshot.ts';
 
-/** In this time a sentinel learns of the others and of the replicas again. */
+/** Long enough for a sentinel to rediscover the other sentinels and the replicas. */
 const resetIntervalMs = 30_000;
 
-/** Has the sentinels forget removed servers. They are reset one by one, since each needs the others meanwhile. */
+/** Makes the sentinels forget removed servers. They are reset one at a time, so that a failover stays possible. */
 export function resetSentinels(
   text: string,
   snapshot: Snapshot,
-  question: string,
+  question?: string,
   removed: readonly NodeSnapshot[] = [],
 ): Advice {
   const resets = runAt(monitoringSentinels(snapshot), ['SENTINEL', 'RESET', escapeGlob(snapshot.name)]);

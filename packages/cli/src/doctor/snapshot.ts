@@ -2,7 +2,7 @@ import { addressKey, formatAddress, sameAddress, type NodeAddress } from '@switc
 import { type MonitoredMaster, parseMonitoredMaster } from '@switchmaster/core/internal';
 import type { Row } from '../replies.ts';
 
-/** Why a server could not be asked. */
+/** Why a server could not be queried. */
 export interface ConnectionFailure {
   readonly reason: 'unreachable' | 'silent' | 'busy' | 'full' | 'refused' | 'protected' | 'certificate';
   readonly message: string;
@@ -10,17 +10,17 @@ export interface ConnectionFailure {
 
 export interface Certificate {
   readonly validUntil: number;
-  /** Why the certificate does not fit the announced host. `undefined` if it fits. */
+  /** Why the certificate does not match the announced host, or `undefined` if it does. */
   readonly mismatch: string | undefined;
 }
 
-/** A command that the ACL user of a sentinel or replica needs, and may not run. */
+/** A command that the ACL user of a sentinel or replica needs but may not run. */
 export interface MissingPermission {
   readonly user: string;
-  /** Sentinels at a node, replicas at their master, or sentinels at each other. */
+  /** Who needs it: sentinels at a node, replicas at their master, or sentinels at each other. */
   readonly purpose: 'sentinels' | 'replication' | 'peers';
   readonly command: string;
-  /** The missing right, as `ACL SETUSER` takes it. */
+  /** The missing rules, in the syntax of `ACL SETUSER`. */
   readonly aclRules: readonly string[];
 }
 
@@ -33,7 +33,7 @@ interface ServerSnapshot extends Addressed {
   readonly failure: ConnectionFailure | undefined;
   /** Fields of `INFO`. */
   readonly info: Row;
-  /** Our questions that our user may not ask. */
+  /** The doctor's own commands that failed with `NOPERM`. */
   readonly deniedCommands: readonly string[];
   readonly certificate: Certificate | undefined;
   readonly missingPermissions: readonly MissingPermission[];
@@ -42,9 +42,9 @@ interface ServerSnapshot extends Addressed {
 export interface SentinelSnapshot extends ServerSnapshot {
   readonly kind: 'sentinel';
   readonly id: string | undefined;
-  /** Its address as the other sentinels name it. */
+  /** The address that the other sentinels report for it. */
   readonly announced: NodeAddress | undefined;
-  /** Why it cannot be reached under that address. */
+  /** Why that address is unreachable. */
   readonly announcedFailure: ConnectionFailure | undefined;
   /** `SENTINEL GET-MASTER-ADDR-BY-NAME`; `undefined` if it does not know the name. */
   readonly masterAddress: NodeAddress | undefined;
@@ -59,35 +59,39 @@ export interface SentinelSnapshot extends ServerSnapshot {
 export interface NodeSnapshot extends ServerSnapshot {
   readonly kind: 'node';
   readonly role: 'master' | 'replica' | undefined;
-  /** Its master. */
+  /** The address of its master. */
   readonly replicates: NodeAddress | undefined;
-  /** Its replicas: `slave0` and so on, of `INFO`. */
+  /** The `slave0`, `slave1`… fields of `INFO`. */
   readonly replicas: readonly Row[];
   /** `CONFIG GET`, without secrets. */
   readonly config: Row;
-  /** Whether it has a password for its own master. */
+  /** Whether `masterauth` is set. */
   readonly hasMasterAuth: boolean | undefined;
-  /** Whether anybody may come in without a password. */
+  /** Whether the default user needs no password. */
   readonly allowsAnonymous: boolean | undefined;
-  /** Commands that sentinels need, and that were renamed there. */
+  /** Commands that sentinels need but that `rename-command` hides. */
   readonly renamed: readonly string[];
   /** The ACL users of connected sentinels. */
   readonly sentinelUsers: readonly string[];
   /** The ACL users of connected clients. */
   readonly clientUsers: readonly string[];
-  /** A fingerprint of this node's entry for each user that is connected to any node. */
+  /** A fingerprint of this node's ACL entry for each user that is connected to any node. */
   readonly users: Row;
+  /** The error code in its reply to `PING`, such as `MISCONF`. */
+  readonly pingError: string | undefined;
+  /** Whether `CLIENT PAUSE` blocks writes. */
+  readonly writesPaused: boolean;
 }
 
-/** All that is known of a deployment at one moment. Rules read it and nothing else. */
+/** The state of a deployment at one moment. It is the only input of the rules. */
 export interface Snapshot {
   readonly name: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly sentinels: readonly SentinelSnapshot[];
-  /** Every node that a sentinel names. */
+  /** Every node that a sentinel reports. */
   readonly nodes: readonly NodeSnapshot[];
-  /** Nodes that no sentinel names: masters and replicas of the others, and those that were given. */
+  /** Nodes that no sentinel reports: those from `--node`, and those found by following replication links. */
   readonly unmonitored: readonly NodeSnapshot[];
 }
 
@@ -95,17 +99,17 @@ export function isQueryable({ failure }: { readonly failure: ConnectionFailure |
   return failure === undefined;
 }
 
-/** Whether the server gives no answer at all. A refusal is an answer. */
+/** Whether the server does not reply at all. An error reply counts as a reply. */
 export function isUnresponsive({ failure }: { readonly failure: ConnectionFailure | undefined }): boolean {
   return failure?.reason === 'unreachable' || failure?.reason === 'silent';
 }
 
-/** The sentinels that answer and watch this master. */
+/** The sentinels that respond and monitor this master. */
 export function monitoringSentinels({ sentinels }: Snapshot): SentinelSnapshot[] {
   return sentinels.filter(({ masterAddress }) => masterAddress !== undefined);
 }
 
-/** The node that most sentinels name as the master. */
+/** The node that most sentinels report as the master. */
 export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
   const votes = new Map<string, number>();
   for (const { masterAddress } of monitoringSentinels(snapshot)) {
@@ -116,13 +120,23 @@ export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
   return snapshot.nodes.find(({ address }) => addressKey(address) === winner);
 }
 
-/** The nodes that the sentinels do not name as the master. */
+/** Every node except the master, which sentinels may list under a second address too. */
 export function replicasOf(snapshot: Snapshot): NodeSnapshot[] {
   const master = masterOf(snapshot);
-  return snapshot.nodes.filter((node) => node !== master);
+  return snapshot.nodes.filter((node) => !master || !isSameProcess(node, master));
 }
 
-/** `replica-priority`, as the node or a sentinel tells it. */
+/** Whether two addresses belong to the same server. */
+export function isSameProcess(one: NodeSnapshot, other: NodeSnapshot): boolean {
+  const runId = one.info.get('run_id');
+  return one === other || (runId !== undefined && runId === other.info.get('run_id'));
+}
+
+export function isLoading({ info }: NodeSnapshot): boolean {
+  return info.get('loading') === '1';
+}
+
+/** `replica-priority`, from the node or else from a sentinel. */
 export function priorityOf(snapshot: Snapshot, node: NodeSnapshot): string | undefined {
   return (
     node.info.get('slave_priority') ??
@@ -138,7 +152,7 @@ export function viewsOf(snapshot: Snapshot, { address }: NodeSnapshot): Row[] {
   );
 }
 
-/** Whether the master lists a replica under this address. Other servers may still not reach it there. */
+/** Whether the master lists an online replica at this address. The address may still be unreachable for others. */
 export function isConnected(snapshot: Snapshot, { address }: NodeSnapshot): boolean {
   const rows = masterOf(snapshot)?.replicas ?? [];
   return rows.some(
@@ -146,7 +160,7 @@ export function isConnected(snapshot: Snapshot, { address }: NodeSnapshot): bool
   );
 }
 
-/** Whether neither the sentinels nor we reach a node. */
+/** Whether a node is unreachable both from here and for the sentinels. */
 export function isDown(snapshot: Snapshot, node: NodeSnapshot): boolean {
   if (!isUnresponsive(node) || isConnected(snapshot, node)) return false;
   return viewsOf(snapshot, node).every((row) => hasFlag(row, 's_down', 'o_down', 'disconnected'));
@@ -164,7 +178,7 @@ export function isRowOf(row: Row, address: NodeAddress): boolean {
   return host !== undefined && sameAddress({ host, port: Number(row.get('port')) }, address);
 }
 
-/** Split on commas, since `master` is a part of `master_down` too. */
+/** Compares whole flags, because `master` is a prefix of `master_down`. */
 export function hasFlag(row: Row, ...flags: readonly string[]): boolean {
   const set = (row.get('flags') ?? '').split(',');
   return flags.some((flag) => set.includes(flag));
@@ -174,7 +188,7 @@ export function nameOf({ kind, address }: SentinelSnapshot | NodeSnapshot): stri
   return `${kind} ${formatAddress(address)}`;
 }
 
-/** Sorted by address, as people expect it. */
+/** Sorts all servers by address. */
 export function sortSnapshot(snapshot: Snapshot): Snapshot {
   const { sentinels, nodes, unmonitored } = snapshot;
   return {
@@ -195,14 +209,14 @@ export function addressesOf(servers: readonly Addressed[]): string[] {
 }
 
 /**
- * Finds other names under which the sentinels watch these nodes. They would fail over under each name, which leaves two
+ * Other names under which the sentinels monitor these nodes. Each name fails over separately, which leaves two
  * masters.
  */
 export function otherNames({ name, sentinels, nodes }: Snapshot): MonitoredMaster[] {
   const ours = new Set(nodes.map(({ address }) => addressKey(address)));
-  const watched = sentinels.flatMap(({ info }) =>
+  const monitored = sentinels.flatMap(({ info }) =>
     [...info].flatMap(([key, value]) => (/^master\d+$/.test(key) ? (parseMonitoredMaster(value) ?? []) : [])),
   );
-  const others = watched.filter((one) => one.name !== name && ours.has(addressKey(one.address)));
+  const others = monitored.filter((one) => one.name !== name && ours.has(addressKey(one.address)));
   return [...new Map(others.map((one) => [one.name, one])).values()];
 }

@@ -12,6 +12,6 @@ it.each([
   ['+@all +get -debug', '+@all', false],
   ['-@all +get', '-@all', false],
   ['+get', '+get +set', false],
-])('%s and %s are the same rights: %s', (one, other, isSame) => {
+])('%s and %s are equivalent: %s', (one, other, isSame) => {
   expect(user(one) === user(other)).toBe(isSame);
 });

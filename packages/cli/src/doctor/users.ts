@@ -9,7 +9,7 @@ export function usersOf(clients: Reply): string[] {
   return [...new Set(clientRows(clients).flatMap((row) => row.get('user') ?? []))];
 }
 
-/** A node's entries for these users, without unknown users. Empty if we may not ask. */
+/** Fingerprints of those users that the node knows. Empty if `ACL GETUSER` is denied. */
 export async function queryUsers(member: Member, names: readonly string[]): Promise<Row> {
   const replies = await new QueryRunner(member).run(names.map((name) => ['ACL', 'GETUSER', name] as const));
   return new Map(
@@ -21,22 +21,22 @@ export async function queryUsers(member: Member, names: readonly string[]): Prom
 }
 
 /**
- * Equivalent descriptions of a user get the same fingerprint. Servers list rights and passwords in any order, and some
- * list the default check of payloads.
+ * Equivalent ACL entries get the same fingerprint. Servers list rules and passwords in any order, and some list the
+ * default flag `sanitize-payload`.
  */
 export function fingerprint(reply: Reply): string {
   const fields = Array.isArray(reply) ? reply : [reply];
   const sorted = fields.map((field) => {
-    const words =
+    const values =
       typeof field === 'string'
         ? withoutRedundant(field.split(' '))
         : [field].flat().map((one) => JSON.stringify(one));
-    return words.filter((word) => word !== '"sanitize-payload"').toSorted();
+    return values.filter((value) => value !== '"sanitize-payload"').toSorted();
   });
   return createHash('sha256').update(JSON.stringify(sorted)).digest('hex');
 }
 
-/** `+@all +get` is no more than `+@all`. Since 7.2 a server lists what was granted again. */
+/** `+@all +get` equals `+@all`. Since Redis 7.2, redundant rules are listed too. */
 function withoutRedundant(rules: readonly string[]): readonly string[] {
   const from = rules.findLastIndex((rule) => /^[+-]@all$/.test(rule));
   const [all, ...more] = rules.slice(Math.max(0, from));

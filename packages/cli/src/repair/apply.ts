@@ -6,18 +6,18 @@ import { demoteAndKillClients, rewriteConfig } from '../switchover/demotion.ts';
 import { temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 import type { Fix } from './fixes.ts';
 
-/** Describes a remedy for the confirmation. */
+/** Describes a fix in the imperative, for the plan. */
 export function describeFix(fix: Fix): string {
   const at = formatAddress(fix.at);
   switch (fix.kind) {
     case 'demote':
-      return `makes ${at}, a second master, follow ${formatAddress(fix.master)}, and ends the connections of its clients`;
+      return `make the second master ${at} a replica of ${formatAddress(fix.master)}, and disconnect its clients`;
     case 'priority':
-      return `sets replica-priority of ${at} from ${fix.now} to ${fix.right}`;
+      return `set replica-priority of ${at} from ${fix.now} to ${fix.right}`;
     case 'down-after':
       return fix.right === undefined
-        ? `leaves down-after-milliseconds of sentinel ${at} at ${fix.now}, since no other sentinel knows what it was: run SENTINEL SET there`
-        : `sets down-after-milliseconds of sentinel ${at} from ${fix.now} to ${fix.right}`;
+        ? `restore down-after-milliseconds of sentinel ${at}, which is ${fix.now}`
+        : `set down-after-milliseconds of sentinel ${at} from ${fix.now} to ${fix.right}`;
   }
 }
 
@@ -34,7 +34,7 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
       await connection.request('CONFIG', 'SET', 'replica-priority', fix.right);
       return await rewriteConfig(connection);
     case 'down-after': {
-      if (fix.right === undefined) throw new Error('no other sentinel knows what it was');
+      if (fix.right === undefined) throw new Error('the original value is unknown. Set it with SENTINEL SET');
       if (fix.now === temporaryDownAfterMs) return await setDownAfter(connection, name, fix.right);
       const [failure] = await endPause(servers, name, [{ at: fix.at, from: fix.now, to: fix.right }], true);
       if (failure !== undefined) throw new Error(failure);

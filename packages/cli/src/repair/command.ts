@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressKey, formatAddress, type Servers } from '@switchmaster/core';
+import { addressKey, createServers, formatAddress, type Servers } from '@switchmaster/core';
 import type { Command } from 'commander';
 import { confirm, requireConsent } from '../confirm.ts';
 import {
@@ -8,7 +8,9 @@ import {
   readConnectionOptions,
 } from '../connection-options.ts';
 import type { Context } from '../context.ts';
-import { type Deployment, openDeployment } from '../deployment.ts';
+import { formatStep, groupSteps } from '../doctor/advice.ts';
+import { describeMasterFailure } from '../doctor/connection-failure.ts';
+import { headlineOf } from '../doctor/headline.ts';
 import {
   isQueryable,
   isUnresponsive,
@@ -16,15 +18,14 @@ import {
   type NodeSnapshot,
   type Snapshot,
 } from '../doctor/snapshot.ts';
-import { collectSnapshot } from '../doctor/collect.ts';
-import { describeMasterFailure } from '../doctor/connection-failure.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
-import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { createOutput, type Output } from '../output.ts';
-import { bulletList } from '../wrap.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { findLockHolder } from '../switchover/lock.ts';
+import { bulletList, wrap } from '../wrap.ts';
 import { applyFix, describeFix } from './apply.ts';
-import { repairBlocker, type Fix, planFixes } from './fixes.ts';
+import { endOutage, type Recovery, recoveryFor, takeSnapshot } from './end-outage.ts';
+import { type Fix, planFixes, repairBlocker } from './fixes.ts';
 
 interface Options {
   readonly dryRun?: boolean;
@@ -32,7 +33,19 @@ interface Options {
   readonly json?: boolean;
 }
 
-/** For a failover that is under way, and for the sentinels to agree after it. */
+interface Run {
+  readonly connection: ConnectionOptions;
+  readonly options: Options;
+  readonly context: Context;
+  readonly output: Output;
+}
+
+type State =
+  | { readonly kind: 'stable'; readonly snapshot: Snapshot }
+  | { readonly kind: 'outage'; readonly recovery: Recovery }
+  | { readonly kind: 'blocked'; readonly reason: string };
+
+/** How long to wait for a failover in progress, and for the sentinels to agree afterwards. */
 const settleTimeoutMs = 60_000;
 
 const epilogue = `
@@ -40,109 +53,145 @@ Examples:
   switchmaster repair --sentinel s1:26379 --name mymaster
   switchmaster repair --dry-run
 
-A switchover that was not killed cleans up by itself. This command also ends pauses of writes that other programs began,
-since servers do not say who asked for a pause.
-The exit code is 1 if something could not be put right.`;
+If there is no working master, repair promotes the node with the newest data, as
+the doctor advises. If that needs a fact that only you know, it asks on the
+terminal, and fails with --yes. It then restores temporary settings, and ends
+"switchmaster pause" and any CLIENT PAUSE, including that of another program.
+The exit code is 1 if something could not be repaired.`;
 
 export function registerRepair(program: Command, context: Context): void {
   const command = program
     .command('repair')
-    .description('clean up after a switchover that was killed')
-    .option('--dry-run', 'say what would be done, and do nothing')
-    .option('-y, --yes', 'do not ask')
-    .option('--json', 'one object on stdout')
+    .description('end an outage, or clean up after a killed command')
+    .option('--dry-run', 'print the plan, and change nothing')
+    .option('-y, --yes', 'do not ask for confirmation')
+    .option('--json', 'print the result as one line of JSON')
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     if (options.dryRun !== true) requireConsent(context, options);
-    context.exitCode = await repair(await readConnectionOptions(command, context), options, context);
+    const connection = await readConnectionOptions(command, context);
+    context.exitCode = await repair({ connection, options, context, output: createOutput(context, options) });
   });
 }
 
-async function repair(connection: ConnectionOptions, options: Options, context: Context): Promise<ExitCode> {
-  const output = createOutput(context, options);
-  const found = await awaitStableSnapshot(connection, context, output);
-  if (typeof found === 'string') {
-    output.json({ verdict: 'unfinished', reasons: [found], steps: [] });
-    output.text(output.colors.red(`Nothing was done: ${found.replace(/\.$/, '')}.`));
-    return exitCodes.failed;
-  }
-  const fixes = planFixes(found);
-  const intended = [...fixes.map(describeFix), 'ends every pause of writes'];
-  output.text(`Repair of ${found.name}:\n\n${bulletList(intended, output.width).join('\n')}\n`);
-  if (options.dryRun === true) {
-    output.json({ verdict: 'dry-run', remedies: fixes.map(fixJson) });
-    output.text('Nothing was done (--dry-run).');
-    return exitCodes.ok;
-  }
-  if (!(await confirm(context, output, options))) return exitCodes.interrupted;
-  using deployment = await openDeployment(connection, context.signal);
-  const failures = await applyFixes(deployment, fixes, found);
-  const verdict = failures.length === 0 ? 'repaired' : 'unfinished';
-  output.json({ verdict, remedies: fixes.map(fixJson), reasons: failures });
-  output.text(
-    failures.length === 0
-      ? output.colors.green('Repaired: one master, and all settings are what they were.')
-      : `${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`,
-  );
-  return failures.length === 0 ? exitCodes.ok : exitCodes.failed;
+async function repair(run: Run): Promise<ExitCode> {
+  const state = await awaitState(run, true);
+  if (state.kind === 'outage') return await repairOutage(run, state.recovery);
+  if (state.kind === 'blocked') return refuse(state.reason, run.output);
+  const { snapshot } = state;
+  const fixes = planFixes(snapshot);
+  const remedies = fixes.map(fixJson);
+  printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeFix), 'end any CLIENT PAUSE'], run.output);
+  if (run.options.dryRun === true) return reportDryRun(remedies, run.output);
+  if (!(await confirm(run.context, run.output, run.options))) return exitCodes.interrupted;
+  return report(remedies, await applyFixes(run, fixes, snapshot), run.output);
 }
 
-/** Waits for a failover that the dead process began. Returns the obstacle that is left at the deadline. */
-async function awaitStableSnapshot(
-  connection: ConnectionOptions,
-  { signal }: Context,
-  output: Output,
-): Promise<Snapshot | string> {
+async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
+  const { connection, options, context, output } = run;
+  const { snapshot, newMaster, commands, question } = recovery;
+  const promotion = { kind: 'promote', at: formatAddress(newMaster) };
+  const steps = [...groupSteps(commands).map(formatStep), 'restore temporary settings, and end any pause'];
+  const { what = '', explanation = '' } = headlineOf(snapshot).outage ?? {};
+  printPlan(`Repair of ${snapshot.name}: ${what} ${explanation}`, steps, output);
+  if (options.dryRun === true) return reportDryRun([promotion], output);
+  if (question !== undefined && options.yes === true)
+    return refuse(`--yes cannot answer this, so run repair on a terminal without it: ${question}`, output);
+  if (question !== undefined) output.note(`Continue only if the answer is yes: ${question}`);
+  if (!(await confirm(context, output, options))) return exitCodes.interrupted;
+
+  context.mustFinish = true;
+  const failures = await endOutage(connection, recovery, context.signal);
+  context.mustFinish = false;
+  if (failures.length > 0) return report([promotion], failures, output);
+  const state = await awaitState(run, false);
+  if (state.kind !== 'stable')
+    return report([promotion], state.kind === 'blocked' ? [state.reason] : [], output);
+  const fixes = planFixes(state.snapshot);
+  return report([promotion, ...fixes.map(fixJson)], await applyFixes(run, fixes, state.snapshot), output);
+}
+
+/** Polls until the deployment is stable, or until there is an outage to end if `mayPromote` is set. */
+async function awaitState({ connection, context, output }: Run, mayPromote: boolean): Promise<State> {
+  const { signal } = context;
   let reported: string | undefined;
   for (const deadline = performance.now() + settleTimeoutMs; ;) {
-    using deployment = await openDeployment(connection, signal);
-    const snapshot = await collectSnapshot(deployment, signal);
-    signal.throwIfAborted();
+    const snapshot = await takeSnapshot(connection, signal);
+    const recovery = mayPromote ? recoveryFor(snapshot) : undefined;
+    if (recovery) return { kind: 'outage', recovery };
     const master = masterOf(snapshot);
-    const blocker =
-      repairBlocker(snapshot) ?? (master && (await runningSwitchover(deployment.servers, master)));
-    if (blocker === undefined) return snapshot;
-    // Waiting does not cure a refusal.
+    const reason =
+      repairBlocker(snapshot) ?? (master && (await runningSwitchover(createServers(connection), master)));
+    if (reason === undefined) return { kind: 'stable', snapshot };
+    // Waiting does not fix an error reply.
     if (master && !isQueryable(master) && !isUnresponsive(master))
-      return describeMasterFailure(master) ?? blocker;
-    if (performance.now() > deadline) return blocker;
-    if (blocker !== reported) output.note(`Waiting: ${blocker}.`);
-    reported = blocker;
+      return { kind: 'blocked', reason: describeMasterFailure(master) ?? reason };
+    if (performance.now() > deadline)
+      return { kind: 'blocked', reason: `${reason}. Run "switchmaster doctor"` };
+    if (reason !== reported) output.note(`Waiting: ${reason}.`);
+    reported = reason;
     await sleep(200, undefined, { signal });
   }
 }
 
-/** A switchover that runs needs its pause and its settings. */
+/** A running switchover still needs its write pause and its temporary settings. */
 async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): Promise<string | undefined> {
   using node = new ReconnectingConnection(servers, 'node', address);
   const holder = await findLockHolder(node).catch(() => undefined);
-  return holder && `a switchover runs, from ${holder}`;
+  return holder && `a switchover is running from ${holder}`;
 }
 
-/** Demotes the second master first, while its writes are paused. Returns the failures. */
+/** Demotes a second master first, while its writes are still paused. Returns the failures. */
 async function applyFixes(
-  { servers, name }: Deployment,
+  { connection }: Run,
   fixes: readonly Fix[],
-  { nodes }: Snapshot,
+  { name, nodes }: Snapshot,
 ): Promise<string[]> {
+  const servers = createServers(connection);
   const failures: string[] = [];
-  // A stale master stays paused, since its writes would be lost.
+  // A second master that could not be demoted stays paused, because its writes would be lost.
   const stillPaused = new Set<string>();
   for (const fix of fixes) {
     await applyFix(servers, name, fix).catch((error: unknown) => {
-      failures.push(`${describeFix(fix)}: ${(error as Error).message}`);
+      failures.push(`could not ${describeFix(fix)}: ${(error as Error).message}`);
       if (fix.kind === 'demote') stillPaused.add(addressKey(fix.at));
     });
   }
-  for (const { address } of nodes.filter(
-    (node) => isQueryable(node) && !stillPaused.has(addressKey(node.address)),
-  )) {
+  for (const { address } of nodes.filter(isQueryable)) {
+    if (stillPaused.has(addressKey(address))) continue;
     using node = new ReconnectingConnection(servers, 'node', address);
     await node.request('CLIENT', 'UNPAUSE').catch((error: unknown) => {
-      failures.push(`CLIENT UNPAUSE at ${node.label}: ${(error as Error).message}`);
+      failures.push(`CLIENT UNPAUSE failed at ${node.label}: ${(error as Error).message}`);
     });
   }
   return failures;
+}
+
+function printPlan(title: string, steps: readonly string[], output: Output): void {
+  output.text([...wrap(title, output.width), '', ...bulletList(steps, output.width), ''].join('\n'));
+}
+
+function refuse(reason: string, output: Output): ExitCode {
+  output.json({ verdict: 'unfinished', reasons: [reason], steps: [] });
+  output.text(output.colors.red(`Nothing was changed: ${reason.replace(/(?<![.?])$/, '.')}`));
+  return exitCodes.failed;
+}
+
+function reportDryRun(remedies: readonly object[], output: Output): ExitCode {
+  output.json({ verdict: 'dry-run', remedies });
+  output.text('Nothing was changed (--dry-run).');
+  return exitCodes.ok;
+}
+
+function report(remedies: readonly object[], failures: readonly string[], output: Output): ExitCode {
+  const isRepaired = failures.length === 0;
+  output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies, reasons: failures });
+  output.text(
+    isRepaired
+      ? output.colors.green('Repaired: there is one master, and the original settings are restored.')
+      : `${output.colors.red('Unfinished:')}\n${bulletList(failures, output.width).join('\n')}`,
+  );
+  return isRepaired ? exitCodes.ok : exitCodes.failed;
 }
 
 function fixJson(fix: Fix): object {

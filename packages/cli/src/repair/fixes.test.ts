@@ -12,29 +12,29 @@ import { repairBlocker, type Fix, planFixes } from './fixes.ts';
 
 const master = { host: '10.0.0.1', port: 6379 };
 const replica = { host: '10.0.0.2', port: 6379 };
-const patient = masterRow({ 'down-after-milliseconds': 20_001 });
+const temporary = masterRow({ 'down-after-milliseconds': 20_001 });
 
-describe('a repair', () => {
+describe('repair', () => {
   it.each<[string, Partial<Snapshot>, readonly Fix[]]>([
     ['has nothing to do', {}, []],
     [
-      'makes a second master follow',
+      'demotes a second master',
       nodes({ '10.0.0.2': { role: 'master', replicates: undefined } }),
       [{ kind: 'demote', at: replica, master }],
     ],
     [
-      'sets priorities back',
+      'restores priorities',
       nodes({ '10.0.0.2': { config: config({ 'replica-priority': 1_000_007 }) } }),
       [{ kind: 'priority', at: replica, now: 1_000_007, right: 7 }],
     ],
     [
-      'leaves a preference that somebody chose',
+      'keeps a priority that the user set',
       nodes({ '10.0.0.2': { config: config({ 'replica-priority': 1 }) } }),
       [],
     ],
     [
-      'gives a patient sentinel what the others have',
-      sentinels({ 2: { master: patient } }),
+      'copies down-after-milliseconds from another sentinel',
+      sentinels({ 2: { master: temporary } }),
       [{ kind: 'down-after', at: aSentinel(2).address, now: 20_001, right: 5000 }],
     ],
     [
@@ -54,13 +54,13 @@ describe('a repair', () => {
       [{ kind: 'down-after', at: aSentinel(2).address, now: 1_800_500, right: 5000 }],
     ],
     [
-      'sets back what a guard has raised',
+      'restores a value that a guard raised',
       sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 2601 }) } }),
       [{ kind: 'down-after', at: aSentinel(2).address, now: 2601, right: 600 }],
     ],
     [
-      'does not know what an only sentinel had',
-      { sentinels: [aSentinel(1, { master: patient })] },
+      'cannot restore the value of a single sentinel if it was not saved',
+      { sentinels: [aSentinel(1, { master: temporary })] },
       [{ kind: 'down-after', at: aSentinel(1).address, now: 20_001, right: undefined }],
     ],
   ])('%s', (_, change, expected) => {
@@ -72,22 +72,22 @@ describe('a repair', () => {
     [
       'a failover',
       sentinels({ 1: { master: masterRow({ flags: 'master,failover_in_progress' }) } }),
-      'sentinel 10.0.1.1:26379 is failing over',
+      'sentinel 10.0.1.1:26379 is running a failover',
     ],
     [
       'sentinels that disagree',
       sentinels({ 3: { masterAddress: replica } }),
-      'the sentinels name 10.0.0.1:6379 and 10.0.0.2:6379 as the master',
+      'the sentinels report 10.0.0.1:6379 and 10.0.0.2:6379 as the master',
     ],
     [
-      'a master that is none',
+      'a master that is a replica',
       nodes({ '10.0.0.1': { role: 'replica' } }),
-      '10.0.0.1:6379, which the sentinels name as the master, says that it is none',
+      'the reported master 10.0.0.1:6379 is a replica',
     ],
     [
       'a master that is down',
       nodes({ '10.0.0.1': { role: undefined, failure: { reason: 'unreachable', message: '' } } }),
-      '10.0.0.1:6379, which the sentinels name as the master, does not answer',
+      'the reported master 10.0.0.1:6379 does not respond',
     ],
   ])('waits for %s', (_, change, expected) => {
     expect(repairBlocker(healthySnapshot(change))).toBe(expected);

@@ -14,7 +14,7 @@ import { hasSwitchoverSetting } from '../pause/state.ts';
 import { toNumber } from '../replies.ts';
 import { originalPriority, temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 
-/** A leftover of a switchover, and its cure. */
+/** A change that undoes what an interrupted command left behind. `now` and `right` are keys of the JSON output. */
 export type Fix =
   | { readonly kind: 'demote'; readonly at: NodeAddress; readonly master: NodeAddress }
   | SettingFix;
@@ -25,14 +25,11 @@ type SettingFix =
       readonly kind: 'down-after';
       readonly at: NodeAddress;
       readonly now: number;
-      /** `undefined` where no other sentinel knows it. */
+      /** `undefined` if the original value is unknown. */
       readonly right: number | undefined;
     };
 
-/**
- * All remedies, including the end of a pause of the sentinels. Paused writes are not listed: servers do not report
- * them.
- */
+/** All fixes, including the end of `switchmaster pause`. `CLIENT PAUSE` is not listed, because it is always ended. */
 export function planFixes(snapshot: Snapshot): Fix[] {
   const master = masterOf(snapshot);
   const stale = replicasOf(snapshot).filter(({ role }) => role === 'master');
@@ -45,7 +42,7 @@ export function planFixes(snapshot: Snapshot): Fix[] {
   ];
 }
 
-/** Settings that only a switchover makes. */
+/** The temporary settings of a switchover or of a forced failover. */
 export function leftoverSettings(snapshot: Snapshot): SettingFix[] {
   return [
     ...snapshot.nodes.flatMap(priorityFix),
@@ -53,16 +50,18 @@ export function leftoverSettings(snapshot: Snapshot): SettingFix[] {
   ];
 }
 
-/** Why nothing can be put right yet; `undefined` where it can. */
+/** Why the fixes cannot be applied yet, or `undefined` if they can. */
 export function repairBlocker(snapshot: Snapshot): string | undefined {
   const sentinels = monitoringSentinels(snapshot);
   const leader = sentinels.find(({ master }) => hasFlag(master, 'failover_in_progress'));
-  if (leader) return `sentinel ${formatAddress(leader.address)} is failing over`;
-  const named = new Set(sentinels.map(({ masterAddress }) => masterAddress && formatAddress(masterAddress)));
-  if (named.size > 1) return `the sentinels name ${[...named].join(' and ')} as the master`;
+  if (leader) return `sentinel ${formatAddress(leader.address)} is running a failover`;
+  const reported = new Set(
+    sentinels.map(({ masterAddress }) => masterAddress && formatAddress(masterAddress)),
+  );
+  if (reported.size > 1) return `the sentinels report ${[...reported].join(' and ')} as the master`;
   const master = masterOf(snapshot);
   if (master?.role === 'master') return undefined;
-  return `${[...named].join('')}, which the sentinels name as the master, ${master && isQueryable(master) ? 'says that it is none' : 'does not answer'}`;
+  return `the reported master ${[...reported].join('')} ${master && isQueryable(master) ? 'is a replica' : 'does not respond'}`;
 }
 
 function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {

@@ -1,6 +1,6 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { runsAllOutages as withEach } from '@switchmaster/test-support/test-level';
+import { runsAllOutages } from '@switchmaster/test-support/test-level';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
@@ -17,20 +17,20 @@ import { type Snapshot, sortSnapshot } from '../../src/doctor/snapshot.ts';
 import { collectSnapshot } from '../../src/doctor/collect.ts';
 import { assertNoLeaks, optionsFor } from '../doctor-support.ts';
 import { setInfoPeriod } from '../switchover-support.ts';
-import { faults, loseMore } from './faults.ts';
+import { faults, stopMoreServers } from './faults.ts';
 import { Operator } from './operator.ts';
 import { type Outage, outages } from './outages.ts';
 
 assertNoLeaks();
 
 const keys = 50;
-const allIsWell = { masters: 1, written: 'OK', kept: [keys, keys, keys] };
+const recovered = { masters: 1, written: 'OK', kept: [keys, keys, keys] };
 
 /*
- * Somebody types exactly what the doctor says, in every outage and with everything else wrong as well. Afterwards all data is
- * there, there is one master, and writes go on.
+ * An operator runs exactly what the doctor prints, in every outage, alone and combined with every other fault.
+ * Afterwards there is one master, it accepts writes, and no data is lost.
  */
-describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
+describe.runIf(isRedis7OrLater)("following the doctor's advice", () => {
   let cluster: Cluster;
   beforeAll(async () => {
     const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', 'repl-timeout': '5' };
@@ -41,20 +41,20 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
   });
   afterAll(() => cluster.stop());
 
-  const look = async ({ isForgotten = false }: Partial<Outage> = {}): Promise<{
+  const diagnose = async ({ needsNodeFlag = false }: Partial<Outage> = {}): Promise<{
     snapshot: Snapshot;
     found: Diagnosis[];
   }> => {
     const { signal } = new AbortController();
     using deployment = await openDeployment(optionsFor(cluster), signal);
-    const given = isForgotten ? cluster.nodes.map(({ host, port }) => ({ host, port })) : [];
-    const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, given));
+    const extraNodes = needsNodeFlag ? cluster.nodes.map(({ host, port }) => ({ host, port })) : [];
+    const snapshot = sortSnapshot(await collectSnapshot(deployment, signal, extraNodes));
     return { snapshot, found: runRules(snapshot) };
   };
 
-  const end = (address: string): Promise<void> => cluster.kill(address);
+  const kill = (address: string): Promise<void> => cluster.kill(address);
 
-  const relearnt = async (): Promise<void> => {
+  const awaitDiscovery = async (): Promise<void> => {
     const sentinels = cluster.sentinelHandles.filter(({ state }) => state === 'running');
     const replicas = cluster.nodes.filter(({ state }) => state === 'running').length - 1;
     await eventually(
@@ -70,25 +70,25 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
     );
   };
 
-  /** Follows all that is said until there is nothing left to type. */
-  const mendAll = async (operator: Operator, outage?: Outage): Promise<void> => {
+  /** Follows all advice until no finding has commands. */
+  const fixAll = async (operator: Operator, outage?: Outage): Promise<void> => {
     await eventually(
       async () => {
-        const { snapshot, found } = await look(outage);
+        const { snapshot, found } = await diagnose(outage);
         const open = found.filter(({ commands = [] }) => commands.length > 0);
         for (const finding of open) await operator.follow(finding);
         expect(open.map(({ rule }) => rule)).toEqual([]);
-        // During a failover nothing is given.
-        expect(headlineOf(snapshot).text).toMatch(/^Writes go on at \S+\.$/);
+        // During a failover, the doctor prints no commands.
+        expect(headlineOf(snapshot).text).toMatch(/^Master \S+ accepts writes\.$/);
       },
       { timeoutMs: 60_000 },
     );
   };
 
-  /** What comes back by itself: processes that were killed, and those that hung. */
-  const bringBack = async (heard: readonly string[]): Promise<void> => {
-    const [line] = heard.flatMap((todo) => /(?<=put ")replicaof [^"]+/.exec(todo) ?? []).slice(-1);
-    const mustForget = heard.some((todo) => todo.includes('delete all lines about this master'));
+  /** Thaws and restarts the servers, with the config changes that the advice asked for. */
+  const restartAll = async (followed: readonly string[]): Promise<void> => {
+    const [line] = followed.flatMap((todo) => /(?<=add ")replicaof [^"]+/.exec(todo) ?? []).slice(-1);
+    const mustForget = followed.some((todo) => todo.includes('delete all lines about this master'));
     for (const node of cluster.nodes) {
       if (node.state === 'frozen') await cluster.thaw(node);
       if (node.state !== 'stopped') continue;
@@ -113,10 +113,10 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
     }
   };
 
-  /** What became of it all, when the servers are done with each other. */
-  const judge = async (): Promise<{ masters: number; written: unknown; kept: readonly unknown[] }> => {
+  /** Waits for replication to settle, and returns the result. */
+  const finalState = async (): Promise<{ masters: number; written: unknown; kept: readonly unknown[] }> => {
     const names = Array.from({ length: keys }, (_, i) => `key ${i}`);
-    const ask = async (): Promise<Awaited<ReturnType<typeof judge>>> => {
+    const query = async (): Promise<Awaited<ReturnType<typeof finalState>>> => {
       const roles = await Promise.all(cluster.nodes.map((node) => node.command('ROLE')));
       const masters = roles.filter((role) => (role as unknown[])[0] === 'master').length;
       const written = await (await cluster.master()).command('SET', 'written', 'afterwards');
@@ -125,76 +125,78 @@ describe.runIf(isRedis7OrLater)('whoever follows the doctor', () => {
     };
     return await eventually(
       async () => {
-        const seen = await ask();
-        expect(seen).toEqual(allIsWell);
+        const seen = await query();
+        expect(seen).toEqual(recovered);
         return seen;
       },
       { timeoutMs: 60_000 },
     ).catch(async (cause: unknown) => {
-      const said = (await look()).found.map(({ what, todo }) => `${what} ${todo}`);
-      throw new Error(`the doctor has nothing more to type, and says: ${said.join('\n')}`, { cause });
+      const remaining = (await diagnose()).found.map(({ what, todo }) => `${what} ${todo}`);
+      throw new Error(`The deployment did not recover. Remaining findings: ${remaining.join('\n')}`, {
+        cause,
+      });
     });
   };
 
-  /** Does what the headline says, until writes go on. Returns what was typed. */
+  /** Follows the advice in the first line until writes work. Returns the commands that were sent. */
   const endOutage = async (outage: Outage, operator: Operator): Promise<string> => {
-    const typed: string[] = [];
+    const sent: string[] = [];
     await eventually(
       async () => {
-        const { snapshot } = await look(outage);
-        const { outage: way, text } = headlineOf(snapshot);
-        if (way) typed.push(...(await operator.follow(way)));
-        expect(text).toMatch(/^Writes go on/);
+        const { snapshot } = await diagnose(outage);
+        const { outage: finding, text } = headlineOf(snapshot);
+        if (finding) sent.push(...(await operator.follow(finding)));
+        expect(text).toMatch(/^Master \S+ accepts writes/);
       },
       { timeoutMs: 60_000, intervalMs: 1000 },
     );
-    return typed.join('\n');
+    return sent.join('\n');
   };
 
   it.each(faults)('$rule: $title', async (fault) => {
-    await fault.make(cluster);
+    await fault.inject(cluster);
     const finding = await eventually(async () => {
-      const first = (await look()).found.find(({ rule }) => rule === fault.rule);
-      if (!first?.commands?.length) throw new Error(`nothing to type for ${fault.rule}: ${first?.todo}`);
+      const first = (await diagnose()).found.find(({ rule }) => rule === fault.rule);
+      if (!first?.commands?.length) throw new Error(`${fault.rule} has no commands: ${first?.todo}`);
       return first;
     });
-    const operator = new Operator({ relearnt, end });
+    const operator = new Operator({ awaitDiscovery, kill });
     await operator.follow(finding);
-    await mendAll(operator);
+    await fixAll(operator);
     expect(await (await cluster.master()).command('SET', 'written', fault.title)).toBe('OK');
   });
 
   it.each(outages)('$title', { timeout: 180_000 }, async (outage) => {
-    const operator = new Operator({ relearnt, end });
-    await relearnt();
+    const operator = new Operator({ awaitDiscovery, kill });
+    await awaitDiscovery();
     const undo = await outage.begin(cluster);
-    const typed = await endOutage(outage, operator);
-    expect(typed).toMatch(outage.wayOut);
-    await bringBack(operator.heard);
+    const sent = await endOutage(outage, operator);
+    expect(sent).toMatch(outage.expectedCommands);
+    await restartAll(operator.followed);
     await undo?.();
-    await mendAll(operator, outage);
-    expect(await judge()).toEqual(allIsWell);
+    await fixAll(operator, outage);
+    expect(await finalState()).toEqual(recovered);
   });
 
-  describe.runIf(withEach).each([
-    ['with everything else wrong as well', async () => {}],
-    ['with everything else wrong, and two more servers away', loseMore],
-  ])('%s', (_, lose) => {
+  describe.runIf(runsAllOutages).each([
+    ['with every other fault', async () => {}],
+    ['with every other fault, and two more servers down', stopMoreServers],
+  ])('%s', (_, stopServers) => {
     it.each(outages)('$title', { timeout: 180_000 }, async (outage) => {
-      const operator = new Operator({ relearnt, end });
-      await relearnt();
+      const operator = new Operator({ awaitDiscovery, kill });
+      await awaitDiscovery();
       const undo = await outage.begin(cluster);
-      await lose(cluster);
+      await stopServers(cluster);
       for (const fault of faults) {
-        await fault.make(cluster);
-        const { found } = await look(outage);
+        await fault.inject(cluster);
+        const { found } = await diagnose(outage);
         for (const finding of found.filter(({ rule }) => rule === fault.rule)) await operator.follow(finding);
       }
       await endOutage(outage, operator);
-      await bringBack(operator.heard);
+      await restartAll(operator.followed);
       await undo?.();
-      await mendAll(operator, outage);
-      expect(await judge()).toEqual(allIsWell);
+      await fixAll(operator, outage);
+      expect(await finalState()).toEqual(recovered);
     });
   });
 });

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isFullRun as withLongOnes } from '@switchmaster/test-support/test-level';
+import { isFullRun } from '@switchmaster/test-support/test-level';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import {
   type Cluster,
@@ -24,7 +24,7 @@ assertNoLeaks();
 
 const nodePassword = 'secret';
 
-/** Does what an advice says. Where it has commands, these are typed; otherwise `command`, which its words have. */
+/** Checks that the advice mentions `command`. Runs the finding's commands if it has any, and `command` otherwise. */
 async function follow(
   finding: Diagnosis,
   command: string,
@@ -42,7 +42,7 @@ const all = (
   ...command: readonly [string, ...(string | number)[]]
 ): Promise<unknown> => Promise.all(servers.map((server) => server.command(...command)));
 
-describe('an advice that is followed ends its finding, and writes go on through a failover', () => {
+describe('following the advice clears each finding, and a failover still works afterwards', () => {
   let cluster: Cluster;
   let master: ClusterNode;
   beforeAll(async () => {
@@ -54,8 +54,8 @@ describe('an advice that is followed ends its finding, and writes go on through 
   });
   afterAll(() => cluster.stop());
 
-  /** Has the advice of a rule followed, and waits until the doctor finds nothing. Returns the answer to a write. */
-  const mend = async (rule: string, advice: (finding: Diagnosis) => Promise<void>): Promise<unknown> => {
+  /** Follows the advice of a rule and waits until there are no findings. Returns the reply to a write. */
+  const fix = async (rule: string, advice: (finding: Diagnosis) => Promise<void>): Promise<unknown> => {
     const finding = await eventually(async () => {
       const [first] = ofRule(rule, await findings(cluster));
       if (!first) throw new Error(`no finding of ${rule}`);
@@ -66,14 +66,14 @@ describe('an advice that is followed ends its finding, and writes go on through 
     return await master.command('SET', 'key', rule);
   };
 
-  /** Of all sentinels. */
+  /** Changes a setting on all sentinels. */
   const set = (setting: string, value: number): Promise<unknown> =>
     all(cluster.sentinelHandles, 'SENTINEL', 'SET', cluster.name, setting, value);
 
   it('the memory is full', async () => {
     await all(cluster.nodes, 'CONFIG', 'SET', 'maxmemory', '100kb');
     await expect(master.command('SET', 'key', 'value')).rejects.toThrow('OOM');
-    const written = await mend('refuses-writes', (finding) =>
+    const written = await fix('refuses-writes', (finding) =>
       follow(finding, 'CONFIG SET maxmemory', cluster.nodes, '1gb'),
     );
     expect(written).toBe('OK');
@@ -84,7 +84,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
       ((await master.command('CONFIG', 'GET', name)) as string[])[1] ?? '';
     const file = join(await setting('dir'), await setting('dbfilename'));
     await all(cluster.nodes, 'CONFIG', 'SET', 'save', '3600 1');
-    // Such a master answers PING with an error, too: the sentinels would soon replace it.
+    // Such a master also fails PING, so the sentinels would soon replace it.
     await set('down-after-milliseconds', 29_000);
     await rm(file, { force: true });
     await mkdir(file);
@@ -93,7 +93,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
       ((await master.command('INFO', 'persistence')) as string).includes('bgsave_status:err'),
     );
     await expect(master.command('SET', 'key', 'value')).rejects.toThrow('MISCONF');
-    const written = await mend('refuses-writes', async (finding) => {
+    const written = await fix('refuses-writes', async (finding) => {
       await rm(file, { recursive: true });
       await follow(finding, 'BGSAVE', [master]);
     });
@@ -101,46 +101,46 @@ describe('an advice that is followed ends its finding, and writes go on through 
     expect(written).toBe('OK');
   });
 
-  it('a sentinel names another master at the same epoch', async () => {
+  it('a sentinel reports another master', async () => {
     const [replica] = await cluster.replicas();
     const wrong = cluster.sentinelHandles.slice(2);
     const { name } = cluster;
     await all(wrong, 'SENTINEL', 'REMOVE', name);
     await all(wrong, 'SENTINEL', 'MONITOR', name, replica?.host ?? '', replica?.port ?? 0, 2);
-    const written = await mend('master-address', (finding) =>
+    const written = await fix('master-address', (finding) =>
       follow(finding, `SENTINEL MONITOR ${name} ${master.host} ${master.port} 2`, wrong),
     );
     expect(written).toBe('OK');
   });
 
-  it('the master says that it is a replica', async () => {
+  it('the master has become a replica', async () => {
     const [replica] = await cluster.replicas();
     await master.command('REPLICAOF', replica?.host ?? '', replica?.port ?? 0);
-    const written = await mend('stale-master', (finding) => follow(finding, 'REPLICAOF NO ONE', [master]));
+    const written = await fix('stale-master', (finding) => follow(finding, 'REPLICAOF NO ONE', [master]));
     expect(written).toBe('OK');
   });
 
-  it('a majority of the sentinels is away', async () => {
-    const away = cluster.sentinelHandles.slice(1).map(({ address }) => address);
-    for (const address of away) await cluster.stopSentinel(address);
-    const written = await mend('quorum', async ({ todo }) => {
-      expect(todo).toContain('Bring back the sentinels');
-      for (const address of away) await cluster.startSentinel(address);
+  it('a majority of the sentinels is down', async () => {
+    const stopped = cluster.sentinelHandles.slice(1).map(({ address }) => address);
+    for (const address of stopped) await cluster.stopSentinel(address);
+    const written = await fix('quorum', async ({ todo }) => {
+      expect(todo).toContain('Restart the sentinels that are down');
+      for (const address of stopped) await cluster.startSentinel(address);
     });
     expect(written).toBe('OK');
   });
 
-  it('we have a wrong password, or lack rights', async () => {
+  it('the doctor has a wrong password, or lacks permissions', async () => {
     const as = (password: string): Promise<Diagnosis[]> =>
       findings(cluster, { node: { username: 'doctor', password } });
-    const grant = (...rights: readonly string[]): Promise<unknown> =>
-      all(cluster.nodes, 'ACL', 'SETUSER', 'doctor', 'on', '>secret', 'resetkeys', ...rights);
+    const grant = (...aclRules: readonly string[]): Promise<unknown> =>
+      all(cluster.nodes, 'ACL', 'SETUSER', 'doctor', 'on', '>secret', 'resetkeys', ...aclRules);
     await grant('-@all', '+role', '+info', '+acl');
     const refused = ofRule('own-rights', await as('mistaken'));
     expect(refused.map(({ severity }) => severity)).toEqual(['problem', 'problem', 'problem']);
     expect(refused[0]?.todo).toContain('Check --node-username and the password');
     expect(refused[0]?.what).toMatch(
-      /^Node \S+ refuses us: the user or the password is wrong \(WRONGPASS\)\.$/,
+      /^Node \S+ rejected the connection: wrong username or password \(WRONGPASS\)\.$/,
     );
     expect(JSON.stringify(refused)).not.toContain('mistaken');
 
@@ -155,26 +155,26 @@ describe('an advice that is followed ends its finding, and writes go on through 
   const asApp = ({ host, port }: ClusterNode): Promise<RedisClient> =>
     connectRedis({ host, port, username: 'app', password: 'secret' });
 
-  it('the master alone knows a user of clients', async () => {
+  it("only the master has a client's ACL user", async () => {
     await master.command('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '&*', '+@all', '-flushall');
     using client = await asApp(master);
-    const written = await mend('client-users', async ({ todo }) => {
-      expect(todo).toContain('Run ACL SETUSER app reset with the rest of that line');
+    const written = await fix('client-users', async ({ todo }) => {
+      expect(todo).toContain('Run ACL SETUSER app reset with those rules');
       const lines = (await client.command('ACL', 'LIST')) as string[];
-      const rights =
+      const aclRules =
         lines
           .find((line) => line.startsWith('user app '))
           ?.split(' ')
           .slice(2) ?? [];
-      await all(await cluster.replicas(), 'ACL', 'SETUSER', 'app', 'reset', ...rights);
+      await all(await cluster.replicas(), 'ACL', 'SETUSER', 'app', 'reset', ...aclRules);
     });
     expect(written).toBe('OK');
   });
 
   it('a switchover was killed', async () => {
     await all(await cluster.replicas(), 'CONFIG', 'SET', 'replica-priority', deprioritize(100));
-    const written = await mend('unfinished-switchover', async ({ todo }) => {
-      expect(todo).toContain('run switchmaster repair');
+    const written = await fix('unfinished-switchover', async ({ todo }) => {
+      expect(todo).toContain('run "switchmaster repair"');
       expect(await cli(['repair', '--yes', ...flagsOf(cluster)])).toMatchObject({ exitCode: 0 });
     });
     expect(written).toBe('OK');
@@ -189,37 +189,37 @@ describe('an advice that is followed ends its finding, and writes go on through 
     expect(await master.command('SET', 'key', 'value')).toBe('OK');
     await master.command('CONFIG', 'SET', 'min-replicas-to-write', 1);
     await cluster.resetSentinels();
-    const written = await mend('no-replica', async ({ todo }) => {
-      expect(todo).toContain('Add a replica: replicaof <master>');
+    const written = await fix('no-replica', async ({ todo }) => {
+      expect(todo).toContain('Add a replica with "replicaof <master>"');
       await all(replicas, 'REPLICAOF', master.host, master.port);
     });
     expect(written).toBe('OK');
   });
 
-  /** Has those sentinels that stay forget who is gone, as a finding of this rule says. */
+  /** Resets the remaining sentinels, as the finding of this rule advises. */
   const forget = async (rule: string, replicaCount: number): Promise<void> => {
     const { name } = cluster;
     const staying = cluster.sentinelHandles.slice(0, 3);
     const found = (): Promise<Diagnosis[]> => findings({ name, sentinels: staying });
-    // They greet each other every two seconds otherwise.
+    // By default, sentinels announce themselves every 2 s.
     await setInfoPeriod(staying, 'PUBLISH-PERIOD', 100, 'INFO-PERIOD', 100);
     const finding = await eventually(async () => {
       const now = await found();
-      // The old master is named until the leader has finished, and for ever if it is reset before.
+      // A leader that is reset during its failover reports the old master forever.
       expect(ofRule('failover-under-way', now)).toEqual([]);
       const [first] = ofRule(rule, now);
-      if (!first) throw new Error('nobody is missed yet');
+      if (!first) throw new Error(`${rule} has no finding yet`);
       return first;
     });
     for (const [i, sentinel] of staying.entries()) {
-      // After the first one, and before the last one, they do not know the same others.
+      // Between the first and the last reset, the sentinels know different peers.
       if (rule === 'leftover-sentinel' && i === 1) {
         const [unequal] = ofRule('sentinel-peers', await found());
         expect(unequal?.todo).toContain(`SENTINEL RESET ${name}`);
       }
       expect(finding.todo).toContain(`SENTINEL RESET ${name} at`);
       await sentinel.command('SENTINEL', 'RESET', name);
-      // In place of the 30 seconds, until it knows the others again, and how the replicas are.
+      // Instead of waiting 30 s, waits until it has rediscovered the sentinels and replicas.
       await eventually(async () => {
         const others = (await sentinel.command('SENTINEL', 'SENTINELS', name)) as unknown[];
         const replicas = (await sentinel.command('SENTINEL', 'REPLICAS', name)) as string[][];
@@ -230,7 +230,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
     await eventually(async () => expect(ofRule(rule, await found())).toEqual([]), { timeoutMs: 30_000 });
   };
 
-  it('a replica announces an address that nobody reaches', async () => {
+  it('a replica announces an unreachable address', async () => {
     const [replica] = await cluster.replicas();
     const { port = 0 } = replica ?? {};
     const announce = async (announced: number): Promise<void> => {
@@ -247,8 +247,8 @@ describe('an advice that is followed ends its finding, and writes go on through 
     expect(await master.command('SET', 'key', 'value')).toBe('OK');
   });
 
-  /** Starts a sentinel again with another `sentinel myid` in its file, or with none. */
-  const rename = async (sentinel: ClusterSentinel, id?: string): Promise<void> => {
+  /** Restarts a sentinel with another `sentinel myid`, or without one. */
+  const restartWithId = async (sentinel: ClusterSentinel, id?: string): Promise<void> => {
     await cluster.stopSentinel(sentinel.address);
     const names = (await readdir(cluster.folder)).filter((name) => name.endsWith('.conf'));
     for (const file of names.map((name) => join(cluster.folder, name))) {
@@ -259,13 +259,13 @@ describe('an advice that is followed ends its finding, and writes go on through 
     await cluster.restart(sentinel.address);
   };
 
-  it('the configuration of a sentinel was copied, and it is removed for good later on', async () => {
+  it('a sentinel.conf was copied, and that sentinel is decommissioned later', async () => {
     const removed = await cluster.addSentinel();
-    await rename(removed, cluster.sentinelHandles[0]?.id);
+    await restartWithId(removed, cluster.sentinelHandles[0]?.id);
     const [finding] = ofRule('sentinel-peers', await findings(cluster));
     expect(finding).toMatchObject({ severity: 'problem' });
     expect(finding?.todo).toContain(`Stop ${removed.address}, delete the line "sentinel myid"`);
-    await rename(removed);
+    await restartWithId(removed);
     await eventually(async () => expect(ofRule('sentinel-peers', await findings(cluster))).toEqual([]), {
       timeoutMs: 30_000,
     });
@@ -274,7 +274,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
     expect(await master.command('SET', 'key', 'value')).toBe('OK');
   });
 
-  it('after all of that the master crashes', async () => {
+  it('the master crashes after all these fixes', async () => {
     using load = await Load.start(cluster, 'ioredis');
     await cluster.kill(master);
     const promoted = await cluster.masterAfter(master);
@@ -284,7 +284,7 @@ describe('an advice that is followed ends its finding, and writes go on through 
     expect(await client.command('SET', 'key', 'value')).toBe('OK');
   });
 
-  it.runIf(withLongOnes)('it does not come back, and the next one crashes', async () => {
+  it.runIf(isFullRun)('the old master stays down, and the new one crashes too', async () => {
     const next = await cluster.master();
     await forget('node-down', 1);
     const left = cluster.nodes.filter(({ address }) => address !== master.address);
@@ -297,11 +297,11 @@ describe('an advice that is followed ends its finding, and writes go on through 
 });
 
 it.runIf(isRedis7OrLater)(
-  'nodes lack the password of each other, sentinels may not reconfigure them, and one has a wrong password',
+  'masterauth is missing, the sentinels lack permissions, and one has a wrong password',
   async () => {
-    // On a busy machine a replica that reconnects may hang in its synchronisation until the master drops it.
-    const patience = { 'repl-timeout': '5', 'repl-ping-replica-period': '1' };
-    const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', ...patience };
+    // On a busy machine, a reconnecting replica may hang in its sync until the master times it out.
+    const timeouts = { 'repl-timeout': '5', 'repl-ping-replica-period': '1' };
+    const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1', ...timeouts };
     await using cluster = await startCluster({ addressing: 'hosts', nodeConfig, nodePassword });
     const master = await cluster.master();
     const found = (): Promise<Diagnosis[]> => findings(cluster, { node: { password: nodePassword } });
@@ -313,7 +313,7 @@ it.runIf(isRedis7OrLater)(
       });
     const { exitCode, stdout } = await cli(['repair', '--yes', ...flagsOf(cluster)]);
     expect(exitCode).toBe(1);
-    expect(stdout).toMatch(/cannot be asked: NOAUTH .* Check --node-username and the password/);
+    expect(stdout).toMatch(/cannot be queried: NOAUTH .* Check --node-username and the password/);
     await all(cluster.nodes, 'CONFIG', 'SET', 'masterauth', '');
     await follow(await first('master-auth'), 'CONFIG SET masterauth', cluster.nodes, nodePassword);
     const [replica] = await cluster.replicas();
@@ -323,42 +323,42 @@ it.runIf(isRedis7OrLater)(
     expect((await first('replica-link')).todo).toContain('masterauth or masteruser is wrong');
     await all(cut, 'CONFIG', 'SET', 'masterauth', nodePassword);
     await all(cluster.nodes, 'ACL', 'SETUSER', 'default', '-slaveof', '-psync');
-    // Replicas that connect now are refused PSYNC and take SYNC, after which they do not acknowledge what they get.
+    // Without PSYNC, replicas fall back to SYNC, after which they never acknowledge.
     await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
-    const silent = await eventually(async () => {
+    const unconfirmed = await eventually(async () => {
       const finding = await first('unconfirmed-replica');
       expect(finding.about).toHaveLength(2);
       return finding;
     });
-    for (const right of ['+slaveof', '+psync']) {
-      await follow(await first('server-rights'), `ACL SETUSER default ${right}`, cluster.nodes);
+    for (const aclRule of ['+slaveof', '+psync']) {
+      await follow(await first('server-rights'), `ACL SETUSER default ${aclRule}`, cluster.nodes);
     }
-    expect(silent.todo).toContain('restart that replica');
-    for (const address of silent.about) await cluster.restart(address);
+    expect(unconfirmed.todo).toContain('restart that replica');
+    for (const address of unconfirmed.about) await cluster.restart(address);
     await eventually(async () => expect(titles(await found())).toEqual([]), { timeoutMs: 30_000 });
 
-    const ignorant = cluster.sentinelHandles.slice(2);
-    await all(ignorant, 'SENTINEL', 'SET', cluster.name, 'auth-pass', 'wrong');
+    const misconfigured = cluster.sentinelHandles.slice(2);
+    await all(misconfigured, 'SENTINEL', 'SET', cluster.name, 'auth-pass', 'wrong');
     const alarm = await eventually(async () => {
       const finding = await first('false-alarm');
-      // Another sentinel may still take a node that was restarted for down.
-      expect(finding.about).toEqual([ignorant[0]?.address]);
+      // Another sentinel may still mark a restarted node as down.
+      expect(finding.about).toEqual([misconfigured[0]?.address]);
       return finding;
     });
     expect(alarm.todo).toContain(`SENTINEL SET ${cluster.name} auth-pass <password>`);
-    await all(ignorant, 'SENTINEL', 'SET', cluster.name, 'auth-pass', nodePassword);
+    await all(misconfigured, 'SENTINEL', 'SET', cluster.name, 'auth-pass', nodePassword);
     await eventually(async () => expect(titles(await found())).toEqual([]), { timeoutMs: 30_000 });
 
-    await cluster.failover(cluster.name, { via: ignorant[0]?.address });
+    await cluster.failover(cluster.name, { via: misconfigured[0]?.address });
     const promoted = await cluster.masterAfter(master);
-    // At first it has no replica, and min-replicas-to-write asks for one.
+    // It has no replica at first, and min-replicas-to-write requires one.
     await eventually(async () => expect(await promoted.command('SET', 'key', 'value')).toBe('OK'));
     // The old master is a replica of the new one.
     await cluster.settled(cluster.name, { timeoutMs: 30_000 });
   },
 );
 
-it('with a single replica writes go on after a crash, since min-replicas-to-write is 0', async () => {
+it('with one replica and the advised min-replicas-to-write 0, writes work after a crash', async () => {
   const nodeConfig = { appendonly: 'yes', 'min-replicas-to-write': '1' };
   await using cluster = await startCluster({ replicas: 1, nodeConfig });
   const [finding] = ofRule('min-replicas', await findings(cluster));
@@ -371,16 +371,16 @@ it('with a single replica writes go on after a crash, since min-replicas-to-writ
   expect(await promoted.command('SET', 'key', 'value')).toBe('OK');
 });
 
-it('everything is on one host, too little of it, and one sentinel is known to nobody', async () => {
+it('too few servers, all on one host, and an unknown sentinel in the list', async () => {
   const nodeConfig = { appendonly: 'yes' };
   await using small = await startCluster({ replicas: 0, sentinels: 2, nodeConfig, failoverTimeoutMs });
   const { name, sentinels } = small;
-  const stranger = { host: '127.0.0.1', port: 1 };
+  const unlisted = { host: '127.0.0.1', port: 1 };
   const [unknown] = ofRule(
     'leftover-sentinel',
-    await findings({ name, sentinels: [...sentinels, stranger] }),
+    await findings({ name, sentinels: [...sentinels, unlisted] }),
   );
-  expect(unknown?.todo).toContain("take it out of the clients' lists");
+  expect(unknown?.todo).toContain("remove it from the clients' configuration");
   const expected = ['problem no-replica', 'problem sentinel-count', 'warning single-host'];
   expect(titles(await findings(small))).toEqual(expected);
 

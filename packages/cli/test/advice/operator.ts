@@ -4,43 +4,43 @@ import { connectRedis } from '@switchmaster/testing';
 import { type Command, formatCommand } from '../../src/doctor/advice.ts';
 import type { Diagnosis } from '../../src/doctor/run-rules.ts';
 
-interface Abilities {
-  /** Of the nodes. */
+interface OperatorOptions {
+  /** The password of the nodes. */
   readonly password?: string;
-  /** Resolves when the sentinels know each other and the replicas again, which takes them up to 30 seconds. */
-  readonly relearnt?: () => Promise<void>;
-  /** Ends the process of a node. */
-  readonly end?: (address: string) => Promise<void>;
+  /** Resolves when the sentinels have rediscovered each other and the replicas. It replaces a wait of 30 s. */
+  readonly awaitDiscovery?: () => Promise<void>;
+  /** Kills a node. */
+  readonly kill?: (address: string) => Promise<void>;
 }
 
-/** Somebody who types exactly what the doctor says, and answers its questions with yes. */
+/** Runs exactly the commands that the doctor prints, and answers its questions with yes. */
 export class Operator {
-  /** The words of every advice that was followed. */
-  readonly heard: string[] = [];
-  readonly #abilities: Abilities;
+  /** The text of all advice that was followed. */
+  readonly followed: string[] = [];
+  readonly #options: OperatorOptions;
 
-  constructor(abilities: Abilities = {}) {
-    this.#abilities = abilities;
+  constructor(options: OperatorOptions = {}) {
+    this.#options = options;
   }
 
-  /** Returns what was typed, and the errors that came back. */
-  async follow({ todo, question: ask = '', commands = [] }: Diagnosis): Promise<string[]> {
-    const journal: string[] = [];
-    if (commands.length > 0) this.heard.push(todo);
-    const [, running = ''] = /^Is the process of (.*) ended/.exec(ask) ?? [];
-    for (const address of running.match(/[^ ,]+:\d+/g) ?? []) await this.#abilities.end?.(address);
+  /** Returns the commands that were sent, with their errors. */
+  async follow({ todo, question = '', commands = [] }: Diagnosis): Promise<string[]> {
+    const log: string[] = [];
+    if (commands.length > 0) this.followed.push(todo);
+    const [, running = ''] = /Have you stopped (.*?)\?/.exec(question) ?? [];
+    for (const address of running.match(/[^ ,]+:\d+/g) ?? []) await this.#options.kill?.(address);
     for (const command of commands) {
       await this.#wait(command);
-      journal.push(`${formatCommand(command)} at ${formatAddress(command.at)}${await this.#type(command)}`);
+      log.push(`${formatCommand(command)} at ${formatAddress(command.at)}${await this.#send(command)}`);
     }
-    return journal;
+    return log;
   }
 
-  async #type({ at, args: words }: Command): Promise<string> {
-    const { password = '' } = this.#abilities;
-    // A server that asks for none refuses a password.
+  async #send({ at, args }: Command): Promise<string> {
+    const { password = '' } = this.#options;
+    // A server without a password rejects AUTH.
     using client = await connectRedis({ ...at, password }).catch(() => connectRedis({ ...at }));
-    const [name = '', ...rest] = words.map((word) => (typeof word === 'symbol' ? password : String(word)));
+    const [name = '', ...rest] = args.map((arg) => (typeof arg === 'symbol' ? password : String(arg)));
     try {
       await client.command(name, ...rest);
       return '';
@@ -50,8 +50,8 @@ export class Operator {
   }
 
   async #wait({ afterMs = 0 }: Command): Promise<void> {
-    const { relearnt } = this.#abilities;
-    if (afterMs >= 30_000 && relearnt) await relearnt();
+    const { awaitDiscovery } = this.#options;
+    if (afterMs >= 30_000 && awaitDiscovery) await awaitDiscovery();
     else await sleep(afterMs);
   }
 }

@@ -1,17 +1,16 @@
 import { type Cluster, eventually, until } from '@switchmaster/testing';
 
-/** Why nobody can write, how it comes about, and what comes back by itself when somebody has acted. */
+/** An outage, and the commands that the doctor is expected to end it with. */
 export interface Outage {
   readonly title: string;
-  /** May return what has to be waited for, and undone, when the outage is over. */
+  /** Causes the outage. May return a cleanup function to run after it. */
   readonly begin: (cluster: Cluster) => Promise<void | (() => Promise<void>)>;
-  /** Nodes that the doctor has to be told of. */
-  readonly isForgotten?: boolean;
-  /** What has to be typed, in the words of the doctor. */
-  readonly wayOut: RegExp;
+  /** Whether the doctor needs `--node`, because the sentinels do not list the nodes. */
+  readonly needsNodeFlag?: boolean;
+  readonly expectedCommands: RegExp;
 }
 
-const patience = 29_000;
+const longDownAfterMs = 29_000;
 
 async function setAll(cluster: Cluster, ...setting: readonly (string | number)[]): Promise<void> {
   for (const sentinel of cluster.sentinelHandles)
@@ -20,40 +19,40 @@ async function setAll(cluster: Cluster, ...setting: readonly (string | number)[]
 
 export const outages: readonly Outage[] = [
   {
-    title: 'the master is dead, and the sentinels are patient',
+    title: 'the master is dead, and down-after-milliseconds is long',
     begin: async (cluster) => {
-      await setAll(cluster, 'down-after-milliseconds', patience);
+      await setAll(cluster, 'down-after-milliseconds', longDownAfterMs);
       await cluster.kill(await cluster.master());
     },
-    wayOut: /SENTINEL FAILOVER/,
+    expectedCommands: /SENTINEL FAILOVER/,
   },
   {
     title: 'the master hangs',
     begin: async (cluster) => {
-      await setAll(cluster, 'down-after-milliseconds', patience);
+      await setAll(cluster, 'down-after-milliseconds', longDownAfterMs);
       await cluster.freeze(await cluster.master());
     },
-    wayOut: /SENTINEL FAILOVER/,
+    expectedCommands: /SENTINEL FAILOVER/,
   },
   {
     title: 'the master was restarted, and loads an old snapshot',
     begin: async (cluster) => {
-      await setAll(cluster, 'down-after-milliseconds', patience);
+      await setAll(cluster, 'down-after-milliseconds', longDownAfterMs);
       const master = await cluster.master();
       await master.command('CONFIG', 'SET', 'appendonly', 'no');
       await master.command('CONFIG', 'SET', 'save', '3600 1');
       await master.command('CONFIG', 'SET', 'key-load-delay', 100_000);
       await master.command('CONFIG', 'SET', 'loading-process-events-interval-bytes', 1024);
       await master.command('CONFIG', 'SET', 'rdbcompression', 'no');
-      // It answers between two blocks of its file only.
+      // A loading server replies only between two blocks of its file.
       for (let i = 0; i < 30; i++) await master.command('SET', `block ${i}`, 'x'.repeat(2000));
       await master.command('CONFIG', 'REWRITE');
-      // It refuses while it saves for a replica that has just connected.
+      // SAVE fails while a snapshot for a replica is in progress.
       await eventually(() => master.command('SAVE'));
       await master.command('SET', 'after the snapshot', 'value');
       await master.command('WAIT', 2, 1000);
       await cluster.kill(master);
-      // Somebody may have to end it before it has loaded its data.
+      // The operator may kill it before it has loaded its data.
       const restarted = cluster.restart(master).catch(() => {});
       await until(async () =>
         ((await master.command('INFO', 'persistence')) as string).includes('loading:1'),
@@ -64,25 +63,25 @@ export const outages: readonly Outage[] = [
         await master.command('CONFIG', 'REWRITE');
       };
     },
-    wayOut: /SENTINEL FAILOVER/,
+    expectedCommands: /SENTINEL FAILOVER/,
   },
   {
-    title: 'nobody may be promoted',
+    title: 'every replica has replica-priority 0',
     begin: async (cluster) => {
       for (const replica of await cluster.replicas())
         await replica.command('CONFIG', 'SET', 'replica-priority', 0);
       await cluster.kill(await cluster.master());
     },
-    wayOut: /replica-priority 100.*SENTINEL FAILOVER/s,
+    expectedCommands: /replica-priority 100 .*SENTINEL FAILOVER/s,
   },
   {
-    title: 'one machine of two is gone, with the master and most sentinels',
+    title: 'the master and most sentinels are down',
     begin: async (cluster) => {
       const [, ...gone] = cluster.sentinelHandles;
       for (const { address } of gone) await cluster.stopSentinel(address);
       await cluster.kill(await cluster.master());
     },
-    wayOut: /SENTINEL FAILOVER/,
+    expectedCommands: /SENTINEL FAILOVER/,
   },
   {
     title: 'the sentinels have forgotten the replicas',
@@ -92,11 +91,11 @@ export const outages: readonly Outage[] = [
       for (const sentinel of cluster.sentinelHandles)
         await sentinel.command('SENTINEL', 'RESET', cluster.name);
     },
-    isForgotten: true,
-    wayOut: /REPLICAOF NO ONE.*SENTINEL MONITOR/s,
+    needsNodeFlag: true,
+    expectedCommands: /REPLICAOF NO ONE.*SENTINEL MONITOR/s,
   },
   {
-    title: 'the sentinels name a replica, since an old configuration was restored',
+    title: 'the sentinels report a replica, because an old sentinel.conf was restored',
     begin: async (cluster) => {
       const [replica] = await cluster.replicas();
       for (const sentinel of cluster.sentinelHandles) {
@@ -111,7 +110,7 @@ export const outages: readonly Outage[] = [
         );
       }
     },
-    isForgotten: true,
-    wayOut: /SENTINEL MONITOR/,
+    needsNodeFlag: true,
+    expectedCommands: /SENTINEL MONITOR/,
   },
 ];

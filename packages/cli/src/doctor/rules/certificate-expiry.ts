@@ -9,7 +9,7 @@ const urgentDays = 7;
 
 export const certificateExpiry: Rule = {
   name: 'certificate-expiry',
-  summary: 'Certificates that have expired, or will within 30 days.',
+  summary: 'Certificates that have expired or expire within 30 days.',
   check: ({ nodes, sentinels, at }) =>
     [...nodes, ...sentinels].flatMap((server) => {
       if (server.failure?.reason === 'certificate' && /expired/.test(server.failure.message))
@@ -29,11 +29,11 @@ function finding(
   return {
     severity,
     what: `The certificate of ${nameOf(server)} ${when}.`,
-    why: 'With an expired one no client that checks certificates can connect; replication and Sentinel stop as well where they use TLS.',
+    why: 'Once it has expired, clients that verify certificates cannot connect. Replication and Sentinel stop too if they use TLS.',
     todo:
       server.kind === 'node'
-        ? 'Renew it in the same files. CONFIG SET tls-cert-file with the path that it has loads both without a restart.'
-        : 'Renew it, and start the sentinel again: it has no CONFIG SET.',
+        ? 'Replace the certificate and key files. To reload them without a restart, run CONFIG SET tls-cert-file with the current path.'
+        : 'Replace the certificate and restart the sentinel. Sentinels do not support CONFIG SET.',
     about: [formatAddress(server.address)],
   };
 }

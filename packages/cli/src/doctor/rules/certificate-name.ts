@@ -5,7 +5,7 @@ import { sentence } from '../format.ts';
 
 export const certificateName: Rule = {
   name: 'certificate-name',
-  summary: 'Certificates that are not accepted, or not made out to the announced address.',
+  summary: 'Certificates that fail verification or do not match the announced address.',
   check: ({ nodes, sentinels }) =>
     [...nodes, ...sentinels].flatMap((server) => {
       const rejected = server.failure?.reason === 'certificate' && !/expired/.test(server.failure.message);
@@ -16,11 +16,11 @@ export const certificateName: Rule = {
           severity: rejected ? ('problem' as const) : ('warning' as const),
           what: rejected
             ? sentence(problem)
-            : `The certificate of ${nameOf(server)} is not one for its address: ${problem}.`,
+            : `The certificate of ${nameOf(server)} does not match its address: ${problem}.`,
           why: rejected
-            ? 'Clients that check certificates cannot connect, and to be led here by a failover ends in an error.'
-            : 'Only clients that are told which name to expect, as we were, can connect.',
-          todo: `Issue one with the announced address in its subjectAltName (DNS or IP), announce the name that it has, or give clients the authority (ca) and the name (servername).`,
+            ? 'Clients that verify certificates cannot connect to it, now or after a failover.'
+            : 'Only clients that set the TLS servername can connect.',
+          todo: 'Issue a certificate with the announced address in its subjectAltName, announce a name that the certificate has, or set the TLS options ca and servername in the clients.',
           about: [formatAddress(server.address)],
         },
       ];

@@ -12,8 +12,8 @@ export const ckquorum: Rule = {
         {
           severity: 'problem' as const,
           what: `SENTINEL CKQUORUM fails at ${formatAddress(address)}: ${sentence(quorumError)}`,
-          why: 'Seen from there, the sentinels that would have to agree on a failover are not to be had.',
-          todo: 'Bring back the sentinels that it does not know or reach, and see that nothing stands between them.',
+          why: 'This sentinel cannot reach enough other sentinels to authorize a failover.',
+          todo: 'Start the missing sentinels, and check the network between them.',
           about: [formatAddress(address)],
         },
       ];

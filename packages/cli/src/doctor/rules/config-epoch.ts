@@ -13,9 +13,9 @@ export const configEpoch: Rule = {
     return [
       {
         severity: 'warning',
-        what: `The sentinels are at different config epochs: ${list(views)}.`,
-        why: 'Those that are behind have missed a failover: they do not hear the others, and may vote on what is long past.',
-        todo: 'See that every sentinel reaches each node and each sentinel: they tell each other every two seconds, directly and through the nodes.',
+        what: `The sentinels have different config epochs: ${list(views)}.`,
+        why: 'A sentinel with a lower epoch has missed a failover, so it is not receiving updates from the others.',
+        todo: 'Check that every sentinel can reach every node and every other sentinel. They normally exchange their configuration every 2 s.',
         about: addressesOf(
           [...groups].filter(([epoch]) => Number(epoch) !== newest).flatMap(([, group]) => group),
         ),

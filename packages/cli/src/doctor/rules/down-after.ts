@@ -6,20 +6,22 @@ import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snapshot.ts';
 import { duration } from '../format.ts';
 
-/** A sentinel dials a new master once a second. With a shorter time, it takes that master for dead. */
+/**
+ * A sentinel may take a second to connect to a new master. With a shorter timeout, it marks that master as down first.
+ */
 const tooShortMs = 1000;
 const longMs = 30_000;
 const veryLongMs = 60_000;
 
 export const downAfter: Rule = {
   name: 'down-after',
-  summary: 'A down-after-milliseconds that raises false alarms, or makes every crash a long outage.',
+  summary: 'A down-after-milliseconds that causes false alarms or long outages.',
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const values = sentinels.flatMap(({ master }) => toNumber(master.get('down-after-milliseconds')) ?? []);
     const shortest = Math.min(...values);
     const longest = Math.max(...values);
-    // A pause is told by a rule of its own.
+    // The rule `paused` reports a pause.
     if (values.length === 0 || pauseOf(snapshot)) return [];
     const raised = values.find((ms) => decodeRaisedDownAfter(ms) !== undefined);
     if (raised !== undefined) return [raisedByGuard(raised, snapshot.name, sentinels)];
@@ -32,8 +34,8 @@ function tooShort(ms: number, name: string, sentinels: readonly SentinelSnapshot
   return {
     severity: 'problem',
     what: `down-after-milliseconds is ${ms}.`,
-    why: 'Sentinels dial a new master once a second and take it for dead before: one crash becomes several failovers, and each may lose writes. A slow command is enough to begin one.',
-    todo: setting('Let them wait longer: 1000 ms or more.', name, 2000, sentinels),
+    why: 'Sentinels can take a second to connect to a new master, and mark it as down before that. One crash then causes several failovers, each of which may lose writes. A slow command can also trigger one.',
+    todo: setDownAfter('Raise it to at least 1000.', name, 2000, sentinels),
     about: addressesOf(sentinels),
   };
 }
@@ -41,9 +43,14 @@ function tooShort(ms: number, name: string, sentinels: readonly SentinelSnapshot
 function raisedByGuard(ms: number, name: string, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'warning',
-    what: `down-after-milliseconds is ${ms}: a guard has raised it from ${decodeRaisedDownAfter(ms)} for a failover.`,
-    why: 'It is set back when the failover is over, unless the guard was killed and none is running.',
-    todo: setting('With 1000 ms or more there is nothing to raise.', name, 2000, sentinels),
+    what: `down-after-milliseconds is ${ms}: a guard raised it from ${decodeRaisedDownAfter(ms)} for a failover.`,
+    why: 'The guard restores it after the failover. It stays raised if the guard was killed and no other guard runs.',
+    todo: setDownAfter(
+      'Set it to at least 1000, so that the guard does not need to raise it.',
+      name,
+      2000,
+      sentinels,
+    ),
     about: addressesOf(sentinels),
   };
 }
@@ -52,12 +59,17 @@ function tooLong(ms: number, name: string, sentinels: readonly SentinelSnapshot[
   return {
     severity: ms > veryLongMs ? 'warning' : 'note',
     what: `down-after-milliseconds is ${ms}${ms === longMs ? ', the default' : ''}.`,
-    why: `After a crash nothing can be written for ${duration(ms)} at least: no failover begins before.`,
-    todo: setting('Unless the network needs so much patience, lower it.', name, 5000, sentinels),
+    why: `After a crash, writes are unavailable for at least ${duration(ms)} before a failover starts.`,
+    todo: setDownAfter('Lower it, unless your network needs such a long timeout.', name, 5000, sentinels),
     about: addressesOf(sentinels),
   };
 }
 
-function setting(say: string, name: string, ms: number, sentinels: readonly SentinelSnapshot[]): Advice {
-  return { text: say, commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'down-after-milliseconds', ms]) };
+function setDownAfter(
+  text: string,
+  name: string,
+  ms: number,
+  sentinels: readonly SentinelSnapshot[],
+): Advice {
+  return { text, commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'down-after-milliseconds', ms]) };
 }

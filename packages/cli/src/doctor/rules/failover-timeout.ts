@@ -4,29 +4,33 @@ import type { Finding, Rule } from '../rule.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snapshot.ts';
 import { duration } from '../format.ts';
 
-/** A leader learns of a promotion by INFO, once a second. */
-const shortestMs = 3000;
-const harmlessMs = 60_000;
-const proportion = 20;
+/** The leader detects a promotion by polling `INFO` once a second. */
+const minTimeoutMs = 3000;
+const acceptableRetryMs = 60_000;
+const maxRatio = 20;
 
 export const failoverTimeout: Rule = {
   name: 'failover-timeout',
   summary:
-    'A failover-timeout that is too short to promote in, or out of proportion to down-after-milliseconds.',
+    'A failover-timeout that is too short for a promotion, or much longer than down-after-milliseconds.',
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
-    const [first] = sentinels.flatMap((sentinel) => judge(sentinel, snapshot.name, sentinels));
+    const [first] = sentinels.flatMap((sentinel) => checkSentinel(sentinel, snapshot.name, sentinels));
     return first ? [first] : [];
   },
 };
 
-function judge({ master }: SentinelSnapshot, name: string, all: readonly SentinelSnapshot[]): Finding[] {
+function checkSentinel(
+  { master }: SentinelSnapshot,
+  name: string,
+  all: readonly SentinelSnapshot[],
+): Finding[] {
   const timeoutMs = toNumber(master.get('failover-timeout'));
   const downAfterMs = toNumber(master.get('down-after-milliseconds'));
   if (timeoutMs === undefined || downAfterMs === undefined) return [];
-  if (timeoutMs < shortestMs) return [tooShort(timeoutMs, name, all)];
+  if (timeoutMs < minTimeoutMs) return [tooShort(timeoutMs, name, all)];
   const retryMs = 2 * timeoutMs;
-  return retryMs > harmlessMs && retryMs > proportion * downAfterMs
+  return retryMs > acceptableRetryMs && retryMs > maxRatio * downAfterMs
     ? [tooLong(timeoutMs, downAfterMs, name, all)]
     : [];
 }
@@ -35,9 +39,9 @@ function tooShort(timeoutMs: number, name: string, all: readonly SentinelSnapsho
   return {
     severity: 'problem',
     what: `failover-timeout is ${timeoutMs}.`,
-    why: 'Sentinels learn of a promotion by asking once a second; a failover that has no time for that is called off.',
+    why: 'Sentinels poll for the promotion once a second, and abort a failover that times out before they see it.',
     todo: {
-      text: 'Give it ten seconds or more.',
+      text: 'Raise it to at least 10 s.',
       commands: runAt(all, ['SENTINEL', 'SET', name, 'failover-timeout', 10_000]),
     },
     about: addressesOf(all),
@@ -50,14 +54,14 @@ function tooLong(
   name: string,
   all: readonly SentinelSnapshot[],
 ): Finding {
-  const shorterMs = Math.max(harmlessMs / 2, 6 * downAfterMs);
+  const shorterMs = Math.max(acceptableRetryMs / 2, 6 * downAfterMs);
   return {
     severity: 'note',
     what: `failover-timeout is ${timeoutMs} while down-after-milliseconds is ${downAfterMs}.`,
-    why: `A crash is noticed after ${duration(downAfterMs)}, but when the first attempt fails, as with a split vote, the next one comes ${duration(2 * timeoutMs)} later (twice the failover-timeout).`,
+    why: `A crash is detected after ${duration(downAfterMs)}. But if the first failover attempt fails, for example on a split vote, the next one starts ${duration(2 * timeoutMs)} later (twice the failover-timeout).`,
     todo: {
-      text: 'Lower it. A failover that takes longer than this setting has all remaining replicas synchronize at once, whatever parallel-syncs says.',
-      question: `Do all replicas together synchronize in less than ${duration(shorterMs)}?`,
+      text: 'Lower it. If a failover takes longer than this, all remaining replicas resync at once, regardless of parallel-syncs.',
+      question: `Can all replicas resync within ${duration(shorterMs)} in total?`,
       commands: runAt(all, ['SENTINEL', 'SET', name, 'failover-timeout', shorterMs]),
     },
     about: addressesOf(all),

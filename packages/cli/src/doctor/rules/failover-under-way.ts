@@ -13,9 +13,9 @@ export const failoverUnderWay: Rule = {
     return [
       {
         severity: 'warning',
-        what: `A failover is under way, led by ${list(addressesOf(leaders))}.`,
-        why: 'Other findings may be nothing but its passing traces.',
-        todo: 'Run this again when it is over. Until then no SENTINEL RESET: its leader might name the old master for good.',
+        what: `A failover is in progress, led by ${list(addressesOf(leaders))}.`,
+        why: 'Other findings may be temporary effects of it.',
+        todo: 'Run the doctor again when it has finished. Do not run SENTINEL RESET before then, or the leader may keep reporting the old master.',
         about: addressesOf(leaders),
       },
     ];

@@ -2,6 +2,7 @@ import type { Finding, Rule } from '../rule.ts';
 import {
   addressesOf,
   hasFlag,
+  isLoading,
   isQueryable,
   isRowOf,
   masterOf,
@@ -14,13 +15,13 @@ import { groupBy, list, plural } from '../format.ts';
 
 export const falseAlarm: Rule = {
   name: 'false-alarm',
-  summary: 'Nodes that answer us, and that sentinels take for down.',
+  summary: 'Nodes that respond but that sentinels mark as down.',
   check(snapshot) {
-    const alarmed = snapshot.nodes
-      .filter((node) => isQueryable(node) && !isDisputed(snapshot, node))
-      .map((node) => ({ node, by: monitoringSentinels(snapshot).filter((one) => takesForDown(one, node)) }))
+    const marked = snapshot.nodes
+      .filter((node) => isQueryable(node) && !hasKnownCause(snapshot, node))
+      .map((node) => ({ node, by: monitoringSentinels(snapshot).filter((one) => marksAsDown(one, node)) }))
       .filter(({ by }) => by.length > 0);
-    const groups = groupBy(alarmed, ({ by }) => list(addressesOf(by)));
+    const groups = groupBy(marked, ({ by }) => list(addressesOf(by)));
     return [...groups.values()].flatMap((group) => {
       const by = group[0]?.by ?? [];
       return describe(
@@ -32,12 +33,13 @@ export const falseAlarm: Rule = {
   },
 };
 
-function takesForDown({ master, replicas }: SentinelSnapshot, { address }: NodeSnapshot): boolean {
+function marksAsDown({ master, replicas }: SentinelSnapshot, { address }: NodeSnapshot): boolean {
   return [master, ...replicas].some((row) => isRowOf(row, address) && hasFlag(row, 's_down', 'o_down'));
 }
 
-/** A master that says it is a replica is rightly taken for down. */
-function isDisputed(snapshot: Snapshot, node: NodeSnapshot): boolean {
+/** Sentinels rightly mark such nodes as down, and other rules report the cause. */
+function hasKnownCause(snapshot: Snapshot, node: NodeSnapshot): boolean {
+  if (node.pingError === 'MISCONF' || node.writesPaused || isLoading(node)) return true;
   return node === masterOf(snapshot) && node.role !== 'master';
 }
 
@@ -47,17 +49,17 @@ function describe(
   nodes: readonly NodeSnapshot[],
 ): Finding[] {
   const master = masterOf(snapshot);
-  const isMost = by.length > monitoringSentinels(snapshot).length / 2;
-  const asksForPassword = snapshot.nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
-  const credentials = `SENTINEL SET ${snapshot.name} auth-pass <password>, and auth-user where it is not the default user`;
+  const isMajority = by.length > monitoringSentinels(snapshot).length / 2;
+  const requiresAuth = snapshot.nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
+  const credentials = `SENTINEL SET ${snapshot.name} auth-pass <password>, and auth-user for any user but the default`;
   return [
     {
-      severity: isMost && nodes.some((node) => node === master) ? 'problem' : 'warning',
-      what: `${plural(by, 'Sentinel', 'Sentinels')} ${list(addressesOf(by))} ${plural(by, 'takes', 'take')} ${list(addressesOf(nodes))} for down, and we get answers there.`,
-      why: 'Such a sentinel votes for the replacement of a healthy master, and finds nobody to promote where it leads a failover.',
-      todo: asksForPassword
-        ? `Give ${plural(by, 'it', 'them')} the password of the nodes: ${credentials}. If that is right already, a firewall or TLS (tls-replication) is in the way.`
-        : `See that ${plural(by, 'it reaches', 'they reach')} the nodes: a firewall or TLS (tls-replication) may be in the way. Where a node has just come back, run this again.`,
+      severity: isMajority && nodes.some((node) => node === master) ? 'problem' : 'warning',
+      what: `${plural(by, 'Sentinel', 'Sentinels')} ${list(addressesOf(by))} ${plural(by, 'marks', 'mark')} ${list(addressesOf(nodes))} as down, but ${plural(nodes, 'it responds', 'they respond')} from here.`,
+      why: 'Such a sentinel votes to replace a healthy master, and cannot promote a replica that it considers down.',
+      todo: requiresAuth
+        ? `Set the password of the nodes there: ${credentials}. If it is already correct, check firewalls and tls-replication.`
+        : 'Check firewalls and tls-replication between the sentinels and the nodes. If a node has just restarted, run the doctor again.',
       about: addressesOf(by),
     },
   ];

@@ -32,6 +32,7 @@ import { unconfirmedReplica } from './unconfirmed-replica.ts';
 import { nodeSettings } from './node-settings.ts';
 import { minReplicas } from './min-replicas.ts';
 import { persistence } from './persistence.ts';
+import { noConfigFile } from './no-config-file.ts';
 import { failoverTimeout } from './failover-timeout.ts';
 import { downAfter } from './down-after.ts';
 import { paused } from './paused.ts';
@@ -41,7 +42,7 @@ import { writableReplica } from './writable-replica.ts';
 import { singleHost } from './single-host.ts';
 import { mixedVersions } from './mixed-versions.ts';
 
-/** All rules. Findings of the same severity come in this order: what hurts now, before what may hurt. */
+/** All rules. Findings of the same severity appear in this order: current faults first, then risks. */
 export const rules: readonly Rule[] = [
   staleMaster,
   masterAddress,
@@ -80,6 +81,7 @@ export const rules: readonly Rule[] = [
   nodeSettings,
   minReplicas,
   persistence,
+  noConfigFile,
   failoverTimeout,
   downAfter,
   singleHost,

@@ -6,7 +6,7 @@ import { count, failureReason } from '../format.ts';
 
 export const leftoverSentinel: Rule = {
   name: 'leftover-sentinel',
-  summary: 'Dead sentinels that still count, and given ones that no other sentinel knows.',
+  summary: 'Sentinels that are down but still counted, or that no other sentinel knows.',
   check(snapshot) {
     const gone = snapshot.sentinels.filter((one) => {
       const views = viewsOfSentinel(snapshot, one);
@@ -19,14 +19,14 @@ export const leftoverSentinel: Rule = {
       return {
         severity: 'warning',
         what: counted
-          ? `Sentinel ${address} is gone, and the others still count it: ${failureReason(one.failure)}.`
-          : `Sentinel ${address} was given, does not answer, and no other sentinel knows it: ${failureReason(one.failure)}.`,
+          ? `Sentinel ${address} is down, but the others still count it: ${failureReason(one.failure)}.`
+          : `Sentinel ${address} is in your list, but it does not respond and no other sentinel knows it: ${failureReason(one.failure)}.`,
         why: counted
-          ? `A failover needs ${Math.floor(known / 2) + 1} votes of ${count(known, 'known sentinel')}, of which this one can give none.`
-          : 'Each client that has it in its list tries it in vain.',
+          ? `A failover needs ${Math.floor(known / 2) + 1} votes from ${count(known, 'known sentinel')}, and this one cannot vote.`
+          : 'Every client that lists it wastes a connection attempt on it.',
         todo: counted
-          ? resetSentinels('Start it again.', snapshot, 'Was it removed for good?')
-          : "Start it, or take it out of the clients' lists.",
+          ? resetSentinels('Restart it, or make the others forget it.', snapshot, 'Was it decommissioned?')
+          : "Start it, or remove it from the clients' configuration.",
         about: [address],
       };
     });

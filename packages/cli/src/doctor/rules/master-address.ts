@@ -1,32 +1,33 @@
 import { formatAddress, sameAddress } from '@switchmaster/core';
-import { monitorCommands } from '../monitoring.ts';
+import { monitorMaster } from '../monitoring.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, masterOf, monitoringSentinels } from '../snapshot.ts';
 import { groupBy, list } from '../format.ts';
 
 export const masterAddress: Rule = {
   name: 'master-address',
-  summary: 'Sentinels that name different masters.',
+  summary: 'Sentinels that report different masters.',
   check(snapshot) {
     const groups = groupBy(monitoringSentinels(snapshot), (one) =>
       one.masterAddress ? formatAddress(one.masterAddress) : '',
     );
     if (groups.size < 2) return [];
     const views = [...groups].map(
-      ([master, sentinels]) => `${master} (says ${list(addressesOf(sentinels))})`,
+      ([master, sentinels]) => `${master} (according to ${list(addressesOf(sentinels))})`,
     );
     const master = masterOf(snapshot);
-    const mistaken = monitoringSentinels(snapshot).filter(
+    const minority = monitoringSentinels(snapshot).filter(
       (one) => !master || !one.masterAddress || !sameAddress(one.masterAddress, master.address),
     );
+    const fix = master && monitorMaster(snapshot, minority, master.address);
     return [
       {
         severity: 'problem',
-        what: `The sentinels name ${groups.size} masters: ${list(views)}.`,
-        why: 'Which one a client writes to depends on the sentinel it asks, and all writes but those to one of them will be lost.',
+        what: `The sentinels report ${groups.size} masters: ${list(views)}.`,
+        why: 'Clients write to different masters, depending on the sentinel they query. Only the writes to one of them will survive.',
         todo: {
-          text: 'After a failover they agree within seconds: run this again. If they still differ, set right those that do not name the node that says it is the master.',
-          commands: master ? monitorCommands(snapshot, mistaken, master.address) : [],
+          text: `After a failover, they agree within seconds, so run the doctor again. If they still differ, reconfigure the minority.${fix?.text ?? ''}`,
+          commands: fix?.commands ?? [],
         },
         about: addressesOf([...groups.values()].flat()),
       },

@@ -4,18 +4,18 @@ import { list } from '../format.ts';
 
 export const masterAuth: Rule = {
   name: 'master-auth',
-  summary: 'Nodes without the password that they need as a replica.',
+  summary: 'Nodes without the masterauth that they need as replicas.',
   check({ nodes }) {
-    const guarded = nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
-    const without = nodes.filter(({ hasMasterAuth }) => hasMasterAuth === false);
-    if (!guarded || without.length === 0) return [];
+    const requiresAuth = nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
+    const affected = nodes.filter(({ hasMasterAuth }) => hasMasterAuth === false);
+    if (!requiresAuth || affected.length === 0) return [];
     return [
       {
         severity: 'problem',
-        what: `The nodes ask for a password, and masterauth is not set at ${list(addressesOf(without))}.`,
-        why: 'After a failover the old master has to replicate the new one, and is refused: it never catches up.',
-        todo: 'CONFIG SET masterauth (and masteruser, where it is not the default user) on every node, the master too, and CONFIG REWRITE.',
-        about: addressesOf(without),
+        what: `The nodes require a password, but masterauth is not set at ${list(addressesOf(affected))}.`,
+        why: 'After a failover, such a node cannot authenticate to the new master and stops replicating.',
+        todo: 'Run CONFIG SET masterauth and CONFIG REWRITE on every node, including the master. Set masteruser too, unless replication uses the default user.',
+        about: addressesOf(affected),
       },
     ];
   },

@@ -6,19 +6,19 @@ import { count, list } from '../format.ts';
 
 export const minReplicas: Rule = {
   name: 'min-replicas',
-  summary: 'No min-replicas-to-write, or one that stops all writes when a node is down.',
+  summary: 'A min-replicas-to-write that is 0, or that stops writes when one node is down.',
   check({ nodes }) {
     const replicas = nodes.length - 1;
-    const asked = nodes.filter(({ config }) => config.has('min-replicas-to-write'));
-    const those = (isMeant: (minimum: number) => boolean): NodeSnapshot[] =>
-      replicas > 0 ? asked.filter((node) => isMeant(minimumOf(node))) : [];
+    const known = nodes.filter(({ config }) => config.has('min-replicas-to-write'));
+    const nodesWhere = (matches: (minimum: number) => boolean): NodeSnapshot[] =>
+      replicas > 0 ? known.filter((node) => matches(minimumOf(node))) : [];
     const findings: [
       readonly NodeSnapshot[],
       (nodes: readonly NodeSnapshot[], replicas: number) => Finding,
     ][] = [
-      [those((minimum) => minimum === 0), replicas > 1 ? unbounded : unboundable],
-      [those((minimum) => minimum > replicas), refusing],
-      [those((minimum) => minimum === replicas), brittle],
+      [nodesWhere((minimum) => minimum === 0), replicas > 1 ? disabled : disabledWithOneReplica],
+      [nodesWhere((minimum) => minimum > replicas), tooHigh],
+      [nodesWhere((minimum) => minimum === replicas), noSpareReplica],
     ];
     return findings.flatMap(([found, describe]) => (found.length > 0 ? [describe(found, replicas)] : []));
   },
@@ -30,37 +30,37 @@ function minimumOf({ config }: NodeSnapshot): number {
   return toNumber(config.get('min-replicas-to-write')) ?? 0;
 }
 
-const whyUnbounded =
-  'A master that the network has cut off goes on acknowledging writes, and all of them are lost when it is demoted. No client can know.';
+const whyDisabled =
+  'A master that is cut off by a network partition keeps acknowledging writes. They are all lost when it is demoted.';
 
-function unbounded(nodes: readonly NodeSnapshot[]): Finding {
+function disabled(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'warning',
     what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}.`,
-    why: whyUnbounded,
-    todo: setting('Have it refuse writes while no replica is connected.', nodes, 1),
+    why: whyDisabled,
+    todo: setMinimum('Make the master reject writes while no replica is connected.', nodes, 1),
     about: addressesOf(nodes),
   };
 }
 
-/** With 1 the replica that is promoted after a crash would take no write: it has no replica itself. */
-function unboundable(nodes: readonly NodeSnapshot[]): Finding {
+/** With 1, the only replica would reject all writes after its promotion, because it has no replica itself. */
+function disabledWithOneReplica(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'note',
-    what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}, and with a single replica it has to be.`,
-    why: whyUnbounded,
-    todo: 'Add a second replica. Run this again then: it gives the setting.',
+    what: `min-replicas-to-write is 0 at ${list(addressesOf(nodes))}, and must stay 0 with only one replica.`,
+    why: whyDisabled,
+    todo: 'Add a second replica, then run the doctor again.',
     about: addressesOf(nodes),
   };
 }
 
-function refusing(nodes: readonly NodeSnapshot[], replicas: number): Finding {
+function tooHigh(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   return {
     severity: 'problem',
-    what: `min-replicas-to-write asks for more than the ${count(replicas, 'replica')} there ${replicas === 1 ? 'is' : 'are'}, at ${list(addressesOf(nodes))}.`,
-    why: 'As a master such a node refuses every write (NOREPLICAS).',
-    todo: setting(
-      'Add replicas, or lower it. It has to be less than their number, so that one of them may fail.',
+    what: `min-replicas-to-write at ${list(addressesOf(nodes))} requires more than the ${count(replicas, 'replica')} in the deployment.`,
+    why: 'As a master, such a node rejects every write (NOREPLICAS).',
+    todo: setMinimum(
+      'Add replicas, or lower it to less than the number of replicas, so that one of them can fail.',
       nodes,
       replicas - 1,
     ),
@@ -68,20 +68,20 @@ function refusing(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   };
 }
 
-function brittle(nodes: readonly NodeSnapshot[], replicas: number): Finding {
+function noSpareReplica(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   return {
     severity: 'warning',
-    what: `min-replicas-to-write is as large as the number of replicas, ${replicas}, at ${list(addressesOf(nodes))}.`,
-    why: 'When any node crashes one replica is missing, and the master refuses every write (NOREPLICAS) until that node is back.',
-    todo: setting('Add a replica, or lower it.', nodes, replicas - 1),
+    what: `min-replicas-to-write at ${list(addressesOf(nodes))} equals the number of replicas, ${replicas}.`,
+    why: 'If any node crashes, the master rejects every write (NOREPLICAS) until that node is back.',
+    todo: setMinimum('Add a replica, or lower it.', nodes, replicas - 1),
     about: addressesOf(nodes),
   };
 }
 
-function setting(say: string, nodes: readonly NodeSnapshot[], minimum: number): Advice {
+function setMinimum(text: string, nodes: readonly NodeSnapshot[], minimum: number): Advice {
   const lag = minimum > 0 ? [['CONFIG', 'SET', 'min-replicas-max-lag', 10]] : [];
   return {
-    text: say,
+    text,
     commands: persist(nodes, ['CONFIG', 'SET', 'min-replicas-to-write', minimum], ...lag),
   };
 }

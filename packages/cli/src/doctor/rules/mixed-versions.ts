@@ -5,18 +5,18 @@ import { groupBy, list } from '../format.ts';
 
 export const mixedVersions: Rule = {
   name: 'mixed-versions',
-  summary: 'Servers of different versions, above all replicas that may not read what their master writes.',
+  summary: 'Different server versions, especially replicas that are older than their master.',
   check(snapshot) {
     const master = masterOf(snapshot);
     const older = master ? replicasOf(snapshot).filter((one) => !canRead(one, master)) : [];
     return [
       ...(master && older.length > 0 ? [cannotRead(older, master)] : []),
-      ...[snapshot.nodes, snapshot.sentinels].flatMap((servers) => mixture(servers)),
+      ...[snapshot.nodes, snapshot.sentinels].flatMap((servers) => differentVersions(servers)),
     ];
   },
 };
 
-function mixture(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding[] {
+function differentVersions(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding[] {
   const groups = groupBy(
     servers.filter((one) => versionOf(one) !== ''),
     versionOf,
@@ -25,9 +25,9 @@ function mixture(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding
   return [
     {
       severity: 'note',
-      what: `There are ${groups.size} versions of ${servers[0]?.kind}s: ${list([...groups].map(([version, group]) => `${version} at ${list(addressesOf(group))}`))}.`,
-      why: 'That is meant for the time of an upgrade only: behaviour may change with each failover.',
-      todo: 'Finish the upgrade: replicas and sentinels first, then a failover, then the old master.',
+      what: `The ${servers[0]?.kind}s run ${groups.size} versions: ${list([...groups].map(([version, group]) => `${version} at ${list(addressesOf(group))}`))}.`,
+      why: 'Behavior may change with each failover, so versions should differ only during an upgrade.',
+      todo: 'Finish the upgrade: first the replicas and sentinels, then a switchover, then the old master.',
       about: addressesOf([...groups.values()].flat()),
     },
   ];
@@ -37,35 +37,35 @@ function cannotRead(older: readonly NodeSnapshot[], master: NodeSnapshot): Findi
   return {
     severity: 'warning',
     what: `${list(older.map((one) => `${formatAddress(one.address)} (${versionOf(one)})`))} may not be able to read what the master (${versionOf(master)}) writes.`,
-    why: 'A server reads the data of older versions, and not always that of newer ones or of the other project: a full synchronization can fail, and commands that it does not know are lost.',
+    why: 'A server cannot always read data from a newer version, or from the other project (Redis or Valkey). A full resync can fail, and commands that the replica does not know are dropped.',
     todo: 'Upgrade before the next failover.',
     about: addressesOf(older),
   };
 }
 
-/** `7.0.15`, or Valkey's own. */
+/** For example `7.0.15` or `Valkey 8.1.1`. */
 export function versionOf({ info }: NodeSnapshot | SentinelSnapshot): string {
   const valkey = info.get('valkey_version');
   return valkey === undefined ? (info.get('redis_version') ?? '') : `Valkey ${valkey}`;
 }
 
 /**
- * By major and minor: patches read each other. Where a version is not known, nothing is wrong. Valkey reads the data of
- * Redis up to 7.2, and Redis from 7.2 on reads that of Valkey before 9.
+ * Whether a node can replicate `master`. Patch versions are compatible, and unknown versions are assumed to be. Valkey
+ * reads the data of Redis up to 7.2. Redis 7.2 and later read the data of Valkey before 9.
  */
 export function canRead(one: NodeSnapshot, master: NodeSnapshot): boolean {
-  const own = releaseOf(one);
-  const its = releaseOf(master);
-  if (own === undefined || its === undefined) return true;
-  if (isValkey(one) === isValkey(master)) return own >= its;
-  return isValkey(one) ? its <= 7.02 : own >= 7.02 && its < 9;
+  const release = releaseOf(one);
+  const masterRelease = releaseOf(master);
+  if (release === undefined || masterRelease === undefined) return true;
+  if (isValkey(one) === isValkey(master)) return release >= masterRelease;
+  return isValkey(one) ? masterRelease <= 7.02 : release >= 7.02 && masterRelease < 9;
 }
 
 function isValkey({ info }: NodeSnapshot): boolean {
   return info.has('valkey_version');
 }
 
-/** 7.2 as 7.02, and 6.10 as 6.1. */
+/** A comparable number: 7.02 for version 7.2, and 6.1 for 6.10. */
 function releaseOf({ info }: NodeSnapshot): number | undefined {
   const [major, minor = 0] = (info.get('valkey_version') ?? info.get('redis_version') ?? '')
     .split('.')

@@ -1,27 +1,28 @@
-import { monitorCommands } from '../monitoring.ts';
+import { monitorMaster } from '../monitoring.ts';
 import type { Rule } from '../rule.ts';
 import { addressesOf, isQueryable, masterOf } from '../snapshot.ts';
 import { list, plural } from '../format.ts';
 
 export const nameUnknown: Rule = {
   name: 'name-unknown',
-  summary: 'Sentinels that do not watch this master.',
+  summary: 'Sentinels that do not monitor this master.',
   check(snapshot) {
-    const ignorant = snapshot.sentinels.filter(
+    const affected = snapshot.sentinels.filter(
       (one) => isQueryable(one) && !one.masterAddress && one.deniedCommands.length === 0,
     );
     const master = masterOf(snapshot);
-    if (ignorant.length === 0) return [];
+    if (affected.length === 0) return [];
+    const fix = master && monitorMaster(snapshot, affected, master.address);
     return [
       {
         severity: 'problem',
-        what: `${list(addressesOf(ignorant))} ${plural(ignorant, 'does', 'do')} not watch a master named '${snapshot.name}'.`,
-        why: 'Such a sentinel has no vote on this master, and clients that ask it are told there is none.',
+        what: `${list(addressesOf(affected))} ${plural(affected, 'does', 'do')} not monitor a master named '${snapshot.name}'.`,
+        why: 'Such a sentinel cannot vote in a failover, and tells clients that there is no such master.',
         todo: {
-          text: "Have it watch the master as the others do, or take it out of the clients' lists.",
-          commands: master ? monitorCommands(snapshot, ignorant, master.address) : [],
+          text: `Add the master there, or remove the sentinel from the clients' configuration.${fix?.text ?? ''}`,
+          commands: fix?.commands ?? [],
         },
-        about: addressesOf(ignorant),
+        about: addressesOf(affected),
       },
     ];
   },

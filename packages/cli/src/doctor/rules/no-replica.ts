@@ -15,13 +15,13 @@ export const noReplica: Rule = {
         severity: 'problem',
         what:
           connected.length > 0
-            ? `The sentinels know of no replica, and the master has ${count(connected.length, 'replica')}.`
-            : 'The sentinels know of no replica.',
-        why: 'There is nobody to promote: a crash of the master is an outage until it is started again.',
+            ? `The sentinels know no replica, although the master has ${count(connected.length, 'replica')}.`
+            : 'The sentinels know no replica.',
+        why: 'No replica can be promoted, so a crash of the master is an outage until it restarts.',
         todo:
           connected.length > 0
-            ? 'They ask the master for its replicas every ten seconds: run this again then. If they still know of none, they are not let in there, and another finding says so.'
-            : 'Add a replica: replicaof <master> in its configuration, and the sentinels find it within ten seconds.',
+            ? 'Sentinels look for replicas every 10 s, so run the doctor again. If they still know none, check that they can log in to the master.'
+            : 'Add a replica with "replicaof <master>" in its config file. The sentinels find it within 10 s.',
         about: addressesOf(snapshot.nodes),
       },
     ];

@@ -3,45 +3,47 @@ import { resetSentinels } from '../sentinel-reset.ts';
 import { type MasterState, masterState } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isDown, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
-import { recoveryAdvice } from '../recovery-advice.ts';
+import { recoveryAdvice } from '../recovery/advice.ts';
 import { failureReason } from '../format.ts';
 
 export const nodeDown: Rule = {
   name: 'node-down',
-  summary: 'Nodes that neither the sentinels nor we can reach, and a master that hangs.',
+  summary: 'Nodes that are down, and a master that hangs.',
   check(snapshot) {
     const replicas = replicasOf(snapshot).filter((node) => isDown(snapshot, node));
-    return [...aboutMaster(snapshot), ...replicas.map((node) => aboutReplica(node, snapshot))];
+    return [...masterDown(snapshot), ...replicas.map((node) => replicaDown(node, snapshot))];
   },
 };
 
-const signs: Readonly<Partial<Record<MasterState, string>>> = {
+const symptoms: Readonly<Partial<Record<MasterState, string>>> = {
   dead: 'is down',
-  gone: 'is out of reach',
-  hung: 'hangs: it takes connections, and answers nothing',
+  gone: 'is unreachable',
+  hung: 'accepts connections but does not reply',
 };
 
-function aboutMaster(snapshot: Snapshot): Finding[] {
+function masterDown(snapshot: Snapshot): Finding[] {
   const master = masterOf(snapshot);
-  const sign = signs[masterState(snapshot)];
-  if (!master || sign === undefined) return [];
+  const symptom = symptoms[masterState(snapshot)];
+  if (!master || symptom === undefined) return [];
   return [
     {
       severity: 'problem',
-      what: `The master ${formatAddress(master.address)} ${sign}: ${failureReason(master.failure)}.`,
-      why: 'Nothing can be written until a replica is promoted.',
+      what: `Master ${formatAddress(master.address)} ${symptom}: ${failureReason(master.failure)}.`,
+      why: 'Writes are unavailable until it returns or a replica is promoted.',
       todo: recoveryAdvice(snapshot),
       about: [formatAddress(master.address)],
     },
   ];
 }
 
-function aboutReplica(node: NodeSnapshot, snapshot: Snapshot): Finding {
+function replicaDown(node: NodeSnapshot, snapshot: Snapshot): Finding {
   return {
     severity: 'warning',
     what: `Replica ${formatAddress(node.address)} is down: ${failureReason(node.failure)}.`,
-    why: 'There is one less to promote, and one less copy of the data.',
-    todo: resetSentinels('Start it again.', snapshot, 'Is it gone for good?', [node]),
+    why: 'There is one copy of the data less, and one replica less to promote.',
+    todo: resetSentinels('Restart it, or make the sentinels forget it.', snapshot, 'Was it decommissioned?', [
+      node,
+    ]),
     about: [formatAddress(node.address)],
   };
 }

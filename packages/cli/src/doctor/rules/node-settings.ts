@@ -14,12 +14,12 @@ const parameters = [
   'notify-keyspace-events',
   'timeout',
 ];
-/** Set in the configuration file only. */
-const fixed = new Set(['databases']);
+/** These cannot be changed with `CONFIG SET`. */
+const restartOnly = new Set(['databases']);
 
 export const nodeSettings: Rule = {
   name: 'node-settings',
-  summary: 'Settings of the master that replicas do not have, and that would be gone after a failover.',
+  summary: 'Settings that differ between the master and a replica.',
   check(snapshot) {
     const master = masterOf(snapshot);
     if (!master) return [];
@@ -29,18 +29,18 @@ export const nodeSettings: Rule = {
         return wanted !== undefined && config.has(parameter) && config.get(parameter) !== wanted;
       });
       if (wanted === undefined || others.length === 0) return [];
-      const where = list(addressesOf(others));
+      const addresses = list(addressesOf(others));
       const value = quote(wanted, 'config');
       return [
         {
           severity: 'warning',
           what: `${parameter} is ${value} at the master ${formatAddress(master.address)}, and ${list(others.map((node) => describe(node, parameter)))}.`,
-          why: 'Settings are not replicated: after a failover clients get those of the new master.',
-          todo: fixed.has(parameter)
-            ? `Set ${parameter} ${value} in the configuration file of ${where}, and start the nodes there again, one after the other.`
+          why: 'Settings are not replicated, so this one changes for clients after a failover.',
+          todo: restartOnly.has(parameter)
+            ? `Set ${parameter} ${value} in the config file of ${addresses}, and restart those nodes one at a time.`
             : {
-                text: 'Give them the same.',
-                question: 'Is the master right?',
+                text: 'Use the same value on every node.',
+                question: "Is the master's value the right one?",
                 commands: [...persist(others, ['CONFIG', 'SET', parameter, wanted]), ...persist([master])],
               },
           about: addressesOf(others),

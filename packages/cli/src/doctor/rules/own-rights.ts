@@ -6,7 +6,7 @@ import { groupBy, list, sentence } from '../format.ts';
 
 export const ownRights: Rule = {
   name: 'own-rights',
-  summary: 'Servers that refuse the doctor, or one of its questions.',
+  summary: "Servers that reject the doctor's credentials or one of its commands.",
   check({ nodes, sentinels }) {
     const servers = [...nodes, ...sentinels];
     const locked = servers.filter(({ failure }) => failure?.reason === 'refused');
@@ -14,28 +14,28 @@ export const ownRights: Rule = {
       servers.filter(({ deniedCommands }) => deniedCommands.length > 0),
       ({ kind, deniedCommands }) => `${kind} ${list(deniedCommands)}`,
     );
-    return [...locked.map(shutOut), ...[...limited.values()].map(curious)];
+    return [...locked.map(rejected), ...[...limited.values()].map(partlyDenied)];
   },
 };
 
-function shutOut(server: NodeSnapshot | SentinelSnapshot): Finding {
+function rejected(server: NodeSnapshot | SentinelSnapshot): Finding {
   return {
     severity: 'problem',
-    what: sentence(`${nameOf(server)} refuses us: ${server.failure?.message ?? ''}`),
-    why: 'Clients with these credentials are refused as well, and nothing else could be checked there.',
-    todo: `${credentialsHint(server.kind)} Every ${server.kind} has to have the same users.`,
+    what: sentence(`${nameOf(server)} rejected the connection: ${server.failure?.message ?? ''}`),
+    why: 'Clients with these credentials are rejected too, and the doctor could not check this server.',
+    todo: `${credentialsHint(server.kind)} Every ${server.kind} needs the same users.`,
     about: [formatAddress(server.address)],
   };
 }
 
-function curious(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding {
+function partlyDenied(servers: readonly (NodeSnapshot | SentinelSnapshot)[]): Finding {
   const kind = servers[0]?.kind ?? 'node';
   const deniedCommands = servers[0]?.deniedCommands ?? [];
   return {
     severity: 'note',
-    what: `We may not ask for ${list(deniedCommands)} at ${list(addressesOf(servers))}.`,
-    why: 'What depends on the answers was not checked.',
-    todo: `Run this as a ${kind} user that has ${deniedCommands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}.`,
+    what: `The doctor's user may not run ${list(deniedCommands)} at ${list(addressesOf(servers))}.`,
+    why: 'Checks that need these commands were skipped.',
+    todo: `Run the doctor as a ${kind} user with ${deniedCommands.map((command) => `+${command.toLowerCase().replace(' ', '|')}`).join(' ')}.`,
     about: addressesOf(servers),
   };
 }

@@ -4,7 +4,7 @@ import type { Rule } from '../rule.ts';
 
 export const paused: Rule = {
   name: 'paused',
-  summary: 'Sentinels that replace no master for the time being (switchmaster pause).',
+  summary: 'Automatic failover is paused (switchmaster pause).',
   check(snapshot) {
     const pause = pauseOf(snapshot);
     if (!pause) return [];
@@ -12,8 +12,8 @@ export const paused: Rule = {
       {
         severity: 'warning',
         what: formatPause(pause),
-        why: 'A crash of the master is an outage until then.',
-        todo: 'When the maintenance is over, run switchmaster resume.',
+        why: 'If the master crashes, the sentinels do not replace it during the pause.',
+        todo: 'Run "switchmaster resume" when the maintenance is over.',
         about: pause.changes.map(({ at }) => formatAddress(at)),
       },
     ];

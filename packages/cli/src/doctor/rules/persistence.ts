@@ -5,7 +5,7 @@ import { list } from '../format.ts';
 
 export const persistence: Rule = {
   name: 'persistence',
-  summary: 'Nodes that keep nothing on disk, and come back empty.',
+  summary: 'Nodes without persistence, which restart empty.',
   check({ nodes }) {
     const volatile = nodes.filter(
       ({ config }) => config.get('appendonly') === 'no' && config.get('save') === '',
@@ -14,10 +14,10 @@ export const persistence: Rule = {
     return [
       {
         severity: 'warning',
-        what: `Nothing is kept on disk at ${list(addressesOf(volatile))} (appendonly no, save "").`,
-        why: 'A master that is restarted before the sentinels notice comes back empty, and its replicas empty themselves to match it.',
+        what: `Persistence is off at ${list(addressesOf(volatile))} (appendonly no, save "").`,
+        why: 'A master that restarts before the sentinels fail over comes back empty, and its replicas then delete their data too.',
         todo: {
-          text: 'Keep it on disk. If the data may be lost, at least do not restart a dead master automatically before the sentinels have replaced it.',
+          text: 'Turn on the append-only file. Without it, never restart a crashed master automatically before the failover.',
           commands: persist(volatile, ['CONFIG', 'SET', 'appendonly', 'yes']),
         },
         about: addressesOf(volatile),

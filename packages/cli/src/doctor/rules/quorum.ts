@@ -6,23 +6,23 @@ import { count } from '../format.ts';
 
 export const quorum: Rule = {
   name: 'quorum',
-  summary: 'A quorum that cannot be reached, a majority that is out of sight, or a quorum of one.',
+  summary: 'A quorum that is 1 or unattainable, or too few responding sentinels.',
   check(snapshot) {
     const sentinels = monitoringSentinels(snapshot);
     const known = Math.max(sentinels.length, ...sentinels.map(({ peers }) => peers.length + 1));
     const needed = Math.max(0, ...sentinels.map(({ master }) => toNumber(master.get('quorum')) ?? 0));
     const majority = Math.floor(known / 2) + 1;
     return [
-      ...(needed > known ? [impossible(needed, known, snapshot.name, sentinels)] : []),
+      ...(needed > known ? [unattainable(needed, known, snapshot.name, sentinels)] : []),
       ...(known >= needed && sentinels.length < Math.max(needed, majority)
-        ? [outOfSight(known, Math.max(needed, majority), sentinels)]
+        ? [tooFewRespond(known, Math.max(needed, majority), sentinels)]
         : []),
-      ...(needed === 1 && known > 2 ? [single(known, majority, snapshot.name, sentinels)] : []),
+      ...(needed === 1 && known > 2 ? [quorumOfOne(known, majority, snapshot.name, sentinels)] : []),
     ];
   },
 };
 
-function impossible(
+function unattainable(
   needed: number,
   known: number,
   name: string,
@@ -30,8 +30,8 @@ function impossible(
 ): Finding {
   return {
     severity: 'problem',
-    what: `The quorum is ${needed}, and there ${known === 1 ? 'is' : 'are'} only ${count(known, 'sentinel')}.`,
-    why: 'A crash of the master will never be agreed upon: there will be no failover.',
+    what: `The quorum is ${needed}, but there ${known === 1 ? 'is' : 'are'} only ${count(known, 'sentinel')}.`,
+    why: 'The sentinels can never agree that the master is down, so they will not fail over.',
     todo: {
       text: 'Lower it to a majority, or add sentinels.',
       commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', Math.floor(known / 2) + 1]),
@@ -40,17 +40,17 @@ function impossible(
   };
 }
 
-function outOfSight(known: number, needed: number, sentinels: readonly SentinelSnapshot[]): Finding {
+function tooFewRespond(known: number, needed: number, sentinels: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'problem',
-    what: `Only ${sentinels.length} of ${count(known, 'sentinel')} answer, and a failover needs ${needed}.`,
-    why: 'While that is so, a crash of the master is an outage without end.',
-    todo: 'Bring back the sentinels that do not answer. How to have one forgotten that was removed for good is the matter of leftover-sentinel.',
+    what: `Only ${sentinels.length} of ${count(known, 'sentinel')} respond, but a failover needs ${needed}.`,
+    why: 'If the master crashes now, there is no automatic failover.',
+    todo: 'Restart the sentinels that are down. To remove a decommissioned sentinel, see the rule leftover-sentinel.',
     about: addressesOf(sentinels),
   };
 }
 
-function single(
+function quorumOfOne(
   known: number,
   majority: number,
   name: string,
@@ -59,7 +59,7 @@ function single(
   return {
     severity: 'warning',
     what: `The quorum is 1 of ${count(known, 'sentinel')}.`,
-    why: 'One sentinel with a bad connection is enough to begin a failover of a master that is well.',
+    why: 'One sentinel with a bad connection can start a failover of a healthy master.',
     todo: {
       text: 'Raise it to a majority.',
       commands: runAt(sentinels, ['SENTINEL', 'SET', name, 'quorum', majority]),

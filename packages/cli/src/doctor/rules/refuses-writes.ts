@@ -1,92 +1,100 @@
 import { formatAddress } from '@switchmaster/core';
-import { type Advice, runAt } from '../advice.ts';
-import { masterState } from '../outage.ts';
 import { parseFields, toNumber } from '../../replies.ts';
-import type { Finding, Rule } from '../rule.ts';
-import { masterOf, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
-import { replicasByOffset, recoveryAdvice } from '../recovery-advice.ts';
+import { type Advice, runAt } from '../advice.ts';
 import { bytes, count } from '../format.ts';
+import { masterState } from '../outage.ts';
+import { recoveryAdvice } from '../recovery/advice.ts';
+import { replicasByRecency } from '../recovery/newest-data.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
 const nearlyFull = 0.9;
 
 export const refusesWrites: Rule = {
   name: 'refuses-writes',
   summary:
-    'A master that refuses writes (memory is full, nothing can be saved, replicas are missing, it is busy or loads), or soon will.',
+    'A master that rejects or blocks writes, or soon will: out of memory, disk errors, too few replicas, paused, busy or loading.',
   check(snapshot) {
     const master = masterOf(snapshot);
-    const occupied = master ? aboutOccupation(master, snapshot) : [];
-    if (occupied.length > 0) return occupied;
-    return master?.role === 'master'
-      ? [...aboutMemory(master), ...aboutSnapshots(master), ...aboutLog(master), ...aboutReplicas(master)]
-      : [];
+    const unavailable = master ? checkAvailability(master, snapshot) : [];
+    const checks = [checkPause, checkMemory, checkDisk, checkReplicas];
+    const rejections = master?.role === 'master' ? checks.flatMap((check) => check(master)) : [];
+    const failingReplicas = replicasOf(snapshot).filter(rejectsPingWithMisconf).map(replicaDiskError);
+    return [...(unavailable.length > 0 ? unavailable : rejections), ...failingReplicas];
   },
 };
 
-const occupations = {
-  busy: 'runs a script, and answers nothing else',
-  loading: 'loads its data from the disk',
-  full: 'takes no more connections (maxclients)',
-};
+function problem({ address }: NodeSnapshot, state: string, why: string, todo: Advice | string): Finding {
+  const about = [formatAddress(address)];
+  return { severity: 'problem', what: `Master ${formatAddress(address)} ${state}.`, why, todo, about };
+}
 
-/** Answers come, and no write goes through. */
-function aboutOccupation(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+function checkAvailability(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const state = masterState(snapshot);
-  if (state !== 'busy' && state !== 'loading' && state !== 'full') return [];
+  const why = 'It accepts no writes until it has finished.';
+  if (state === 'busy') return [problem(master, 'is busy running a script', why, killScript(master))];
+  if (state === 'loading')
+    return [problem(master, 'is loading its data from disk', why, whileLoading(master, snapshot))];
+  if (state !== 'full') return [];
   return [
-    {
-      severity: 'problem',
-      what: `The master ${formatAddress(master.address)} ${occupations[state]}.`,
-      why:
-        state === 'full'
-          ? 'Clients that are connected go on. Whoever has to connect anew cannot write.'
-          : 'Until that is over, nothing can be written.',
-      todo: ending(state, master, snapshot),
-      about: [formatAddress(master.address)],
-    },
+    problem(
+      master,
+      'has reached maxclients',
+      'Existing connections still work, but new ones are rejected.',
+      'Find the application that leaks connections and stop it. Then raise maxclients or set timeout.',
+    ),
   ];
 }
 
-function ending(state: keyof typeof occupations, master: NodeSnapshot, snapshot: Snapshot): Advice | string {
-  if (state === 'full')
-    return 'Find the application that opens connections and does not close them, and stop it: the node lets in nobody else, not even to look. Afterwards raise maxclients, or set timeout.';
-  if (state === 'busy') {
-    const kind = master.failure?.message.includes('FUNCTION KILL') ? 'FUNCTION' : 'SCRIPT';
-    return {
-      text: 'End the script. If it has written already, the answer is UNKILLABLE: then only patience or a failover helps, and a failover drops what the script has written.',
-      commands: runAt([master], [kind, 'KILL']),
-      preconditions: [],
-    };
+function killScript(master: NodeSnapshot): Advice {
+  const kind = master.failure?.message.includes('FUNCTION KILL') ? 'FUNCTION' : 'SCRIPT';
+  return {
+    text: "Kill the script. If the reply is UNKILLABLE, the script has already written: wait for it, or fail over and lose the script's writes.",
+    commands: runAt([master], [kind, 'KILL']),
+    preconditions: [],
+  };
+}
+
+/** An RDB file may be older than the replicas' data, which they would discard to match it. */
+function whileLoading(master: NodeSnapshot, snapshot: Snapshot): Advice | string {
+  const hasAllWrites = master.config.get('appendonly') === 'yes';
+  if (!hasAllWrites && replicasByRecency(snapshot).length > 0) return recoveryAdvice(snapshot);
+  return `Wait about ${Math.max(1, toNumber(master.info.get('loading_eta_seconds')) ?? 0)} s.`;
+}
+
+function checkPause(master: NodeSnapshot): Finding[] {
+  const why = 'Write commands block until that ends.';
+  if (master.info.get('master_failover_state') === 'waiting-for-sync') {
+    const text = 'Abort the FAILOVER, unless the replica is about to catch up.';
+    const todo = { text, commands: runAt([master], ['FAILOVER', 'ABORT']) };
+    return [problem(master, 'is running FAILOVER and waits for a replica to catch up', why, todo)];
   }
-  const seconds = toNumber(master.info.get('loading_eta_seconds')) ?? 0;
-  const isComplete = master.config.get('appendonly') === 'yes';
-  if (isComplete || replicasByOffset(snapshot).length === 0)
-    return `Wait: it has about ${Math.max(1, seconds)} s to go.`;
-  return recoveryAdvice(snapshot);
-}
-
-function aboutMemory(master: NodeSnapshot): Finding[] {
-  const limit = toNumber(master.info.get('maxmemory')) ?? 0;
-  const counted =
-    (toNumber(master.info.get('used_memory')) ?? 0) -
-    (toNumber(master.info.get('mem_not_counted_for_evict')) ?? 0);
-  if (limit === 0 || counted < nearlyFull * limit || canEvict(master)) return [];
-  const isFull = counted > limit;
-  const where = formatAddress(master.address);
+  if (!master.writesPaused) return [];
   return [
-    {
-      severity: isFull ? 'problem' : 'warning',
-      what: `The master ${where} uses ${bytes(counted)} of the ${bytes(limit)} that maxmemory allows, and has nothing to evict (maxmemory-policy ${master.info.get('maxmemory_policy')}).`,
-      why: isFull
-        ? 'It refuses every write that takes memory (OOM).'
-        : 'When that is used up it refuses every write (OOM).',
-      todo: 'Delete what is not needed, or CONFIG SET maxmemory to more on every node, and CONFIG REWRITE. Where all of it is a cache: CONFIG SET maxmemory-policy allkeys-lru on every node.',
-      about: [where],
-    },
+    problem(master, 'has paused writes (CLIENT PAUSE)', why, {
+      text: 'Wait if a switchover is running. If one was killed, run "switchmaster repair".',
+      question: 'Did another program pause writes and leave them paused?',
+      commands: runAt([master], ['CLIENT', 'UNPAUSE']),
+    }),
   ];
 }
 
-/** With `volatile-…` only keys that expire are evicted. */
+function checkMemory(master: NodeSnapshot): Finding[] {
+  const { info } = master;
+  const limit = toNumber(info.get('maxmemory')) ?? 0;
+  const used =
+    (toNumber(info.get('used_memory')) ?? 0) - (toNumber(info.get('mem_not_counted_for_evict')) ?? 0);
+  if (limit === 0 || used < nearlyFull * limit || canEvict(master)) return [];
+  const finding = problem(
+    master,
+    `uses ${bytes(used)} of its maxmemory of ${bytes(limit)}, and cannot evict keys (maxmemory-policy ${info.get('maxmemory_policy')})`,
+    'Above the limit, it rejects every write that needs memory (OOM).',
+    'Delete keys, or raise the limit on every node with CONFIG SET maxmemory and CONFIG REWRITE. If all data is a cache, set maxmemory-policy to allkeys-lru instead.',
+  );
+  return [{ ...finding, severity: used > limit ? 'problem' : 'warning' }];
+}
+
+/** The `volatile-*` policies evict only keys that have a TTL. */
 function canEvict({ info }: NodeSnapshot): boolean {
   const policy = info.get('maxmemory_policy') ?? '';
   if (!policy.startsWith('volatile-')) return policy !== 'noeviction';
@@ -94,53 +102,53 @@ function canEvict({ info }: NodeSnapshot): boolean {
   return databases.some(([, value]) => (toNumber(parseFields(value).get('expires')) ?? 0) > 0);
 }
 
-function aboutSnapshots(master: NodeSnapshot): Finding[] {
+const diskHint = 'Its log has the cause, usually a full disk or a read-only directory.';
+
+function checkDisk(master: NodeSnapshot): Finding[] {
   const { info, config } = master;
-  const stops = config.get('stop-writes-on-bgsave-error') === 'yes' && Boolean(config.get('save'));
-  if (info.get('rdb_last_bgsave_status') !== 'err' || !stops) return [];
-  return [
-    {
-      severity: 'problem',
-      what: `The last snapshot of the master ${formatAddress(master.address)} failed.`,
-      why: 'Until one succeeds it refuses every write (MISCONF).',
-      todo: {
-        text: 'The reason is in its log: a full disk, as a rule, or a folder that it may not write to. Mend that. Then have a snapshot made: writes go on when it succeeds.',
-        commands: runAt([master], ['BGSAVE']),
-      },
-      about: [formatAddress(master.address)],
-    },
-  ];
+  const why = 'Until it can, it rejects every write, and the sentinels treat it as down.';
+  if (info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err') {
+    const todo = `Fix the disk error. ${diskHint} The server retries every second.`;
+    return [problem(master, 'cannot write its append-only file (MISCONF)', why, todo)];
+  }
+  const stopsOnError = config.get('stop-writes-on-bgsave-error') === 'yes' && Boolean(config.get('save'));
+  const hasFailed = stopsOnError && info.get('rdb_last_bgsave_status') === 'err';
+  if (!hasFailed && !rejectsPingWithMisconf(master)) return [];
+  const todo = {
+    text: `Fix the disk error, then save a snapshot. ${diskHint}`,
+    commands: runAt([master], ['BGSAVE']),
+  };
+  return [problem(master, 'cannot save its RDB snapshot (MISCONF)', why, todo)];
 }
 
-function aboutLog({ info, address }: NodeSnapshot): Finding[] {
-  if (info.get('aof_enabled') !== '1' || info.get('aof_last_write_status') !== 'err') return [];
-  return [
-    {
-      severity: 'problem',
-      what: `The master ${formatAddress(address)} cannot write its append-only file.`,
-      why: 'Until it can, it refuses every write (MISCONF).',
-      todo: 'The reason is in its log: a full disk, as a rule. It tries again by itself once a second.',
-      about: [formatAddress(address)],
-    },
-  ];
+function rejectsPingWithMisconf({ pingError }: NodeSnapshot): boolean {
+  return pingError === 'MISCONF';
 }
 
-function aboutReplicas(node: NodeSnapshot): Finding[] {
-  const { info, config, address } = node;
-  const minimum = toNumber(config.get('min-replicas-to-write')) ?? 0;
-  const linked = toNumber(info.get('min_slaves_good_slaves')) ?? minimum;
-  if (linked >= minimum) return [];
-  const where = formatAddress(address);
+function replicaDiskError({ address }: NodeSnapshot): Finding {
+  return {
+    severity: 'warning',
+    what: `Replica ${formatAddress(address)} cannot write to its disk (MISCONF).`,
+    why: 'It rejects PING, so the sentinels treat it as down and do not promote it.',
+    todo: `Fix the disk error, then run BGSAVE there. ${diskHint}`,
+    about: [formatAddress(address)],
+  };
+}
+
+function checkReplicas(master: NodeSnapshot): Finding[] {
+  // INFO has this field only while min-replicas-to-write is at least 1.
+  const inSync = toNumber(master.info.get('min_slaves_good_slaves'));
+  const minimum = toNumber(master.config.get('min-replicas-to-write')) ?? 1;
+  if (inSync === undefined || inSync >= minimum) return [];
   return [
-    {
-      severity: 'problem',
-      what: `The master ${where} has ${count(linked, 'replica')} that ${linked === 1 ? 'keeps' : 'keep'} up, and min-replicas-to-write asks for ${minimum}.`,
-      why: 'Until there are as many it refuses every write (NOREPLICAS).',
-      todo: {
-        text: `Bring the replicas back: other findings say what is wrong with them. If that takes long, lower the setting: writes go on at once.`,
-        commands: runAt([node], ['CONFIG', 'SET', 'min-replicas-to-write', linked]),
+    problem(
+      master,
+      `has ${count(inSync, 'replica')} in sync, but min-replicas-to-write requires ${minimum}`,
+      'It rejects every write (NOREPLICAS).',
+      {
+        text: 'Bring the replicas back, or lower the setting to accept writes at once. Other findings say what is wrong with the replicas.',
+        commands: runAt([master], ['CONFIG', 'SET', 'min-replicas-to-write', inSync]),
       },
-      about: [where],
-    },
+    ),
   ];
 }

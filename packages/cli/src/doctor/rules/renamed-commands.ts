@@ -4,7 +4,7 @@ import { list, plural } from '../format.ts';
 
 export const renamedCommands: Rule = {
   name: 'renamed-commands',
-  summary: 'Nodes where a command that sentinels need has another name (rename-command).',
+  summary: 'Nodes that hide a command that sentinels need (rename-command).',
   check({ nodes }) {
     const changed = nodes.filter(({ renamed }) => renamed.length > 0);
     if (changed.length === 0) return [];
@@ -13,8 +13,8 @@ export const renamedCommands: Rule = {
       {
         severity: 'problem',
         what: `${list(names)} ${plural(names, 'is an unknown command', 'are unknown commands')} at ${list(addressesOf(changed))}.`,
-        why: 'Sentinels run it there in every failover. Unless they know its new name, no failover ever succeeds.',
-        todo: `If they know it ("sentinel rename-command" in their configuration), leave this rule out with --ignore. Otherwise take rename-command out of the configuration of the nodes, and use ACL users in its place; or tell every sentinel: SENTINEL SET, the name of the master, rename-command, ${names[0]} and its new name.`,
+        why: 'Sentinels need it in every failover. Unless they know the new name, every failover fails.',
+        todo: `If every sentinel.conf has a matching "sentinel rename-command", skip this rule with --ignore. Otherwise replace rename-command on the nodes with ACL users, or run SENTINEL SET <master name> rename-command ${names[0]} <new name> on every sentinel.`,
         about: addressesOf(changed),
       },
     ];

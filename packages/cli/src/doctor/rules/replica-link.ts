@@ -14,30 +14,30 @@ import { list, plural } from '../format.ts';
 
 export const replicaLink: Rule = {
   name: 'replica-link',
-  summary: 'Replicas that have lost their master.',
+  summary: 'Replicas whose link to the master is down.',
   check(snapshot) {
     // In an outage every replica has lost its link, and can still be promoted.
     if (masterState(snapshot) !== 'well') return [];
     // Another rule reports replicas that are down.
     const replicas = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
-    const cut = replicas.filter((node) => isCut(snapshot, node));
-    if (cut.length === 0) return [];
-    const all = cut.length === replicas.length;
+    const disconnected = replicas.filter((node) => isLinkDown(snapshot, node));
+    if (disconnected.length === 0) return [];
+    const all = disconnected.length === replicas.length;
     return [
       {
         severity: all ? 'problem' : 'warning',
-        what: `${all ? 'No replica is' : `${list(addressesOf(cut))} ${plural(cut, 'is', 'are')} not`} connected to the master.`,
+        what: `${all ? 'No replica is' : `${list(addressesOf(disconnected))} ${plural(disconnected, 'is', 'are')} not`} connected to the master.`,
         why: all
-          ? 'Every write is on one machine only, and nobody can be promoted without losing data.'
-          : 'Such a replica falls behind with each write, and is not promoted once it has been cut off for too long.',
-        todo: 'Look into the log there. Usual causes: masterauth or masteruser is wrong, the master is not reachable from there, or a full synchronization fails again and again (client-output-buffer-limit replica).',
-        about: addressesOf(cut),
+          ? 'New writes exist only on the master, so any failover loses data.'
+          : 'Such a replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
+        todo: "Check the replica's log. Common causes: masterauth or masteruser is wrong, the master is unreachable from there, or the full resync keeps failing (client-output-buffer-limit replica).",
+        about: addressesOf(disconnected),
       },
     ];
   },
 };
 
-function isCut(snapshot: Snapshot, node: NodeSnapshot): boolean {
+function isLinkDown(snapshot: Snapshot, node: NodeSnapshot): boolean {
   if (!isQueryable(node))
     return (
       !isConnected(snapshot, node) &&

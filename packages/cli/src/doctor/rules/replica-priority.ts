@@ -5,7 +5,7 @@ import { groupBy, list, plural } from '../format.ts';
 
 export const replicaPriority: Rule = {
   name: 'replica-priority',
-  summary: 'Replicas that are never promoted, or are preferred to replicas with newer data.',
+  summary: 'Replicas that are never promoted, or that win over replicas with newer data.',
   check(snapshot) {
     return [...neverPromoted(snapshot), ...unequal(snapshot)];
   },
@@ -23,10 +23,10 @@ function neverPromoted(snapshot: Snapshot): Finding[] {
         ? 'Every replica has replica-priority 0.'
         : `${list(addressesOf(never))} ${plural(never, 'has', 'have')} replica-priority 0.`,
       why: all
-        ? 'Nobody can be promoted: there will be no failover.'
-        : 'Such a replica is never promoted, and counts for nothing in a failover.',
+        ? 'No replica can be promoted, so there will be no failover.'
+        : 'Sentinel never promotes such a replica.',
       todo: {
-        text: `Unless that is meant${all ? '' : ', as for a backup or a distant site'}, let them be promoted.`,
+        text: `Raise the priority, unless this is intended${all ? '' : ', as for a backup or a remote site'}.`,
         commands: persist(never, ['CONFIG', 'SET', 'replica-priority', 100]),
       },
       about: addressesOf(never),
@@ -43,10 +43,10 @@ function unequal(snapshot: Snapshot): Finding[] {
   return [
     {
       severity: 'note',
-      what: `The replicas differ in replica-priority (${each.join('; ')}).`,
-      why: 'The lowest number is promoted, even if another replica has newer data: what only that one has confirmed is lost.',
+      what: `The replicas have different values of replica-priority (${each.join('; ')}).`,
+      why: 'Sentinel promotes the lowest number, even if another replica has newer data. That data is then lost.',
       todo: {
-        text: 'Unless that is meant, give all the same number.',
+        text: 'Use the same priority everywhere, unless this is intended.',
         commands: persist(replicas, ['CONFIG', 'SET', 'replica-priority', 100]),
       },
       about: addressesOf(replicas),

@@ -4,13 +4,13 @@ import { brokenSnapshots, unreachable } from '../../../test/broken-snapshots.ts'
 import { runRules } from '../run-rules.ts';
 import { rules } from './index.ts';
 
-describe('each rule on its own', () => {
+describe('the rules, on broken snapshots', () => {
   it.each(brokenSnapshots)('%s', (_, change, expected) => {
     const found = runRules(healthySnapshot(change));
     expect(found.map(({ severity, rule }) => `${severity} ${rule}`)).toEqual(expected);
   });
 
-  it('texts are whole sentences on one line', () => {
+  it('every message consists of whole sentences on one line', () => {
     const texts = brokenSnapshots
       .flatMap(([, change]) => runRules(healthySnapshot(change)))
       .flatMap(({ what, why, todo }) => [what, why, todo]);
@@ -21,18 +21,18 @@ describe('each rule on its own', () => {
     ).toEqual([]);
   });
 
-  it('is in the table', () => {
+  it('the table covers every rule', () => {
     const covered = new Set(
       brokenSnapshots.flatMap(([, , expected]) => expected.map((title) => title.split(' ')[1])),
     );
-    const counted = rules
+    const missing = rules
       .map(({ name }) => name)
       .filter((name) => !covered.has(name) && name !== 'leftover-sentinel');
-    expect(counted).toEqual([]);
+    expect(missing).toEqual([]);
   });
 });
 
-describe('sentinels that are gone', () => {
+describe('sentinels that are down', () => {
   const gone = { failure: unreachable, masterAddress: undefined, master: row({}), peers: [], id: undefined };
   const seenDown = aSentinel(1).peers.map((peer) =>
     row({ ...Object.fromEntries(peer), flags: 's_down,sentinel' }),
@@ -47,9 +47,9 @@ describe('sentinels that are gone', () => {
     expect(found.map(({ rule }) => rule)).toEqual(['quorum', 'leftover-sentinel', 'leftover-sentinel']);
   });
 
-  it('are strangers where nobody names them', () => {
-    const stranger = aSentinel(9, { ...gone, announced: undefined });
-    const finding = runRules(healthySnapshot({ sentinels: [...healthySnapshot().sentinels, stranger] })).find(
+  it('are reported as unknown if no other sentinel lists them', () => {
+    const unlisted = aSentinel(9, { ...gone, announced: undefined });
+    const finding = runRules(healthySnapshot({ sentinels: [...healthySnapshot().sentinels, unlisted] })).find(
       ({ rule }) => rule === 'leftover-sentinel',
     );
     expect(finding?.what).toContain('no other sentinel knows it');

@@ -6,7 +6,7 @@ import { list } from '../format.ts';
 
 export const secondName: Rule = {
   name: 'second-name',
-  summary: 'Masters that the sentinels watch under another name as well.',
+  summary: 'Masters that are monitored under more than one name.',
   check(snapshot) {
     const others = otherNames(snapshot);
     const [first] = others;
@@ -15,10 +15,10 @@ export const secondName: Rule = {
     return [
       {
         severity: 'problem',
-        what: `The sentinels watch ${formatAddress(first.address)} under ${others.length === 1 ? 'the name' : `${others.length} more names:`} ${list(names)}${others.length === 1 ? ', too' : ''}.`,
-        why: 'They fail over by each name for itself. After a failover by one name the others have no master, more failovers follow, and each loses writes.',
+        what: `The sentinels also monitor ${formatAddress(first.address)} as ${list(names)}.`,
+        why: 'Each name fails over separately. A failover under one name triggers more under the others, and each loses writes.',
         todo: {
-          text: 'Have the sentinels forget all names but one.',
+          text: 'Remove all names but one.',
           question: `Do all applications use '${snapshot.name}'?`,
           commands: runAt(
             monitoringSentinels(snapshot),

@@ -18,9 +18,9 @@ export const sentinelCount: Rule = {
           ? `There ${plural(sentinels, 'is', 'are')} only ${count(number, 'sentinel')}.`
           : `There is an even number of sentinels: ${number}.`,
         why: few
-          ? 'A failover needs a majority of all sentinels, so the loss of one is the loss of every failover.'
-          : `${number} sentinels survive the loss of ${tolerated}, as ${number - 1} do, and in an even split neither half has a majority.`,
-        todo: few ? 'Run at least three, on machines that fail independently.' : 'Add one, or take one away.',
+          ? 'A failover needs a majority of all sentinels, so losing one prevents every failover.'
+          : `${number} sentinels tolerate ${count(tolerated, 'failure')}, the same as ${number - 1}. In an even network split, neither side has a majority.`,
+        todo: few ? 'Run at least three, on hosts that fail independently.' : 'Add or remove one.',
         about: addressesOf(sentinels),
       },
     ];

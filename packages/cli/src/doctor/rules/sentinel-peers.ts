@@ -12,12 +12,12 @@ import { groupBy, list, plural } from '../format.ts';
 
 export const sentinelPeers: Rule = {
   name: 'sentinel-peers',
-  summary: 'Sentinels that do not know the same others, do not reach each other, or share an id.',
-  check: (snapshot) => [...sharedIds(snapshot), ...estranged(snapshot), ...differentLists(snapshot)],
+  summary: 'Sentinels that do not know or reach each other, or that share an ID.',
+  check: (snapshot) => [...sharedIds(snapshot), ...markedDownByPeers(snapshot), ...differentLists(snapshot)],
 };
 
-const patience =
-  'They learn of each other through the nodes, within two seconds: run this again then. A sentinel that still lacks some is not let in at the nodes, or may not use the channel __sentinel__:hello there.';
+const discoveryHint =
+  'Sentinels discover each other through the nodes within 2 s, so run the doctor again. If some are still missing, check that each can log in to the nodes and use the channel __sentinel__:hello.';
 
 function differentLists(snapshot: Snapshot): Finding[] {
   const sentinels = monitoringSentinels(snapshot);
@@ -32,29 +32,33 @@ function differentLists(snapshot: Snapshot): Finding[] {
   return [
     {
       severity: 'warning',
-      what: `The sentinels do not know the same others: ${views.join(', ')}.`,
-      why: 'Who leads a failover needs the votes of a majority of those it knows. With different lists there are different majorities.',
+      what: `The sentinels know different numbers of other sentinels: ${views.join(', ')}.`,
+      why: 'A leader needs votes from a majority of the sentinels that it knows, so they disagree on what a majority is.',
       todo: surplus
-        ? resetSentinels(missing ? patience : '', snapshot, 'Were the others removed for good?')
-        : patience,
+        ? resetSentinels(
+            missing ? discoveryHint : 'Make them forget the sentinels that no longer exist.',
+            snapshot,
+            'Were the extra sentinels decommissioned?',
+          )
+        : discoveryHint,
       about: addressesOf([...groups.values()].flat()),
     },
   ];
 }
 
-/** Sentinels with different passwords answer us, but refuse each other's PING and take each other for down. */
-function estranged(snapshot: Snapshot): Finding[] {
-  const shunned = monitoringSentinels(snapshot).filter((one) =>
+/** Sentinels with different passwords reject each other's `PING`, and mark each other as down. */
+function markedDownByPeers(snapshot: Snapshot): Finding[] {
+  const marked = monitoringSentinels(snapshot).filter((one) =>
     viewsOfSentinel(snapshot, one).some((row) => hasFlag(row, 's_down')),
   );
-  if (shunned.length === 0) return [];
+  if (marked.length === 0) return [];
   return [
     {
       severity: 'problem',
-      what: `Other sentinels take ${list(addressesOf(shunned))} for down, and we get answers there.`,
-      why: 'They get no votes from there, and without a majority there is no failover.',
-      todo: 'If sentinels ask for a password, they need it for each other: the same requirepass everywhere, or sentinel sentinel-user and sentinel-pass in their configuration. Otherwise a firewall or TLS (tls-replication) is in the way.',
-      about: addressesOf(shunned),
+      what: `Other sentinels mark ${list(addressesOf(marked))} as down, but ${plural(marked, 'it responds', 'they respond')} from here.`,
+      why: 'They get no votes from such a sentinel, and a failover needs a majority.',
+      todo: 'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check firewalls and tls-replication.',
+      about: addressesOf(marked),
     },
   ];
 }
@@ -63,15 +67,15 @@ function estranged(snapshot: Snapshot): Finding[] {
 function sharedIds({ sentinels }: Snapshot): Finding[] {
   const known = sentinels.filter(({ id }) => id !== undefined);
   const groups = [...groupBy(known, ({ id }) => id ?? '').values()];
-  return groups.filter((group) => group.length > 1).map(describeTwins);
+  return groups.filter((group) => group.length > 1).map(describeSharedId);
 }
 
-function describeTwins(group: readonly SentinelSnapshot[]): Finding {
+function describeSharedId(group: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'problem',
-    what: `The sentinels ${list(addressesOf(group))} have the same id.`,
-    why: 'They ignore each other, and the others take them for a single one: there are fewer votes than sentinels.',
-    todo: `Their sentinel.conf was copied. Stop ${list(addressesOf(group.slice(1)))}, delete the line "sentinel myid" in the sentinel.conf there, and start again: a new id is made.`,
+    what: `The sentinels ${list(addressesOf(group))} have the same ID.`,
+    why: 'They ignore each other, and the other sentinels count them as one, so there are fewer votes than sentinels.',
+    todo: `Their sentinel.conf was copied. Stop ${list(addressesOf(group.slice(1)))}, delete the line "sentinel myid" from its sentinel.conf, and restart it to generate a new ID.`,
     about: addressesOf(group),
   };
 }

@@ -1,7 +1,7 @@
 import { runAt } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { toNumber } from '../../replies.ts';
-import { originalDownAfter } from '../../switchover/temporary-settings.ts';
+import { configuredDownAfter, currentDownAfter, savedSettings } from '../../pause/down-after.ts';
 import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snapshot.ts';
 import { groupBy, list } from '../format.ts';
 
@@ -9,20 +9,17 @@ const settings = ['quorum', 'down-after-milliseconds', 'failover-timeout', 'para
 
 export const sentinelSettings: Rule = {
   name: 'sentinel-settings',
-  summary:
-    'Sentinels with different settings for the same master: quorum, down-after, failover-timeout, parallel-syncs.',
+  summary: 'Sentinels that differ in quorum, down-after-milliseconds, failover-timeout or parallel-syncs.',
   check: (snapshot) =>
     settings
-      // Another rule reports values that a pause or a guard has set.
-      .filter(
-        (setting) => setting !== 'down-after-milliseconds' || !monitoringSentinels(snapshot).some(isRaised),
-      )
+      .filter((setting) => !monitoringSentinels(snapshot).some((one) => isTemporary(setting, one)))
       .flatMap((setting) => differences(setting, monitoringSentinels(snapshot), snapshot.name)),
 };
 
-function isRaised({ master }: SentinelSnapshot): boolean {
-  const downAfterMs = toNumber(master.get('down-after-milliseconds')) ?? 0;
-  return originalDownAfter(downAfterMs) !== downAfterMs;
+/** Other rules report the values that switchmaster's own commands set. */
+function isTemporary(setting: string, { master }: SentinelSnapshot): boolean {
+  if (setting === 'parallel-syncs') return savedSettings(master) !== undefined;
+  return setting === 'down-after-milliseconds' && configuredDownAfter(master) !== currentDownAfter(master);
 }
 
 function differences(setting: string, sentinels: readonly SentinelSnapshot[], name: string): Finding[] {
@@ -35,11 +32,11 @@ function differences(setting: string, sentinels: readonly SentinelSnapshot[], na
   return [
     {
       severity: 'warning',
-      what: `The sentinels do not agree on ${setting}: ${list(values)}.`,
-      why: 'Each one goes by its own value, so what happens in a failover depends on which of them leads it.',
+      what: `The sentinels have different values of ${setting}: ${list(values)}.`,
+      why: 'Each sentinel uses its own value, so a failover behaves differently depending on which one leads it.',
       todo: {
-        text: 'Give all of them the same value.',
-        question: `Is ${common} right?`,
+        text: 'Use the same value on every sentinel.',
+        question: `Is ${common} the right value?`,
         commands: number === undefined ? [] : runAt(others, ['SENTINEL', 'SET', name, setting, number]),
       },
       about: addressesOf(sentinels),

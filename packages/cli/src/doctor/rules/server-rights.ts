@@ -12,24 +12,24 @@ interface Denied extends MissingPermission {
   readonly server: NodeSnapshot | SentinelSnapshot;
 }
 
-const texts = {
+const descriptions = {
   sentinels: {
     who: 'the sentinels',
-    why: 'A failover that needs it stops half-way: who may not be reconfigured is neither promoted nor demoted.',
+    why: 'A failover stops halfway, because the sentinels cannot promote or demote such a node.',
   },
   peers: {
     who: 'the sentinels',
-    why: 'They cannot agree that the master is down, so there will never be a failover. SENTINEL CKQUORUM does not notice.',
+    why: 'The sentinels cannot agree that the master is down, so they never fail over. SENTINEL CKQUORUM does not detect this.',
   },
   replication: {
-    who: 'its replicas',
-    why: 'When this node is the master, nobody can replicate it.',
+    who: 'the replicas',
+    why: 'When such a node is the master, replication fails.',
   },
 };
 
 export const serverRights: Rule = {
   name: 'server-rights',
-  summary: 'ACL users of sentinels and replicas that lack a right they need (Redis 7).',
+  summary: 'ACL users of sentinels and replicas that lack a permission (Redis 7.0 and later).',
   check({ nodes, sentinels }) {
     const missingPermissions = [...nodes, ...sentinels].flatMap((server) =>
       server.missingPermissions.map((denial): Denied => ({ ...denial, server })),
@@ -50,13 +50,13 @@ function describe(missingPermissions: readonly Denied[]): Finding[] {
   return [
     {
       severity: 'problem',
-      what: `The user '${user}' of ${texts[purpose].who} may not run ${list(commands)} at ${list(addressesOf(servers))}.`,
-      why: texts[purpose].why,
+      what: `The user '${user}' of ${descriptions[purpose].who} may not run ${list(commands)} at ${list(addressesOf(servers))}.`,
+      why: descriptions[purpose].why,
       todo:
         aclRules.length === 0
-          ? 'There is no such user: make it there as it is at the other nodes.'
+          ? 'The user does not exist there. Create it as on the other nodes.'
           : {
-              text: 'Give it the rights.',
+              text: 'Grant the permissions.',
               commands: servers.flatMap((one) => grant(one, user, aclRules)),
               preconditions: [],
             },
@@ -65,13 +65,15 @@ function describe(missingPermissions: readonly Denied[]): Finding[] {
   ];
 }
 
-/** The rights are saved in the ACL file, or else in the configuration. */
+/** Also saves the change, to the ACL file if there is one and to the config file otherwise. */
 function grant(
   server: NodeSnapshot | SentinelSnapshot,
   user: string,
   aclRules: readonly string[],
 ): Command[] {
-  const given = ['ACL', 'SETUSER', user, ...aclRules];
-  if (server.kind === 'sentinel') return runAt([server], given, ['SENTINEL', 'FLUSHCONFIG']);
-  return server.config.get('aclfile') ? runAt([server], given, ['ACL', 'SAVE']) : persist([server], given);
+  const setUser = ['ACL', 'SETUSER', user, ...aclRules];
+  if (server.kind === 'sentinel') return runAt([server], setUser, ['SENTINEL', 'FLUSHCONFIG']);
+  return server.config.get('aclfile')
+    ? runAt([server], setUser, ['ACL', 'SAVE'])
+    : persist([server], setUser);
 }

@@ -17,8 +17,8 @@ function majorityOfSentinels(sentinels: readonly SentinelSnapshot[]): Finding[] 
     {
       severity: 'warning',
       what: `${share} ${count(sentinels.length, 'sentinel')} run on one host, ${host}.`,
-      why: 'When that host goes, the majority that could order a failover goes with it.',
-      todo: 'Spread them over hosts, best over racks or zones, so that no single one holds a majority.',
+      why: 'If that host fails, too few sentinels are left for a failover.',
+      todo: 'Spread them over hosts, or better over racks or zones, so that none holds a majority.',
       about: addressesOf(together),
     },
   ];
@@ -31,7 +31,7 @@ function allNodes(nodes: readonly NodeSnapshot[]): Finding[] {
     {
       severity: 'warning',
       what: `All ${count(nodes.length, 'node')} run on one host, ${[...hosts].join('')}.`,
-      why: 'When that host goes, the replicas go with the master, and the data with them.',
+      why: 'If that host fails, the master and all replicas fail together.',
       todo: 'Run at least one replica on another host.',
       about: addressesOf(nodes),
     },

@@ -1,66 +1,76 @@
 import { formatAddress } from '@switchmaster/core';
-import { type Advice, runAt } from '../advice.ts';
-import { sharesReplicationId, keyCount, masterState, masterIsHealthy } from '../outage.ts';
-import type { Finding, Rule } from '../rule.ts';
-import { masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
-import { recoveryAdvice } from '../recovery-advice.ts';
+import { type Advice, replicate } from '../advice.ts';
 import { count } from '../format.ts';
+import { keyCount, masterState, sharesReplicationId } from '../outage.ts';
+import { recoveryAdvice } from '../recovery/advice.ts';
+import type { Finding, Rule } from '../rule.ts';
+import { resetSentinels } from '../sentinel-reset.ts';
+import { isSameProcess, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
 export const staleMaster: Rule = {
   name: 'stale-master',
-  summary:
-    'Nodes that say `master` though the sentinels name another one, and a master that does not say it.',
+  summary: 'A second master, a master that is a replica, or a master that is also listed as its own replica.',
   check(snapshot) {
-    const isWell = masterState(snapshot) === 'well';
-    // In an outage, one of these nodes may be the real master.
-    const stale = [...replicasOf(snapshot), ...(isWell ? snapshot.unmonitored : [])].filter(
-      ({ role }) => role === 'master',
+    const master = masterOf(snapshot);
+    const state = masterState(snapshot);
+    // In an outage, an unmonitored node may be the real master.
+    const seconds = [...replicasOf(snapshot), ...(state === 'well' ? snapshot.unmonitored : [])].filter(
+      (node) => node.role === 'master' && !(master && isSameProcess(node, master)),
     );
-    return [...aboutMaster(snapshot), ...stale.map((node) => aboutSecond(node, snapshot))];
+    const aliases = snapshot.nodes.filter((node) => master && node !== master && isSameProcess(node, master));
+    return [
+      ...(master && state === 'replica' ? [masterIsReplica(master, snapshot)] : []),
+      ...aliases.map((alias) => masterAlias(alias, snapshot)),
+      ...seconds.map((node) => secondMaster(node, master)),
+    ];
   },
 };
 
-function aboutMaster(snapshot: Snapshot): Finding[] {
-  const master = masterOf(snapshot);
-  if (!master || masterState(snapshot) !== 'replica') return [];
-  const where = formatAddress(master.address);
-  const follows = master.replicates ? ` of ${formatAddress(master.replicates)}` : '';
-  return [
-    {
-      severity: 'problem',
-      what: `The sentinels name ${where} as the master, and it says it is a replica${follows}.`,
-      why: 'Clients are led to a node that refuses their writes (READONLY).',
-      todo: recoveryAdvice(snapshot),
-      about: [where],
-    },
-  ];
-}
-
-function aboutSecond(node: NodeSnapshot, snapshot: Snapshot): Finding {
-  const master = masterOf(snapshot);
-  const current = master ? formatAddress(master.address) : 'another node';
-  const where = formatAddress(node.address);
+function masterIsReplica(master: NodeSnapshot, snapshot: Snapshot): Finding {
+  const address = formatAddress(master.address);
+  const upstream = master.replicates ? ` of ${formatAddress(master.replicates)}` : '';
   return {
     severity: 'problem',
-    what: `${where} says it is a master, while the sentinels name ${current}.`,
-    why: 'It takes writes of whoever still is connected to it, and all of them are lost when it is demoted.',
-    todo: master ? follow(node, master) : 'Wait until the sentinels name a master, and run this again.',
-    about: [where],
+    what: `The sentinels report ${address} as the master, but it is a replica${upstream}.`,
+    why: 'Clients connect to a node that rejects their writes (READONLY).',
+    todo: recoveryAdvice(snapshot),
+    about: [address],
   };
 }
 
-/** A demoted node drops its data. That is right for an old master, but not for the master of another deployment. */
-function follow(node: NodeSnapshot, master: NodeSnapshot): Advice {
-  const { host, port } = master.address;
-  const keys = keyCount(node);
-  const isStranger = keys !== 0 && !sharesReplicationId(node, master);
-  const own = keys === undefined ? 'its own data' : `its own ${count(keys, 'key')}`;
+function masterAlias({ address }: NodeSnapshot, snapshot: Snapshot): Finding {
   return {
-    text: 'After a failover the sentinels demote it within ten seconds or so. If they do not, they cannot reach it: make it a replica.',
-    question: isStranger
-      ? `Does ${formatAddress(node.address)} belong to this deployment, and may ${own} go? It shares no history with the master, and may be that of another deployment.`
+    severity: 'problem',
+    what: `The sentinels list ${formatAddress(address)} as a replica, but it is a second address of the master (same run_id).`,
+    why: 'They will make the master a replica of itself, which stops all writes.',
+    todo: resetSentinels('Make the sentinels forget that address.', snapshot),
+    about: [formatAddress(address)],
+  };
+}
+
+function secondMaster(node: NodeSnapshot, master: NodeSnapshot | undefined): Finding {
+  const address = formatAddress(node.address);
+  return {
+    severity: 'problem',
+    what: `${address} is a master, but the sentinels report ${master ? formatAddress(master.address) : 'another node'}.`,
+    why: 'It accepts writes from clients that are still connected to it. Those writes are lost when it is demoted.',
+    todo: master
+      ? demote(node, master)
+      : 'Wait until the sentinels report a master, then run the doctor again.',
+    about: [address],
+  };
+}
+
+/** A demoted node discards its data. That is right for an old master, but not for the master of another deployment. */
+function demote(node: NodeSnapshot, master: NodeSnapshot): Advice {
+  const keys = keyCount(node);
+  const isUnrelated = keys !== 0 && !sharesReplicationId(node, master);
+  const data = keys === undefined ? 'data' : count(keys, 'key');
+  return {
+    text: 'After a failover, the sentinels demote it within about 10 s. If they do not, make it a replica.',
+    question: isUnrelated
+      ? `It shares no replication history with the master. Does ${formatAddress(node.address)} belong to this deployment, and may its ${data} be deleted?`
       : undefined,
-    commands: runAt([node], ['REPLICAOF', host, port]),
-    preconditions: [masterIsHealthy],
+    commands: replicate([node], master),
   };
 }

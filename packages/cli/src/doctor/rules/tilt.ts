@@ -12,8 +12,8 @@ export const tilt: Rule = {
       {
         severity: 'problem',
         what: `In TILT mode: ${list(addressesOf(tilted))}.`,
-        why: 'Such a sentinel has noticed that its clock jumped or that it was not run for seconds, trusts itself no more, and takes no part in failovers until it has been well for 30 seconds.',
-        todo: 'If it comes again: look for a machine that is overloaded, a virtual machine that is paused or moved, or a clock that is set by jumps.',
+        why: 'A sentinel enters TILT mode when its clock jumps or its process stalls for 2 s. It takes no part in failovers until it has run normally for 30 s.',
+        todo: 'If this recurs, check for an overloaded host, a virtual machine that is paused or migrated, or clock steps.',
         about: addressesOf(tilted),
       },
     ];

@@ -15,9 +15,9 @@ export const unfinishedSwitchover: Rule = {
     return [
       {
         severity: 'warning',
-        what: `A switchover is under way, or one that was killed has left ${list(settings)}.`,
-        why: 'The sentinels prefer other replicas than you have chosen, or one of them notices a crash later.',
-        todo: 'If no switchover is under way, run switchmaster repair.',
+        what: `A switchover is running, or one that was killed left ${list(settings)}.`,
+        why: 'These temporary values change which replica is promoted, or delay the detection of a crash.',
+        todo: 'If no switchover is running, run "switchmaster repair".',
         about: left.map(({ at }) => formatAddress(at)),
       },
     ];

@@ -17,7 +17,7 @@ import { failureReason } from '../format.ts';
 
 export const unreachableAddress: Rule = {
   name: 'unreachable-address',
-  summary: 'Announced addresses that nobody reaches, or only the sentinels (NAT, containers).',
+  summary: 'Announced addresses that are unreachable from here (NAT, containers).',
   check(snapshot) {
     const sentinels = snapshot.sentinels.flatMap((sentinel) => {
       const { announced, announcedFailure, failure, address } = sentinel;
@@ -35,18 +35,18 @@ function nodes(snapshot: Snapshot): Finding[] {
     if (!node.failure) return [];
     if (node === masterOf(snapshot) && masterState(snapshot) !== 'unseen') return [];
     if (!isUp(viewsOf(snapshot, node)))
-      return isConnected(snapshot, node) ? [reachedByNobody(node, node.failure)] : [];
+      return isConnected(snapshot, node) ? [unreachableForAll(node, node.failure)] : [];
     return [finding('node', node.address, node.failure, node === masterOf(snapshot) ? 'problem' : 'warning')];
   });
 }
 
 /** The replica runs, since it is connected to the master. */
-function reachedByNobody({ address }: NodeSnapshot, failure: ConnectionFailure): Finding {
+function unreachableForAll({ address }: NodeSnapshot, failure: ConnectionFailure): Finding {
   return {
     severity: 'warning',
-    what: `A replica of the master announces itself as ${formatAddress(address)}, and neither the sentinels nor we reach it there: ${failureReason(failure)}.`,
-    why: 'It cannot be promoted, and clients that read from replicas fail at that address.',
-    todo: `CLIENT LIST TYPE replica at the master shows where it connects from. Give it an address that everybody reaches: CONFIG SET replica-announce-ip and replica-announce-port there, then CONFIG REWRITE and CLIENT KILL TYPE master. The old address is then a replica that is down, and node-down says how to have it forgotten.`,
+    what: `A connected replica announces ${formatAddress(address)}, which is unreachable from here and for the sentinels: ${failureReason(failure)}.`,
+    why: 'It cannot be promoted, and clients cannot read from it.',
+    todo: 'CLIENT LIST TYPE replica on the master shows its real address. Run CONFIG SET replica-announce-ip and replica-announce-port there with a reachable one, then CONFIG REWRITE and CLIENT KILL TYPE master. To remove the old address afterwards, see the rule node-down.',
     about: [formatAddress(address)],
   };
 }
@@ -61,15 +61,15 @@ function finding(
   failure: ConnectionFailure,
   severity: Finding['severity'],
 ): Finding {
-  const own =
+  const directives =
     kind === 'node'
       ? 'replica-announce-ip and replica-announce-port'
       : 'sentinel announce-ip and announce-port';
   return {
     severity,
-    what: `The sentinels reach ${kind} ${formatAddress(address)}, and from here it cannot be reached: ${failureReason(failure)}.`,
-    why: 'Clients that are where this was run are told that address, too, and fail at it.',
-    todo: `Make it reachable, announce one that is (${own}), or give clients mapAddress and this command --map-address. If it has gone only now, the sentinels will see it soon.`,
+    what: `The sentinels reach ${kind} ${formatAddress(address)}, but it is unreachable from here: ${failureReason(failure)}.`,
+    why: 'Clients on this host get the same address from the sentinels, and cannot connect either.',
+    todo: `Make the address reachable, announce another one (${directives}), or map it with the client option mapAddress and with --map-address. If the server has only just failed, the sentinels will notice soon.`,
     about: [formatAddress(address)],
   };
 }

@@ -5,17 +5,17 @@ import { list, plural } from '../format.ts';
 
 export const writableReplica: Rule = {
   name: 'writable-replica',
-  summary: 'Replicas that take writes (replica-read-only no).',
+  summary: 'Replicas that accept writes (replica-read-only no).',
   check({ nodes }) {
     const writable = nodes.filter(({ config }) => config.get('replica-read-only') === 'no');
     if (writable.length === 0) return [];
     return [
       {
         severity: 'warning',
-        what: `${list(addressesOf(writable))} ${plural(writable, 'takes', 'take')} writes as a replica (replica-read-only no).`,
-        why: 'A client that is led there by mistake is told OK, and its writes are on that node alone until the next synchronization drops them.',
+        what: `${list(addressesOf(writable))} ${plural(writable, 'accepts', 'accept')} writes as a replica (replica-read-only no).`,
+        why: 'A client that writes there by mistake gets OK, but the write exists only on that replica and is lost at the next full resync.',
         todo: {
-          text: 'Have it refuse them.',
+          text: 'Make the replicas read-only.',
           commands: persist(writable, ['CONFIG', 'SET', 'replica-read-only', 'yes']),
         },
         about: addressesOf(writable),

@@ -1,60 +1,57 @@
 import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
-import { runAt } from '../advice.ts';
+import { replicate } from '../advice.ts';
 import type { Finding, Rule } from '../rule.ts';
-import { masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
+import { isSameProcess, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
 export const wrongMaster: Rule = {
   name: 'wrong-master',
-  summary: 'Replicas of another node than the master, and replicas of replicas.',
+  summary: 'Replicas that replicate a node other than the master.',
   check(snapshot) {
     const master = masterOf(snapshot);
     if (!master) return [];
     return [
-      ...replicasOf(snapshot).flatMap((node) => aboutReplica(node, master, snapshot)),
-      ...snapshot.unmonitored.flatMap((node) => aboutStranger(node, master, snapshot)),
+      ...replicasOf(snapshot).flatMap((node) => checkReplica(node, master, snapshot)),
+      ...snapshot.unmonitored.flatMap((node) => checkUnmonitored(node, master, snapshot)),
     ];
   },
 };
 
-function aboutReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const { address, replicates } = node;
   if (!replicates || sameAddress(replicates, master.address)) return [];
-  const leader = nodeAt(snapshot, replicates);
+  const upstream = nodeAt(snapshot, replicates);
   // A node may have several addresses.
-  if (leader && idOf(leader) !== undefined && idOf(leader) === idOf(master)) return [];
+  if (upstream && isSameProcess(upstream, master)) return [];
   return [
     {
       severity: 'warning',
-      what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)}, and not the master ${formatAddress(master.address)}.`,
-      why: 'It has what that node has: later than others at best, and none of the new writes at worst.',
+      what: `Replica ${formatAddress(address)} replicates ${formatAddress(replicates)} instead of the master ${formatAddress(master.address)}.`,
+      why: 'It receives new writes late, or not at all.',
       todo: {
-        text: 'The sentinels turn it within a minute. If they do not, turn it yourself.',
-        question: leader
+        text: 'The sentinels reconfigure it within a minute. If they do not, do it by hand.',
+        question: upstream
           ? undefined
-          : `Are ${formatAddress(replicates)} and the master two nodes, and not two addresses of one?`,
-        commands: runAt([node], ['REPLICAOF', master.address.host, master.address.port]),
+          : `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
+        commands: replicate([node], master),
       },
       about: [formatAddress(address)],
     },
   ];
 }
 
-/** Sentinels learn of replicas from the master alone. */
-function aboutStranger(
-  { address, replicates }: NodeSnapshot,
-  master: NodeSnapshot,
-  snapshot: Snapshot,
-): Finding[] {
-  const leader = replicates && nodeAt(snapshot, replicates);
-  if (!leader || leader.role !== 'replica' || idOf(leader) === idOf(master)) return [];
+/** Sentinels discover only the direct replicas of the master. */
+function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapshot): Finding[] {
+  const { address, replicates } = node;
+  const upstream = replicates && nodeAt(snapshot, replicates);
+  if (!upstream || upstream.role !== 'replica' || isSameProcess(upstream, master)) return [];
   return [
     {
       severity: 'note',
-      what: `${formatAddress(address)} is a replica of the replica ${formatAddress(leader.address)}.`,
-      why: 'The sentinels do not know it: it is never promoted, and a failover leaves it where it is.',
+      what: `${formatAddress(address)} is a replica of the replica ${formatAddress(upstream.address)}.`,
+      why: 'The sentinels do not know it, so they never promote or reconfigure it.',
       todo: {
-        text: 'Unless that is meant, as for a backup, have it replicate the master.',
-        commands: runAt([{ address }], ['REPLICAOF', master.address.host, master.address.port]),
+        text: 'Make it replicate the master, unless this is intended, as for a backup.',
+        commands: replicate([node], master),
       },
       about: [formatAddress(address)],
     },
@@ -63,8 +60,4 @@ function aboutStranger(
 
 function nodeAt({ nodes, unmonitored: others }: Snapshot, address: NodeAddress): NodeSnapshot | undefined {
   return [...nodes, ...others].find((node) => sameAddress(node.address, address));
-}
-
-function idOf({ info }: NodeSnapshot): string | undefined {
-  return info.get('run_id');
 }

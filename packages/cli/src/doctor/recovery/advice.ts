@@ -1,0 +1,175 @@
+import { formatAddress, sameAddress } from '@switchmaster/core';
+import type { Advice } from '../advice.ts';
+import { count, list, plural } from '../format.ts';
+import { isFailingOver, keyCount, masterState, sharesReplicationId } from '../outage.ts';
+import {
+  addressesOf,
+  isLoading,
+  isQueryable,
+  isUnresponsive,
+  masterOf,
+  monitoringSentinels,
+  type NodeSnapshot,
+  priorityOf,
+  replicasOf,
+  type Snapshot,
+} from '../snapshot.ts';
+import { forcedFailover } from './forced-failover.ts';
+import { areNodesLocked, forecast, isFailoverProgressing, msUntilFailover } from './forecast.ts';
+import { manualFailover } from './manual-failover.ts';
+import {
+  actingMaster,
+  downWithNewerData,
+  hasLostOffset,
+  hasSameData,
+  replicasByRecency,
+} from './newest-data.ts';
+
+/** An operator would not end the outage faster than this. */
+const soonMs = 8000;
+/** An automatic failover that is overdue by this long has failed. */
+const overdueMs = 10_000;
+
+/** How to end an outage without losing the newest data: wait, start a node that is down, or promote one that is up. */
+export function recoveryAdvice(snapshot: Snapshot): Advice | string {
+  if (isFailoverProgressing(snapshot))
+    return 'Wait a few seconds for the failover in progress, then run the doctor again.';
+  const replicas = replicasByRecency(snapshot);
+  const target = upstreamMaster(snapshot) ?? actingMaster(snapshot, replicas[0]) ?? replicas[0];
+  if (!target) return withoutReplica(snapshot);
+  const newer = target.role === 'replica' ? downWithNewerData(snapshot, target) : [];
+  const dueMs = msUntilFailover(snapshot);
+  if (newer.length === 0 && dueMs < soonMs && dueMs > -overdueMs && sentinelsWillSelect(snapshot, target)) {
+    const seconds = Math.max(0, Math.ceil(dueMs / 1000)) + 2;
+    return `Wait: the sentinels will promote a replica within ${seconds} s.${oldMasterNote(snapshot)}`;
+  }
+  const promotion = promote(snapshot, target, replicas);
+  const questions = [
+    newer.length > 0 && `Is the data of ${list(addressesOf(newer))} lost or unavailable?`,
+    ...doubts(snapshot, target, replicas),
+    promotion.question,
+  ];
+  const action = newer.length > 0 ? startNewerFirst(snapshot, newer, target) : describeTarget(target);
+  return {
+    ...promotion,
+    text: `${action}${whyNotAutomatic(snapshot, target)}${promotion.text}`,
+    question: questions.filter(Boolean).join(' ') || undefined,
+    preconditions: [],
+  };
+}
+
+/** The master that the sentinels' master replicates, after a manual failover or a restored `sentinel.conf`. */
+function upstreamMaster(snapshot: Snapshot): NodeSnapshot | undefined {
+  const upstream = masterOf(snapshot)?.replicates;
+  return [...snapshot.nodes, ...snapshot.unmonitored].find(
+    ({ address, role }) => role === 'master' && upstream && sameAddress(upstream, address),
+  );
+}
+
+function sentinelsWillSelect(snapshot: Snapshot, target: NodeSnapshot): boolean {
+  if (masterState(snapshot) === 'replica' || areNodesLocked(snapshot)) return false;
+  return monitoringSentinels(snapshot).every((sentinel) => {
+    const { selected } = forecast(snapshot, sentinel);
+    return selected !== undefined && hasSameData(selected, target);
+  });
+}
+
+function promote(
+  snapshot: Snapshot,
+  target: NodeSnapshot,
+  replicas: readonly NodeSnapshot[],
+): Omit<Advice, 'preconditions'> {
+  const canForce = target !== masterOf(snapshot) && !areNodesLocked(snapshot);
+  const commands = canForce ? forcedFailover(snapshot, target) : undefined;
+  if (!commands) return manualFailover(snapshot, target, replicas);
+  const retry = isFailingOver(snapshot) ? ' If the reply is INPROG, try again after 10 s.' : '';
+  return { text: `${oldMasterNote(snapshot)}${retry}`, commands, newMaster: target.address };
+}
+
+function describeTarget({ address, role }: NodeSnapshot): string {
+  return role === 'master'
+    ? `Switch the sentinels to ${formatAddress(address)}, which is already a master and has the newest data.`
+    : `Promote a replica now: ${formatAddress(address)} has the newest data.`;
+}
+
+function whyNotAutomatic(snapshot: Snapshot, target: NodeSnapshot): string {
+  const [sentinel] = monitoringSentinels(snapshot);
+  if (!sentinel || target.role !== 'replica' || target === masterOf(snapshot)) return '';
+  const { selected, exclusions } = forecast(snapshot, sentinel);
+  if (selected && !hasSameData(selected, target))
+    return ` On their own, the sentinels would promote ${formatAddress(selected.address)}, which may have older data.`;
+  if (selected || exclusions.get(target) !== 'link-down-too-long') return '';
+  return ' The sentinels will not promote it on their own, because its replication link has been down too long.';
+}
+
+/** What the snapshot cannot show, and the user has to confirm. */
+function doubts(
+  snapshot: Snapshot,
+  target: NodeSnapshot,
+  replicas: readonly NodeSnapshot[],
+): (string | false)[] {
+  const state = masterState(snapshot);
+  const master = masterOf(snapshot);
+  const [oldMaster, newMaster] = addressesOf([master ?? target, target]);
+  const withData = replicas.filter((node) => (keyCount(node) ?? 0) > 0);
+  const sizes = withData.map(
+    (node) => `${formatAddress(node.address)} has ${count(keyCount(node) ?? 0, 'key')}`,
+  );
+  const belongs =
+    (master && target.replicates && sameAddress(target.replicates, master.address)) === true ||
+    snapshot.nodes.some((node) => node === target || sharesReplicationId(node, target));
+  return [
+    // A master that is only cut off may still serve other clients.
+    state === 'gone' && `Is the host of ${oldMaster} down, and not just unreachable from here?`,
+    state === 'hung' && `Has ${oldMaster} been unresponsive for longer than a slow command takes?`,
+    !belongs && `Does ${newMaster} hold the data of this deployment?`,
+    target.role === 'replica' &&
+      priorityOf(snapshot, target) === '0' &&
+      `May ${newMaster} become the master, despite its replica-priority 0?`,
+    withData.length > 1 &&
+      withData.some(hasLostOffset) &&
+      `Is the data of ${newMaster} the newest? A replica lost its offset in a restart, so only sizes can be compared: ${list(sizes)}.`,
+  ];
+}
+
+function startNewerFirst(snapshot: Snapshot, newer: readonly NodeSnapshot[], target: NodeSnapshot): string {
+  const address = formatAddress(target.address);
+  const reason = `${list(addressesOf(newer))} may have newer data than ${address}`;
+  return `Recover the newest data first: ${reason}. ${startOrder(snapshot, newer)} As a last resort, promote ${address}.`;
+}
+
+function withoutReplica(snapshot: Snapshot): string {
+  const replicas = replicasOf(snapshot).filter((node) => !isQueryable(node) || isLoading(node));
+  const down = replicas.filter(isUnresponsive);
+  if (down.length < replicas.length) {
+    const addresses = list(addressesOf(replicas.filter((node) => !down.includes(node))));
+    return `Run the doctor again when ${addresses} can be queried. Until then, it is unknown which node has the newest data.`;
+  }
+  if (down.length > 0)
+    return `Start the node with the newest data first: no replica responds either. ${startOrder(snapshot, snapshot.nodes)}`;
+  return `Run the doctor again with --node <host:port> for each replica: the sentinels know none, so they cannot fail over. The doctor then says which replica to promote (REPLICAOF NO ONE) and how to reconfigure the sentinels (SENTINEL MONITOR). Restart the master only if there are no replicas.`;
+}
+
+/** A master's append-only file has every write that a replica can have. Its persistence is unknown while it is down. */
+function startOrder(snapshot: Snapshot, nodes: readonly NodeSnapshot[]): string {
+  const master = nodes.find((node) => node === masterOf(snapshot) && isUnresponsive(node));
+  const replicas = nodes.filter((node) => node !== masterOf(snapshot) && isUnresponsive(node));
+  const steps = [
+    master &&
+      `If the master ${formatAddress(master.address)} has an append-only file, start it. If not, keep it stopped: its replicas would replace their data with its own.`,
+    replicas.length > 0 &&
+      `${master ? 'In that case, run' : 'Run'} "switchmaster pause", so that the sentinels do not promote too early, and start the ${plural(replicas, 'replica', 'replicas')} ${list(addressesOf(replicas))}.`,
+    'Then run the doctor again.',
+  ];
+  return steps.filter(Boolean).join(' ');
+}
+
+function oldMasterNote(snapshot: Snapshot): string {
+  const master = masterOf(snapshot);
+  const state = masterState(snapshot);
+  if (!master || state === 'replica') return '';
+  const address = formatAddress(master.address);
+  if (state === 'dead' || state === 'gone')
+    return ` Do not start ${address} before the failover: if it returns without its latest writes, the replicas discard them too.`;
+  return ` When ${address} responds again, it becomes a replica.`;
+}

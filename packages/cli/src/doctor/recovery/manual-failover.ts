@@ -1,0 +1,40 @@
+import { sameAddress } from '@switchmaster/core';
+import { type Advice, replicate, runAt } from '../advice.ts';
+import { monitorMaster } from '../monitoring.ts';
+import { sharesReplicationId } from '../outage.ts';
+import { masterOf, monitoringSentinels, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
+import { oldMasterWarnings } from './old-master-warnings.ts';
+
+/**
+ * Promotes `target` with `REPLICAOF`, and points the sentinels at it. This is the last resort, because the sentinels
+ * forget every node that is down. `text` is empty or starts with a space.
+ */
+export function manualFailover(
+  snapshot: Snapshot,
+  target: NodeSnapshot,
+  replicas: readonly NodeSnapshot[],
+): Pick<Advice, 'text' | 'question' | 'commands' | 'newMaster'> {
+  const rivals = snapshot.unmonitored.filter(
+    (node) => node.role === 'master' && sharesReplicationId(node, target),
+  );
+  const strays = [...replicas, ...rivals].filter(
+    ({ replicates }) => !replicates || !sameAddress(replicates, target.address),
+  );
+  const sentinels = monitoringSentinels(snapshot).filter(
+    ({ masterAddress }) => masterAddress && !sameAddress(masterAddress, target.address),
+  );
+  const reconfigures = target !== masterOf(snapshot);
+  const monitor = monitorMaster(snapshot, reconfigures ? sentinels : [], target.address);
+  const isComplete = !reconfigures || monitor.commands.length > 0;
+  const warnings = oldMasterWarnings(snapshot, target, reconfigures);
+  return {
+    text: `${isComplete ? '' : monitor.text}${warnings.text}`,
+    question: warnings.question,
+    commands: [
+      ...(target.role === 'master' ? [] : runAt([target], ['REPLICAOF', 'NO', 'ONE'])),
+      ...replicate(strays, target),
+      ...monitor.commands,
+    ],
+    newMaster: isComplete ? target.address : undefined,
+  };
+}

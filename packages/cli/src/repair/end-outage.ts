@@ -1,0 +1,101 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createServers, formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
+import type { ConnectionOptions } from '../connection/options.ts';
+import { openDeployment } from '../deployment.ts';
+import { type Command, formatCommand, nodePassword } from '../doctor/advice.ts';
+import { collectSnapshot } from '../doctor/collect.ts';
+import { headlineOf } from '../doctor/headline.ts';
+import { sentinelNodePassword } from '../doctor/monitoring.ts';
+import { type Snapshot, sortSnapshot } from '../doctor/snapshot.ts';
+import { overrideDownAfter, setDownAfter } from '../pause/down-after.ts';
+import { ReconnectingConnection } from '../reconnecting-connection.ts';
+
+/** The doctor's commands for ending an outage. */
+export interface Recovery {
+  readonly snapshot: Snapshot;
+  readonly newMaster: NodeAddress;
+  readonly commands: readonly Command[];
+  readonly question: string | undefined;
+}
+
+export function recoveryFor(snapshot: Snapshot): Recovery | undefined {
+  const { newMaster, commands, question } = headlineOf(snapshot).outage ?? {};
+  return newMaster && commands && { snapshot, newMaster, commands, question };
+}
+
+export async function takeSnapshot(options: ConnectionOptions, signal: AbortSignal): Promise<Snapshot> {
+  using deployment = await openDeployment(options, signal);
+  const snapshot = await collectSnapshot(deployment, signal);
+  signal.throwIfAborted();
+  return sortSnapshot(snapshot);
+}
+
+/**
+ * Runs the commands, and returns the failures. Before the first command and after each wait, it checks that the same
+ * promotion is still right: the master may have returned. Temporary settings are restored in any case.
+ */
+export async function endOutage(
+  options: ConnectionOptions,
+  confirmed: Recovery,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const recheck = async (): Promise<Recovery> => {
+    const current = recoveryFor(await takeSnapshot(options, signal));
+    const isConfirmed = current?.question === undefined || current.question === confirmed.question;
+    if (current && isConfirmed && sameAddress(current.newMaster, confirmed.newMaster)) return current;
+    throw new Error('The deployment has changed, so nothing was promoted. Run "switchmaster doctor".');
+  };
+  const failures: string[] = [];
+  let cleanup: readonly Command[] = [];
+  try {
+    const { commands, snapshot } = await recheck();
+    const password = sentinelNodePassword(snapshot, options);
+    if (password === undefined && commands.some(({ args }) => args.includes(nodePassword)))
+      return [
+        'The password that the sentinels use for the nodes is unknown. Run the commands that "switchmaster doctor" prints.',
+      ];
+    cleanup = commands.filter(({ isCleanup }) => isCleanup);
+    for (const command of commands.filter(({ isCleanup }) => !isCleanup)) {
+      if (command.afterMs !== undefined) await sleep(command.afterMs, undefined, { signal }).then(recheck);
+      const failure = await send(options, command, password);
+      if (failure !== undefined) failures.push(failure);
+      // Later commands rely on the nodes' state. But stopping between REMOVE and MONITOR would disable the sentinels.
+      if (failure !== undefined && command.args[0] !== 'SENTINEL') break;
+    }
+  } catch (error) {
+    failures.push((error as Error).message);
+  }
+  for (const command of cleanup) {
+    await sleep(command.afterMs ?? 0);
+    const failure = await send(options, command);
+    if (failure !== undefined) failures.push(failure);
+  }
+  return failures;
+}
+
+/** Returns the failure, if any. */
+async function send(
+  options: ConnectionOptions,
+  command: Command,
+  password = '',
+): Promise<string | undefined> {
+  const { at, args } = command;
+  using server = new ReconnectingConnection(
+    createServers(options),
+    args[0] === 'SENTINEL' ? 'sentinel' : 'node',
+    at,
+  );
+  try {
+    if (args.length === 5 && args[3] === 'down-after-milliseconds') {
+      // This saves the original value on the sentinel, so that it survives a kill of this process.
+      await (command.isCleanup ? setDownAfter : overrideDownAfter)(server, options.name, Number(args[4]));
+    } else {
+      await server.request(...args.map((arg) => (arg === nodePassword ? password : arg)));
+    }
+    return undefined;
+  } catch (error) {
+    const { message } = error as Error;
+    const redacted = password === '' ? message : message.replaceAll(password, '<password>');
+    return `${formatCommand(command)} failed at ${formatAddress(at)}: ${redacted}`;
+  }
+}
