@@ -51,13 +51,13 @@ also accepts a \`sentinel.conf\`, and reads the sentinels and passwords from it.
 
 const exits = `## Exit codes
 
-| code | meaning                                                                          |
-| ---- | -------------------------------------------------------------------------------- |
-| 0    | Success.                                                                         |
-| 1    | A fault was found, or the command failed.                                        |
-| 2    | Invalid flags, environment or config file. Nothing was changed.                  |
-| 3    | No sentinel responds, or none monitors the name.                                 |
-| 130  | Interrupted by Ctrl-C, SIGTERM or SIGHUP.                                        |`;
+| code | meaning                                                         |
+| ---- | --------------------------------------------------------------- |
+| 0    | Success.                                                        |
+| 1    | A fault was found, or the command failed.                       |
+| 2    | Invalid flags, environment or config file. Nothing was changed. |
+| 3    | No sentinel responds, or none monitors the name.                |
+| 130  | Interrupted by Ctrl-C, SIGTERM or SIGHUP.                       |`;
 
 /** Renders the manual from the help of each command. */
 export function renderManual(): string {

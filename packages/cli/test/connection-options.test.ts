@@ -414,12 +414,7 @@ describe('errors name the flag, variable or key', () => {
       { SWITCHMASTER_NODE_TLS: 'maybe' },
       /^SWITCHMASTER_NODE_TLS: expected 1 or 0/,
     ],
-    [
-      'a mapping',
-      [...minimalFlags, '--map-address', 'a:1'],
-      {},
-      /^--map-address: expected announced=actual/,
-    ],
+    ['a mapping', [...minimalFlags, '--map-address', 'a:1'], {}, /^--map-address: expected announced=actual/],
     ['a missing file', [...minimalFlags, '--node-ca', '/nowhere'], {}, /^--node-ca: cannot read/],
     ['a missing config file', [...minimalFlags, '-c', '/nowhere.json'], {}, /^\/nowhere\.json: /],
   ])('%s', async (_, flags, env, message) => {

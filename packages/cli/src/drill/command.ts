@@ -34,7 +34,8 @@ interface Options {
 const epilogue = `
 Examples:
   switchmaster drill --sentinel s1:26379 --name mymaster
-  switchmaster drill --client ioredis --client-options '{"failoverDetector":true}'
+  switchmaster drill --client ioredis \\
+    --client-options '{"failoverDetector":true}'
   switchmaster drill --fault kill-connection --yes --json
 
 Clients: "core" is a minimal built-in client. "ioredis" and "node-redis" use

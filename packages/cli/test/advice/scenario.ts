@@ -112,7 +112,8 @@ export async function causeOutage(cluster: Cluster, scenario: Scenario): Promise
   const restarts = replicas.filter((one) => one.restarts && one.fault.startsWith('stopped'));
   await Promise.all([sleep(scenario.delayMs), ...restarts.map(({ node }) => cluster.restart(node))]);
   if (scenario.sentinels === 'too-late') await setDownAfter(cluster, configuredDownAfterMs(scenario));
-  if (scenario.sentinels === 'restarted') await Promise.all(stopped.map((i) => cluster.startSentinel(i)));
+  if (scenario.sentinels === 'restarted')
+    for (const { address } of cluster.sentinelHandles) await cluster.restart(address);
 }
 
 async function configure(node: ClusterNode, hasAof: boolean, priority: number): Promise<void> {
