@@ -51,7 +51,7 @@ export class GuardLog {
       : downAfterMs < minDownAfterMs
         ? ` That is below ${duration(minDownAfterMs)}, so the guard raises it during a failover.`
         : '';
-    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}${remark}`;
+    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}.${remark}`;
     this.event('settings', settings, what);
   }
 
