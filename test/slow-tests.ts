@@ -14,6 +14,7 @@ export const slowTests: readonly string[] = [
   'packages/cli/test/advice/recovery.test.ts',
   'packages/cli/test/completion.test.ts',
   'packages/cli/test/drill.test.ts',
+  'packages/cli/test/repair.test.ts',
   'packages/cli/test/switchover-interrupted.test.ts',
   'packages/ioredis/test/register.test.ts',
   'packages/ioredis/test/tls.test.ts',

@@ -322,6 +322,7 @@ describe('hand-written config files', () => {
 
 it.each([
   ['node:\n\tusername: app\n', 'line 2 is indented with a tab'],
+  ['name: m\nsentinels:\u00A0s1\ntimeoutMs: 5\n', 'line 2 has a no-break space'],
   ['name: m\nsentinels: &all\n  - *all\n', 'Remove the circular alias'],
 ])('names the mistake in the YAML %j', async (content, message) => {
   await expect(read(['-c', await file('mistake.yaml', content)])).rejects.toThrow(message);
@@ -541,7 +542,7 @@ describe('errors name the flag, variable or key', () => {
   it('does not print a password of the wrong type', async () => {
     const config = await file('secret.json', { node: { password: ['hunter2'] } });
     await expect(read([...minimalFlags, '-c', config])).rejects.toThrow(
-      /^(?!.*hunter2).*`node.password`: expected a string$/,
+      /^(?!.*hunter2).*`node.password`: expected a non-empty string$/,
     );
   });
 

@@ -72,7 +72,7 @@ function expectObject(value: unknown, keyPath: string, file: string): Record<str
 /** The error does not show the value, which may be a password. */
 function expectString(value: unknown, keyPath: string, file: string): string {
   if (typeof value === 'number') throw invalidKey(keyPath, 'a string (put the number in quotes)', file);
-  if (typeof value !== 'string' || value.trim() === '') throw invalidKey(keyPath, 'a string', file);
+  if (typeof value !== 'string' || value.trim() === '') throw invalidKey(keyPath, 'a non-empty string', file);
   // A password may start or end with whitespace.
   return keyPath.endsWith('.password') ? value.replace(/[\r\n]+$/, '') : value.trim();
 }

@@ -76,7 +76,7 @@ function parse(text: string, file: string): unknown {
     const { lineNumber, mark } = error as { lineNumber?: number; mark?: { line: number } };
     const line = lineNumber ?? (mark && mark.line + 1);
     position = line === undefined ? '' : ` (line ${line})`;
-    if (!isJson) expectNoTabs(text, file);
+    if (!isJson) expectPlainSpaces(text, file);
   }
   if (isCircular(value))
     throw new UsageError(
@@ -89,10 +89,14 @@ function parse(text: string, file: string): unknown {
   );
 }
 
-function expectNoTabs(yaml: string, file: string): void {
-  const index = yaml.split(/\r\n?|\n/).findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
-  if (index !== -1)
-    throw new UsageError(`${file}: line ${index + 1} is indented with a tab. YAML allows only spaces`);
+function expectPlainSpaces(yaml: string, file: string): void {
+  const lines = yaml.split(/\r\n?|\n/);
+  const noBreak = lines.findIndex((line) => /^[^#]*\u00A0/.test(line));
+  if (noBreak !== -1)
+    throw new UsageError(`${file}: line ${noBreak + 1} has a no-break space. Replace it with a plain space`);
+  const tab = lines.findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
+  if (tab !== -1)
+    throw new UsageError(`${file}: line ${tab + 1} is indented with a tab. YAML allows only spaces`);
 }
 
 /** `visiting` is true for the ancestors of `value`, and false for objects that were already checked. */

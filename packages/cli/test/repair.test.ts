@@ -1,0 +1,77 @@
+import { type Cluster, type ClusterNode, eventually, startCluster } from '@switchmaster/testing';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { headlineOf } from '../src/doctor/headline.ts';
+import { endOutage, recoveryFor, takeSnapshot } from '../src/repair/end-outage.ts';
+import { assertNoLeaks, optionsFor } from './doctor-support.ts';
+import { runProgram } from './program.ts';
+import { flagsOf, pollOften } from './switchover-support.ts';
+
+assertNoLeaks();
+
+/* The tests share one deployment and run in order. Its sentinels are too slow to fail over by themselves. */
+let cluster: Cluster;
+let master: ClusterNode;
+const { signal } = new AbortController();
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    downAfterMs: 60_000,
+    nodeConfig: { appendonly: 'yes' },
+    nodePassword: 'secret',
+  });
+  master = await cluster.master();
+  await pollOften(cluster);
+});
+afterAll(() => cluster.stop());
+
+const options = () => optionsFor(cluster, { node: { password: 'secret' } });
+const headline = async () => headlineOf(await takeSnapshot(options(), signal));
+const repair = () =>
+  runProgram(['repair', '--yes', '--json', '--timeout-ms', '1000', ...flagsOf(cluster)], {
+    env: { SWITCHMASTER_NODE_PASSWORD: 'secret' },
+  });
+const expectWritable = () => eventually(async () => expect((await headline()).writable).toBe(true));
+
+it('ends a CLIENT PAUSE, which the doctor reports as an outage', async () => {
+  await master.command('CLIENT', 'PAUSE', 30_000, 'WRITE');
+  await eventually(async () => expect((await headline()).text).toContain('has paused writes'));
+  expect(await repair()).toMatchObject({ code: 0 });
+  await expectWritable();
+});
+
+it('does not let --yes answer whether a hung master is really gone', async () => {
+  await cluster.freeze(master);
+  await eventually(async () => expect((await headline()).writable).toBe(false));
+  const { code, stdout } = await repair();
+  await cluster.thaw(master);
+  expect(stdout).toContain('--yes cannot answer this');
+  expect(code).toBe(1);
+  await expectWritable();
+});
+
+it('promotes nothing if the master returns before the commands run', async () => {
+  await cluster.kill(master);
+  const recovery = await eventually(async () => {
+    const found = recoveryFor(await takeSnapshot(options(), signal));
+    if (!found) throw new Error('The doctor sees no outage yet.');
+    return found;
+  });
+  await cluster.restart(master);
+  await expectWritable();
+  expect(await endOutage(options(), recovery, signal)).toEqual([expect.stringContaining('has changed')]);
+  expect((await cluster.settled()).address).toBe(master.address);
+});
+
+it('switches the sentinels to a node that was promoted by hand, and keeps their password', async () => {
+  const [promoted, other] = (await cluster.replicas()) as [ClusterNode, ClusterNode];
+  await promoted.command('REPLICAOF', 'NO', 'ONE');
+  for (const node of [master, other]) await node.command('REPLICAOF', promoted.host, promoted.port);
+  const { stdout } = await repair();
+  expect(JSON.parse(stdout)).toEqual({
+    verdict: 'repaired',
+    remedies: [{ kind: 'promote', at: promoted.address }],
+    reasons: [],
+  });
+  expect((await cluster.settled()).address).toBe(promoted.address);
+  expect(await other.command('CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '100']);
+});
