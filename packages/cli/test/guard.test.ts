@@ -16,7 +16,7 @@ test('guard needs sentinels', async () => {
     signal: AbortSignal.timeout(10_000),
   });
   expect(exitCode).toBe(2);
-  expect(stderr).toContain('--url: expected sentinels');
+  expect(stderr).toContain('--url: this command needs sentinels');
 });
 
 describe('guard', () => {

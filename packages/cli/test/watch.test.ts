@@ -120,11 +120,11 @@ describe('watch', () => {
       onOutput: (text) => {
         if (text.includes('"type":"headline"'))
           killed ??= Promise.all(cluster.sentinelHandles.map((one) => cluster.kill(one)));
-        if (text.includes('Status unknown')) abort.abort();
+        if (text.includes('No sentinel reports a master')) abort.abort();
       },
     });
     await killed;
-    expect(stdout).toContain('Status unknown');
+    expect(stdout).toMatch(/It is unknown whether writes work.*"writable":null/);
   });
 });
 

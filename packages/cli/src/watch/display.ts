@@ -121,7 +121,11 @@ export function showOnce(topology: TopologySnapshot, health: Health | undefined,
   const { headline, snapshot } = health ?? {};
   output.json({
     ...{ type: 'topology', at: clockMs(), topology },
-    ...(headline && { headline: headline.text, outage: headline.outage !== undefined }),
+    ...(headline && {
+      headline: headline.text,
+      outage: headline.outage !== undefined,
+      writable: headline.writable ?? null,
+    }),
   });
   const paint = headline?.outage ? output.colors.red : output.colors.bold;
   const first = headline ? wrap(`${topology.name}: ${headline.text}`, output.width).map(paint) : [];

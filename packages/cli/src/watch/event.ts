@@ -31,6 +31,8 @@ export type WatchEvent =
       readonly name: string;
       readonly text: string;
       readonly outage: boolean;
+      /** `null` if it is unknown whether the master accepts writes. */
+      readonly writable: boolean | null;
     }
   | { readonly type: 'trouble'; readonly at: number; readonly code: string; readonly message: string };
 

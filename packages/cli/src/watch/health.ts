@@ -13,6 +13,12 @@ import type { HeadlineEvent } from './state.ts';
 const idleIntervalMs = 5000;
 const activeIntervalMs = 1000;
 
+const unknownHeadline: Headline = {
+  text: 'It is unknown whether writes work. No sentinel reports a master.',
+  writable: undefined,
+  outage: undefined,
+};
+
 export interface Health {
   readonly headline: Headline;
   readonly snapshot: Snapshot;
@@ -35,19 +41,26 @@ export async function pollHealth(
   emit: (event: HeadlineEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const emitHeadline = (text: string, outage: boolean): void =>
-    emit({ type: 'headline', at: clockMs(), name: options.name, text, outage });
+  const emitHeadline = ({ text, outage, writable }: Headline): void =>
+    emit({
+      type: 'headline',
+      at: clockMs(),
+      name: options.name,
+      text,
+      outage: outage !== undefined,
+      writable: writable ?? null,
+    });
   let hasHeadline = false;
   while (!signal.aborted) {
     // The feed reports the error itself.
     const health = await checkHealth(options, signal).catch(() => undefined);
     if (signal.aborted) return;
     if (health) {
-      emitHeadline(health.headline.text, health.headline.outage !== undefined);
+      emitHeadline(health.headline);
       feed.markDown(health.downNodes);
       hasHeadline = true;
     } else if (hasHeadline) {
-      emitHeadline('Status unknown: no sentinel reports a master.', false);
+      emitHeadline(unknownHeadline);
     }
     const isHealthy = health?.headline.outage === undefined && isStable(feed);
     const deadline = performance.now() + (isHealthy ? idleIntervalMs : activeIntervalMs);

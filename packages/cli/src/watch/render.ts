@@ -53,7 +53,7 @@ function fit(lines: readonly string[], { height, width }: Canvas): string {
 
 function headlineLines({ headline, topology }: WatchState, { width, colors }: Canvas): string[] {
   if (!headline) return [];
-  const paint = headline.outage ? colors.red : colors.bold;
+  const paint = headline.outage ? colors.red : headline.writable === true ? colors.bold : colors.yellow;
   return [...wrap(quote(`${topology.name}: ${headline.text}`, 'terminal'), width).map(paint), ''];
 }
 
