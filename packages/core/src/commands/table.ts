@@ -45,6 +45,7 @@ export interface CommandInfo {
 const corrections: Readonly<Record<string, Effect>> = {
   exec: 'write',
   monitor: 'none',
+  cluster: 'other',
   // A cursor is valid on one server only, and XREAD may wait for a write to the master.
   ...Object.fromEntries(split(`${stateful.scan} arscan xread`).map((name) => [name, 'none'])),
 };

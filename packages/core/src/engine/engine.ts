@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import { after } from '../clock.ts';
+import { after, nextTick } from '../clock.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/types.ts';
@@ -115,6 +115,18 @@ export class Engine {
     }
   };
 
+  /** Sends what the client has just written. No reply or event reaches the client before its `write()` has returned. */
+  send(): void {
+    if (this.#advancing !== 'no') return void (this.#advancing = 'again');
+    this.#advancing = 'yes';
+    try {
+      if (this.#state !== 'closed') this.#send();
+      if ((this.#advancing as string) === 'again' || this.requests.bytes > 0) nextTick(this.advance);
+    } finally {
+      this.#advancing = 'no';
+    }
+  }
+
   /** The client sends nothing more. The engine closes after the last reply, without waiting for a failover. */
   end(): void {
     if (this.#state !== 'open') return;
@@ -138,14 +150,16 @@ export class Engine {
     if (this.#reads) this.#checkReplica(this.#reads);
     if (this.session.hasQuit) return this.close();
     this.#link.check();
-    if (this.requests.bytes > 0) {
-      applyDueHolds();
-      this.#sender.send(this.#link.ready, this.#isMasterDrained);
-    }
+    if (this.requests.bytes > 0) this.#send();
     this.#flush();
     if (this.#state === 'ending') this.#finish();
     if (this.#state !== 'closed' && (this.requests.bytes > 0 || this.#cancelTimeout)) this.#checkWaiting();
     this.#client.onAdvanced();
+  }
+
+  #send(): void {
+    applyDueHolds();
+    this.#sender.send(this.#link.ready, this.#isMasterDrained);
   }
 
   #flush(): void {

@@ -246,7 +246,7 @@ class EngineStream extends Duplex implements FailoverStream {
   #flush(): void {
     if (this.#length === 0) return;
     this.#enqueue();
-    this.#engine.advance();
+    this.#engine.send();
   }
 
   #enqueue(): void {

@@ -44,7 +44,9 @@ export class Settings {
   /** The commands that restore them. */
   toCommands(): Args[] {
     const keys = [...first, ...[...this.#commands.keys()].filter((key) => !first.includes(key))];
-    return keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
+    const commands = keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
+    // The client ID after REDIRECT belongs to the old server.
+    return commands.filter((command) => !/^client,tracking,.*\bredirect,/i.test(command.join()));
   }
 }
 
