@@ -53,9 +53,6 @@ importers:
       '@bomb.sh/tab':
         specifier: ^0.0.23
         version: 0.0.23(cac@7.1.1)(commander@14.0.3)
-      '@ioredis/commands':
-        specifier: ^2.4.0
-        version: 2.4.0
       cli-table3:
         specifier: ^0.6.5
         version: 0.6.5
@@ -403,9 +400,6 @@ importers:
       '@bomb.sh/tab':
         specifier: ^0.0.23
         version: 0.0.23(cac@7.1.1)(commander@14.0.3)
-      '@ioredis/commands':
-        specifier: ^2.4.0
-        version: 2.4.0
       cli-table3:
         specifier: ^0.6.5
         version: 0.6.5
@@ -488,13 +482,13 @@ importers:
 
   packages/ioredis:
     dependencies:
-      '@ioredis/commands':
-        specifier: ^2.4.0
-        version: 2.4.0
       require-in-the-middle:
         specifier: ^8.0.1
         version: 8.0.1(supports-color@7.2.0)
     devDependencies:
+      '@ioredis/commands':
+        specifier: ^2.4.0
+        version: 2.4.0
       '@switchmaster/core':
         specifier: workspace:^
         version: link:../core

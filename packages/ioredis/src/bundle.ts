@@ -7,19 +7,19 @@ import {
   type ClientConstructor,
   type FollowingOptions,
 } from './index.ts';
-import { isRedisClass } from './classes.ts';
-import { prepare } from './newborn.ts';
+import { hookConstructor } from './constructor-hook.ts';
+import { isRedisClass } from './internals.ts';
 
 export * from './index.ts';
 
-/** `createRedis()` for bundlers, which pack ioredis only if they see the import. */
+/** `createRedis()` for bundlers, which include ioredis only if they see the import. */
 export const createRedis = ((
   resolver: Resolver | ResolverOptions,
   options?: FollowingOptions & { readonly client?: ClientConstructor<Client> },
 ) => create(resolver, { ...options, client: options?.client ?? Redis })) as typeof create;
 
-/** `sentinelConnection()` for bundlers: a packed class is not in the module cache. */
+/** `sentinelConnection()` for bundlers: a bundled class is not in the module cache. */
 export const sentinelConnection: typeof connection = (resolver, options) => {
-  if (isRedisClass(Redis)) prepare(Redis);
+  if (isRedisClass(Redis)) hookConstructor(Redis);
   return connection(resolver, options);
 };

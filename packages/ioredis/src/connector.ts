@@ -1,200 +1,196 @@
 import { Socket } from 'node:net';
-import { isSwitchmasterError, sameAddress, type NodeAddress } from '@switchmaster/core';
-import type { ResolverLease } from '@switchmaster/core/adapter';
-import { wrapHooks, type Decider, type Hooks } from './hooks.ts';
-import { rejectWaiting } from './mended.ts';
-import { roleOf, type Role } from './role.ts';
-import { Session, type End, type SessionOptions } from './session.ts';
+import type { Duplex } from 'node:stream';
+import {
+  isSwitchmasterError,
+  type Credentials,
+  type FailoverStream,
+  type NodeAddress,
+} from '@switchmaster/core';
+import { restoreError, type ResolverLease } from '@switchmaster/core/adapter';
+import { Attempt } from './attempt.ts';
+import {
+  credentialsIn,
+  sameCredentials,
+  type CredentialOptions,
+  type SharedCredentials,
+} from './credentials.ts';
+import { rejectQueued, setHandshakeAuth } from './internals.ts';
+import { roleOf, streamOptionsOf, type ClientOptions } from './options.ts';
+import { clientWith } from './patch.ts';
+import { wrapRetryHooks, type RetryPolicy } from './retry-hooks.ts';
+import { usesTls } from './sentinel-options.ts';
 
-/** The options of a client that the connector reads and sets. ioredis hands over its own object, not a copy. */
-export interface ClientOptions extends Mutable<SessionOptions['client']>, Hooks {
-  role?: 'master' | 'slave' | 'slave-master' | undefined;
-  host?: string | undefined;
-  port?: number | undefined;
-  maxRetriesPerRequest?: number | null | undefined;
+/** Emits an event on the client. An error without a listener is printed. */
+export type Emit = (event: 'error' | 'connect' | 'ready', error?: Error) => void;
+
+/** A resolver, and the credentials that it takes from its clients. */
+export interface ResolverSource {
+  readonly lease: ResolverLease;
+  readonly credentials: readonly [node?: SharedCredentials, sentinel?: SharedCredentials];
 }
 
-/** Emits an event of the client, or prints an error for which there is no listener. */
-export type Emit = (event: 'error', error: Error) => void;
-
-type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
-
-/** If a node says `master` and refuses a write again this soon, the command is at fault and is not repeated. */
-const refusedAgainMs = 1000;
-
-/** How long the lease of a connector outlasts a connection. ioredis asks for the next one in the next turn. */
+/** How long a lease outlasts its last connection. ioredis asks for the next one right away. */
 export const graceMs = 100;
 
-interface Refusal {
-  readonly session: Session;
-  readonly at: number;
-}
-
 /**
- * - `idle`: there is no stream, and none is asked for: not yet, or not any more.
- * - `following`: there is a stream, or one is being dialled.
- * - `retrying`: ioredis is about to ask for the next stream. The connector waits out the delay, not ioredis.
- * - `refusing`: the client was disconnected while it was retrying. It ends when its next attempt fails.
+ * - `idle`: there is no stream, and ioredis has not asked for one.
+ * - `active`: there is a stream, or one is being opened.
+ * - `retrying`: ioredis is about to ask for the next stream.
+ * - `refusing`: the client was disconnected while retrying. It ends when its next attempt fails.
  */
 type State =
-  | { readonly kind: 'idle'; readonly last: Session | undefined }
-  | { readonly kind: 'following'; readonly session: Session }
+  | { readonly kind: 'idle'; readonly last: Attempt | undefined }
+  | { readonly kind: 'active'; readonly attempt: Attempt }
   | { readonly kind: 'retrying'; readonly delayMs: number }
   | { readonly kind: 'refusing' };
 
-/**
- * The `Connector` option of ioredis, which asks it for a stream at every (re)connect. The connector follows the
- * resolver only until that stream closes, so it leaves nothing behind however a client ends.
- */
-export class FollowingConnector implements Decider {
-  /** ioredis reports it when the stream it got is destroyed already. */
+/** The `Connector` option of ioredis. It answers each connection attempt with a failover stream. */
+export class FailoverConnector implements RetryPolicy {
+  /** ioredis reports this error if it gets a destroyed stream. */
   firstError: Error | undefined;
-
-  readonly #lease: ResolverLease;
+  readonly #source: ResolverSource;
   readonly #options: ClientOptions;
-  readonly #role: Role;
+  readonly #isMaster: boolean;
   #state: State = { kind: 'idle', last: undefined };
-  #refusal: Refusal | undefined;
-  #lastEnd: End | undefined;
+  /** The credential options as they were at the last attempt. */
+  #lastOptions: CredentialOptions;
+  /** What the application has sent with `AUTH` or `HELLO` since those options last changed. */
+  #identity: Credentials | undefined;
 
-  constructor(lease: ResolverLease, options: ClientOptions) {
-    this.#lease = lease;
+  constructor(source: ResolverSource, options: ClientOptions) {
+    const { lease } = source;
+    this.#source = source;
     this.#options = options;
-    this.#role = roleOf(options.role);
-    this.#show(lease.current?.topology.master ?? { host: lease.name, port: 0 });
-    wrapHooks(options, this);
+    this.#isMaster = roleOf(options.role) === 'master';
+    this.#lastOptions = credentialOptionsOf(options);
+    this.#showAddress(lease.current?.topology.master ?? { host: lease.name, port: 0 });
+    wrapRetryHooks(options, this);
   }
 
-  /** Never rejects, which would end the client for good. A destroyed stream makes ioredis try again. */
-  async connect(emit: Emit = () => {}): Promise<Socket> {
+  /** Never rejects, because that would end the client. A destroyed stream makes ioredis retry. */
+  async connect(emit: Emit = () => {}): Promise<Duplex> {
     const state = this.#state;
     if (state.kind === 'refusing') return this.#refuse(undefined);
-    const waits = (why: Error): void => this.waits(why, emit);
-    const session = new Session(this.#lease.acquire(this), {
-      role: this.#role,
-      client: this.#options,
-      waits,
-    });
-    this.#state = { kind: 'following', session };
+    this.#updateCredentials();
+    const attempt = new Attempt(this.#source.lease.acquire(this));
+    const options = {
+      ...streamOptionsOf(this.#options),
+      onWaiting: (reason: Error) => this.onWaiting(reason, emit),
+    };
+    this.#state = { kind: 'active', attempt };
     try {
-      const socket = await session.open(state.kind === 'retrying' ? state.delayMs : 0);
-      this.#show(session.address);
-      return socket.on('close', () => this.#over(session));
+      const stream = await attempt.open(
+        state.kind === 'retrying' ? state.delayMs : 0,
+        options,
+        usesTls(this.#options),
+      );
+      return this.#adopt(stream, attempt, emit);
     } catch (error) {
-      this.#over(session);
-      return this.#refuse(session.end === 'lost' ? (error as Error) : undefined);
+      this.#ended(attempt);
+      return this.#refuse(attempt.end === 'lost' ? (error as Error) : undefined);
     }
   }
 
-  /** No sentinel names a node. As with ioredis alone, the attempt goes on until one does. */
-  protected waits(why: Error, emit: Emit): void {
-    // The client may be in its constructor, and nobody listens yet.
-    process.nextTick(emit, 'error', why);
+  /** No sentinel names a node. As with plain ioredis, the attempt continues until one does. */
+  protected onWaiting(reason: Error, emit: Emit): void {
+    // The client may still be in its constructor, without listeners.
+    process.nextTick(emit, 'error', reason);
   }
 
-  /** ioredis' own check, on the `INFO` it has read. Without the right to `INFO`, no role is in it. */
-  check(info: { readonly role?: string }): boolean {
-    this.#session?.becameReady();
-    if (this.#role === 'replica' || info.role === undefined || info.role === 'master') return true;
-    this.#session?.suspect(new Error(`INFO says role:${info.role}`));
-    return false;
+  /** ioredis' ready check. The stream has verified the role already, and follows a demotion by itself. */
+  check(): boolean {
+    if (this.#state.kind === 'active') this.#state.attempt.markReady();
+    return true;
   }
 
   disconnect(): void {
     if (this.#state.kind === 'retrying') this.#state = { kind: 'refusing' };
-    else this.#session?.finish('left');
+    else if (this.#state.kind === 'active') this.#state.attempt.leave(this.#options.disconnectTimeout ?? 0);
   }
 
-  /** Whether the client has no connection, or a fresh one, because the master has moved. */
-  get isMoving(): boolean {
-    return (this.#session?.end ?? this.#lastEnd) === 'moved';
+  /** ioredis cannot be woken from its delay. So it gets 0, and `connect()` waits until the delay is over or a master is found. */
+  nextDelay(userHook: () => number | void | null): number | void | null {
+    const last = this.#state.kind === 'idle' ? this.#state.last : undefined;
+    const delayMs = last?.end === 'interrupted' ? this.#skipRetryLimitOnce() : userHook();
+    if (typeof delayMs !== 'number') return delayMs;
+    if (this.#isMaster) this.#showAddress(this.#source.lease.current?.topology.master);
+    this.#state = { kind: 'retrying', delayMs: last?.wasStable ? 0 : delayMs };
+    return 0;
   }
 
-  /** Whether the present connection is closing because the master has moved. */
-  get isLeaving(): boolean {
-    return this.#session?.end === 'moved';
+  /** Every error reply passes through here before it rejects its command. */
+  reconnects(error: Error, userHook: () => boolean | 1 | 2): boolean | 1 | 2 {
+    return !restoreError(error) && userHook();
   }
 
-  get #session(): Session | undefined {
-    return this.#state.kind === 'following' ? this.#state.session : undefined;
+  #adopt(stream: FailoverStream, attempt: Attempt, emit: Emit): FailoverStream {
+    const client = clientWith(this.#options);
+    const { username, password } = this.#identity ?? {};
+    if (client && password !== undefined) setHandshakeAuth(client, username, password);
+    if (this.#options.enableReadyCheck === false) attempt.markReady();
+    this.#showAddress(stream.address);
+    stream.on('auth', (credentials: Credentials) => this.#authenticated(credentials));
+    stream.on('move', (address: NodeAddress) => {
+      this.#showAddress(address);
+      // Applications redo their connection setup on these events.
+      if (client?.status !== 'connect')
+        for (const event of ['connect', 'ready'] as const) process.nextTick(emit, event);
+    });
+    return stream.on('close', () => this.#ended(attempt));
+  }
+
+  #updateCredentials(): void {
+    const options = this.#options;
+    if (!sameCredentials(credentialsIn(options), credentialsIn(this.#lastOptions)))
+      this.#identity = undefined;
+    for (const shared of this.#source.credentials) shared?.add(options, this.#lastOptions);
+    this.#lastOptions = credentialOptionsOf(options);
+  }
+
+  #authenticated(credentials: Credentials): void {
+    const isFromOptions = sameCredentials(credentials, credentialsIn(this.#options));
+    this.#identity = isFromOptions ? undefined : credentials;
+    if (!isFromOptions) this.#source.credentials[0]?.accepted(credentials);
   }
 
   #refuse(error: Error | undefined): Socket {
+    const client = clientWith(this.#options);
     this.firstError = error;
-    if (isSwitchmasterError(error) && error.code === 'AUTH_REFUSED' && error.cause instanceof Error)
-      rejectWaiting(this.#options, error.cause);
+    if (client && isSwitchmasterError(error) && error.code === 'AUTH_REFUSED' && error.cause instanceof Error)
+      rejectQueued(client, error.cause);
     if (this.#state.kind === 'refusing') this.#state = { kind: 'idle', last: undefined };
     return new Socket().destroy();
   }
 
-  #over(session: Session): void {
-    session.close();
-    if (this.#session !== session) return;
-    this.#lastEnd = session.end;
-    this.#state = { kind: 'idle', last: session };
+  #ended(attempt: Attempt): void {
+    attempt.finish('lost');
+    if (this.#state.kind !== 'active' || this.#state.attempt !== attempt) return;
+    this.#state = { kind: 'idle', last: attempt };
     // ioredis may end without telling the connector. If it reconnects, it does so within the lease's grace period.
-    this.#lease.release(this);
+    for (const shared of this.#source.credentials) shared?.remove(this.#options);
+    this.#source.lease.release(this);
   }
 
-  /** The tracing channels of ioredis report `host` and `port`. */
-  #show(address: NodeAddress | undefined): void {
+  /** ioredis' tracing channels report `host` and `port`. */
+  #showAddress(address: NodeAddress | undefined): void {
     Object.assign(this.#options, address && { host: address.host, port: address.port });
   }
 
-  /** ioredis cannot be woken from a delay: `connect()` does the waiting, and lets news of a master end it. */
-  nextDelay(asked: () => number | void | null): number | void | null {
-    const last = this.#state.kind === 'idle' ? this.#state.last : undefined;
-    const isMove = last?.end === 'moved';
-    const delayMs = isMove ? 0 : asked();
-    if (typeof delayMs !== 'number') return delayMs;
-    if (isMove) this.#excuseOneRetry();
-    if (this.#role === 'master') this.#show(this.#lease.current?.topology.master);
-    // The resolver knows by now, or is asking, where the master is: the first attempt need not wait.
-    this.#state = { kind: 'retrying', delayMs: last?.lasted ? 0 : delayMs };
-    return 0;
-  }
-
-  reconnects(error: Error, asked: () => boolean | 1 | 2): boolean | 1 | 2 {
-    return this.#isRefusal(error) ? 2 : asked();
-  }
-
-  /** A move is no failed attempt and must not reject the held commands. ioredis reads the limit in this tick. */
-  #excuseOneRetry(): void {
+  /** A failover is not a failed attempt, and must not reject the queued commands. ioredis reads the limit in this tick. */
+  #skipRetryLimitOnce(): 0 {
     const options = this.#options;
     const { maxRetriesPerRequest } = options;
     options.maxRetriesPerRequest = null;
-    queueMicrotask(() => {
-      options.maxRetriesPerRequest = maxRetriesPerRequest;
-    });
-  }
-
-  /** Whether a master that was demoted unannounced refused a write. The next master may run that write. */
-  #isRefusal(error: Error): boolean {
-    const session = this.#session;
-    if (!session || this.#role === 'replica') return false;
-    if (error.message.startsWith('NOREPLICAS')) return this.#awaitsReplicas(session, error);
-    if (!error.message.startsWith('READONLY')) return false;
-    const last = this.#refusal;
-    const bySame = last && last.session !== session && isSame(last.session, session);
-    if (bySame && performance.now() - last.at < refusedAgainMs) return false;
-    this.#refusal = { session, at: performance.now() };
-    session.suspect(error);
-    session.finish('moved');
-    return true;
-  }
-
-  /** After a failover the new master may have to wait for a replica. Until it has one, the command is given again. */
-  #awaitsReplicas(session: Session, error: Error): boolean {
-    session.suspect(error);
-    return this.#lease.current?.topology.lacksReplicas === true;
+    void Promise.resolve().then(() => Object.assign(options, { maxRetriesPerRequest }));
+    return 0;
   }
 }
 
-export function connectorOf(client: object): FollowingConnector | undefined {
-  const connector: unknown = Reflect.get(client, 'connector');
-  return connector instanceof FollowingConnector ? connector : undefined;
-}
-
-function isSame(a: Session, b: Session): boolean {
-  return a.address !== undefined && b.address !== undefined && sameAddress(a.address, b.address);
+function credentialOptionsOf({
+  username,
+  password,
+  sentinelUsername,
+  sentinelPassword,
+}: CredentialOptions): CredentialOptions {
+  return { username, password, sentinelUsername, sentinelPassword };
 }

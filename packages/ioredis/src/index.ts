@@ -8,59 +8,61 @@ import {
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
 import type { Redis, RedisOptions } from 'ioredis';
-import { loadIoredis, mend, type Client, type ClientConstructor } from './client.ts';
-import { makeDurable } from './durable.ts';
-import { FollowingConnector, graceMs, type ClientOptions } from './connector.ts';
-import { whenMade } from './newborn.ts';
-import { readElsewhere } from './reads.ts';
-import { roleOf } from './role.ts';
-import { refuseSentinelOptions, type Replaced } from './sentinel-options.ts';
+import { FailoverConnector, graceMs, type ResolverSource } from './connector.ts';
+import { onClientCreated } from './constructor-hook.ts';
+import { SharedCredentials } from './credentials.ts';
+import { defaultOptionsOf, type Client } from './internals.ts';
+import { loadIoredis, type ClientConstructor } from './library.ts';
+import { roleOf, type ClientOptions } from './options.ts';
+import { patchClient } from './patch.ts';
+import { rejectSentinelOptions, type ReplacedOption } from './sentinel-options.ts';
 
-export type { Client, ClientConstructor } from './client.ts';
-export type { DurableOptions, ReadReplicasOptions as ReadReplicasOptions } from '@switchmaster/core';
+export type * from './compat.ts';
+export type { Client } from './internals.ts';
+export type { ClientConstructor } from './library.ts';
+export type { DurableOptions, ReadReplicasOptions } from '@switchmaster/core';
 
-/** The options that the resolver replaces. */
-type Decided = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | Replaced;
+type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | ReplacedOption;
 
-/** Which nodes a client talks to. */
+/** The option `role`. */
 export interface RoleOption {
-  /** `replica`: a healthy replica, and the master while there is none. Default: `master`. */
+  /** `replica`: a healthy replica, or the master while there is none. Default: `master`. */
   readonly role?: 'master' | 'replica' | undefined;
 }
 
-/** The client's own options, without those that say where to connect. */
-export type FollowingOptions<Options = RedisOptions> = Omit<Options, Decided> &
+/** The option `durable`. */
+export interface DurableOption {
+  /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
+  readonly durable?: DurableOptions | undefined;
+}
+
+/** The option `readReplicas`. */
+export interface ReadsOption {
+  /** Reads from a replica, except shortly after the client's own writes. Default: `false`. */
+  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
+}
+
+/** Options of {@link createRedis}: those of the client library, without the ones that say where to connect. */
+export type FollowingOptions<Options = RedisOptions> = Omit<Options, AddressOption> &
   RoleOption &
   DurableOption &
   ReadsOption;
 
-/** Which writes a client acknowledges. */
-export interface DurableOption {
-  /** Acknowledges a write only when replicas have it, so that it survives a crash of the master. Other writes are rejected. */
-  readonly durable?: DurableOptions | undefined;
-}
-
-/** Where a client reads. */
-export interface ReadsOption {
-  /** Reads from a replica by itself, and for a while after its own writes from the master. Default: always from the master. */
-  readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
-}
-
-/** To be spread into the options of ioredis 5 or 6 or of iovalkey. */
+/** Options to spread into those of ioredis 5 or 6, or of iovalkey. */
 export interface SentinelConnection {
   readonly Connector: new (options: unknown) => never;
   readonly role: 'master' | 'slave';
   /** Set if the resolver's URL names a database. */
   readonly db?: number;
-  /** ioredis 6.1 and later asks for news of Redis Enterprise, which servers behind Sentinel refuse. */
+  /** ioredis 6.1 and later would request maintenance notifications, which only Redis Enterprise supports. */
   readonly maintNotifications: 'disabled';
 }
 
 /**
- * An ordinary ioredis client that follows the master. It keeps all its methods and options.
+ * Creates an ordinary ioredis client that follows the master. It has all of ioredis' methods and options.
  *
- * Given options or a URL in place of a resolver, it makes a resolver, which closes with the
- * client and its duplicates. By default that resolver uses the client's `username`, `password` and `tls`.
+ * `resolver` may also be options or a URL. The resolver that is created from them is closed with the client and its
+ * duplicates, and uses the client's `username`, `password` and `tls` unless it has its own.
  *
  * @example
  * const resolver = createResolver({ name: 'mymaster', sentinels: ['s1:26379', 's2:26379', 's3:26379'] });
@@ -68,7 +70,7 @@ export interface SentinelConnection {
  * await redis.set('key', 'value');
  *
  * @example
- * const redis = createRedis(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with Sentinel or without
+ * const redis = createRedis(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with or without Sentinel
  *
  * @example
  * import { Redis } from 'iovalkey';
@@ -78,46 +80,42 @@ export function createRedis<Instance extends Client>(
   resolver: Resolver | Deployment,
   options: FollowingOptions<Instance['options']> & { readonly client: ClientConstructor<Instance> },
 ): Instance;
+/** Creates an ordinary ioredis client that follows the master, from the installed ioredis. */
 export function createRedis(resolver: Resolver | Deployment, options?: FollowingOptions): Redis;
 export function createRedis(
   resolver: Resolver | Deployment,
   options: FollowingOptions & { readonly client?: ClientConstructor<Client> } = {},
 ): unknown {
-  const { client: Constructor = loadIoredis(), role, durable, readReplicas, ...own } = options;
-  refuseSentinelOptions(own, Reflect.get(Constructor, 'defaultOptions') as object | undefined);
-  const durability = durable && parseDurable(durable, roleOf(role));
-  const afterWriteMs = readReplicas && parseReadReplicas(readReplicas, roleOf(role));
-  const { lease, connection } = follow(resolver, role, nodeOf(own));
+  const { client: Class = loadIoredis(), role, durable, readReplicas, ...own } = options;
+  rejectSentinelOptions(own, defaultOptionsOf(Class));
+  const switchmaster: ClientOptions['switchmaster'] = {
+    durable: durable && parseDurable(durable, roleOf(role)),
+    readReplicas: readReplicas && { afterWriteMs: parseReadReplicas(readReplicas, roleOf(role)) },
+  };
+  // The name of a TLS profile means something only to ioredis. The connector then reports that `node.tls` is missing.
+  const { lease, connection } = connectionFor(
+    resolver,
+    role,
+    typeof own.tls === 'string' ? undefined : own.tls,
+  );
   const all = {
     ...own,
     ...connection,
+    ...((durable || readReplicas) && { switchmaster }),
     db: own.db ?? lease.database,
     maintNotifications: own.maintNotifications ?? connection.maintNotifications,
   };
-  const mended = mend(new Constructor(all as never));
-  const client = durability
-    ? makeDurable(mended, { ...durability, replicas: Number(durability.replicas) })
-    : mended;
-  // A connection releases the lease when it ends. A client that never connected has none.
+  const client = patchClient(new Class(all as never));
+  // A connection releases the lease when it ends, but a client that never connected has none.
   if (!isResolver(resolver)) client.on('end', () => lease.release(client));
-  if (!afterWriteMs) return client;
-  const reader = {
-    ...options,
-    role: 'replica',
-    durable: undefined,
-    readReplicas: undefined,
-    lazyConnect: true,
-    // `SELECT` may come before the reader is connected.
-    enableOfflineQueue: true,
-  };
-  return readElsewhere(client, () => createRedis(resolver, reader as FollowingOptions), afterWriteMs);
+  return client;
 }
 
 /**
- * The options that make a client follow the master, for libraries that build their own.
+ * Returns the options that make a client follow the master, for libraries that create their own clients.
  *
- * Given options or a URL in place of a resolver, it makes a resolver, which closes with the
- * last client and is made anew for the next.
+ * `resolver` may also be options or a URL. The resolver that is created from them is closed with the last client, and created
+ * again for the next one.
  *
  * @example
  * new Worker('queue', job, { connection: { ...sentinelConnection(resolver), maxRetriesPerRequest: null } });
@@ -126,53 +124,43 @@ export function sentinelConnection(
   resolver: Resolver | Deployment,
   options: RoleOption = {},
 ): SentinelConnection {
-  const { lease, connection } = follow(resolver, options.role);
+  const { lease, connection } = connectionFor(resolver, options.role);
   const { database: db } = lease;
   return { ...connection, ...(db !== undefined && { db }) };
 }
 
-interface Leased {
+interface BoundConnector {
   readonly lease: ResolverLease;
   readonly Connector: SentinelConnection['Connector'];
 }
 
-/** A class takes kilobytes: the clients of one resolver share theirs. */
-const shared = new WeakMap<Resolver, Leased>();
+/** A class takes kilobytes, so the clients of one resolver share theirs. */
+const connectors = new WeakMap<Resolver, BoundConnector>();
 
-function leasedOf(source: Resolver | Deployment, node: ServerOptions | undefined): Leased {
-  if (!isResolver(source)) return leaseOut(source, node);
-  const leased = shared.get(source) ?? leaseOut(source);
-  shared.set(source, leased);
-  return leased;
+function connectionFor(
+  source: Resolver | Deployment,
+  roleOption: RoleOption['role'],
+  tls?: ServerOptions['tls'],
+): { readonly lease: ResolverLease; readonly connection: SentinelConnection } {
+  const role = roleOf(roleOption) === 'replica' ? 'slave' : 'master';
+  const bound = (isResolver(source) && connectors.get(source)) || bindConnector(source, tls);
+  if (isResolver(source)) connectors.set(source, bound);
+  return {
+    lease: bound.lease,
+    connection: { Connector: bound.Connector, role, maintNotifications: 'disabled' },
+  };
 }
 
-function leaseOut(source: Resolver | Deployment, node?: ServerOptions): Leased {
-  const lease = new ResolverLease(source, { graceMs, node });
-  class Connector extends FollowingConnector {
+function bindConnector(deployment: Resolver | Deployment, tls: ServerOptions['tls']): BoundConnector {
+  const shared = isResolver(deployment) ? undefined : new SharedCredentials('node');
+  const lease = new ResolverLease(deployment, { graceMs, node: { credentials: shared?.provider, tls } });
+  const source: ResolverSource = { lease, credentials: shared ? [shared] : [] };
+  class Connector extends FailoverConnector {
     constructor(options: unknown) {
-      super(lease, options as ClientOptions);
-      whenMade(options as object, mend);
+      super(source, options as ClientOptions);
+      onClientCreated(options as object, patchClient);
     }
   }
-  // The connectors of the three libraries are alike, but their protected members make three types of them.
+  // The connector types of the three libraries differ in their protected members.
   return { lease, Connector: Connector as unknown as SentinelConnection['Connector'] };
-}
-
-/** The role is read first, so that a wrong role leaves no resolver open. */
-function follow(
-  source: Resolver | Deployment,
-  option: RoleOption['role'],
-  node?: ServerOptions,
-): { readonly lease: ResolverLease; readonly connection: SentinelConnection } {
-  const role = roleOf(option) === 'replica' ? 'slave' : 'master';
-  const { lease, Connector } = leasedOf(source, node);
-  return { lease, connection: { Connector, role, maintNotifications: 'disabled' } };
-}
-
-/**
- * The resolver asks the nodes with the client's credentials. The name of a TLS
- * profile means something to ioredis alone: the client then says that the resolver lacks `node.tls`.
- */
-function nodeOf({ username, password, tls }: FollowingOptions): ServerOptions {
-  return { username, password, tls: typeof tls === 'string' ? undefined : tls };
 }

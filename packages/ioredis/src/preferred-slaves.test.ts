@@ -1,6 +1,6 @@
 import type { ReadableReplica } from '@switchmaster/core';
 import { expect, it, vi } from 'vitest';
-import { preferenceOf, type PreferredSlaves } from './preferred-slaves.ts';
+import { selectorOf, type PreferredSlaves } from './preferred-slaves.ts';
 
 const [r1, r2, r3] = ['r1', 'r2', 'r3'].map((host) => ({ host, port: 6379, zone: undefined, lagBytes: 0 }));
 const replicas = [r1, r2, r3] as readonly ReadableReplica[];
@@ -38,11 +38,11 @@ it.each<[string, PreferredSlaves, readonly (ReadableReplica | undefined)[]]>([
   ['a function', (slaves) => slaves.find(({ ip }) => ip === 'r3'), [r3]],
   ['a function that chooses none', () => null, []],
 ])('preferredSlaves: %s', (_, preferred, expected) => {
-  expect(preferenceOf(preferred)(replicas)).toEqual(expected);
+  expect(selectorOf(preferred)(replicas)).toEqual(expected);
 });
 
 it('a function gets what it gets from ioredis', () => {
   const preferred = vi.fn<() => null>(() => null);
-  preferenceOf(preferred)([r1] as readonly ReadableReplica[]);
+  selectorOf(preferred)([r1] as readonly ReadableReplica[]);
   expect(preferred).toHaveBeenCalledWith([{ ip: 'r1', port: '6379', flags: 'slave' }]);
 });

@@ -1,12 +1,12 @@
 import { sameAddress, type ReplicaSelector, type ReadableReplica } from '@switchmaster/core';
 
-/** A replica, as sentinels name it to ioredis. */
+/** A replica in the form that ioredis uses. */
 interface Slave {
   readonly ip: string;
   readonly port: number | string;
 }
 
-/** ioredis' own option for which replica to read from. */
+/** ioredis' option that chooses the replica to read from. */
 export type PreferredSlaves =
   | ((slaves: (Slave & { readonly port: string; readonly flags: string })[]) => Slave | null | undefined)
   | Preferred
@@ -17,18 +17,19 @@ interface Preferred extends Slave {
   readonly prio?: number | undefined;
 }
 
-/** Translates `preferredSlaves` of ioredis. If none of the named replicas answers, any other serves. */
-export function preferenceOf(preferred: PreferredSlaves): ReplicaSelector {
-  if (typeof preferred === 'function') return (replicas) => named(preferred(replicas.map(slaveOf)), replicas);
+/** Translates `preferredSlaves` of ioredis. If none of the listed replicas is available, any other is used. */
+export function selectorOf(preferred: PreferredSlaves): ReplicaSelector {
+  if (typeof preferred === 'function')
+    return (replicas) => matching(preferred(replicas.map(slaveOf)), replicas);
   const inOrder = [preferred].flat().toSorted((a, b) => (a.prio ?? 1) - (b.prio ?? 1));
-  return (replicas) => inOrder.flatMap((slave) => named(slave, replicas));
+  return (replicas) => inOrder.flatMap((slave) => matching(slave, replicas));
 }
 
 function slaveOf({ host, port }: ReadableReplica): Slave & { port: string; flags: string } {
   return { ip: host, port: String(port), flags: 'slave' };
 }
 
-function named(
+function matching(
   slave: Slave | null | undefined,
   replicas: readonly ReadableReplica[],
 ): readonly ReadableReplica[] {

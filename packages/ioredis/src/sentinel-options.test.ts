@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  refuseSentinelOptions,
-  resolverOptions,
-  speaksTls,
-  type SentinelOptions,
-} from './sentinel-options.ts';
+import { rejectSentinelOptions, resolverOptions, usesTls, type SentinelOptions } from './sentinel-options.ts';
 
 const least: SentinelOptions = { name: 'mymaster', sentinels: [{ host: 's1', port: 26379 }] };
 
@@ -63,13 +58,13 @@ describe("ioredis' options for Sentinel", () => {
     ['sentinelReconnectStrategy', () => 10, '`backoff`'],
     ['sentinelCommandTimeout', 100, '`commandTimeoutMs`'],
   ])('where there is a resolver, `%s` is refused with its replacement', (option, value, replacement) => {
-    expect(() => refuseSentinelOptions({ [option]: value })).toThrow(replacement);
-    expect(() => refuseSentinelOptions({ [option]: null })).not.toThrow();
-    expect(() => refuseSentinelOptions({ [option]: value }, { [option]: value })).not.toThrow();
+    expect(() => rejectSentinelOptions({ [option]: value })).toThrow(replacement);
+    expect(() => rejectSentinelOptions({ [option]: null })).not.toThrow();
+    expect(() => rejectSentinelOptions({ [option]: value }, { [option]: value })).not.toThrow();
   });
 
   it('knows that a client without sentinels speaks TLS where it has `tls`', () => {
-    expect(speaksTls({ tls: {} })).toBe(true);
-    expect(speaksTls({ ...least, tls: {} })).toBe(false);
+    expect(usesTls({ tls: {} })).toBe(true);
+    expect(usesTls({ ...least, tls: {} })).toBe(false);
   });
 });

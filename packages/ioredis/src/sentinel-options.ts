@@ -1,9 +1,15 @@
 import { lookup } from 'node:dns';
 import type { LookupFunction } from 'node:net';
-import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
+import {
+  SwitchmasterError,
+  type CredentialsProvider,
+  type NodeAddress,
+  type ResolverOptions,
+} from '@switchmaster/core';
+import { credentialsIn } from './credentials.ts';
 import type { PreferredSlaves } from './preferred-slaves.ts';
 
-/** ioredis' own options for Sentinel, as far as they say where and how to connect. */
+/** The Sentinel options of ioredis that say where and how to connect. */
 export interface SentinelOptions {
   readonly sentinels?: readonly SentinelEndpoint[] | null | undefined;
   readonly name?: string | null | undefined;
@@ -31,7 +37,7 @@ type NatMap =
 type Server = NonNullable<ResolverOptions['node']>;
 
 /** ioredis' names for the resolver's options, for error messages. */
-export const words: Readonly<Record<string, string>> = {
+export const optionNames: Readonly<Record<string, string>> = {
   mapAddress: 'natMap',
   'node.username': 'username',
   'node.password': 'password',
@@ -41,33 +47,38 @@ export const words: Readonly<Record<string, string>> = {
   'sentinel.tls': 'sentinelTLS',
 };
 
-/** Translates ioredis' options for Sentinel into the options of a resolver. */
-export function resolverOptions(options: SentinelOptions): ResolverOptions {
+/** Translates ioredis' Sentinel options into resolver options. `providers` replace the fixed credentials. */
+export function resolverOptions(
+  options: SentinelOptions,
+  providers?: Record<'node' | 'sentinel', CredentialsProvider>,
+): ResolverOptions {
   const { sentinels, name, natMap, family } = options;
-  const how = { lookup: lookups.get(family ?? 0) };
+  const credentials = (server: 'node' | 'sentinel'): Server =>
+    providers ? { credentials: providers[server] } : credentialsIn(options, server);
+  const dns = { lookup: lookups.get(family ?? 0) };
   return {
     name: name ?? undefined,
-    sentinels: (sentinels ?? []).map(addressOf),
+    sentinels: (sentinels ?? []).map(sentinelAddress),
     sentinel: {
-      ...credentials(options.sentinelUsername, options.sentinelPassword),
+      ...credentials('sentinel'),
       tls: options.sentinelTLS ?? undefined,
-      ...how,
+      ...dns,
     },
     node: {
-      ...credentials(options.username, options.password),
-      tls: (speaksTls(options) ? options.tls : undefined) as Server['tls'],
-      ...how,
+      ...credentials('node'),
+      tls: (usesTls(options) ? options.tls : undefined) as Server['tls'],
+      ...dns,
     },
-    mapAddress: natMap ? mapped(natMap) : undefined,
+    mapAddress: natMap ? addressMapper(natMap) : undefined,
   };
 }
 
-/** ioredis speaks TLS to the nodes behind sentinels only with `enableTLSForSentinelMode`. */
-export function speaksTls({ sentinels, tls, enableTLSForSentinelMode }: SentinelOptions): boolean {
+/** Behind sentinels, ioredis uses TLS for nodes only with `enableTLSForSentinelMode`. */
+export function usesTls({ sentinels, tls, enableTLSForSentinelMode }: SentinelOptions): boolean {
   return Boolean(tls) && (!sentinels || enableTLSForSentinelMode === true);
 }
 
-/** The replacement for each of ioredis' options for Sentinel. */
+/** What to use in place of each Sentinel option. */
 const replacements = {
   sentinels: "the resolver's `sentinels`",
   name: "the resolver's `name`",
@@ -80,35 +91,27 @@ const replacements = {
   sentinelCommandTimeout: "the resolver's `commandTimeoutMs`",
 };
 
-export type Replaced = keyof typeof replacements;
+export type ReplacedOption = keyof typeof replacements;
 
 /**
  * ioredis' `defaults` are accepted, since options copied from another client contain them.
  *
  * @throws SwitchmasterError `INVALID_OPTION` for an option that would have no effect.
  */
-export function refuseSentinelOptions(options: object, defaults: object = {}): void {
+export function rejectSentinelOptions(options: object, defaults: object = {}): void {
   for (const [option, replacement] of Object.entries(replacements)) {
     const value: unknown = Reflect.get(options, option);
     if (!value || value === Reflect.get(defaults, option)) continue;
-    const message = `\`${option}\` has no effect on a client that follows a resolver: use ${replacement}`;
+    const message = `\`${option}\` has no effect on a client that follows a resolver. Use ${replacement}.`;
     throw new SwitchmasterError('INVALID_OPTION', message);
   }
 }
 
-export function addressOf({ host = '127.0.0.1', port }: SentinelEndpoint): NodeAddress {
+export function sentinelAddress({ host = '127.0.0.1', port }: SentinelEndpoint): NodeAddress {
   return { host, port: Number(port || 26_379) };
 }
 
-/** ioredis takes an empty text, as of a variable that is not set, for no credentials. */
-function credentials(
-  username: SentinelOptions['username'],
-  password: SentinelOptions['password'],
-): Pick<Server, 'username' | 'password'> {
-  return { username: username || undefined, password: password || undefined };
-}
-
-function mapped(natMap: NatMap): (announced: NodeAddress) => NodeAddress {
+function addressMapper(natMap: NatMap): (announced: NodeAddress) => NodeAddress {
   return (announced) => {
     const key = `${announced.host}:${announced.port}`;
     const found = typeof natMap === 'function' ? natMap(key) : natMap[key];
@@ -116,7 +119,7 @@ function mapped(natMap: NatMap): (announced: NodeAddress) => NodeAddress {
   };
 }
 
-/** Clients share their connections to the sentinels only where they have the same function. */
+/** Created once, because resolvers share sentinel connections only if their `lookup` is the same function. */
 const lookups: ReadonlyMap<number, LookupFunction> = new Map(
   [4, 6].map((family) => [
     family,

@@ -3,8 +3,8 @@ import { startFakeNode, startFakeSentinel, type FakeNode, type FakeSentinel } fr
 import type { Redis, RedisOptions } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
-import type { RedisClass } from '../src/classes.ts';
-import { adopt } from '../src/register/adopt.ts';
+import type { RedisClass } from '../src/internals.ts';
+import { patchClass } from '../src/register/patch-class.ts';
 import { libraries } from './harness.ts';
 import { tend } from './support.ts';
 
@@ -55,7 +55,7 @@ type Class = new (options: object) => Redis;
 /** The class as the flag changes it. */
 function adopted(client: Class): Class {
   const flagged = class extends client {};
-  adopt(flagged as unknown as RedisClass, 'ioredis', () => {});
+  patchClass(flagged as unknown as RedisClass, 'ioredis', () => {});
   return flagged;
 }
 

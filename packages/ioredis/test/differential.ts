@@ -1,22 +1,36 @@
-import { ofIoredis, type DifferentialHarness } from '@switchmaster/testing/differential';
+import { ofIoredis, type ClientOptions, type DifferentialHarness } from '@switchmaster/testing/differential';
 import { Redis, type RedisOptions } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
 import { createRedis } from '../src/index.ts';
-import type { RedisClass } from '../src/classes.ts';
-import { adopt } from '../src/register/adopt.ts';
+import type { RedisClass } from '../src/internals.ts';
+import { patchClass } from '../src/register/patch-class.ts';
 
 type Library = typeof Redis;
+
+const optionsOf = ({ database: db = 0, ...others }: ClientOptions) => ({ db, ...others });
 
 /** A plain client of a library, and one that follows the master. */
 function byCode(name: string, library: Library): DifferentialHarness {
   return {
     name,
-    plain: ({ master }) => ({ connect: async () => ofIoredis(new library(master)) }),
+    options: [
+      'durable',
+      'readReplicas',
+      'database',
+      'keyPrefix',
+      ...(library === Redis ? ['protocol' as const] : []),
+    ],
+    plain: ({ master }) => ({
+      connect: (options) => ofIoredis(new library({ ...master, ...optionsOf(options) })),
+    }),
     subject: (deployment) => ({
-      connect: async () =>
+      connect: (options) =>
         ofIoredis(
-          createRedis({ name: deployment.name, sentinels: deployment.sentinels }, { client: library }),
+          createRedis(
+            { name: deployment.name, sentinels: deployment.sentinels },
+            { ...optionsOf(options), client: library },
+          ),
         ),
     }),
   };
@@ -29,12 +43,19 @@ function byFlag(name: string, library: Library): DifferentialHarness {
       return new Registered({ ...this.options, ...override } as never);
     }
   };
-  adopt(Registered as unknown as RedisClass, name, () => {});
+  patchClass(Registered as unknown as RedisClass, name, () => {});
   return {
     ...byCode(`${name} with the flag`, library),
+    options: ['database', 'keyPrefix'],
     subject: (deployment) => ({
-      connect: async () =>
-        ofIoredis(new Registered({ name: deployment.name, sentinels: [...deployment.sentinels] })),
+      connect: (options) =>
+        ofIoredis(
+          new Registered({
+            ...optionsOf(options),
+            name: deployment.name,
+            sentinels: [...deployment.sentinels],
+          }),
+        ),
     }),
   };
 }

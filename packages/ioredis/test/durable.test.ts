@@ -82,8 +82,7 @@ describe('with `durable`', () => {
     await redis.ping();
     await cluster.freeze(replica);
     try {
-      const message =
-        'SET was run, and whether it outlives the master is in doubt: 0 of 1 replicas confirmed it';
+      const message = 'SET ran on the master, but may be lost in a failover: 0 of 1 replicas confirmed it';
       const doubt = { code: 'IN_DOUBT', message: expect.stringContaining(message) as string };
       await expect(redis.set('g', 1)).rejects.toMatchObject(doubt);
       await expect(redis.multi().set('h', 1).exec()).rejects.toMatchObject({ code: 'IN_DOUBT' });

@@ -68,10 +68,10 @@ describe.each(libraries)('%s: a command that is given while a connection is set 
     const redis = tend(createRedis(resolver, { client, maxRetriesPerRequest: null }));
     await redis.ping();
     master.dropConnections();
-    master.hang('info');
-    const answers = during(redis, () =>
-      Promise.allSettled([redis.select(1), redis.select(1), redis.client('ID'), redis.info()]),
-    );
+    const answers = during(redis, () => {
+      master.hang('info');
+      return Promise.allSettled([redis.select(1), redis.select(1), redis.client('ID'), redis.info()]);
+    });
     await eventually(() => expect(redis.status).toBe('connect'));
     master.dropConnections();
     master.resume();

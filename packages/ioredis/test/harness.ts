@@ -45,5 +45,18 @@ function harness(name: string, library: Library): ConformanceHarness<Resolver, S
     createResolver,
     createSentinelSet,
     connect: async (resolver, { role }) => wrap(createRedis(resolver, { client: library, role })),
+    rotations: {
+      'options.password': async (deployment, credentials) => {
+        const redis = createRedis(deployment, { client: library, ...credentials });
+        return { ...wrap(redis), setPassword: (password) => void (redis.options.password = password) };
+      },
+      AUTH: async (deployment, credentials) => {
+        const redis = createRedis(deployment, { client: library, ...credentials });
+        return {
+          ...wrap(redis),
+          setPassword: async (password) => void (await redis.auth(credentials.username, password)),
+        };
+      },
+    },
   };
 }

@@ -3,7 +3,7 @@ import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, expectNoLeaks, snapshotHandles, retryOnStall, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
-import { FollowingConnector } from '../src/connector.ts';
+import { FailoverConnector } from '../src/connector.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { cluster, resolverOf, steer, tend } from './support.ts';
@@ -113,9 +113,9 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
     const redis = tend(createRedis(steered.resolver, { client }));
     await redis.ping();
     steered.hold();
-    const quits = new Promise((resolve) => redis.once('reconnecting', () => resolve(redis.quit())));
     const counted = redis.incr('counter');
     steered.move({ host: 'next', port: 6379 });
+    const quits = new Promise(setImmediate).then(() => redis.quit());
     expect(await Promise.all([counted, quits])).toEqual([1, 'OK']);
     await eventually(() => expect(redis.status).toBe('end'));
   });
@@ -166,7 +166,10 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
 
   test('a client that cannot be mended, and resends nothing, keeps its held commands', async () => {
     const steered = steer(resolverOf(await cluster(lone)));
-    const Connector = FollowingConnector.bind(undefined, new ResolverLease(steered.resolver));
+    const Connector = FailoverConnector.bind(undefined, {
+      lease: new ResolverLease(steered.resolver),
+      credentials: [],
+    });
     const redis = tend(new client({ Connector, autoResendUnfulfilledCommands: false } as never));
     await redis.ping();
     steered.hold();

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { wrapHooks, type Decider, type Hooks } from '../src/hooks.ts';
+import { wrapRetryHooks, type RetryPolicy, type RetryHooks } from '../src/retry-hooks.ts';
 
 /** Leaves every decision to the user, and keeps what the user said. */
-class Witness implements Decider {
+class Witness implements RetryPolicy {
   readonly said: unknown[] = [];
 
   nextDelay(asked: () => number | void | null): number | void | null {
@@ -18,9 +18,9 @@ class Witness implements Decider {
   }
 }
 
-function wrapped(hooks: Hooks): { options: Hooks; decider: Witness } {
+function wrapped(hooks: RetryHooks): { options: RetryHooks; decider: Witness } {
   const [options, decider] = [{ ...hooks }, new Witness()];
-  wrapHooks(options, decider);
+  wrapRetryHooks(options, decider);
   return { options, decider };
 }
 
@@ -45,7 +45,7 @@ describe('the hooks of a client', () => {
   test('are called on the options they are in', () => {
     const seen: unknown[] = [];
     const { options } = wrapped({
-      retryStrategy(this: Hooks) {
+      retryStrategy(this: RetryHooks) {
         seen.push(this);
       },
     });

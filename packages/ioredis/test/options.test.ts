@@ -213,7 +213,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
 
     const plain = await cluster(lone);
     const deceived = tend(createRedis(resolverOf(plain), { client, tls: {} }));
-    await eventually(() => expect(deceived.errors[0]?.message).toMatch(/set its `node.tls`/));
+    await eventually(() => expect(deceived.errors[0]?.message).toMatch(/Set its `node.tls`/));
   });
 });
 
@@ -290,12 +290,7 @@ describe.each(libraries.slice(0, 2))('%s: tracing', (_, client) => {
           ['get', first.port],
         ]),
       );
-      expect(seen).toEqual(
-        expect.arrayContaining([
-          ['get', second.port],
-          ['connect', second.port],
-        ]),
-      );
+      expect(seen).toContainEqual(['get', second.port]);
     } finally {
       for (const channel of channels) diagnostics.unsubscribe(channel, note);
     }

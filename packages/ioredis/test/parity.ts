@@ -2,8 +2,8 @@ import type { ParityHarness, OptionSet } from '@switchmaster/testing/parity';
 import { Redis, type RedisOptions } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
 import { Redis as Valkey } from 'iovalkey';
-import type { RedisClass } from '../src/classes.ts';
-import { adopt } from '../src/register/adopt.ts';
+import type { RedisClass } from '../src/internals.ts';
+import { patchClass } from '../src/register/patch-class.ts';
 
 type Library = typeof Redis;
 
@@ -42,7 +42,7 @@ export const optionSets: readonly OptionSet<RedisOptions>[] = [
 /** The same options with and without the flag. */
 function byFlag(name: string, library: Library): ParityHarness<RedisOptions> {
   const Registered = class extends library {};
-  adopt(Registered as unknown as RedisClass, name, () => {});
+  patchClass(Registered as unknown as RedisClass, name, () => {});
   const make =
     (Client: Library): ParityHarness<RedisOptions>['plain'] =>
     (deployment, options) => {

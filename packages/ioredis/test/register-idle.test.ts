@@ -6,6 +6,8 @@ const copy = () =>
   class {
     options = {};
     parseOptions(): void {}
+    setStatus(): void {}
+    flushQueue(): void {}
   };
 
 test('a class of which no client is made is told of, as in a bundle with several copies of ioredis', () => {
@@ -20,7 +22,7 @@ test('a class of which no client is made is told of, as in a bundle with several
     register(copy());
     vi.advanceTimersByTime(10_000);
     expect(write).toHaveBeenCalledExactlyOnceWith(
-      expect.stringMatching(/^switchmaster: no client was made yet .* another copy of ioredis/),
+      expect.stringMatching(/^switchmaster: no client was created .* a second copy of ioredis/),
     );
   } finally {
     write.mockRestore();

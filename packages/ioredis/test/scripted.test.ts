@@ -61,11 +61,11 @@ describe.each(libraries)('%s', (_, client) => {
     await using resolver = createResolver(options);
     const steered = steer(resolver);
     const redis = tend(createRedis(steered.resolver, { client, enableOfflineQueue: false }));
-    const pingAt = (event: 'close' | 'reconnecting'): Promise<string> =>
+    const pingAt = (event: 'close' | 'ready'): Promise<string> =>
       new Promise((resolve) => void redis.once(event, () => resolve(redis.ping())));
     await eventually(() => expect(redis.status).toBe('ready'));
     steered.move({ host: 'next', port: 6379 });
-    expect(await Promise.all([redis.ping(), pingAt('reconnecting')])).toEqual(['PONG', 'PONG']);
+    expect(await Promise.all([redis.ping(), pingAt('ready')])).toEqual(['PONG', 'PONG']);
     master.dropConnections();
     await expect(pingAt('close')).rejects.toThrow("Stream isn't writeable");
   });

@@ -67,11 +67,7 @@ export class Connection {
     this.#isStarting = true;
     clearTimeout(this.#retry);
     this.#createClient().then(
-      (client) => {
-        if (this.#closing.signal.aborted) return client.close();
-        this.client = client;
-        this.#events.onReady();
-      },
+      (client) => this.#created(client),
       (error: unknown) => this.#failed(error),
     );
   }
@@ -110,6 +106,12 @@ export class Connection {
       throw invalid('`useTLS` is set, but the resolver connects without TLS. Set its `node.tls`.');
     if (usesIam(this.#options) && (tls?.cert ?? tls?.pfx ?? tls?.secureContext))
       throw invalid('`credentials.iamConfig` cannot be combined with a client certificate in `node.tls`.');
+  }
+
+  #created(client: GlideClient): void {
+    if (this.#closing.signal.aborted) return client.close();
+    this.client = client;
+    this.#events.onReady();
   }
 
   #failed(error: unknown): void {

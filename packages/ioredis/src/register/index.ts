@@ -1,6 +1,6 @@
 /*
- * For `node --import @switchmaster/ioredis/register`, or `--require`: every ioredis client of the process that is given
- * `sentinels` follows the master, without a change to the application.
+ * The preload hook, for `node --require @switchmaster/ioredis/register` or `--import`. Every ioredis client with the option
+ * `sentinels` then follows the master, without code changes.
  */
 import { subscribe } from 'node:diagnostics_channel';
 import { readFileSync } from 'node:fs';
@@ -8,18 +8,25 @@ import { join } from 'node:path';
 import { SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { Hook } from 'require-in-the-middle';
-import { classIn, isRedisClass, loadedClasses } from '../classes.ts';
-import { words } from '../sentinel-options.ts';
-import { adopt, isIdle } from './adopt.ts';
+import { isRedisClass } from '../internals.ts';
+import { exportedClass, loadedClasses } from '../library.ts';
+import { optionNames } from '../sentinel-options.ts';
+import { isUnused, patchClass } from './patch-class.ts';
 
-export type { RedisClass } from '../classes.ts';
+export type { RedisClass } from '../internals.ts';
 
-const libraries = ['ioredis', 'iovalkey'];
-const told = new Set<string>();
+const unusedAfterMs = 10_000;
+const unusedWarning =
+  'no client was created from the class passed to register(). A bundler such as Next.js may have included a second ' +
+  'copy of ioredis. Call register() in the file that creates the clients.';
+
+/** `off` disables the hook, and `quiet` its log lines. */
+const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase();
+const isEnabled = !['off', '0', 'false', 'no'].includes(setting ?? '');
+const logged = new Set<string>();
 
 /**
- * Does for one class what `--import @switchmaster/ioredis/register` does for all: for an ioredis that was packed into a
- * bundle, where no other module can see it being loaded.
+ * Applies the preload hook to one client class. Use it for a bundled ioredis, which the hook cannot see.
  *
  * @example
  * import { Redis } from 'ioredis';
@@ -27,39 +34,27 @@ const told = new Set<string>();
  * register(Redis);
  */
 export function register(Redis: object): void {
-  if (!isOn || !isRedisClass(Redis)) return;
-  adopt(Redis, 'ioredis', tell);
-  const tellIfIdle = (): void => {
-    if (isIdle(Redis)) tell(idle);
-  };
-  setTimeout(tellIfIdle, idleMs).unref();
+  if (!isEnabled || !isRedisClass(Redis)) return;
+  patchClass(Redis, 'ioredis', log);
+  setTimeout(() => isUnused(Redis) && log(unusedWarning), unusedAfterMs).unref();
 }
 
-const idleMs = 10_000;
-const idle =
-  'no client was made yet of the class that register() got. If your application makes clients, a bundler has packed ' +
-  'another copy of ioredis for them (Next.js does): call register() in the file that makes them';
-
-/** `SWITCHMASTER_REGISTER`: `off` leaves ioredis alone, `quiet` says nothing. */
-const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase();
-const isOn = !['off', '0', 'false', 'no'].includes(setting ?? '');
-
-if (isOn) {
-  for (const { found, folder } of loadedClasses()) adopt(found, nameOf(folder), tell);
+if (isEnabled) {
+  for (const { Class, folder } of loadedClasses()) patchClass(Class, libraryIn(folder), log);
   subscribe('switchmaster:restricted', (event) => {
     const { message } = event as DiagnosticMessages['restricted'];
-    tell(renameOptionsInError(new SwitchmasterError('AUTH_REFUSED', message), words).message);
+    log(renameOptionsInError(new SwitchmasterError('AUTH_REFUSED', message), optionNames).message);
   });
-  // The hook sees each module of the library, and so the one with the class, whichever way the library is loaded.
+  // With `internals`, the hook sees the module with the class however the library is loaded.
   // oxlint-disable-next-line no-new
-  new Hook(libraries, { internals: true }, (exports, _, folder) => {
-    const found = folder && classIn(exports);
-    if (found) adopt(found, nameOf(folder), tell);
+  new Hook(['ioredis', 'iovalkey'], { internals: true }, (exports, _, folder) => {
+    const Class = folder && exportedClass(exports);
+    if (Class) patchClass(Class, libraryIn(folder), log);
     return exports;
   });
 }
 
-function nameOf(folder: string): string {
+function libraryIn(folder: string): string {
   const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<
     'name' | 'version',
     string
@@ -67,9 +62,9 @@ function nameOf(folder: string): string {
   return `${name} ${version}`;
 }
 
-/** Writes to stderr: another program may read what the application prints to stdout. */
-function tell(line: string): void {
-  if (told.has(line) || setting === 'quiet') return;
-  told.add(line);
+/** Uses stderr, because another program may parse the application's stdout. */
+function log(line: string): void {
+  if (logged.has(line) || setting === 'quiet') return;
+  logged.add(line);
   process.stderr.write(`switchmaster: ${line}\n`);
 }

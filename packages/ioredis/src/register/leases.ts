@@ -1,41 +1,40 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ResolverLease } from '@switchmaster/core/adapter';
-import { graceMs } from '../connector.ts';
+import { graceMs, type ResolverSource } from '../connector.ts';
+import { SharedCredentials } from '../credentials.ts';
 import { resolverOptions, type SentinelOptions } from '../sentinel-options.ts';
 
-interface Known {
-  readonly options: SentinelOptions;
-  readonly lease: ResolverLease;
-}
-
-let known: readonly Known[] = [];
+let known: readonly (ResolverSource & { readonly options: SentinelOptions })[] = [];
 
 /**
- * The resolver for ioredis' own options for Sentinel: one for all clients that ask for the same.
+ * The resolver for ioredis' own Sentinel options. Clients with equal options share one.
  *
- * @throws SwitchmasterError `INVALID_OPTION`, where the options cannot be translated.
+ * @throws SwitchmasterError `INVALID_OPTION` if the options cannot be translated.
  */
-export function leaseFor(all: SentinelOptions): ResolverLease {
-  const options = relevant(all);
+export function sourceFor(all: SentinelOptions): ResolverSource {
+  const options = resolverRelevant(all);
   const same = known.find((one) => isDeepStrictEqual(one.options, options));
-  if (same) return same.lease;
-  const lease = new ResolverLease(resolverOptions(options), { graceMs });
-  const inUse = known.filter((one) => one.lease.current?.topology.phase !== 'closed');
-  known = [...inUse, { options, lease }];
-  return lease;
+  if (same) return same;
+  const [node, sentinel] = [
+    new SharedCredentials('node', options),
+    new SharedCredentials('sentinel', options),
+  ];
+  const lease = new ResolverLease(
+    resolverOptions(options, { node: node.provider, sentinel: sentinel.provider }),
+    { graceMs },
+  );
+  const source = { options, lease, credentials: [node, sentinel] as const };
+  known = [...known.filter((one) => one.lease.current?.topology.phase !== 'closed'), source];
+  return source;
 }
 
-/** iovalkey changes `family` at each reconnect, and duplicates have its options. This keeps the user's value. */
-interface FamilyOptions {
-  readonly familyFallback?: object | undefined;
-}
-
-/** What a resolver is made from. */
-function relevant(all: SentinelOptions & FamilyOptions): SentinelOptions {
+/** iovalkey changes `family` at each reconnect, and duplicates inherit that. The user's value is in `familyFallback`. */
+function resolverRelevant(
+  all: SentinelOptions & { readonly familyFallback?: object | undefined },
+): SentinelOptions {
   const { sentinels, name, username, password, tls, enableTLSForSentinelMode } = all;
   const { sentinelUsername, sentinelPassword, sentinelTLS, natMap, familyFallback } = all;
-  const given = Reflect.get({ ...familyFallback }, '_initialFamily') as number | undefined;
-  const family = given ?? all.family;
+  const family = (Reflect.get({ ...familyFallback }, '_initialFamily') as number | undefined) ?? all.family;
   return {
     ...{ sentinels, name, username, password, tls, enableTLSForSentinelMode },
     ...{ sentinelUsername, sentinelPassword, sentinelTLS, natMap, family },

@@ -1,51 +1,56 @@
-import type { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { FollowingConnector, type ClientOptions, type Emit } from '../connector.ts';
-import { words, type SentinelOptions } from '../sentinel-options.ts';
-import { leaseFor } from './leases.ts';
+import { FailoverConnector, type Emit } from '../connector.ts';
+import { onClientCreated } from '../constructor-hook.ts';
+import type { ClientOptions } from '../options.ts';
+import { patchClient } from '../patch.ts';
+import { optionNames } from '../sentinel-options.ts';
+import { sourceFor } from './leases.ts';
 
-export type SentinelClientOptions = ClientOptions &
-  SentinelOptions & { readonly sentinelRetryStrategy?: ((times: number) => unknown) | null | undefined };
+export interface SentinelClientOptions extends ClientOptions {
+  readonly sentinelRetryStrategy?: ((times: number) => unknown) | null | undefined;
+}
 
-/** Replaces ioredis' own connector for Sentinel, and takes the same options. */
-export class SentinelConnector extends FollowingConnector {
-  readonly #strategy: SentinelClientOptions['sentinelRetryStrategy'];
-  /** How often no sentinel named a node, since this attempt began. */
+/** Replaces ioredis' own Sentinel connector, and takes the same options. */
+export class SentinelConnector extends FailoverConnector {
+  readonly #retryStrategy: SentinelClientOptions['sentinelRetryStrategy'];
+  /** How often `sentinelRetryStrategy` was called in this attempt. */
   #rounds = 0;
   #nextRound: NodeJS.Timeout | undefined;
   /** Set when `sentinelRetryStrategy` has ended the client. */
-  #end: Error | undefined;
+  #finalError: Error | undefined;
 
   constructor(options: SentinelClientOptions) {
-    super(leaseFor(options), options);
-    this.#strategy = options.sentinelRetryStrategy;
+    super(sourceFor(options), options);
+    this.#retryStrategy = options.sentinelRetryStrategy;
+    onClientCreated(options, patchClient);
   }
 
-  override async connect(emit?: Emit): Promise<Socket> {
+  override async connect(emit?: Emit): Promise<Duplex> {
     this.#rounds = 0;
-    this.#end = undefined;
-    const socket = await super.connect(emit);
+    this.#finalError = undefined;
+    const stream = await super.connect(emit);
     clearTimeout(this.#nextRound);
     this.#nextRound = undefined;
-    const end = this.#end as Error | undefined;
-    if (end) throw end;
-    this.firstError &&= renameOptionsInError(this.firstError, words);
-    return socket;
+    const finalError = this.#finalError as Error | undefined;
+    if (finalError) throw finalError;
+    this.firstError &&= renameOptionsInError(this.firstError, optionNames);
+    return stream;
   }
 
-  protected override waits(why: Error, emit: Emit): void {
-    const error = renameOptionsInError(why, words);
-    super.waits(error, emit);
-    if (!this.#nextRound) this.#askToGoOn(error);
+  protected override onWaiting(reason: Error, emit: Emit): void {
+    const error = renameOptionsInError(reason, optionNames);
+    super.onWaiting(error, emit);
+    if (!this.#nextRound) this.#endRound(error);
   }
 
-  /** ioredis asks all sentinels in rounds. `sentinelRetryStrategy` is told their number, and ends the client. */
-  #askToGoOn(error: Error): void {
-    const delayMs = this.#strategy?.(++this.#rounds);
+  /** ioredis queries the sentinels in rounds, and lets `sentinelRetryStrategy` end the client after each. */
+  #endRound(error: Error): void {
+    const delayMs = this.#retryStrategy?.(++this.#rounds);
     if (typeof delayMs === 'number') {
-      this.#nextRound = setTimeout(() => this.#askToGoOn(error), delayMs);
+      this.#nextRound = setTimeout(() => this.#endRound(error), delayMs);
     } else {
-      this.#end = error;
+      this.#finalError = error;
       this.disconnect();
     }
   }

@@ -1,8 +1,6 @@
-import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../command.ts';
-import { blockingRule } from './blocking.ts';
-import { fitToServer } from './fit.ts';
+import type { Command } from '../internals.ts';
+import { attachRewriter, timeoutRewriter } from './rewrite.ts';
 
 /** A connection to a server of its own. */
 let ports = 6379;
@@ -27,7 +25,7 @@ function clientOf(): (line: string, inTransaction?: boolean) => Given {
     }) as Given;
     Object.assign(command, { name, args, inTransaction, promise, ...settled });
     command.on = (connection) => {
-      fitToServer(client, command);
+      attachRewriter(client, command);
       const text = String(command.toWritable(connection));
       return text.startsWith('*') ? (text.split('\r\n')[2] ?? '') : text;
     };
@@ -77,41 +75,6 @@ describe('a transaction that is sent command by command', () => {
   });
 });
 
-test('a script that was loaded is sent itself to a server that has not answered to it yet', () => {
-  const give = clientOf();
-  const [old, next] = [connect(), connect()];
-  const source = 'return(1)';
-  const bySha = `evalsha ${createHash('sha1').update(source).digest('hex')} 0`;
-  give(`SCRIPT LOAD ${source}`).on(old);
-  const command = give(bySha);
-  expect([old, next, old, next].map((connection) => command.on(connection))).toEqual([
-    bySha,
-    `eval ${source} 0`,
-    bySha,
-    `eval ${source} 0`,
-  ]);
-  command.resolve(1);
-  expect(give(bySha).on(next)).toBe(bySha);
-});
-
-test('a scan begins again at another server, and its cursor is text or bytes as the server gave it', async () => {
-  const give = clientOf();
-  const [old, next] = [connect(), connect()];
-  const scan = give('hscan key 0');
-  expect(scan.on(old)).toBe('hscan key 0');
-  scan.resolve([Buffer.from('17'), []]);
-  const [cursor] = (await scan.promise) as [Buffer];
-  expect(cursor).toBeInstanceOf(Buffer);
-  const more = give(`hscan key ${String(cursor)}`);
-  expect([old, next, old].map((connection) => more.on(connection))).toEqual([
-    'hscan key 17',
-    'hscan key 0',
-    'hscan key 17',
-  ]);
-  more.resolve(['0', []]);
-  expect(await more.promise).toEqual(['0', []]);
-});
-
 describe('a command that waits', () => {
   test.each([
     ['bzpopmin key 5', 'bzpopmin key 3.5'],
@@ -124,7 +87,7 @@ describe('a command that waits', () => {
   ])('%s is given again as %s after 1.5 s', (line, later) => {
     const [name = '', ...args] = line.split(' ');
     let now = 0;
-    const rule = blockingRule({ name, args } as unknown as Command, () => now);
+    const rule = timeoutRewriter({ name, args } as unknown as Command, () => now);
     rule({});
     expect([name, ...args].join(' ')).toBe(line);
     now = 1500;

@@ -1,0 +1,69 @@
+import type { Credentials, CredentialsProvider } from '@switchmaster/core';
+import { clientCredentials } from '@switchmaster/core/adapter';
+
+export interface CredentialOptions {
+  readonly username?: string | null | undefined;
+  readonly password?: string | null | undefined;
+  readonly sentinelUsername?: string | null | undefined;
+  readonly sentinelPassword?: string | null | undefined;
+}
+
+const optionNames = {
+  node: { username: 'username', password: 'password' },
+  sentinel: { username: 'sentinelUsername', password: 'sentinelPassword' },
+} as const;
+
+/** ioredis treats an empty string, such as that of an unset variable, as no value. */
+export function credentialsIn(
+  options: CredentialOptions,
+  server: keyof typeof optionNames = 'node',
+): Credentials {
+  const names = optionNames[server];
+  return { username: options[names.username] || undefined, password: options[names.password] || undefined };
+}
+
+export function sameCredentials(a: Credentials, b: Credentials): boolean {
+  return (a.username ?? 'default') === (b.username ?? 'default') && a.password === b.password;
+}
+
+/** The credentials of a resolver that several clients share: the first client's, until a client that has them changes them. */
+export class SharedCredentials {
+  readonly provider: CredentialsProvider;
+  readonly #server: keyof typeof optionNames;
+  /** The options of each connected client, and the credentials that they had last. */
+  readonly #clients = new Map<CredentialOptions, Credentials>();
+  #current: Credentials | undefined;
+
+  constructor(server: keyof typeof optionNames, initial?: CredentialOptions) {
+    this.#server = server;
+    this.#current = initial && credentialsIn(initial, server);
+    this.provider = clientCredentials(() => this.#read(), optionNames[server]);
+  }
+
+  /** `previous`: the credentials that the client had when it last connected. */
+  add(options: CredentialOptions, previous: CredentialOptions): void {
+    this.#current ??= credentialsIn(options, this.#server);
+    this.#clients.set(options, credentialsIn(previous, this.#server));
+  }
+
+  remove(options: CredentialOptions): void {
+    this.#read();
+    this.#clients.delete(options);
+  }
+
+  /** A server has accepted a client's own `AUTH`. */
+  accepted(credentials: Credentials): void {
+    if (sameCredentials({ ...this.#read(), password: credentials.password }, credentials))
+      this.#current = credentials;
+  }
+
+  #read(): Credentials | undefined {
+    for (const [options, previous] of this.#clients) {
+      const credentials = credentialsIn(options, this.#server);
+      if (sameCredentials(credentials, previous)) continue;
+      this.#clients.set(options, credentials);
+      if (previous.username === this.#current?.username) this.#current = credentials;
+    }
+    return this.#current;
+  }
+}

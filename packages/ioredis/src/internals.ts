@@ -1,0 +1,118 @@
+/* Every private member of ioredis that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
+
+export interface Command {
+  name: string;
+  /** Strings and buffers, as they are sent. */
+  readonly args: unknown[];
+  /** Whether it belongs to a pipeline that has its own `MULTI` and `EXEC`. */
+  readonly inTransaction?: boolean;
+  readonly promise: Promise<unknown>;
+  resolve(reply: unknown): void;
+  reject(error: Error): void;
+  /** Called each time the command is written to a connection. */
+  toWritable(connection: object): string | Uint8Array;
+}
+
+export type PendingCommand = Pick<Command, 'name' | 'args' | 'resolve' | 'reject'>;
+
+/** An entry in one of ioredis' queues. The commands of a pipeline have a `stream`. */
+export interface QueuedCommand {
+  readonly command: Command;
+  readonly stream?: unknown;
+  readonly select: number;
+}
+
+interface CommandQueue<Item = QueuedCommand> {
+  readonly length: number;
+  shift(): Item | undefined;
+}
+
+/** The state of a connection. */
+interface Condition {
+  select: number;
+}
+
+/** The members of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */
+export interface Client {
+  readonly options: object;
+  status: string;
+  readonly stream: { readonly writable: boolean };
+  readonly condition: Condition | null;
+  /** The state of the last ready connection. ioredis 5 restores it when the next one is ready. */
+  readonly prevCondition?: Condition | null;
+  /** The commands in flight. */
+  readonly commandQueue: CommandQueue<{ readonly command: PendingCommand }>;
+  /** The commands that were in flight when the connection closed, until the next one is ready. */
+  readonly prevCommandQueue?: CommandQueue | null;
+  on(event: 'close' | 'end', listener: (this: Client) => void): unknown;
+  on(event: 'error', listener: (error: Error) => void): unknown;
+  connect(): Promise<void>;
+  disconnect(reconnect?: boolean): void;
+  duplicate(override?: object): Client;
+  select(database: number): Promise<unknown>;
+  sendCommand(command: Command, stream?: unknown): unknown;
+}
+
+/** The client class of ioredis or iovalkey. */
+export interface RedisClass {
+  readonly prototype: {
+    readonly parseOptions: (this: Client, ...args: unknown[]) => void;
+    readonly setStatus: (this: Client, ...args: unknown[]) => void;
+  };
+}
+
+const requiredMethods = ['parseOptions', 'setStatus', 'flushQueue'];
+const requiredFields = ['offlineQueue', 'commandQueue'];
+const warned = new Set<string>();
+
+/** Whether a value is a client class that can be patched. Warns about one whose private methods have changed. */
+export function isRedisClass(value: unknown): value is RedisClass {
+  const prototype = typeof value === 'function' ? (value.prototype as object | undefined) : undefined;
+  if (!prototype) return false;
+  // A `Cluster` has these public methods too, and `nodes()`.
+  const isClient =
+    ['sendCommand', 'monitor', 'duplicate'].every((name) => name in prototype) && !('nodes' in prototype);
+  return (isClient || 'parseOptions' in prototype) && hasAll(prototype, requiredMethods);
+}
+
+/** Whether a constructed client has the private members that the patches need. Warns if not. */
+export function isCompatible(client: object): boolean {
+  return hasAll(client, [...requiredMethods, ...requiredFields]);
+}
+
+function hasAll(target: object, members: readonly string[]): boolean {
+  const missing = members.filter((member) => !(member in target)).join(', ');
+  if (missing === '') return true;
+  if (!warned.has(missing)) {
+    const effect = 'The preload hook may not apply, and commands in flight at a crash are left to ioredis.';
+    process.emitWarning(
+      `This version of ioredis lacks ${missing}. ${effect} Update @switchmaster/ioredis.`,
+      'SwitchmasterWarning',
+    );
+  }
+  warned.add(missing);
+  return false;
+}
+
+/** The commands that wait for the next connection. */
+export function offlineCommands(client: Client): readonly QueuedCommand[] {
+  return (Reflect.get(client, 'offlineQueue') as { toArray(): QueuedCommand[] }).toArray();
+}
+
+/** Rejects all queued commands, as ioredis does when a server refuses the password. */
+export function rejectQueued(client: Client, error: Error): void {
+  Reflect.apply(Reflect.get(client, 'flushQueue') as () => void, client, [error]);
+}
+
+/** Sets the credentials for the handshake of the connection that is being made. */
+export function setHandshakeAuth(
+  { condition }: Client,
+  username: string | undefined,
+  password: string,
+): void {
+  if (condition) Reflect.set(condition, 'auth', username ? [username, password] : password);
+}
+
+export function defaultOptionsOf(Class: object): object | undefined {
+  return Reflect.get(Class, 'defaultOptions') as object | undefined;
+}

@@ -1,0 +1,51 @@
+import { SwitchmasterError } from '@switchmaster/core';
+import { isRedisClass, type Client, type RedisClass } from './internals.ts';
+
+/** A client class, such as `Redis` of ioredis or iovalkey. */
+export type ClientConstructor<Instance> = new (options: never) => Instance;
+
+export interface LoadedClass {
+  readonly Class: RedisClass;
+  /** The folder of its package. */
+  readonly folder: string;
+}
+
+export function loadIoredis(): ClientConstructor<Client> {
+  // The CommonJS build needs the name `require` itself, and bundlers declare `createRequire`.
+  const load = process.getBuiltinModule('node:module').createRequire(import.meta.url);
+  try {
+    return (load('ioredis') as { default: ClientConstructor<Client> }).default;
+  } catch (cause) {
+    const message =
+      'createRedis() could not load ioredis. Install it (`npm install ioredis`), or pass another client class, ' +
+      'as in `createRedis(resolver, { client: Redis })` with `import { Redis } from "iovalkey"`.';
+    throw new SwitchmasterError('INVALID_OPTION', message, { cause });
+  }
+}
+
+let cached: { readonly modules: number; readonly classes: readonly LoadedClass[] } = {
+  modules: 0,
+  classes: [],
+};
+
+/** The client classes in the module cache. There may be several copies. Bundled ones are not found. */
+export function loadedClasses(): readonly LoadedClass[] {
+  // A bundle may lack `import.meta.url`. Any path leads to the same cache.
+  const { cache } = process.getBuiltinModule('node:module').createRequire(process.execPath);
+  const { length } = Object.keys(cache);
+  if (length !== cached.modules)
+    cached = { modules: length, classes: Object.values(cache).flatMap(classesOf) };
+  return cached.classes;
+}
+
+function classesOf(module: NodeJS.Module | undefined): LoadedClass[] {
+  const folder = /^.*[\\/]node_modules[\\/](?:ioredis|iovalkey)(?=[\\/])/.exec(module?.filename ?? '')?.[0];
+  const Class = folder === undefined ? undefined : exportedClass(module?.exports);
+  return folder !== undefined && Class ? [{ Class, folder }] : [];
+}
+
+/** The client class, if it is the default export of a module. */
+export function exportedClass(exports: unknown): RedisClass | undefined {
+  const value = (exports as { default?: unknown } | undefined)?.default;
+  return isRedisClass(value) ? value : undefined;
+}

@@ -1,0 +1,41 @@
+import { SwitchmasterError, type AdapterStreamOptions } from '@switchmaster/core';
+import { credentialsIn } from './credentials.ts';
+import { selectorOf } from './preferred-slaves.ts';
+import type { RetryHooks } from './retry-hooks.ts';
+import type { SentinelOptions } from './sentinel-options.ts';
+
+/** The options of a client that the connector reads and sets. ioredis passes its own object, which users may change. */
+export interface ClientOptions extends SentinelOptions, RetryHooks {
+  readonly role?: 'master' | 'slave' | 'slave-master' | undefined;
+  readonly connectTimeout?: number | undefined;
+  readonly disconnectTimeout?: number | undefined;
+  readonly enableReadyCheck?: boolean | undefined;
+  readonly autoResendUnfulfilledCommands?: boolean | undefined;
+  /** Our own options. Duplicates inherit them with the others. */
+  readonly switchmaster?: Pick<AdapterStreamOptions, 'durable' | 'readReplicas'> | undefined;
+  host?: string | undefined;
+  port?: number | undefined;
+  maxRetriesPerRequest?: number | null | undefined;
+}
+
+const roles = { master: 'master', replica: 'replica', slave: 'replica', 'slave-master': 'replica' } as const;
+
+/** @throws SwitchmasterError `INVALID_OPTION` for an unknown role: a client that is meant for replicas must not get the master. */
+export function roleOf(role: unknown = 'master'): 'master' | 'replica' {
+  if (typeof role === 'string' && Object.hasOwn(roles, role)) return roles[role as keyof typeof roles];
+  const got = typeof role === 'string' ? `'${role}'` : String(role);
+  throw new SwitchmasterError('INVALID_OPTION', `\`role\`: expected 'master' or 'replica', got ${got}`);
+}
+
+export function streamOptionsOf(options: ClientOptions): AdapterStreamOptions {
+  const role = roleOf(options.role);
+  return {
+    role,
+    ...(role === 'master' && options.switchmaster),
+    prefer: options.preferredSlaves ? selectorOf(options.preferredSlaves) : undefined,
+    inFlight: options.autoResendUnfulfilledCommands === false ? 'reject' : 'resend',
+    failFast: true,
+    connectTimeoutMs: options.connectTimeout,
+    credentials: () => credentialsIn(options),
+  };
+}

@@ -1,0 +1,70 @@
+import type { FailoverStream } from '@switchmaster/core';
+import { isCompatible, type Client, type Command } from './internals.ts';
+import {
+  afterHandshake,
+  heldSubscriptions,
+  monitorAtOnce,
+  reconnectToLastDatabase,
+} from './reconnect/handshake.ts';
+import { settleInFlight } from './reconnect/in-flight.ts';
+import { attachRewriter } from './reconnect/rewrite.ts';
+
+/** ioredis passes a connector only the options of its client. */
+const clients = new WeakMap<object, Client>();
+
+export function clientWith(options: object): Client | undefined {
+  return clients.get(options);
+}
+
+/** Corrects how a client and its duplicates reconnect after a lost connection. A move needs none of this. */
+export function patchClient<Instance extends Client>(client: Instance): Instance {
+  if (clients.has(client.options) || !isCompatible(client)) return client;
+  clients.set(client.options, client);
+  client.on('close', onClose);
+  // Shared functions, because there may be many clients.
+  return Object.assign(client, { connect, disconnect, duplicate, sendCommand });
+}
+
+function onClose(this: Client): void {
+  settleInFlight(this);
+}
+
+function connect(this: Client, ...args: Parameters<Client['connect']>): Promise<void> {
+  return reconnectToLastDatabase(this, () => original(this).connect.apply(this, args));
+}
+
+function disconnect(this: Client, reconnect = false): void {
+  if (!reconnect)
+    for (const command of heldSubscriptions(this)) original(this).sendCommand.call(this, command);
+  original(this).disconnect.call(this, reconnect);
+  // Between two connections, ioredis 5 would never end. One more attempt, which the connector refuses, ends it.
+  if (!reconnect && this.status === 'reconnecting') this.connect().catch(() => {});
+}
+
+function duplicate(this: Client, override?: object): Client {
+  if (!overridesAddress(override)) return patchClient(original(this).duplicate.call(this, override));
+  return original(this).duplicate.call(this, { ...override, Connector: undefined });
+}
+
+/** A duplicate with its own address is a plain client. Options copied from another client come with their `Connector`. */
+function overridesAddress(override: object = {}): boolean {
+  const has = (option: string): boolean => (Reflect.get(override, option) ?? undefined) !== undefined;
+  return !has('Connector') && ['host', 'port', 'path', 'sentinels'].some(has);
+}
+
+function sendCommand(this: Client, command: Command, pipeline?: unknown): unknown {
+  attachRewriter(this, command);
+  if (command.name === 'monitor') monitorAtOnce(this, command);
+  if (this.status !== 'ready') return sendWhileConnecting(this, command, pipeline);
+  if (pipeline) (this.stream as Partial<FailoverStream>).preferMaster?.();
+  return original(this).sendCommand.call(this, command, pipeline);
+}
+
+/** Separate, so that the usual command does not allocate this closure. */
+function sendWhileConnecting(client: Client, command: Command, pipeline: unknown): unknown {
+  return afterHandshake(client, command, () => original(client).sendCommand.call(client, command, pipeline));
+}
+
+function original(client: Client): Client {
+  return Object.getPrototypeOf(client) as Client;
+}

@@ -1,0 +1,29 @@
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
+import { commandInfo } from '@switchmaster/core/internal';
+import type { Command } from '../internals.ts';
+import { isInTransaction, transactionRewriter, type Rewriter } from './transactions.ts';
+
+/** After a crash, ioredis resends commands on a new stream, which knows nothing of their transaction or their age. */
+export function attachRewriter(client: object, command: Command): void {
+  const { name, kind, isBlocking } = commandInfo(command.name);
+  if ((kind === 'data' && !isBlocking && !isInTransaction(client)) || Object.hasOwn(command, 'toWritable'))
+    return;
+  const rewrite =
+    transactionRewriter(client, command, name) ?? (isBlocking ? timeoutRewriter(command) : undefined);
+  if (!rewrite) return;
+  const toWritable = command.toWritable.bind(command);
+  command.toWritable = (connection) => rewrite(connection) ?? toWritable(connection);
+}
+
+/** A blocking command is resent with its remaining timeout, so that it ends when its caller expects. */
+export function timeoutRewriter(command: Command, now: () => number = () => performance.now()): Rewriter {
+  const original = [command.name, ...(command.args as (string | Uint8Array)[])];
+  let firstSentAt: number | undefined;
+  return () => {
+    const remaining =
+      firstSentAt === undefined ? undefined : withRemainingTimeout(original, now() - firstSentAt);
+    firstSentAt ??= now();
+    if (remaining) command.args.splice(0, Infinity, ...remaining.slice(1));
+    return undefined;
+  };
+}

@@ -1,0 +1,85 @@
+import type { Command } from '../internals.ts';
+
+/** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
+export type Rewriter = (connection: object) => string | undefined;
+
+/** A client's next transaction. A server forgets it when the connection closes. */
+interface Transaction {
+  /** The connection on which each `WATCH` was last written. */
+  readonly watches: Map<Command, object>;
+  /** The connection on which `MULTI` was written outside a pipeline. */
+  openedOn?: object;
+}
+
+/** A property of the client, because every command reads it. */
+const transactionOf: unique symbol = Symbol('switchmaster.transaction');
+
+interface Owner {
+  [transactionOf]?: Transaction | undefined;
+}
+
+const endCommands: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard', 'reset']);
+const transactionCommands: ReadonlySet<string> = new Set(['watch', 'multi', ...endCommands]);
+/** ioredis sends these by itself after each reconnect. */
+const setupCommands: ReadonlySet<string> = new Set([
+  ...['hello', 'auth', 'client', 'info', 'readonly', 'select'],
+  ...['subscribe', 'psubscribe', 'ssubscribe'],
+]);
+
+/**
+ * On a new connection, the server would run the rest of a transaction one by one, and `EXEC` without its `WATCH`. So the rest
+ * of an open transaction is rejected, and `EXEC` after a lost `WATCH` returns `null`, as if a watched key had changed.
+ */
+export function transactionRewriter(client: object, command: Command, name: string): Rewriter | undefined {
+  // ioredis resends a pipeline with its own transaction whole or not at all.
+  if (command.inTransaction || setupCommands.has(name)) return undefined;
+  const isOpen = isInTransaction(client);
+  if (!isOpen && !transactionCommands.has(name)) return undefined;
+  const isLast = endCommands.has(name) && !(isOpen && name === 'unwatch');
+  let transaction: Transaction | undefined;
+  // ioredis rejects an EXEC that waits for a connection without its MULTI.
+  if (isOpen && isLast) command.promise.catch(() => transaction ?? finish(client));
+  return (connection) => {
+    transaction ??= isLast ? finish(client) : current(client);
+    if (name === 'watch') transaction.watches.set(command, connection);
+    if (name === 'multi') open(client, transaction, command, connection);
+    if (transaction.openedOn && transaction.openedOn !== connection) return abort(command);
+    const isWatched = [...transaction.watches.values()].every((watchedOn) => watchedOn === connection);
+    return name === 'exec' && !isWatched ? discardInstead(command) : undefined;
+  };
+}
+
+/** Whether a client has written `MULTI` outside a pipeline, and no `EXEC` yet. */
+export function isInTransaction(client: object): boolean {
+  return (client as Owner)[transactionOf]?.openedOn !== undefined;
+}
+
+function open(client: object, transaction: Transaction, command: Command, connection: object): void {
+  // If the server refuses MULTI, there is no transaction.
+  if (!transaction.openedOn) command.promise.catch(() => finish(client));
+  transaction.openedOn = connection;
+}
+
+function discardInstead(command: Command): string {
+  const resolve = command.resolve.bind(command);
+  command.resolve = () => resolve(null);
+  return '*1\r\n$7\r\ndiscard\r\n';
+}
+
+/** ioredis expects a reply, so a `PING` is written in place of the command. */
+function abort(command: Command): string {
+  const reject = command.reject.bind(command);
+  command.resolve = command.reject = () =>
+    reject(new Error('EXECABORT Transaction discarded because its connection was lost'));
+  return '*1\r\n$4\r\nping\r\n';
+}
+
+function current(client: Owner): Transaction {
+  return (client[transactionOf] ??= { watches: new Map() });
+}
+
+function finish(client: Owner): Transaction {
+  const transaction = current(client);
+  client[transactionOf] = undefined;
+  return transaction;
+}

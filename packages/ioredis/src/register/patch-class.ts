@@ -1,0 +1,70 @@
+import { formatAddress } from '@switchmaster/core';
+import { renameOptionsInError, type ResolverLease } from '@switchmaster/core/adapter';
+import { hookConstructor } from '../constructor-hook.ts';
+import type { Client, RedisClass } from '../internals.ts';
+import { roleOf } from '../options.ts';
+import { optionNames, sentinelAddress } from '../sentinel-options.ts';
+import { sourceFor } from './leases.ts';
+import { SentinelConnector, type SentinelClientOptions } from './sentinel-connector.ts';
+
+/** A client whose constructor has parsed the options, and not yet used them. */
+interface ConstructingClient extends Client {
+  readonly options: SentinelClientOptions & { Connector?: unknown };
+}
+
+export type Log = (line: string) => void;
+
+/** Shared by all copies of this package, so that a class is patched once. Its value: whether a client was created. */
+const patched: unique symbol = Symbol.for('switchmaster.adopted');
+
+/** Whether a class was patched, and no client was created from it since. */
+export function isUnused({ prototype }: RedisClass): boolean {
+  return Reflect.get(prototype, patched) === false;
+}
+
+/** Makes every later client of the class follow the master, if it has the option `sentinels`. */
+export function patchClass(Class: RedisClass, library: string, log: Log): void {
+  const { prototype } = Class;
+  if (patched in prototype) return;
+  const { parseOptions } = prototype;
+  hookConstructor(Class);
+  Object.assign(prototype, {
+    [patched]: false,
+    parseOptions(this: ConstructingClient, ...args: unknown[]): void {
+      Reflect.set(prototype, patched, true);
+      parseOptions.apply(this, args);
+      replaceConnector(this, library, log);
+    },
+  });
+}
+
+function replaceConnector(client: ConstructingClient, library: string, log: Log): void {
+  const { options } = client;
+  // A duplicate inherits the connector, but may have other options.
+  if (options.Connector === SentinelConnector) delete options.Connector;
+  if (!options.sentinels || options.Connector) return;
+  const lease = tryLease(options, (reason) =>
+    log(`${library} keeps its own Sentinel support for '${options.name}': ${reason}`),
+  );
+  if (!lease) return;
+  options.Connector = SentinelConnector;
+  // A connection releases the lease when it ends, but a client that never connected has none.
+  client.on('end', () => lease.release(client));
+  const target = options.role === 'master' ? `the master '${lease.name}'` : `the replicas of '${lease.name}'`;
+  log(
+    `${library} follows ${target}, sentinels ${options.sentinels.map((one) => formatAddress(sentinelAddress(one))).join(', ')}`,
+  );
+}
+
+function tryLease(
+  options: SentinelClientOptions,
+  onInvalid: (reason: string) => void,
+): ResolverLease | undefined {
+  try {
+    roleOf(options.role);
+    return sourceFor(options).lease;
+  } catch (error) {
+    onInvalid(renameOptionsInError(error as Error, optionNames).message);
+    return undefined;
+  }
+}

@@ -1,0 +1,56 @@
+type RetryStrategy = (this: RetryHooks, times: number) => number | void | null;
+type ReconnectOnError = (this: RetryHooks, error: Error) => boolean | 1 | 2;
+
+/** ioredis calls these options as methods, so `this` is the options object. */
+export interface RetryHooks {
+  retryStrategy?: RetryStrategy | null | undefined;
+  reconnectOnError?: ReconnectOnError | null | undefined;
+}
+
+/** Answers ioredis in place of the user's hooks, and may call them. */
+export interface RetryPolicy {
+  nextDelay(userHook: () => ReturnType<RetryStrategy>): ReturnType<RetryStrategy>;
+  reconnects(error: Error, userHook: () => ReturnType<ReconnectOnError>): ReturnType<ReconnectOnError>;
+}
+
+const policies = new WeakMap<RetryHooks, RetryPolicy>();
+
+const wrapRetryStrategy = createWrapper<number, ReturnType<RetryStrategy>>((policy, _, userHook) =>
+  policy.nextDelay(userHook),
+);
+const wrapReconnectOnError = createWrapper<Error, ReturnType<ReconnectOnError>>((policy, error, userHook) =>
+  policy.reconnects(error, userHook),
+);
+
+/** Lets `policy` decide for the client that has these options. */
+export function wrapRetryHooks(options: RetryHooks, policy: RetryPolicy): void {
+  policies.set(options, policy);
+  options.retryStrategy = wrapRetryStrategy(options.retryStrategy ?? neverRetry);
+  options.reconnectOnError = wrapReconnectOnError(options.reconnectOnError ?? neverReconnect);
+}
+
+function neverRetry(): void {}
+
+function neverReconnect(): boolean {
+  return false;
+}
+
+type Hook<Argument, Result> = (this: RetryHooks, argument: Argument) => Result;
+
+/** Each hook is wrapped once: clients with the same hook share the wrapper, and duplicates inherit it. */
+function createWrapper<Argument, Result>(
+  decide: (policy: RetryPolicy, argument: Argument, userHook: () => Result) => Result,
+): (hook: Hook<Argument, Result>) => Hook<Argument, Result> {
+  const wrappers = new WeakMap<Hook<Argument, Result>, Hook<Argument, Result>>();
+  return (hook) => {
+    const wrapper =
+      wrappers.get(hook) ??
+      function wrapped(this: RetryHooks, argument: Argument): Result {
+        const userHook = (): Result => hook.call(this, argument);
+        const policy = policies.get(this);
+        return policy ? decide(policy, argument, userHook) : userHook();
+      };
+    wrappers.set(hook, wrapper).set(wrapper, wrapper);
+    return wrapper;
+  };
+}
