@@ -84,7 +84,7 @@ export class SwitchmasterModule {
    * @Module({
    *   imports: [SwitchmasterModule.forFeature({ subscriber: ioredis(), replica: ioredis({ role: 'replica' }) })],
    * })
-   * class NewsModule {}
+   * class NotificationsModule {}
    */
   static forFeature(clients: Readonly<Record<string, ClientDriver>>, connectionName?: string): DynamicModule {
     withErrorContext('SwitchmasterModule.forFeature()', () => checkClients(clients));
