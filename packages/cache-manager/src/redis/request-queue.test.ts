@@ -1,3 +1,4 @@
+import { SwitchmasterError } from '@switchmaster/core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ConnectionListener } from './client-events.ts';
 import type { Connection } from './client.ts';
@@ -232,6 +233,16 @@ describe('RequestQueue', () => {
       ['OK', 'OK'],
       ['SET 1', 'SET 2', 'SET 1', 'SET 2'],
     ]);
+  });
+
+  it('resends a command once after IN_DOUBT', async () => {
+    const client = new Client();
+    const write = outcomeOf(queueFor(client).queue.request(['SET', 'a'], 500));
+    for (const message of ['first', 'second']) {
+      client.reply(new SwitchmasterError('IN_DOUBT', message));
+      await advance(0);
+    }
+    expect([write.value, client.sent]).toEqual(['second', ['SET a', 'SET a']]);
   });
 
   it('rejects with an error reply', async () => {

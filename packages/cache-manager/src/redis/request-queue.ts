@@ -1,4 +1,4 @@
-import { SwitchmasterError } from '@switchmaster/core';
+import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 import { SwapRemoveSet, type Indexed } from './swap-remove-set.ts';
 import type { Connection } from './client.ts';
 import { InFlightWindow } from './in-flight-window.ts';
@@ -35,6 +35,7 @@ interface Request extends Indexed {
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: unknown) => void;
   wasSent: boolean;
+  wasInDoubt: boolean;
   /** The reply to a write that is being repeated. The caller gets this one, since a second `UNLINK` finds no keys. */
   firstReply: unknown;
   isSettled: boolean;
@@ -155,6 +156,7 @@ export class RequestQueue {
         resolve,
         reject,
         wasSent: false,
+        wasInDoubt: false,
         firstReply: undefined,
         isSettled: false,
         index: -1,
@@ -217,8 +219,12 @@ export class RequestQueue {
     load.inFlightValues -= request.values;
     if (isPermanentServerError(error)) this.#inactivity.reset();
     if (request.isSettled) return;
+    // IN_DOUBT can arrive after the client has reconnected. With `durable` it can persist, so it is retried only once.
+    const isFirstInDoubt = isSwitchmasterError(error) && error.code === 'IN_DOUBT' && !request.wasInDoubt;
+    request.wasInDoubt ||= isFirstInDoubt;
     // The command may have run, but cache commands are idempotent, so it is resent while its caller is still waiting.
-    const shouldResend = !isServerError(error) && this.#current?.isReady !== true && !this.#closed;
+    const isDisconnected = !isServerError(error) && this.#current?.isReady !== true;
+    const shouldResend = (isDisconnected || isFirstInDoubt) && !this.#closed;
     if (shouldResend) this.#requeue(request);
     else this.#finish(request).reject(error);
     this.#drain();
