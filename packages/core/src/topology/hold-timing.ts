@@ -32,12 +32,13 @@ export function earlyHoldDueAt(t: Topology): number {
 }
 
 /**
- * An upper bound on how much longer a write needs to reach the candidate, through the master, than the leader's
- * promotion command does. It follows from the triangle inequality.
+ * How much longer a write may need to reach the candidate, through the master, than the leader's promotion command.
+ * The bound is the master's round trip plus half of the leader's. The other half is a margin, because the measured
+ * round trips are the shortest ones.
  */
 function replicationDelayMs(t: Topology, leader: string): number {
   const master = t.master && t.roles.get(addressKey(t.master));
-  return (master?.roundTripMs ?? 0) + oneWayLatencyMs(t, leader);
+  return (master?.roundTripMs ?? 0) + 2 * oneWayLatencyMs(t, leader);
 }
 
 function isMasterHealthy(t: Topology): boolean {

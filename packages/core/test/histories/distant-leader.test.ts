@@ -32,18 +32,18 @@ cases('a leader that is far away', [
       [1160, stage('s1', 'waiting', B)],
       [1200, isMaster(B)],
     ],
-    // Published at 970. The promotion is at 1074 at the earliest, minus 30 ms of replication and 10 ms of lead.
-    actions: [start, '1034 hold failover', '1200 move A→B promotion'],
+    // Published at 970. The promotion is at 1074 at the earliest, minus the 60 ms round trip and 10 ms of lead.
+    actions: [start, '1004 hold failover', '1200 move A→B promotion'],
   },
   {
     title: 'an abort before the selection releases traffic',
     history: [...begun(60), [1100, aborted('s1')]],
-    actions: [start, '1034 hold failover', '1100 release aborted'],
+    actions: [start, '1004 hold failover', '1100 release aborted'],
   },
   {
     title: 'traffic is released if no selection follows',
     history: [...begun(60), [5000, tick]],
-    actions: [start, '1034 hold failover', '1970 release confirmed'],
+    actions: [start, '1004 hold failover', '1970 release confirmed'],
   },
   {
     title: 'nothing is held early if the master is down',

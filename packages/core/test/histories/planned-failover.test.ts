@@ -80,7 +80,7 @@ cases('hold, move and release', [
   {
     title: 'the hold allows for the latency of a distant leader',
     history: [...tickingFarAway, [100, stage('s1', 'selected', B)], [130]],
-    actions: ['1 start A', '102 hold failover'],
+    actions: ['1 start A', '100 hold failover'],
   },
   {
     title: 'the hold allows for the time that the event waited in the socket',
