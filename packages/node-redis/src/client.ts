@@ -12,15 +12,19 @@ import type {
   RespVersions,
   TypeMapping,
 } from '@redis/client';
-import { createFollowing, createFollowingPool } from './following.ts';
+import { createFailoverClient, createFailoverPool } from './create-client.ts';
 import type { DefaultResp, None } from './library.ts';
 import { createFailoverSentinel, type SentinelClient } from './sentinel/create-sentinel.ts';
-import type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
+import type { FollowingOptions, SwitchmasterClientOptions } from './options.ts';
 
 export type * from './compat.ts';
 export type { SentinelClient, SentinelCommands, SentinelMethods } from './sentinel/create-sentinel.ts';
-export type { ReconnectStrategy, SocketOptions } from './sockets.ts';
-export type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
+export type {
+  FollowingOptions,
+  ReconnectStrategy,
+  SocketOptions,
+  SwitchmasterClientOptions,
+} from './options.ts';
 
 /**
  * Creates a client of the package `@redis/client` that follows the master through failovers. It has node-redis' own API and
@@ -44,7 +48,7 @@ export function createClient<
   resolver: Resolver | Deployment,
   options?: FollowingOptions<RedisClientOptions<M, F, S, RESP, TYPE_MAPPING>>,
 ): RedisClientType<M, F, S, RESP, TYPE_MAPPING> {
-  return createFollowing(library, resolver, options) as never;
+  return createFailoverClient(library, resolver, options) as never;
 }
 
 /**
@@ -67,7 +71,7 @@ export function createClientPool<
   options?: Omit<FollowingOptions<RedisClientOptions<M, F, S, RESP, TYPE_MAPPING>>, 'clientSideCache'>,
   poolOptions?: Partial<RedisPoolOptions>,
 ): RedisClientPoolType<M, F, S, RESP, TYPE_MAPPING> {
-  return createFollowingPool(library, resolver, options, poolOptions) as never;
+  return createFailoverPool(library, resolver, options, poolOptions) as never;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { SwitchmasterClientOptions } from './start.ts';
+import type { SwitchmasterClientOptions } from './options.ts';
 
 /** @deprecated Use {@link SwitchmasterClientOptions}. */
 export type MoreOptions = SwitchmasterClientOptions;

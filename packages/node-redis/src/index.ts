@@ -13,15 +13,19 @@ import type {
   RespVersions,
   TypeMapping,
 } from 'redis';
-import { createFollowing, createFollowingPool } from './following.ts';
+import { createFailoverClient, createFailoverPool } from './create-client.ts';
 import type { DefaultResp, None } from './library.ts';
 import { createFailoverSentinel, type SentinelClient } from './sentinel/create-sentinel.ts';
-import type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
+import type { FollowingOptions, SwitchmasterClientOptions } from './options.ts';
 
 export type * from './compat.ts';
 export type { SentinelClient, SentinelCommands, SentinelMethods } from './sentinel/create-sentinel.ts';
-export type { ReconnectStrategy, SocketOptions } from './sockets.ts';
-export type { FollowingOptions, SwitchmasterClientOptions } from './start.ts';
+export type {
+  FollowingOptions,
+  ReconnectStrategy,
+  SocketOptions,
+  SwitchmasterClientOptions,
+} from './options.ts';
 
 /**
  * Creates a client of the package `redis` that follows the master through failovers. It has node-redis' own API and
@@ -45,7 +49,7 @@ export function createClient<
   resolver: Resolver | Deployment,
   options?: FollowingOptions<RedisClientOptions<M, F, S, RESP, TYPE_MAPPING>>,
 ): RedisClientType<RedisDefaultModules & M, F, S, RESP, TYPE_MAPPING> {
-  return createFollowing(library, resolver, options) as never;
+  return createFailoverClient(library, resolver, options) as never;
 }
 
 /**
@@ -68,7 +72,7 @@ export function createClientPool<
   options?: Omit<FollowingOptions<RedisClientOptions<M, F, S, RESP, TYPE_MAPPING>>, 'clientSideCache'>,
   poolOptions?: Partial<RedisPoolOptions>,
 ): RedisClientPoolType<RedisDefaultModules & M, F, S, RESP, TYPE_MAPPING> {
-  return createFollowingPool(library, resolver, options, poolOptions) as never;
+  return createFailoverPool(library, resolver, options, poolOptions) as never;
 }
 
 /**

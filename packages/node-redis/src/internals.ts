@@ -10,6 +10,68 @@ export function selfOf<T extends object>(view: T): T {
   return (view as { readonly _self: T })['_self'];
 }
 
+/** The methods and getters that node-redis defines, without our overrides. */
+export function originalOf<T extends object>(view: T): T {
+  return Object.getPrototypeOf(selfOf(view)) as T;
+}
+
+interface ClientInternals {
+  /** Since version 5.9, for node-redis' own maintenance handover. */
+  _pause?(): void;
+  _unpause?(): void;
+  _getQueue?(): { readonly pendingCount?: number; flushAll(error: Error): void };
+}
+
+export function canPause(client: Client): boolean {
+  return findMissing(client, ['_pause', '_unpause']) === undefined;
+}
+
+/** A paused client keeps its commands in its queue. */
+export function setPaused(client: Client, isPaused: boolean): void {
+  (client as ClientInternals)[isPaused ? '_pause' : '_unpause']?.();
+}
+
+/** The number of queued and in-flight commands. Versions before 5.12 do not report it. */
+export function pendingCountOf(client: Client): number | undefined {
+  return (client as ClientInternals)['_getQueue']?.().pendingCount;
+}
+
+export function rejectQueued(client: Client, error: Error): void {
+  (client as ClientInternals)['_getQueue']?.().flushAll(error);
+}
+
+export type Batch = readonly { readonly args: readonly unknown[] }[];
+
+/** Transactions and pipelines do not go through `sendCommand()`. */
+export function wrapBatches(
+  client: Client,
+  wrapper: (kind: 'multi' | 'pipeline', commands: Batch, send: () => Promise<unknown>) => Promise<unknown>,
+): void {
+  const wrap = (kind: 'multi' | 'pipeline', name: string): void => {
+    const original = Reflect.get(originalOf(client), name) as (...args: unknown[]) => Promise<unknown>;
+    Reflect.set(selfOf(client), name, function (this: Client, commands: Batch, ...rest: unknown[]) {
+      return wrapper(kind, commands, () => original.call(this, commands, ...rest));
+    });
+  };
+  wrap('multi', '_executeMulti');
+  wrap('pipeline', '_executePipeline');
+}
+
+let hasWarned = false;
+
+/** @throws SwitchmasterError `INVALID_OPTION`. */
+export function assertClientInternals(client: Client): void {
+  assertMembers('createClient()', client, ['_self', '_executeMulti', '_executePipeline']);
+  const missing = findMissing(client, ['_pause', '_unpause', '_getQueue']);
+  if (missing === undefined || hasWarned) return;
+  hasWarned = true;
+  process.emitWarning(
+    `This version of node-redis has no \`${missing}()\`, so timeouts and abort signals may not apply to commands that ` +
+      'wait during a failover. Use node-redis 5.12 or 6.',
+    'SwitchmasterWarning',
+  );
+}
+
 export type Command<T> = (client: Client) => Promise<T>;
 
 type Execute = <T>(isReadOnly: boolean | undefined, command: Command<T>) => Promise<T>;
@@ -44,7 +106,7 @@ export type LeaseClass = new <Handle>(
 
 /** Version 5 does not export the class. The original `use()` creates an instance without connecting. */
 export function leaseClassOf(sentinel: object): Promise<LeaseClass> {
-  const original = Object.getPrototypeOf(selfOf(sentinel)) as {
+  const original = originalOf(sentinel) as {
     readonly use: (this: object, run: (lease: object) => unknown) => Promise<LeaseClass>;
   };
   return original.use.call(sentinel, (lease) => lease.constructor);
@@ -74,11 +136,15 @@ export function assertSentinelInternals(sentinel: object): void {
 }
 
 function assertMembers(creator: string, object: object, names: readonly string[]): void {
-  const missing = names.find((name) => Reflect.get(object, name) === undefined);
+  const missing = findMissing(object, names);
   if (missing === undefined) return;
   throw new SwitchmasterError(
     'INVALID_OPTION',
     `This version of node-redis is not supported: the result of its ${creator} has no \`${missing}\`. ` +
       'Update @switchmaster/node-redis, or install node-redis 6.4.',
   );
+}
+
+function findMissing(object: object, names: readonly string[]): string | undefined {
+  return names.find((name) => Reflect.get(object, name) === undefined);
 }

@@ -1,5 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { NodeAddress } from '@switchmaster/core';
+import type { CredentialOptions } from './credentials.ts';
 
 /*
  * The public API of node-redis 5 and 6, as far as this package uses it. The private members are in `internals.ts`.
@@ -15,22 +16,34 @@ export interface Library {
 }
 
 export interface Client extends EventEmitter {
-  readonly options: { readonly socket: NodeAddress };
+  readonly options: CredentialOptions & { readonly socket: NodeAddress };
+  readonly clientSideCache: { onError(): void } | undefined;
+  readonly isWatching: boolean;
   readonly isOpen: boolean;
   readonly isReady: boolean;
   connect(): Promise<Client>;
   close(): Promise<void>;
   destroy(): void;
+  reset(): Promise<void>;
   duplicate(overrides?: object): Client;
   ref(): void;
   unref(): void;
   withCommandOptions(options: object): Client;
-  sendCommand(args: readonly unknown[], options?: object): Promise<unknown>;
+  readonly sendCommand: (this: Client, args: readonly unknown[], options?: object) => Promise<unknown>;
+  setDirtyWatch(message: string): void;
   multi(): object;
   watch(keys: unknown): Promise<unknown>;
   scan(cursor: unknown, options?: object): Promise<{ cursor: string | Buffer; keys: unknown }>;
   /** Sends `RESET` if the client has a `WATCH`, a subscription or another database. */
   resetIfDirty(): Promise<unknown> | undefined;
+}
+
+export interface Pool extends EventEmitter {
+  readonly isOpen: boolean;
+  readonly connect: (this: Pool) => Promise<unknown>;
+  readonly execute: (this: Pool, run: (client: Client) => unknown) => Promise<unknown>;
+  readonly close: (this: Pool) => Promise<void>;
+  readonly destroy: (this: Pool) => void;
 }
 
 /** Calls a method whose name is known only at run time. */

@@ -2,10 +2,14 @@ import { isFullRun } from '@switchmaster/test-support/test-level';
 import { adapterConformance } from '@switchmaster/testing/conformance';
 import * as library from 'redis';
 import { describe, it } from 'vitest';
-import { harness, options } from './harness.ts';
+import { harness, options, rotations } from './harness.ts';
 
-adapterConformance({ describe, it }, harness('node-redis 6, ports', library), {
-  ...options,
-  scenarios: isFullRun ? 'all' : 'client',
-  cluster: { addressing: 'ports' },
-});
+adapterConformance(
+  { describe, it },
+  { ...harness('node-redis 6, ports', library), rotations: rotations(library) },
+  {
+    ...options,
+    scenarios: isFullRun ? 'all' : 'client',
+    cluster: { addressing: 'ports' },
+  },
+);

@@ -3,26 +3,26 @@ import { adapterConformance, type ConformanceCapabilities } from '@switchmaster/
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import { describe, it } from 'vitest';
-import type { SwitchmasterClientOptions } from '../src/start.ts';
+import type { SwitchmasterClientOptions } from '../src/options.ts';
 import { harness, options } from './harness.ts';
 
-interface Set extends SwitchmasterClientOptions {
+interface OptionSet extends SwitchmasterClientOptions {
   readonly repeat?: boolean;
 }
 
-/** A busy machine takes its time to confirm a write. */
+/** Confirming a write can take long on a busy machine. */
 const durable = { timeoutMs: 20_000 };
 const readReplicas = { afterWriteMs: 5000 };
 
-const each: readonly Set[] = [{ durable }, { readReplicas }, { repeat: true }];
+const each: readonly OptionSet[] = [{ durable }, { readReplicas }, { repeat: true }];
 
-/** A write that was run and not confirmed when its connection was lost is in doubt, whatever is repeated. */
-function capabilitiesOf({ repeat, durable: waits }: Set): ConformanceCapabilities | undefined {
-  return repeat ? { inFlight: waits ? 'rejected' : 'resent', refused: 'resent' } : options.capabilities;
+/** With `durable`, a write that ran but was not confirmed before the connection was lost is rejected despite `repeat`. */
+function capabilitiesOf({ repeat, durable: isDurable }: OptionSet): ConformanceCapabilities | undefined {
+  return repeat ? { inFlight: isDurable ? 'rejected' : 'resent', refused: 'resent' } : options.capabilities;
 }
 
-/** Each option on its own is played with the outages, and otherwise all of them at once. */
-const sets: readonly Set[] = runsAllOutages ? each : [Object.assign({}, ...each) as Set];
+/** The run with all outages tests each option separately. Other runs combine them. */
+const sets: readonly OptionSet[] = runsAllOutages ? each : [Object.assign({}, ...each) as OptionSet];
 const libraries = runsAllOutages
   ? { 'node-redis 6': redis, 'node-redis 5': redis5 }
   : { 'node-redis 6': redis };

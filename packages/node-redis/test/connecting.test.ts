@@ -1,22 +1,22 @@
+import { once } from 'node:events';
 import { createResolver, type ResolverOptions } from '@switchmaster/core';
-import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import * as redis from 'redis';
-import { describe, expect, test } from 'vitest';
-import { createFollowingPool } from '../src/following.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Library } from '../src/library.ts';
-import { follow, libraries } from './harness.ts';
+import { createTestClient, createTestPool, libraries, type Client } from './harness.ts';
 
-/** Shorter than by default where a test waits for it, so that it is quick. */
-const hasty = { connectTimeout: 300 };
+/** For tests that wait for the timeout. */
+const shortTimeout = { connectTimeout: 300 };
 const socket = { connectTimeout: 20_000 };
 
-/** Nobody waits for that long: what ends in time does not end by it. */
-const patient = { connectTimeout: 600_000 };
+/** Longer than any test, so a test that passes did not rely on it. */
+const noTimeout = { connectTimeout: 600_000 };
 
-describe.each(libraries)('%s: connect() that nobody listens to', (_, library) => {
+describe.each(libraries)('%s: connect() without an error listener', (_, library) => {
   const reasons: [reason: string, name: string, nodePassword: string | undefined, message: RegExp][] = [
     ['the name is wrong', 'other', undefined, /^No master named 'other'/],
-    ['the password is refused', 'mymaster', 'wrong', /^Node \S+ rejected the connection: WRONGPASS/],
+    ['the password is wrong', 'mymaster', 'wrong', /^Node \S+ rejected the connection: WRONGPASS/],
   ];
 
   test.each(reasons)('rejects with the cause: %s', async (__, name, password, message) => {
@@ -26,9 +26,9 @@ describe.each(libraries)('%s: connect() that nobody listens to', (_, library) =>
       expect(cause).toMatch(message);
   });
 
-  test('rejects with the cause: the port is one of a node', async () => {
+  test('rejects with the cause: a sentinel address is that of a node', async () => {
     await using node = await startFakeNode();
-    for (const cause of await causes(library, { name: 'mymaster', sentinels: [node] }, patient))
+    for (const cause of await causes(library, { name: 'mymaster', sentinels: [node] }, noTimeout))
       expect(cause).toMatch(/is a Redis node, not a sentinel/);
   });
 
@@ -36,17 +36,21 @@ describe.each(libraries)('%s: connect() that nobody listens to', (_, library) =>
     const sentinel = await startFakeSentinel({ master: { host: '127.0.0.1', port: 1 } });
     const { host, port } = sentinel;
     await sentinel[Symbol.asyncDispose]();
-    for (const cause of await causes(library, { name: 'mymaster', sentinels: [{ host, port }] }, hasty))
+    for (const cause of await causes(
+      library,
+      { name: 'mymaster', sentinels: [{ host, port }] },
+      shortTimeout,
+    ))
       expect(cause).toMatch(/^No sentinel replied/);
   });
 });
 
-describe.each(libraries)('%s: the end of a client', (_, library) => {
-  test('close() settles where the connection is lost and a command waits, which is rejected', async () => {
+describe.each(libraries)('%s: closing', (_, library) => {
+  test('close() resolves without a connection, and rejects waiting commands', async () => {
     await using node = await startFakeNode();
     await using sentinel = await startFakeSentinel({ master: node });
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const client = follow(library, resolver, { socket: patient });
+    const client = createTestClient(library, resolver, { socket: noTimeout });
     client.on('error', () => {});
     await client.connect();
     await node.refuse();
@@ -56,38 +60,38 @@ describe.each(libraries)('%s: the end of a client', (_, library) => {
     expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
   });
 
-  test("a pool's close() settles where the connection is lost and a command waits, which is rejected", async () => {
+  test("a pool's close() resolves without a connection, and rejects waiting commands", async () => {
     await using node = await startFakeNode();
     await using sentinel = await startFakeSentinel({ master: node });
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const pool = createPool(library, resolver, { socket: patient });
+    const pool = createTestPool(library, resolver, { socket: noTimeout });
     await pool.connect();
     await node.refuse();
     node.dropConnections();
-    await expect(pool.get('key')).rejects.toThrow('was lost');
+    expect(String(await once(pool, 'error'))).toContain('was lost');
     const outcomes = await Promise.allSettled([pool.get('key'), pool.close()]);
     expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
     expect(pool.isOpen).toBe(false);
   });
 
-  test("a pool's close() settles where there has been no connection yet", async () => {
+  test("a pool's close() resolves before the first connection", async () => {
     await using node = await startFakeNode();
     await using sentinel = await startFakeSentinel({ master: node });
     await node.refuse();
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const pool = createPool(library, resolver, { socket: patient });
+    const pool = createTestPool(library, resolver, { socket: noTimeout });
     const outcomes = await Promise.allSettled([pool.connect(), pool.close()]);
     expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
   });
 
-  test('destroy() in the turn of connect() leaves no connection', async () => {
+  test('destroy() in the same tick as connect() leaves no connection', async () => {
     await using node = await startFakeNode();
     await using sentinel = await startFakeSentinel({ master: node });
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const client = follow(library, resolver, { socket });
+    const client = createTestClient(library, resolver, { socket });
     const connecting = client.connect();
     client.destroy();
-    await expect(connecting).rejects.toThrow('the client was closed');
+    await expect(connecting).rejects.toThrow('The client is closed');
     expect([client.isOpen, client.isReady]).toEqual([false, false]);
     await client.connect();
     expect(await client.set('key', 'value')).toBe('OK');
@@ -95,18 +99,103 @@ describe.each(libraries)('%s: the end of a client', (_, library) => {
   });
 });
 
-test.each(libraries)('%s: duplicate() goes where the user says', async (_, library) => {
+describe.each(libraries)('%s: during an outage', (_, library) => {
+  async function startOutage(
+    options: object = {},
+  ): Promise<{ client: Client; node: FakeNode; events: string[] }> {
+    const node = await startFakeNode();
+    const sentinel = await startFakeSentinel({ master: node });
+    const resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+    const client = await createTestClient(library, resolver, { socket, ...options }).connect();
+    onTestFinished(async () => {
+      client.destroy();
+      await Promise.all([resolver.close(), node.close(), sentinel.close()]);
+    });
+    const events: string[] = [];
+    for (const event of ['error', 'reconnecting', 'connect', 'ready'])
+      client.on(event, () => events.push(event));
+    await node.refuse();
+    node.dropConnections();
+    await eventually(() => !client.isReady);
+    return { client, node, events };
+  }
+
+  test('the client reports the loss and the recovery with the usual events', async () => {
+    const { client, node, events } = await startOutage();
+    await node.accept();
+    expect(await client.set('key', 'value')).toBe('OK');
+    expect([events, client.isReady]).toEqual([['error', 'reconnecting', 'connect', 'ready'], true]);
+  });
+
+  test('a command that times out is never sent', async () => {
+    const { client, node } = await startOutage();
+    await expect(
+      client
+        .withCommandOptions({ timeout: 20 })
+        .set('late', '1')
+        .catch((error: unknown) => error?.constructor.name),
+    ).resolves.toBe('TimeoutError');
+    await node.accept();
+    await client.set('key', 'value');
+    expect([...node.data.keys()]).toEqual(['key']);
+  });
+
+  test('disableOfflineQueue rejects commands until the master is back', async () => {
+    const { client, node } = await startOutage({ disableOfflineQueue: true });
+    await expect(client.get('key')).rejects.toThrow('The client is offline');
+    await node.accept();
+    await eventually(() => client.isReady);
+    expect(await client.set('key', 'value')).toBe('OK');
+  });
+
+  test('reconnectStrategy can give up, with the reason', async () => {
+    const calls: number[] = [];
+    const reconnectStrategy = (retries: number): number | false => (calls.push(retries) > 2 ? false : 0);
+    const { client } = await startOutage({ socket: { connectTimeout: 1000, reconnectStrategy } });
+    await expect(client.get('key')).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
+    expect([calls, client.isOpen]).toEqual([[0, 1, 2], false]);
+  });
+
+  test.each([false, true])(
+    'connect() after destroy() waits for the master (disableOfflineQueue: %s)',
+    async (disableOfflineQueue) => {
+      const { client, node } = await startOutage({ disableOfflineQueue });
+      client.destroy();
+      const abandoned = client.connect().catch(String);
+      client.destroy();
+      const connecting = client.connect();
+      await node.accept();
+      await connecting;
+      expect([await abandoned, await client.set('key', 'value')]).toEqual([
+        'Error: The client is closed',
+        'OK',
+      ]);
+    },
+  );
+});
+
+test.each(libraries)('%s: a second connect() is rejected, and the client stays open', async (_, library) => {
+  await using node = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master: node });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+  const client = await createTestClient(library, resolver, { socket }).connect();
+  await expect(client.connect()).rejects.toThrow('already opened');
+  expect(await client.set('key', 'value')).toBe('OK');
+  client.destroy();
+});
+
+test.each(libraries)('%s: duplicate() with an address creates a plain client', async (_, library) => {
   await using node = await startFakeNode();
   await using other = await startFakeNode();
   await using sentinel = await startFakeSentinel({ master: node });
   await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-  const client = follow(library, resolver, { socket });
+  const client = createTestClient(library, resolver, { socket });
   const { host, port } = other;
-  for (const [key, place] of Object.entries({
+  for (const [key, address] of Object.entries({
     socket: { socket: { host, port } },
     url: { url: `redis://${host}:${port}` },
   })) {
-    const plain = client.duplicate(place);
+    const plain = client.duplicate(address);
     plain.on('error', () => {});
     await plain.connect();
     await plain.set(key, 'there');
@@ -115,33 +204,29 @@ test.each(libraries)('%s: duplicate() goes where the user says', async (_, libra
   expect([[...other.data.keys()], [...node.data.keys()]]).toEqual([['socket', 'url'], []]);
 });
 
-test("a role that there is not gives no client, as ioredis' own word", () => {
+test("rejects an unknown role, such as ioredis' 'slave'", () => {
   const source = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
-  expect(() => follow(redis, source, { role: 'slave' })).toThrow(
+  expect(() => createTestClient(redis, source, { role: 'slave' })).toThrow(
     "`role`: expected 'master' or 'replica', got 'slave'",
   );
 });
 
-/** What a client, its waiting command and a pool reject with. All of them are closed then. */
+/** The messages with which a client's connect(), its waiting command and a pool's connect() reject. */
 async function causes(
   library: Library,
   source: ResolverOptions,
-  waits: typeof socket = socket,
+  socketOptions: typeof socket = socket,
 ): Promise<readonly string[]> {
   await using resolver = createResolver(source);
-  const client = follow(library, resolver, { socket: waits });
-  const pool = createPool(library, resolver, { socket: waits }, { minimum: 2 });
+  const client = createTestClient(library, resolver, { socket: socketOptions });
+  const pool = createTestPool(library, resolver, { socket: socketOptions }, { minimum: 2 });
   const outcomes = [
     ...(await Promise.allSettled([client.connect(), client.get('key'), pool.connect()])),
-    // It hears nothing of the first attempt.
+    // A second attempt is not affected by the first.
     ...(await Promise.allSettled([pool.connect()])),
   ];
   expect([client.isOpen, pool.isOpen]).toEqual([false, false]);
   return outcomes.map((outcome) =>
     outcome.status === 'rejected' ? (outcome.reason as Error).message : 'none',
   );
-}
-
-function createPool(...options: Parameters<typeof createFollowingPool>): redis.RedisClientPoolType {
-  return createFollowingPool(...options) as redis.RedisClientPoolType;
 }

@@ -36,8 +36,8 @@ async function failOver(): Promise<ClusterNode> {
   return cluster.masterAfter(old);
 }
 
-async function crash(): Promise<ClusterNode> {
-  // A trial that is played again finds the master of the last one frozen.
+async function hangMaster(): Promise<ClusterNode> {
+  // If the test is retried, the previous master is still frozen.
   await Promise.all(cluster.nodes.map((node) => cluster.thaw(node)));
   const old = await cluster.settled();
   await cluster.freeze(old);
@@ -57,7 +57,7 @@ describe('BullMQ', () => {
       },
     ],
     [
-      'an ioredis client made of sentinelConnection()',
+      'an ioredis client that uses sentinelConnection()',
       async () => {
         const client = new Redis({ ...sentinelConnection(resolver), maxRetriesPerRequest: null });
         return { connection: client as ConnectionOptions, end: () => client.disconnect() };
@@ -66,7 +66,7 @@ describe('BullMQ', () => {
   ];
   const faults: [name: string, fault: () => Promise<ClusterNode>][] = [
     ['a planned failover', failOver],
-    ['a hang of the master', crash],
+    ['a hang of the master', hangMaster],
   ];
 
   describe.each(drivers)('with %s', (_, connect) => {
@@ -75,32 +75,31 @@ describe('BullMQ', () => {
       async (__, fault) => {
         const { connection, end } = await connect();
         let tries = 0;
-        const heard = await retryOnStall(() => playThrough(`letters-${tries++}`, connection, fault));
-        assert.ok(heard > 50);
+        const received = await retryOnStall(() => processJobs(`letters-${tries++}`, connection, fault));
+        assert.ok(received > 50);
         end();
       },
       240_000,
     );
   });
 
-  /** Waits until every job that was added is done, and tells of how many of them the events have told. */
-  async function playThrough(
+  /** Waits until every added job is done. Returns the number of `completed` events. */
+  async function processJobs(
     name: string,
     connection: ConnectionOptions,
     fault: () => Promise<ClusterNode>,
   ): Promise<number> {
     const done = new Set<string>();
     const added = new Set<string>();
-    const heard = new Set<string>();
+    const received = new Set<string>();
     const queue = new Queue(name, { connection });
-    // A job that was taken by a command whose reply never came is taken anew when its lock has run out: after
-    // half a minute by default, which is shortened here.
+    // If the reply that hands out a job is lost, the job is retried when its lock expires: by default after 30 s.
     const locks = { lockDuration: 2000, stalledInterval: 500, maxStalledCount: 5 };
-    const take = async (job: { data: unknown }): Promise<void> => void done.add(String(job.data));
-    const worker = new Worker(name, take, { connection, concurrency: 5, ...locks });
+    const processJob = async (job: { data: unknown }): Promise<void> => void done.add(String(job.data));
+    const worker = new Worker(name, processJob, { connection, concurrency: 5, ...locks });
     const events = new QueueEvents(name, { connection });
     for (const one of [queue, worker, events] as EventEmitter[]) one.on('error', () => {});
-    events.on('completed', ({ jobId }) => void heard.add(jobId));
+    events.on('completed', ({ jobId }) => void received.add(jobId));
     await Promise.all([queue.waitUntilReady(), worker.waitUntilReady(), events.waitUntilReady()]);
     const load = { on: true };
     const add = async (): Promise<void> => {
@@ -129,8 +128,8 @@ describe('BullMQ', () => {
         const { active, waiting, failed } = await queue.getJobCounts('active', 'waiting', 'failed');
         assert.deepEqual({ active, waiting, failed }, { active: 0, waiting: 0, failed: 0 });
       });
-      await until(() => heard.size > 50);
-      return heard.size;
+      await until(() => received.size > 50);
+      return received.size;
     } finally {
       load.on = false;
       await adder;
@@ -139,25 +138,25 @@ describe('BullMQ', () => {
   }
 });
 
-it('@socket.io/redis-adapter: messages cross between two servers after a failover', async () => {
+it('@socket.io/redis-adapter: two servers exchange messages after a failover', async () => {
   const clients = await Promise.all([0, 1].map(() => createClient(resolver).connect()));
   const subscribers = await Promise.all(clients.map((client) => client.duplicate().connect()));
   const servers = clients.map((client, i) => {
-    const heard: unknown[] = [];
+    const received: unknown[] = [];
     const namespace = {
       server: {},
       name: '/',
       sockets: new Map(),
-      _onServerSideEmit: ([, what]: unknown[]) => heard.push(what),
+      _onServerSideEmit: ([, what]: unknown[]) => received.push(what),
     };
-    return { heard, adapter: createAdapter(client, subscribers[i])(namespace) };
+    return { received, adapter: createAdapter(client, subscribers[i])(namespace) };
   });
   const cross = async (what: string): Promise<void> => {
-    const hears = (): void => {
+    const exchange = (): void => {
       for (const { adapter } of servers) adapter.serverSideEmit(['hello', what]);
-      assert.ok(servers.every(({ heard }) => heard.includes(what)));
+      assert.ok(servers.every(({ received }) => received.includes(what)));
     };
-    await eventually(hears, { intervalMs: 50 });
+    await eventually(exchange, { intervalMs: 50 });
   };
   await cross('before');
   await failOver();
@@ -165,7 +164,7 @@ it('@socket.io/redis-adapter: messages cross between two servers after a failove
   await Promise.all([...clients, ...subscribers].map((client) => client.close()));
 });
 
-it('connect-redis: sessions are kept through a failover', async () => {
+it('connect-redis: sessions survive a failover', async () => {
   const client = await createClient(resolver).connect();
   const store = new RedisStore({ client });
   const data = (user: string): session.SessionData => ({ cookie: new session.Cookie(), user }) as never;

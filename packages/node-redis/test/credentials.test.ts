@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createResolver, type Credentials, type Resolver } from '@switchmaster/core';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import {
@@ -8,14 +9,16 @@ import {
   type Cluster,
   type Reply,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { follow, libraries } from './harness.ts';
+import * as redis from 'redis';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createTestClient, libraries } from './harness.ts';
+import { creators, type Sentinel } from './sentinels.ts';
 
-describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, library) => {
+describe.each(clientsForLevel(libraries))('%s: credential rotation', (_, library) => {
   let cluster: Cluster;
   let resolver: Resolver;
   let current: Credentials = { username: 'app', password: 'first' };
-  let asked = 0;
+  let calls = 0;
 
   beforeAll(async () => {
     cluster = await startCluster({
@@ -26,7 +29,7 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
       ...{ name: cluster.name, sentinels: cluster.sentinels },
       node: {
         credentials: () => {
-          asked += 1;
+          calls += 1;
           return current;
         },
       },
@@ -40,15 +43,15 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
   const onNodes = (...command: string[]): Promise<Reply[]> =>
     Promise.all(cluster.nodes.map((node) => node.command(...command)));
 
-  test('rotate while it writes: each connection has those of its day, and nothing is lost', () =>
+  test("each new connection uses the resolver's current credentials, and no write is lost", () =>
     retryOnStall(async () => {
       await cluster.settled();
-      const client = follow(library, resolver);
+      const client = createTestClient(library, resolver);
       const errors: Error[] = [];
       client.on('error', (error: Error) => errors.push(error));
       await client.connect();
       const { password: old = '' } = current;
-      const fresh = `${old}-and-later`;
+      const fresh = `${old}-rotated`;
       const writer = new Writer({
         set: (key, value) => client.set(key, value),
         perSecond: 200,
@@ -59,13 +62,13 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
       await onNodes('ACL', 'SETUSER', 'app', `>${fresh}`);
       current = { username: 'app', password: fresh };
       await onNodes('ACL', 'SETUSER', 'app', `<${old}`);
-      // The connection that was made with the old one lives on; the next one has the new one.
+      // The open connection stays authenticated.
       await writer.more(20);
-      const askedBefore = asked;
+      const callsBefore = calls;
       await onNodes('CLIENT', 'KILL', 'USER', 'app');
       await writer.more(20);
-      expect(asked).toBeGreaterThan(askedBefore);
-      // What was on its way when the connection was killed is rejected, as ever.
+      expect(calls).toBeGreaterThan(callsBefore);
+      // Commands that were in flight when the connection was killed are rejected.
       const { failed } = writer;
       const before = await cluster.master();
       await cluster.failover();
@@ -83,22 +86,86 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, lib
       client.destroy();
     }));
 
-  test("node-redis' own provider is asked by node-redis at every connection, beside that of the resolver", async () => {
-    let askedByClient = 0;
+  test("the client's own provider is asked again when its old password is rejected", async () => {
+    let clientCalls = 0;
     const credentialsProvider = {
       type: 'async-credentials-provider',
       credentials: async () => {
-        askedByClient += 1;
+        clientCalls += 1;
         return await Promise.resolve(current);
       },
     };
-    const client = follow(library, resolver, { credentialsProvider });
+    const client = createTestClient(library, resolver, { credentialsProvider });
     client.on('error', () => {});
     await client.connect();
-    expect(askedByClient).toBe(1);
+    expect(clientCalls).toBe(1);
+    current = { username: 'app', password: 'newest' };
+    await onNodes('ACL', 'SETUSER', 'app', 'resetpass', '>newest');
     await onNodes('CLIENT', 'KILL', 'USER', 'app');
-    await eventually(() => expect(askedByClient).toBe(2));
+    await eventually(() => expect(clientCalls).toBe(2));
     await eventually(async () => expect(await client.sendCommand(['ACL', 'WHOAMI'])).toBe('app'));
     client.destroy();
+  });
+});
+
+describe('the shapes of credentialsProvider', () => {
+  const type = 'async-credentials-provider';
+  const app = { username: 'app', password: 'secret' };
+  const withThis = {
+    type,
+    token: 'secret',
+    async credentials(): Promise<Credentials> {
+      return { username: 'app', password: this.token };
+    },
+  };
+  const providers: [shape: string, provider: object, user: string][] = [
+    ['a method that uses `this`', withThis, 'app'],
+    ['no password', { type, credentials: async () => ({}) }, 'default'],
+    ['slower than connectTimeout', { type, credentials: () => sleep(300, app) }, 'app'],
+    [
+      'streaming',
+      { type: 'streaming-credentials-provider', subscribe: async () => [app, { dispose() {} }] },
+      'app',
+    ],
+  ];
+  let cluster: Cluster;
+  beforeAll(async () => {
+    cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    await (await cluster.master()).command('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '&*', '+@all');
+  });
+  afterAll(() => cluster.stop());
+
+  const createSentinel = (nodeClientOptions: object): Sentinel => {
+    const options = { name: cluster.name, sentinelRootNodes: cluster.sentinels, nodeClientOptions };
+    const sentinel = creators(redis)['preload hook'](options);
+    onTestFinished(() => sentinel.destroy());
+    return sentinel;
+  };
+
+  test.each(providers)('%s', async (_, credentialsProvider, user) => {
+    const options = { credentialsProvider, socket: { connectTimeout: 200 } };
+    const client = createTestClient(redis, { name: cluster.name, sentinels: cluster.sentinels }, options);
+    const sentinel = createSentinel(options);
+    onTestFinished(() => client.destroy());
+    await Promise.all([client.on('error', () => {}).connect(), sentinel.connect()]);
+    const users = [client.aclWhoAmI(), sentinel.aclWhoAmI(), sentinel.use((lease) => lease.aclWhoAmI())];
+    expect(await Promise.all(users)).toEqual([user, user, user]);
+  });
+
+  test("an error names the user's option, and no password", async () => {
+    const credentialsProvider = {
+      type,
+      credentials: async () => ({ username: 'app', password: 'outdated' }),
+    };
+    const error = await createSentinel({ credentialsProvider }).connect().catch(String);
+    expect(error).toMatch(/WRONGPASS.*`nodeClientOptions.credentialsProvider/);
+    expect(error).not.toContain('outdated');
+  });
+
+  test('a leased connection keeps its user when it is reset', async () => {
+    vi.spyOn(console, 'warn').mockReturnValue();
+    const sentinel = await createSentinel(app).connect();
+    await sentinel.use((lease) => lease.watch('key'));
+    expect(await sentinel.use((lease) => lease.aclWhoAmI())).toBe('app');
   });
 });

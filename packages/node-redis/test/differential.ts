@@ -1,49 +1,49 @@
 import {
   ofNodeRedis,
-  type NodeRedisLike,
   type DifferentialHarness,
   type DifferentialSide,
+  type NodeRedisLike,
 } from '@switchmaster/testing/differential';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
 import type { Library } from '../src/library.ts';
-import { follow } from './harness.ts';
+import { createTestClient } from './harness.ts';
 
-/** A plain client of a library, and one that follows the master. */
-function byCode(name: string, library: Library, options: object = {}): DifferentialHarness {
-  const { createClient } = library as unknown as {
-    createClient: (options: object) => NodeRedisLike;
-  };
+const options = ['durable', 'readReplicas', 'repeat', 'database', 'protocol'] as const;
+
+function harnessOf(
+  name: string,
+  library: Library,
+  drawn: DifferentialHarness['options'],
+): DifferentialHarness {
   return {
     name,
-    plain: ({ master }) => duplicates(createClient({ socket: master })),
+    options: drawn,
+    plain: ({ master }) => sideOf((own) => library.createClient({ socket: master, ...own } as never)),
     subject: (deployment) =>
-      duplicates(follow(library, { name: deployment.name, sentinels: deployment.sentinels }, options)),
+      sideOf((own) =>
+        createTestClient(library, { name: deployment.name, sentinels: deployment.sentinels }, own),
+      ),
   };
 }
 
-/** To make a client, `createClient()` makes a class, which takes 30 ms. A duplicate has the class of its original. */
-function duplicates(original: object): DifferentialSide {
-  const client = original as NodeRedisLike;
-  return { connect: () => ofNodeRedis(client.duplicate() as NodeRedisLike) };
+/** `createClient()` builds a class, which takes 30 ms. A duplicate reuses the class of its original. */
+function sideOf(create: (options: object) => unknown): DifferentialSide {
+  const originals = new Map<number | undefined, NodeRedisLike>();
+  return {
+    connect: ({ protocol, ...overrides }) => {
+      const original =
+        originals.get(protocol) ?? (create(protocol ? { RESP: protocol } : {}) as NodeRedisLike);
+      originals.set(protocol, original);
+      return ofNodeRedis(
+        (original as unknown as { duplicate(options: object): NodeRedisLike }).duplicate(overrides),
+      );
+    },
+  };
 }
 
-const libraries = { 'node-redis6': redis, 'node-redis5': redis5 };
-
-/** A busy machine takes its time to confirm a write. */
-const sets = {
-  '': {},
-  '-durable': { durable: { timeoutMs: 20_000 } },
-  '-reads': { readReplicas: { afterWriteMs: 5000 } },
-  '-repeat': { repeat: true },
+/** By the name that the option `--client` of `pnpm chaos` takes. Version 5 has no `keyPrefix`. */
+export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
+  'node-redis6': harnessOf('node-redis6', redis, [...options, 'keyPrefix']),
+  'node-redis5': harnessOf('node-redis5', redis5, options),
 };
-
-/** All clients, by the name that `pnpm chaos twins --client` takes. */
-export const harnesses: Readonly<Record<string, DifferentialHarness>> = Object.fromEntries(
-  Object.entries(sets).flatMap(([suffix, options]) =>
-    Object.entries(libraries).map(([name, library]) => [
-      `${name}${suffix}`,
-      byCode(`${name}${suffix}`, library, options),
-    ]),
-  ),
-);

@@ -15,11 +15,7 @@ import {
 } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { afterEach, beforeEach, describe, it, onTestFinished, vi } from 'vitest';
-import { createFollowingPool } from '../src/following.ts';
-import { follow, libraries } from './harness.ts';
-
-type Client = ReturnType<typeof redis.createClient>;
-type Pool = ReturnType<typeof redis.createClientPool>;
+import { createTestClient, createTestPool, libraries, report, type Client } from './harness.ts';
 
 describe.each(clientsForLevel(libraries))('%s', (_, library) => {
   let cluster: Cluster;
@@ -40,7 +36,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     options: object = {},
     source: Resolver | ResolverOptions = resolver,
   ): Promise<Client> => {
-    const client = follow(library, source, options);
+    const client = createTestClient(library, source, options);
     clients.push(client);
     await client.connect();
     return client;
@@ -51,7 +47,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     return cluster.masterAfter(old);
   };
 
-  it("are in the database of the resolver's URL, unless they have one of their own", async () => {
+  it("uses the database of the resolver's URL unless `database` is set", async () => {
     const at = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join();
     const source = { sentinels: `redis+sentinel://${at}/${cluster.name}/3` };
     await (await connect({}, source)).set('key', 'three');
@@ -60,7 +56,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.match(keyspace as string, /db0:keys=1,[^]*db3:keys=1,/);
   });
 
-  it('views, scripts, iterators and the legacy interface go on', async () => {
+  it('views, scripts, iterators and the legacy API work across a failover', async () => {
     const script = redis.defineScript({
       NUMBER_OF_KEYS: 1,
       SCRIPT: "return redis.call('INCRBY', KEYS[1], ARGV[1])",
@@ -87,17 +83,17 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await take(100);
     assert.equal(await client.add('sum', 2), 2);
     await failOver();
-    assert.equal(await client.add('sum', 3), 5, 'the script is loaded where it is not known');
+    assert.equal(await client.add('sum', 3), 5, 'the script runs on the new master');
     assert.deepEqual(await buffers.get('key:1'), Buffer.from('1'));
     assert.equal(
       await new Promise((resolve) => legacy.get('key:2', (__: unknown, reply: unknown) => resolve(reply))),
       '2',
     );
     await take(Infinity);
-    assert.equal(seen.size, 500, 'an iteration leaves out no key');
+    assert.equal(seen.size, 500, 'the scan misses no key');
   });
 
-  it('a watched transaction that a move comes into is refused, and the next one is run', async () => {
+  it('a failover after WATCH fails the transaction, and the next one runs', async () => {
     const client = await connect();
     await client.set('balance', '1');
     await client.watch('balance');
@@ -116,7 +112,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.deepEqual(await client.multi().incr('balance').exec(), [2]);
   });
 
-  it('a transaction that a hold comes into does not overwrite what another client has written', async () => {
+  it('a held transaction does not overwrite a watched key that another client changed', async () => {
     const client = await connect();
     await client.set('balance', '1');
     await client.watch('balance');
@@ -131,7 +127,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.deepEqual(await client.multi().incr('balance').exec(), [101]);
   });
 
-  it('an abort signal ends a command that is held or waits for a master', async () => {
+  it('an abort signal cancels a command that waits for a master', async () => {
     const client = await connect();
     await cluster.kill(await cluster.master());
     await eventually(() => !client.isReady);
@@ -143,31 +139,31 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.equal(await kept, 1);
   });
 
-  it('channel, pattern and sharded subscriptions come back with their listeners', async ({ skip }) => {
-    skip(!isRedis7OrLater, 'Sharded ones came with Redis 7.0.');
+  it('channel, pattern and sharded subscriptions survive a failover', async ({ skip }) => {
+    skip(!isRedis7OrLater, 'Sharded pub/sub needs Redis 7.0.');
     const client = await connect();
     const subscriber = await client.duplicate().connect();
     clients.push(subscriber);
-    const heard: string[] = [];
-    const hear =
+    const received: string[] = [];
+    const listener =
       (kind: string) =>
       (message: string): void =>
-        void heard.push(`${kind} ${message}`);
-    await subscriber.subscribe('news', hear('plain'));
-    await subscriber.pSubscribe('ne*', hear('pattern'));
-    await subscriber.sSubscribe('shard', hear('sharded'));
+        void received.push(`${kind} ${message}`);
+    await subscriber.subscribe('news', listener('plain'));
+    await subscriber.pSubscribe('ne*', listener('pattern'));
+    await subscriber.sSubscribe('shard', listener('sharded'));
     for (const round of ['before', 'after']) {
       await eventually(async () => {
         await client.publish('news', round);
         await client.sPublish('shard', round);
         for (const kind of ['plain', 'pattern', 'sharded'])
-          assert.ok(heard.includes(`${kind} ${round}`), kind);
+          assert.ok(received.includes(`${kind} ${round}`), kind);
       });
       if (round === 'before') await failOver();
     }
   });
 
-  it('what is in flight at a crash is rejected and says so, and what is queued runs once', async () => {
+  it('a crash rejects in-flight commands, and queued commands run once', async () => {
     const client = await connect();
     const blocked = client.blPop('list', 0);
     blocked.catch(() => {});
@@ -176,17 +172,14 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
       .connect()
       .then((other) => other.ping().then(() => other.destroy()));
     await cluster.kill(await cluster.master());
-    await assert.rejects(
-      blocked,
-      /was lost: whether commands that were sent and not answered were run is unknown/,
-    );
+    await assert.rejects(blocked, { code: 'IN_DOUBT', message: /connection was lost/ });
     assert.deepEqual(
       await Promise.all(Array.from({ length: 20 }, () => client.incr('counter'))),
       Array.from({ length: 20 }, (__, i) => i + 1),
     );
   });
 
-  it('a silent demotion is left as soon as the role check sees it', async () => {
+  it('leaves a master that was demoted without a sentinel event', async () => {
     const client = await connect();
     await client.set('key', 'value');
     const [old, [successor]] = [await cluster.master(), await cluster.replicas()];
@@ -199,44 +192,44 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await old.command('REPLICAOF', successor.host, successor.port);
     const writes = async (): Promise<void> => void (await client.set('key', 'new'));
     await eventually(writes, { intervalMs: 5 });
-    // Whoever waited for word of a sentinel would have moved for another reason.
+    // A client that had waited for the sentinels would report another reason.
     assert.deepEqual(moves, ['demotion']);
-    report({ library: _, leftAfterMs: Math.round(performance.now() - at) });
+    report({ library: _, movedAfterMs: Math.round(performance.now() - at) });
     assert.equal(await successor.command('GET', 'key'), 'new');
   });
 
-  it('slow commands end before a planned promotion: none is rejected, lost or run twice', async () => {
+  it('a planned failover does not reject, lose or repeat slow commands', async () => {
     const client = await connect();
-    const turn = async (turns: number): Promise<void> =>
-      void (await client.eval(count, { keys: ['counter'], arguments: [String(turns)] }));
+    const spin = async (loops: number): Promise<void> =>
+      void (await client.eval(spinScript, { keys: ['counter'], arguments: [String(loops)] }));
     const began = performance.now();
-    await turn(1_000_000);
+    await spin(1_000_000);
     const slow = Math.ceil((1_000_000 * slowMs) / (performance.now() - began));
     await retryOnStall(async () => {
       await client.set('counter', 0);
-      const told = { acked: 0, failed: 0 };
+      const counts = { acked: 0, failed: 0 };
       const load = { on: true };
       const worker = async (): Promise<void> => {
         while (load.on)
-          await turn(slow).then(
-            () => told.acked++,
-            () => told.failed++,
+          await spin(slow).then(
+            () => counts.acked++,
+            () => counts.failed++,
           );
       };
       const working = worker();
-      await until(() => told.acked >= 5);
+      await until(() => counts.acked >= 5);
       const master = await failOver();
-      const before = told.acked;
-      await until(() => told.acked >= before + 5);
+      const before = counts.acked;
+      await until(() => counts.acked >= before + 5);
       load.on = false;
       await working;
       const counter = Number(await master.command('GET', 'counter'));
-      assert.deepEqual({ failed: told.failed, counter }, { failed: 0, counter: told.acked });
+      assert.deepEqual({ failed: counts.failed, counter }, { failed: 0, counter: counts.acked });
     });
   });
 
-  it('a pool follows: held, moved, and none of its clients left behind', async () => {
-    const pool = createFollowingPool(library, resolver, {}, { minimum: 2, maximum: 5 }) as Pool;
+  it('a pool loses and fails no write in a planned failover', async () => {
+    const pool = createTestPool(library, resolver, {}, { minimum: 2, maximum: 5 });
     pool.on('error', () => {});
     await pool.connect();
     await retryOnStall(async () => {
@@ -266,7 +259,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     pool.destroy();
   });
 
-  it('createPool() of a client follows as well', async () => {
+  it('a pool from client.createPool() follows the master', async () => {
     const client = await connect();
     const pool = client.createPool({ minimum: 1 });
     pool.on('error', () => {});
@@ -279,7 +272,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     pool.destroy();
   });
 
-  it('close() during a hold or a loss ends', async () => {
+  it('close() resolves during a hold', async () => {
     const client = await connect();
     const held = once(resolverEvents(resolver), 'hold');
     const failing = failOver();
@@ -292,29 +285,29 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await failing;
   });
 
-  it('resolver options make a resolver that ends with the client', async () => {
+  it('a resolver that the client created closes with the client', async () => {
     const client = await connect({}, { name: cluster.name, sentinels: cluster.sentinels });
     await client.set('key', 'value');
     await resolver.close();
     await client.close();
-    const links = async (): Promise<number> => {
+    const connections = async (): Promise<number> => {
       const list = await cluster.sentinelHandles[0]?.command('CLIENT', 'LIST');
       assert.ok(typeof list === 'string');
       return list.split('\n').filter((line) => line !== '' && !/ name=sentinel-| cmd=client/.test(line))
         .length;
     };
-    await eventually(async () => assert.equal(await links(), 0));
+    await eventually(async () => assert.equal(await connections(), 0));
     await client.connect();
-    assert.equal(await client.get('key'), 'value', 'and is made anew when the client is opened again');
+    assert.equal(await client.get('key'), 'value', 'connect() creates a new resolver');
   });
 
-  it('a password of the client serves the resolver that is made from options', async () => {
+  it("the client's own resolver uses the client's password", async () => {
     await cluster.stop();
     cluster = await startCluster({ replicas: 0, sentinels: 1, nodePassword: 'secret' });
     const source = { name: cluster.name, sentinels: cluster.sentinels };
     const client = await connect({ password: 'secret' }, source);
     assert.equal(await client.set('key', 'value'), 'OK');
-    // And the other way round: what the resolver connects is authenticated.
+    // Conversely, the resolver's password authenticates the client.
     const other = await connect({}, { ...source, node: { password: 'secret' } });
     assert.equal(await other.get('key'), 'value');
   });
@@ -331,7 +324,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await client.set('key', 'new');
     assert.equal(await master.command('GET', 'key'), 'new');
     const named = { tls: { ca: tls.ca, servername: 'elsewhere.example' } };
-    const refused = follow(
+    const refused = createTestClient(
       library,
       { ...source, node: named },
       { socket: { connectTimeout: 2000, reconnectStrategy: false } },
@@ -343,7 +336,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     if (refused.isOpen) refused.destroy();
   });
 
-  it('socketTimeout counts on the connection that the resolver opened, and the client comes back', async () => {
+  it('socketTimeout closes an idle connection, and the client reconnects', async () => {
     const client = await connect({ socket: { socketTimeout: 1000 } });
     const id = await client.sendCommand(['CLIENT', 'ID']);
     const [error] = (await once(client, 'error')) as Error[];
@@ -352,13 +345,13 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.notEqual(await client.sendCommand(['CLIENT', 'ID']), id);
   });
 
-  it('an attempt that finds no master says why', async () => {
+  it('connect() reports why there is no master', async () => {
     const socket = { connectTimeout: 200, reconnectStrategy: false };
-    const client = follow(library, { name: 'mymaster', sentinels: ['127.0.0.1:1'] }, { socket });
+    const client = createTestClient(library, { name: 'mymaster', sentinels: ['127.0.0.1:1'] }, { socket });
     await assert.rejects(client.connect(), { code: 'SENTINELS_UNREACHABLE' });
   });
 
-  it('connect() fails in time where Node.js does not hand on the option `construct`', async () => {
+  it('connect() times out if Node.js does not pass on the stream option `construct`', async () => {
     const { createConnection } = net;
     const spy = vi.spyOn(net, 'createConnection').mockImplementation((options: unknown) => {
       Reflect.deleteProperty(options as object, 'construct');
@@ -369,23 +362,19 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     await assert.rejects(connect({ socket }), /timeout/i);
   });
 
-  it('options that say where to connect are refused at once', () => {
+  it('rejects options that set an address', () => {
     for (const options of [{ url: 'redis://h' }, { socket: { host: 'h' } }, { socket: { tls: true } }]) {
-      assert.throws(() => follow(library, resolver, options), /INVALID_OPTION|leave out/);
+      assert.throws(() => createTestClient(library, resolver, options), { code: 'INVALID_OPTION' });
     }
   });
 });
 
-/** Longer than the usual hold before a promotion, and shorter than the least time from the choice of a replica to it. */
+/** Longer than the usual hold, and shorter than the minimum time from a replica's selection to its promotion. */
 const slowMs = 20;
-const count = `local i = 0 while i < tonumber(ARGV[1]) do i = i + 1 end return redis.call('INCR', KEYS[1])`;
+const spinScript = `local i = 0 while i < tonumber(ARGV[1]) do i = i + 1 end return redis.call('INCR', KEYS[1])`;
 
 function resolverEvents(resolver: Resolver): EventTarget {
   const target = new EventTarget();
   resolver.on('hold', () => target.dispatchEvent(new Event('hold')));
   return target;
-}
-
-function report(figures: object): void {
-  if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(figures)}\n`);
 }

@@ -7,10 +7,11 @@ import type {
 } from '@switchmaster/testing/conformance';
 import * as redis from 'redis';
 import * as redis5 from 'redis5';
-import { createFollowing } from '../src/following.ts';
+import { createFailoverClient, createFailoverPool } from '../src/create-client.ts';
 import type { Library } from '../src/library.ts';
 
 export type Client = ReturnType<typeof redis.createClient>;
+export type Pool = ReturnType<typeof redis.createClientPool>;
 
 export const libraries: [name: string, library: Library][] = [
   ['node-redis 6', redis],
@@ -23,47 +24,81 @@ interface Chain {
   execAsPipeline(): Promise<readonly unknown[]>;
 }
 
-/** Both majors by the newer one's type: what the suite calls, they have in common. */
-export function follow(
+/** Clients of both versions are typed as version 6. */
+export function createTestClient(
   library: Library,
-  ...args: [source: Parameters<typeof createFollowing>[1], options?: object]
+  ...args: [source: Parameters<typeof createFailoverClient>[1], options?: object]
 ): Client {
-  return createFollowing(library, ...args) as Client;
+  return createFailoverClient(library, ...args) as unknown as Client;
 }
 
-/** What the adapter is proven with once is not played again for each further client, unless all is asked for. */
+export function createTestPool(
+  library: Library,
+  ...args: [source: Parameters<typeof createFailoverPool>[1], options?: object, poolOptions?: object]
+): Pool {
+  return createFailoverPool(library, ...args) as unknown as Pool;
+}
+
+/** Prints measurements if `SWITCHMASTER_FIGURES` is set. No test asserts them. */
+export function report(stats: object): void {
+  if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(stats)}\n`);
+}
+
+/** By default only `conformance-6-ports.test.ts` runs more than the brief set of scenarios. */
 export const options: ConformanceOptions = {
   scenarios: isFullRun ? 'all' : 'brief',
-  capabilities: { inFlight: 'rejected', refused: 'rejected' },
-  report: (figures) =>
-    process.env['SWITCHMASTER_FIGURES'] && process.stdout.write(`${JSON.stringify(figures)}\n`),
+  capabilities: { inFlight: 'rejected', refused: 'resent' },
+  report,
 };
 
-/** An outage lasts as long as the sentinels need, and on a busy machine that is more than the 5 s of node-redis 6. */
+/** On a busy machine an outage can exceed the default command timeout of node-redis 6, which is 5 s. */
 const commandOptions = { timeout: 60_000 };
 
-/** `more` is for clients of the master. */
+/** `masterOptions` apply only to clients of the master. */
 export function harness(
   name: string,
   library: Library,
-  more: object = {},
+  masterOptions: object = {},
 ): ConformanceHarness<Resolver, SentinelSet> {
   return {
     name,
     createResolver,
     createSentinelSet,
     connect: async (resolver, { role }) => {
-      const own = role === 'master' ? more : {};
-      return wrap(follow(library, resolver, { role, commandOptions, ...own }));
+      const own = role === 'master' ? masterOptions : {};
+      return wrap(createTestClient(library, resolver, { role, commandOptions, ...own }));
+    },
+  };
+}
+
+/** The ways in which an application changes the password of a node-redis client. */
+export function rotations(library: Library): ConformanceHarness['rotations'] {
+  return {
+    'options.password': async (deployment, credentials) => {
+      const client = createTestClient(library, deployment, { ...credentials, commandOptions });
+      const setPassword = (password: string): void => void Object.assign(client.options ?? {}, { password });
+      return { ...wrap(client), setPassword };
+    },
+    'auth()': async (deployment, credentials) => {
+      const client = createTestClient(library, deployment, { ...credentials, commandOptions });
+      const setPassword = async (password: string): Promise<void> =>
+        void (await client.auth({ ...credentials, password }));
+      return { ...wrap(client), setPassword };
+    },
+    credentialsProvider: async (deployment, credentials) => {
+      let current = credentials;
+      const credentialsProvider = { type: 'async-credentials-provider', credentials: async () => current };
+      const client = createTestClient(library, deployment, { credentialsProvider, commandOptions });
+      return { ...wrap(client), setPassword: (password) => void (current = { ...credentials, password }) };
     },
   };
 }
 
 function wrap(client: Client): ConformanceClient {
-  // With a listener it goes on trying until it is ended; then this rejects.
+  // With an error listener, `connect()` retries until the client is closed, and then rejects.
   client.on('error', () => {});
   client.connect().catch(() => {});
-  // Of each command added, the type of a transaction would be another.
+  // node-redis gives a transaction another type after each added command.
   const chain = (commands: readonly (readonly string[])[]): Chain => {
     const multi = client.multi() as unknown as Chain;
     for (const command of commands) multi.addCommand(command);
@@ -77,9 +112,6 @@ function wrap(client: Client): ConformanceClient {
     duplicate: async () => wrap(client.duplicate()),
     isEnded: () => !client.isOpen,
     close: () => client.close(),
-    destroy: () => {
-      // In version 5 it throws if there is nothing to end.
-      if (client.isOpen) client.destroy();
-    },
+    destroy: () => client.destroy(),
   };
 }

@@ -89,6 +89,8 @@ const apiSets: readonly OptionSet<Options>[] = [
   {
     title: 'scanIterator()',
     options: {
+      // node-redis adds a listener for each pending scan.
+      setUp: async (sentinel) => void sentinel.setMaxListeners(0),
       write: async (sentinel, key, value) => {
         const pages = sentinel.scanIterator();
         await Promise.all([pages.next(), pages.return(), sentinel.set(key, value)]);

@@ -1,11 +1,7 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { createFollowingPool } from '../src/following.ts';
-import { follow, libraries } from './harness.ts';
-
-type Client = ReturnType<typeof follow>;
-type Pool = ReturnType<typeof redis.createClientPool>;
+import { createTestClient, createTestPool, libraries, type Client } from './harness.ts';
 
 let cluster: Cluster;
 let master: ClusterNode;
@@ -18,8 +14,8 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** How many `GET` a node has answered. */
-async function reads(node: ClusterNode): Promise<number> {
+/** The number of `GET` commands that a node has run. */
+async function countGets(node: ClusterNode): Promise<number> {
   const stats = (await node.command('INFO', 'commandstats')) as string;
   return Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 }
@@ -27,7 +23,7 @@ async function reads(node: ClusterNode): Promise<number> {
 describe.each(libraries)('%s with `readReplicas`', (_, library) => {
   const create = (options: object): Client => {
     const { name, sentinels } = cluster;
-    const client = follow(library, { name, sentinels }, options);
+    const client = createTestClient(library, { name, sentinels }, options);
     client.on('error', () => {});
     onTestFinished(() => {
       if (client.isOpen) client.destroy();
@@ -36,27 +32,27 @@ describe.each(libraries)('%s with `readReplicas`', (_, library) => {
   };
   /** Reads until a replica answers. */
   const untilRead = async (get: () => Promise<unknown>, expected: unknown): Promise<void> => {
-    const before = await reads(replica);
+    const before = await countGets(replica);
     await eventually(async () => {
       expect(await get()).toBe(expected);
-      expect(await reads(replica)).toBeGreaterThan(before);
+      expect(await countGets(replica)).toBeGreaterThan(before);
     });
   };
 
-  it('a client reads from a replica, and what it has just written from the master', async () => {
+  it('reads from a replica, and from the master after its own write', async () => {
     const client = create({ readReplicas: { afterWriteMs: 60_000 } });
     await client.connect();
     await untilRead(() => client.get('none'), null);
-    const before = [await reads(master), await reads(replica)] as const;
+    const before = [await countGets(master), await countGets(replica)] as const;
     const writing = client.set('a', 1);
     expect(await client.get('a')).toBe('1');
     await writing;
     expect(await client.get('a')).toBe('1');
-    expect([await reads(master), await reads(replica)]).toEqual([before[0] + 2, before[1]]);
+    expect([await countGets(master), await countGets(replica)]).toEqual([before[0] + 2, before[1]]);
     await client.del('a');
   });
 
-  it('it returns to the replica, in the database that it has chosen', async () => {
+  it('returns to the replica, in the selected database', async () => {
     const client = create({ readReplicas: { afterWriteMs: 1 } });
     await client.connect();
     await client.select(3);
@@ -68,40 +64,40 @@ describe.each(libraries)('%s with `readReplicas`', (_, library) => {
     await untilRead(() => client.get('b'), '2');
   });
 
-  it('pipelines, transactions, scripts and duplicates give what they always give', async () => {
+  it('pipelines, transactions, scripts and duplicates return the usual replies', async () => {
     const client = create({ readReplicas: { afterWriteMs: 1 } });
     await client.connect();
     const all = client.multi().get('none').set('c', 1).get('c');
     expect(await all.execAsPipeline()).toEqual([null, 'OK', '1']);
     await untilRead(() => client.get('c'), '1');
     await client.watch('c');
-    const before = await reads(replica);
+    const before = await countGets(replica);
     expect(await client.get('c')).toBe('1');
-    expect(await reads(replica)).toBe(before);
+    expect(await countGets(replica)).toBe(before);
     expect(await client.multi().get('c').exec()).toEqual(['1']);
     await untilRead(() => client.get('c'), '1');
     const sha = await client.scriptLoad("return redis.call('get', KEYS[1])");
     expect(await client.evalShaRo(sha, { keys: ['c'] })).toBe('1');
-    const twin = client.duplicate();
-    await twin.connect();
-    await untilRead(() => twin.get('c'), '1');
-    await twin.close();
+    const duplicate = client.duplicate();
+    await duplicate.connect();
+    await untilRead(() => duplicate.get('c'), '1');
+    await duplicate.close();
   });
 
-  it('a pool reads what any of its clients has written', async () => {
+  it("the clients of a pool read each other's writes", async () => {
     const { name, sentinels } = cluster;
     const readReplicas = { afterWriteMs: 60_000 };
-    const pool = createFollowingPool(library, { name, sentinels }, { readReplicas }, { minimum: 2 }) as Pool;
+    const pool = createTestPool(library, { name, sentinels }, { readReplicas }, { minimum: 2 });
     await pool.connect();
     await untilRead(() => pool.get('none'), null);
-    const before = await reads(replica);
+    const before = await countGets(replica);
     await pool.set('d', 1);
     expect(await Promise.all(Array.from({ length: 10 }, () => pool.get('d')))).toEqual(Array(10).fill('1'));
-    expect(await reads(replica)).toBe(before);
+    expect(await countGets(replica)).toBe(before);
     await pool.close();
   });
 
-  it('close() waits for reads, and the client reads again once it is connected again', async () => {
+  it('close() waits for reads, and after connect() reads go to the replica again', async () => {
     const client = create({ readReplicas: { afterWriteMs: 1 } });
     await client.connect();
     await client.set('e', 1);
@@ -114,7 +110,16 @@ describe.each(libraries)('%s with `readReplicas`', (_, library) => {
     await untilRead(() => client.get('e'), '1');
   });
 
-  it('refuses what makes no sense', () => {
+  it('a duplicate reads from its own database, and a read is not overtaken by a later write', async () => {
+    const duplicate = create({ readReplicas: { afterWriteMs: 1 } }).duplicate({ database: 4 });
+    await duplicate.connect();
+    await duplicate.set('f', 'four');
+    await untilRead(() => duplicate.get('f'), 'four');
+    expect(await Promise.all([duplicate.get('f'), duplicate.del('f')])).toEqual(['four', 1]);
+    await duplicate.close();
+  });
+
+  it('rejects invalid combinations of options', () => {
     expect(() => create({ readReplicas: true, role: 'replica' })).toThrow('cannot be combined with `role');
     expect(() => create({ readReplicas: { afterWriteMs: -1 } })).toThrow('readReplicas.afterWriteMs');
     expect(() => create({ readReplicas: true, RESP: 3, emitInvalidate: true })).toThrow('cannot be cached');

@@ -7,7 +7,7 @@ import * as redis5 from 'redis5';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { register } from '../src/register/index.ts';
 
-const registering = await bundleProgram('packages/node-redis/src/register/index.ts');
+const hookFile = await bundleProgram('packages/node-redis/src/register/index.ts');
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -15,9 +15,9 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** How it fares in failovers is in the tests of `packages/ioredis`, beside programs for other libraries. */
+/** `packages/ioredis/test/register.test.ts` runs this hook through failovers. */
 test.each(clientsForLevel(['redis', 'redis5']))(
-  'with one flag, createSentinel() of %s gives what it gave, and follows',
+  'with the preload hook, createSentinel() of %s behaves as documented',
   async (LIBRARY) => {
     const { name, sentinels } = cluster;
     const options = {
@@ -25,7 +25,7 @@ test.each(clientsForLevel(['redis', 'redis5']))(
       sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
       masterPoolSize: 2,
     };
-    const flags = ['--import', registering];
+    const flags = ['--import', hookFile];
     const program = new ChildApp(new URL('programs/features.mjs', import.meta.url), options, flags, {
       LIBRARY,
     });
@@ -46,7 +46,7 @@ test.each(clientsForLevel(['redis', 'redis5']))(
       master: { host, port },
       replicas: 0,
       hasSentinel: true,
-      isMasterTold: true,
+      hasMasterEvent: true,
       isOpen: false,
       roles: ['slave', 'master'],
       readFrom: [[{ host: replica?.host, port: replica?.port }, 1]],
@@ -55,9 +55,9 @@ test.each(clientsForLevel(['redis', 'redis5']))(
   },
 );
 
-test('a module that was packed into a bundle is named', async () => {
+test('register() patches a bundled module', async () => {
   expect(() => register(redis5)).toThrow('version 6');
-  const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   register(redis);
   const { host, port } = await startFakeSentinel().then(async (sentinel) => {
     await sentinel[Symbol.asyncDispose]();
@@ -69,14 +69,13 @@ test('a module that was packed into a bundle is named', async () => {
   sentinel.on('error', (error) => errors.push(error));
   await expect(sentinel.connect()).rejects.toThrow(`${host}:${port}`);
   expect(sentinel.isOpen).toBe(false);
-  // It was told after the first attempt, and thrown after the last.
+  // The error is emitted after the first attempt, and thrown after the last.
   expect(errors).toEqual([expect.objectContaining({ code: 'SENTINELS_UNREACHABLE' })]);
 
-  const credentialsProvider = { type: 'streaming-credentials-provider' } as never;
-  redis.createSentinel({ ...options, nodeClientOptions: { credentialsProvider } });
-  expect(said.mock.calls).toEqual([
+  redis.createSentinel({ ...options, sentinelRootNodes: [{ host, port: 0 }] });
+  expect(stderr.mock.calls).toEqual([
     [expect.stringMatching(/node-redis .*follows the master 'mymaster'/)],
-    [expect.stringMatching(/keeps its own Sentinel support .*`nodeClientOptions.credentialsProvider`/)],
+    [expect.stringMatching(/keeps its own Sentinel support .*`sentinelRootNodes/)],
   ]);
 });
 
@@ -86,6 +85,6 @@ test('an error names the options of createSentinel()', async () => {
   await using server = await startFakeSentinel({ password: 'right' });
   const sentinelRootNodes = [{ host: server.host, port: server.port }];
   await expect(redis.createSentinel({ name: 'mymaster', sentinelRootNodes }).connect()).rejects.toThrow(
-    'check `sentinelClientOptions.username` and `sentinelClientOptions.password`',
+    'Check `sentinelClientOptions.username` and `sentinelClientOptions.password`',
   );
 });

@@ -1,7 +1,7 @@
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Library } from '../src/library.ts';
-import { follow, libraries } from './harness.ts';
+import { createTestClient, libraries } from './harness.ts';
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -9,10 +9,10 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** Loses the connection of a client while its `INCR` is under way. Resolves with what the client is told of it. */
+/** Kills a client's connection while its `INCR` is in flight. Resolves with the reply or the error. */
 async function interrupted(library: Library, options: object): Promise<unknown> {
   const { name, sentinels } = cluster;
-  const client = follow(library, { name, sentinels }, options);
+  const client = createTestClient(library, { name, sentinels }, options);
   client.on('error', () => {});
   onTestFinished(() => client.destroy());
   await client.connect();
@@ -24,17 +24,14 @@ async function interrupted(library: Library, options: object): Promise<unknown> 
   await eventually(async () =>
     expect(await master.command('CLIENT', 'LIST', 'ID', id)).toContain('cmd=incr'),
   );
-  const isBack = new Promise((resolve) => client.once('ready', () => resolve(true)));
+  const reconnected = new Promise((resolve) => client.once('ready', () => resolve(true)));
   await master.command('CLIENT', 'KILL', 'ID', id);
-  await isBack;
+  await reconnected;
   await master.command('CLIENT', 'UNPAUSE');
   return await visits;
 }
 
-it.each(libraries)('%s gives a command again with `repeat: true`, and only then', async (_, library) => {
+it.each(libraries)('%s resends an in-flight command only with `repeat: true`', async (_, library) => {
   expect(await interrupted(library, { repeat: true })).toBe(1);
-  const message: unknown = expect.stringContaining(
-    'whether commands that were sent and not answered were run',
-  );
-  expect(await interrupted(library, {})).toMatchObject({ message });
+  expect(await interrupted(library, {})).toMatchObject({ code: 'IN_DOUBT' });
 });

@@ -6,15 +6,15 @@ import { createClient } from '../src/index.ts';
 
 const channel = 'tracing:node-redis:command:start';
 
-it("node-redis' spans name the server that the client talks to", async () => {
+it("node-redis' spans name the server that the client is connected to", async () => {
   await using cluster = await startCluster({ replicas: 1 });
   await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
   const servers: string[] = [];
-  const note = (message: unknown): void => {
+  const record = (message: unknown): void => {
     const { serverAddress, serverPort } = message as { serverAddress: string; serverPort: number };
     servers.push(`${serverAddress}:${serverPort}`);
   };
-  subscribe(channel, note);
+  subscribe(channel, record);
   const [master, replica] = [createClient(resolver), createClient(resolver, { role: 'replica' })];
   const old = await cluster.settled();
   const [other] = await cluster.replicas();
@@ -33,7 +33,7 @@ it("node-redis' spans name the server that the client talks to", async () => {
       expect(servers).toEqual([next.address]);
     });
   } finally {
-    unsubscribe(channel, note);
+    unsubscribe(channel, record);
     master.destroy();
     replica.destroy();
   }

@@ -54,34 +54,34 @@ test('views keep their types', () => {
   expectTypeOf(buffers.get('key')).resolves.toEqualTypeOf<Buffer | null>();
 });
 
-test('createClientPool() returns the pool of the library at hand', () => {
+test('createClientPool() returns the pool type of the installed node-redis', () => {
   const ours = createClientPool(resolver, { scripts: { add: script } }, { maximum: 5 });
   const theirs = redis.createClientPool({ scripts: { add: script } }, { maximum: 5 });
   expectTypeOf(ours.add).toEqualTypeOf(theirs.add);
   expectTypeOf(ours.get('key')).toEqualTypeOf(theirs.get('key'));
 });
 
-test('without the modules of redis there is @redis/client', () => {
+test('the entry /client has the types of @redis/client', () => {
   expectTypeOf(createPlainClient(resolver)).toEqualTypeOf(client.createClient());
   expectTypeOf(createPlainClient(resolver, { RESP: 2 })).toEqualTypeOf(client.createClient({ RESP: 2 }));
   expectTypeOf(createPlainPool(resolver).get('key')).toEqualTypeOf(client.createClientPool().get('key'));
-  // @ts-expect-error that is a module of redis
+  // @ts-expect-error only the package `redis` has this module
   void createPlainClient(resolver).json;
 });
 
-test('resolver options do in place of a resolver', () => {
+test('accepts resolver options instead of a resolver', () => {
   createClient({ name: 'mymaster', sentinels: ['s1:26379'] }, { database: 1, role: 'replica' });
   expectTypeOf(createResolver).returns.toExtend<Parameters<typeof createClient>[0]>();
 });
 
-test('options that say where to connect are refused', () => {
-  // @ts-expect-error the resolver knows where
+test('rejects options that set an address', () => {
+  // @ts-expect-error the resolver supplies the address
   createClient(resolver, { url: 'redis://localhost' });
-  // @ts-expect-error the resolver knows the host
+  // @ts-expect-error the resolver supplies the host
   createClient(resolver, { socket: { host: 'localhost' } });
-  // @ts-expect-error TLS is the resolver's
+  // @ts-expect-error TLS is an option of the resolver
   createClient(resolver, { socket: { tls: true } });
-  // @ts-expect-error Redis' own word is replica
+  // @ts-expect-error the role is called 'replica'
   createClient(resolver, { role: 'slave' });
   expectTypeOf(createClient).parameter(1).not.toBeAny();
   createClient(resolver, { socket: { connectTimeout: 1000, reconnectStrategy: (retries) => retries * 10 } });

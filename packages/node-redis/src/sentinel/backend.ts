@@ -140,7 +140,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
       lease: this.#lease,
       config: this.#config,
       clientSideCache: owner.clientSideCache,
-      onError: (type, error) => this.#emitError(type, error),
+      onError: (type, error, isLoss) => this.#emitError(type, error, isLoss),
       onMasterChange: (node) => owner.emit('topology-change', { type: 'MASTER_CHANGE', node }),
     });
     for (const event of forwardedEvents)
@@ -149,10 +149,10 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   }
 
   /** `error` always reports that there is no master. It reports a lost connection only with `passthroughClientErrorEvents`. */
-  #emitError(type: NodeType, cause: Error): void {
+  #emitError(type: NodeType, cause: Error, isLoss: boolean): void {
     const error = renameOptionsInError(cause, optionNames);
     this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });
-    const isWanted = this.#config.emitsClientErrors || isSwitchmasterError(error);
+    const isWanted = this.#config.emitsClientErrors || (!isLoss && isSwitchmasterError(error));
     if (isWanted && this.#owner.listenerCount('error') > 0) this.#owner.emit('error', error);
   }
 

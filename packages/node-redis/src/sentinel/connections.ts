@@ -1,6 +1,6 @@
 import { sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
-import { createFollowing } from '../following.ts';
+import { createClientIn } from '../create-client.ts';
 import type { Client, Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
 import { NodeConnection } from './node-connection.ts';
@@ -14,7 +14,7 @@ export interface ConnectionsOptions {
   readonly lease: ResolverLease;
   readonly config: SentinelConfig;
   readonly clientSideCache: object | undefined;
-  readonly onError: (type: NodeType, error: Error) => void;
+  readonly onError: (type: NodeType, error: Error, isLoss: boolean) => void;
   readonly onMasterChange: (master: NodeAddress) => void;
 }
 
@@ -35,7 +35,10 @@ export class Connections {
     const discard = (connection: NodeConnection): void => void this.#close(connection).catch(() => {});
     this.#options = options;
     const clientOptions: object = { ...config.client, clientSideCache };
-    this.master = this.#add('MASTER', createFollowing(library, lease, clientOptions) as Client);
+    this.master = this.#add(
+      'MASTER',
+      createClientIn({ library, lease, identity: config.identity }, clientOptions),
+    );
     this.leases = new LeasePool(config.masterPoolSize, () => this.#openToMaster(), discard);
     this.replicas = new ReplicaPool(config.replicaPoolSize, (one) => this.#openToReplica(one), discard);
   }
@@ -97,24 +100,14 @@ export class Connections {
       } catch (error) {
         this.#ended.signal.throwIfAborted();
         if (left <= 1 || !timeout.aborted) throw error;
-        onError('MASTER', error as Error);
+        onError('MASTER', error as Error, false);
       }
     }
   }
 
-  async #diagnose(): Promise<Error | undefined> {
-    const { resolver } = this.#options.lease;
-    if (resolver.topology.verified) return undefined;
-    const signal = AbortSignal.abort(new DOMException('no connection in time', 'TimeoutError'));
-    return await resolver.master({ signal, waitForName: true }).then(
-      () => undefined,
-      (error: unknown) => error as Error,
-    );
-  }
-
   /** Without the cache: a value that is read under `WATCH` must come from the server. */
   #openToMaster(): NodeConnection {
-    return this.#openDuplicate('MASTER', { clientSideCache: undefined });
+    return this.#openDuplicate('MASTER', { clientSideCache: undefined, sharesWrites: true });
   }
 
   #openToReplica(replica: NodeAddress): NodeConnection {
@@ -131,9 +124,9 @@ export class Connections {
   #add(type: NodeType, client: Client): NodeConnection {
     const connection = new NodeConnection(client, {
       masterTimeoutMs: this.#options.config.masterTimeoutMs,
-      diagnose: () => this.#diagnose(),
-      onError: (error) => {
-        if (!this.#ended.signal.aborted) this.#options.onError(type, error);
+      diagnose: () => this.#options.lease.current?.diagnose(),
+      onError: (error, isLoss) => {
+        if (!this.#ended.signal.aborted) this.#options.onError(type, error, isLoss);
       },
     });
     if (!this.#isRef) client.unref();

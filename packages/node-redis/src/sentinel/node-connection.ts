@@ -5,8 +5,9 @@ import type { Client } from '../library.ts';
 export interface NodeConnectionOptions {
   readonly masterTimeoutMs: number;
   /** Returns the reason why there is no master, or `undefined` if there is one. */
-  readonly diagnose: () => Promise<Error | undefined>;
-  readonly onError: (error: Error) => void;
+  readonly diagnose: () => Error | undefined;
+  /** `isLoss`: the error ended a working connection. Otherwise an attempt to connect has failed. */
+  readonly onError: (error: Error, isLoss: boolean) => void;
 }
 
 interface WaitingCommand {
@@ -28,10 +29,16 @@ export class NodeConnection {
   constructor(client: Client, options: NodeConnectionOptions) {
     this.client = client;
     this.#options = options;
-    client.on('ready', () => this.#sendWaiting());
+    let wasReady = false;
+    client.on('ready', () => {
+      wasReady = true;
+      this.#sendWaiting();
+    });
     client.on('error', (error: Error) => {
       this.#lastError = error;
-      options.onError(error);
+      const isLoss = wasReady;
+      wasReady = client.isReady;
+      options.onError(error, isLoss);
     });
   }
 
@@ -47,7 +54,7 @@ export class NodeConnection {
     return new Promise((resolve, reject) => {
       const send = async (): Promise<T> => await command(client);
       this.#waiting.push({ send: AsyncResource.bind(() => resolve(send())), reject });
-      this.#timer ??= setTimeout(() => void this.#timeOut(), this.#options.masterTimeoutMs);
+      this.#timer ??= setTimeout(() => this.#timeOut(), this.#options.masterTimeoutMs);
     });
   }
 
@@ -69,11 +76,11 @@ export class NodeConnection {
     for (const { send } of this.#takeWaiting()) send();
   }
 
-  async #timeOut(): Promise<void> {
+  #timeOut(): void {
     const waiting = this.#takeWaiting();
     const { diagnose, masterTimeoutMs } = this.#options;
     const fallback = new Error(`The master did not complete the handshake within ${masterTimeoutMs} ms.`);
-    const reason = (await diagnose()) ?? this.#lastError ?? fallback;
+    const reason = diagnose() ?? this.#lastError ?? fallback;
     for (const { reject } of waiting) reject(reason);
   }
 

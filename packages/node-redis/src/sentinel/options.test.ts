@@ -20,9 +20,11 @@ test('splits the options between the resolver and the clients', () => {
   expect(resolver).toMatchObject({
     name: 'mymaster',
     sentinels: minimal.sentinelRootNodes,
-    node: { username: 'app', password: 'secret', tls: { servername: 'redis' } },
-    sentinel: { password: 'other', tls: undefined },
+    node: { tls: { servername: 'redis' } },
+    sentinel: { tls: undefined },
   });
+  expect(resolver.node?.credentials?.()).toEqual({ username: 'app', password: 'secret' });
+  expect(resolver.sentinel?.credentials?.()).toEqual({ password: 'other' });
   expect(client).toMatchObject({ RESP: 2, database: 2, socket: { connectTimeout: 1000 } });
   expect(client).toMatchObject({ password: undefined });
   expect(client).not.toHaveProperty('scanInterval');
@@ -47,13 +49,8 @@ test('passes a credentials provider to the resolver', async () => {
   expect(await node?.credentials?.()).toEqual({ username: 'app', password: 'now' });
 });
 
-test.each([
-  ['a URL', { nodeClientOptions: { url: 'redis://h' } }, '`username`, `password` and `socket.tls`'],
-  [
-    'a streaming credentials provider',
-    { nodeClientOptions: { credentialsProvider: { type: 'streaming-credentials-provider' } } },
-    '`node.credentials`',
-  ],
-])('rejects %s and names the alternative', (_, options, replacement) => {
-  expect(() => parse(options)).toThrow(replacement);
+test('rejects a URL and names the alternative', () => {
+  expect(() => parse({ nodeClientOptions: { url: 'redis://h' } })).toThrow(
+    '`username`, `password` and `socket.tls`',
+  );
 });

@@ -1,11 +1,12 @@
 import { SwitchmasterError, type NodeAddress, type ResolverOptions } from '@switchmaster/core';
+import { ClientIdentity, isStreaming, type CredentialOptions } from '../credentials.ts';
 
 /** The options of node-redis' `createSentinel()` that this package reads. All others go to the clients unchanged. */
 export interface SentinelOptions {
   readonly name: string;
   readonly sentinelRootNodes: readonly NodeAddress[];
-  readonly nodeClientOptions?: ClientOptions | undefined;
-  readonly sentinelClientOptions?: ClientOptions | undefined;
+  readonly nodeClientOptions?: ServerClientOptions | undefined;
+  readonly sentinelClientOptions?: ServerClientOptions | undefined;
   readonly nodeAddressMap?: NodeAddressMap | undefined;
   readonly masterPoolSize?: number | undefined;
   readonly replicaPoolSize?: number | undefined;
@@ -19,21 +20,14 @@ export interface SentinelOptions {
 type NodeAddressMap = Readonly<Record<string, NodeAddress>> | ((address: string) => NodeAddress | undefined);
 type ServerOptions = NonNullable<ResolverOptions['node']>;
 
-interface ClientOptions {
+interface ServerClientOptions extends CredentialOptions {
   readonly url?: string | undefined;
-  readonly username?: string | undefined;
-  readonly password?: string | undefined;
-  readonly credentialsProvider?:
-    | {
-        readonly type: string;
-        readonly credentials?: () => Promise<{ username?: string; password?: string }>;
-      }
-    | undefined;
   readonly socket?: object | undefined;
 }
 
 export interface SentinelConfig {
   readonly resolver: ResolverOptions;
+  readonly identity: ClientIdentity;
   /** The options of each client that connects to a node. */
   readonly client: object;
   readonly masterPoolSize: number;
@@ -48,13 +42,7 @@ export interface SentinelConfig {
 export const optionNames: Readonly<Record<string, string>> = {
   sentinels: 'sentinelRootNodes',
   mapAddress: 'nodeAddressMap',
-  'node.username': 'nodeClientOptions.username',
-  'node.password': 'nodeClientOptions.password',
-  'node.credentials': 'nodeClientOptions.credentialsProvider.credentials',
   'node.tls': 'nodeClientOptions.socket.tls',
-  'sentinel.username': 'sentinelClientOptions.username',
-  'sentinel.password': 'sentinelClientOptions.password',
-  'sentinel.credentials': 'sentinelClientOptions.credentialsProvider.credentials',
   'sentinel.tls': 'sentinelClientOptions.socket.tls',
 };
 
@@ -98,46 +86,62 @@ const ignoredSocketOptions = new Set([
  * @throws SwitchmasterError `INVALID_OPTION` for an option that cannot be translated.
  */
 export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
-  const { nodeClientOptions, nodeAddressMap, keyPrefix } = options;
+  const { nodeClientOptions = {}, sentinelClientOptions = {}, nodeAddressMap, keyPrefix } = options;
+  const { credentialsProvider: provider } = nodeClientOptions;
+  const identity = new ClientIdentity(nodeClientOptions);
+  const masterTimeoutMs = ((options.maxCommandRediscovers ?? 16) + 1) * discoveryIntervalMs;
   return {
+    identity,
     resolver: {
       name: options.name,
       sentinels: options.sentinelRootNodes,
-      sentinel: toServerOptions(options.sentinelClientOptions, 'sentinelClientOptions'),
-      node: toServerOptions(nodeClientOptions, 'nodeClientOptions'),
+      sentinel: toServerOptions(
+        sentinelClientOptions,
+        new ClientIdentity(sentinelClientOptions),
+        'sentinelClientOptions',
+      ),
+      node: toServerOptions(nodeClientOptions, identity, 'nodeClientOptions'),
       mapAddress: nodeAddressMap && toMapAddress(nodeAddressMap),
     },
     client: {
       ...nodeClientOptions,
       ...pick(options, (name) => name !== 'name' && !isSentinelOnlyOption(name)),
       keyPrefix,
-      socket: pick(nodeClientOptions?.socket, (name) => keptSocketOptions.has(name)),
-      // The resolver authenticates each connection.
+      socket: pick(nodeClientOptions.socket, (name) => keptSocketOptions.has(name)),
+      // The resolver authenticates each connection. A streaming provider also renews the credentials of open ones.
       username: undefined,
       password: undefined,
-      credentialsProvider: undefined,
+      credentialsProvider: provider && isStreaming(provider) ? provider : undefined,
       // A sentinel object always waits for a connection, and resends commands that were in flight.
       disableOfflineQueue: false,
       repeat: true,
+      masterTimeoutMs,
     },
     masterPoolSize: options.masterPoolSize ?? 1,
     replicaPoolSize: options.replicaPoolSize ?? 0,
-    masterTimeoutMs: ((options.maxCommandRediscovers ?? 16) + 1) * discoveryIntervalMs,
+    masterTimeoutMs,
     emitsClientErrors: options.passthroughClientErrorEvents ?? false,
     keyPrefix,
   };
 }
 
-function toServerOptions(options: ClientOptions = {}, optionName: string): ServerOptions {
-  const { url, username, password, credentialsProvider: provider, socket } = options;
-  if (url !== undefined) throw unsupported(`${optionName}.url`, '`username`, `password` and `socket.tls`');
-  if (provider && !provider.credentials)
-    throw unsupported(`${optionName}.credentialsProvider`, '`node.credentials` of a resolver');
+function toServerOptions(
+  options: ServerClientOptions,
+  identity: ClientIdentity,
+  optionName: string,
+): ServerOptions {
+  const { url, socket } = options;
+  if (url !== undefined) {
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      `The option \`${optionName}.url\` of createSentinel() is not supported. Use \`username\`, \`password\` and \`socket.tls\` instead.`,
+    );
+  }
   const isTlsOption = (name: string): boolean =>
     !keptSocketOptions.has(name) && !ignoredSocketOptions.has(name);
   const { tls, ...tlsOptions } = pick(socket, isTlsOption);
   return {
-    ...(provider ? { credentials: provider.credentials } : { username, password }),
+    credentials: identity.forResolver(`${optionName}.`),
     tls: tls ? tlsOptions : undefined,
   };
 }
@@ -147,13 +151,6 @@ function toMapAddress(map: NodeAddressMap): (announced: NodeAddress) => NodeAddr
     const key = `${announced.host}:${announced.port}`;
     return (typeof map === 'function' ? map(key) : map[key]) ?? announced;
   };
-}
-
-function unsupported(option: string, replacement: string): SwitchmasterError {
-  return new SwitchmasterError(
-    'INVALID_OPTION',
-    `The option \`${option}\` of createSentinel() is not supported. Use ${replacement} instead.`,
-  );
 }
 
 function pick(options: object = {}, isWanted: (name: string) => boolean): Record<string, unknown> {

@@ -1,4 +1,4 @@
-// A program for createSentinel() of plain node-redis: it uses what the documentation names, and reports what it got.
+// An application of plain node-redis: it calls the documented API of createSentinel() and reports the results.
 const { createSentinel } = await import(process.env.LIBRARY);
 
 const options = JSON.parse(process.env.REDIS_OPTIONS);
@@ -8,37 +8,38 @@ sentinel.on('error', () => {}).on('topology-change', ({ type }) => changes.push(
 const connecting = sentinel.connect();
 const early = await sentinel.set('early', '1');
 const connected = await connecting;
-const said = { early, isSame: connected === sentinel, isReady: sentinel.isReady };
-said.set = await sentinel.set('key', '1');
-said.get = await sentinel.withTypeMapping({}).get('key');
-said.multi = await sentinel.multi().incr('key').incr('key').exec();
-said.command = await sentinel.sendCommand(true, ['GET', 'key']);
-said.use = await sentinel.use(async (own) => {
-  await own.watch('key');
-  return await own.multi().get('key').exec();
+const results = { early, isSame: connected === sentinel, isReady: sentinel.isReady };
+results.set = await sentinel.set('key', '1');
+results.get = await sentinel.withTypeMapping({}).get('key');
+results.multi = await sentinel.multi().incr('key').incr('key').exec();
+results.command = await sentinel.sendCommand(true, ['GET', 'key']);
+results.use = await sentinel.use(async (leased) => {
+  await leased.watch('key');
+  return await leased.multi().get('key').exec();
 });
 const lease = await sentinel.acquire();
-said.acquire = await lease.get('key');
+results.acquire = await lease.get('key');
 await lease.release();
-said.message = await new Promise((resolve) => {
+results.message = await new Promise((resolve) => {
   sentinel.subscribe('letters', resolve).then(() => sentinel.publish('letters', 'to Ada'));
 });
 await sentinel.unsubscribe('letters');
-said.scan = [];
-for await (const keys of sentinel.scanIterator({ MATCH: 'ke*' })) said.scan.push(...keys);
-said.master = sentinel.getMasterNode();
-said.replicas = sentinel.getReplicaNodes().size;
-said.hasSentinel = sentinel.getSentinelNode() !== undefined;
-said.isMasterTold = changes.includes('MASTER_CHANGE');
+results.scan = [];
+for await (const keys of sentinel.scanIterator({ MATCH: 'ke*' })) results.scan.push(...keys);
+results.master = sentinel.getMasterNode();
+results.replicas = sentinel.getReplicaNodes().size;
+results.hasSentinel = sentinel.getSentinelNode() !== undefined;
+results.hasMasterEvent = changes.includes('MASTER_CHANGE');
 await sentinel.close();
-said.isOpen = sentinel.isOpen;
+results.isOpen = sentinel.isOpen;
 
 const reader = await createSentinel({ ...options, replicaPoolSize: 1 })
   .on('error', () => {})
   .connect();
-said.roles = [];
-for (const isReadOnly of [true, false]) said.roles.push((await reader.sendCommand(isReadOnly, ['ROLE']))[0]);
-said.readFrom = [...reader.getReplicaNodes()];
+results.roles = [];
+for (const isReadOnly of [true, false])
+  results.roles.push((await reader.sendCommand(isReadOnly, ['ROLE']))[0]);
+results.readFrom = [...reader.getReplicaNodes()];
 await reader.destroy();
-process.send(said);
+process.send(results);
 process.disconnect();

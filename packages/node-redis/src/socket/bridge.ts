@@ -1,0 +1,150 @@
+import type { Socket } from 'node:net';
+import type { FailoverStream } from '@switchmaster/core';
+import { pushChunk } from '@switchmaster/core/adapter';
+
+/** What the client of a socket learns about it. */
+export interface BridgeListener {
+  /** {@link SocketBridge.mustPause} may have changed. */
+  onFlowChange(): void;
+  /** node-redis is about to write a batch of commands. */
+  onBatch(): void;
+  /** The connection was lost, or an attempt to restore it failed. The socket stays open. */
+  onOffline(cause: Error): void;
+  /** The session continues on a new connection. */
+  onMove(wasOffline: boolean): void;
+  onClose(): void;
+}
+
+const multi = '*1\r\n$5\r\nMULTI\r\n';
+const exec = '*1\r\n$4\r\nEXEC\r\n';
+const discard = '*1\r\n$7\r\nDISCARD\r\n';
+
+let lastReferenced: SocketBridge | undefined;
+
+/** Connects a `net.Socket` that node-redis has created, and that never dials, to a failover stream. */
+export class SocketBridge {
+  readonly socket: Socket;
+  readonly stream: FailoverStream;
+  /** A client of a pool listens only after its first use. */
+  listener: BridgeListener | undefined;
+  state: 'connecting' | 'online' | 'offline' | 'closed' = 'connecting';
+  readonly #idleTimeoutMs: number | undefined;
+  #hasReplied = false;
+  #isInTransaction = false;
+  #owesDrain = false;
+
+  /** Finds a client's bridge. node-redis keeps its socket private, but `ref()` and `unref()` are passed on to it. */
+  static referencedBy(refOrUnref: () => void): SocketBridge | undefined {
+    lastReferenced = undefined;
+    refOrUnref();
+    const bridge = lastReferenced;
+    lastReferenced = undefined;
+    return bridge;
+  }
+
+  constructor(socket: Socket, stream: FailoverStream, idleTimeoutMs: number | undefined) {
+    this.socket = socket;
+    this.stream = stream;
+    this.#idleTimeoutMs = idleTimeoutMs;
+    // The stream's own connect timeout says why there is no connection.
+    socket.setTimeout(0);
+    Object.defineProperties(socket, Object.getOwnPropertyDescriptors(socketMembers(this)));
+    stream.on('connect', () => {
+      this.state = 'online';
+      socket.emit('connect');
+    });
+    stream.on('data', (chunk: Buffer) => {
+      this.#hasReplied = true;
+      this.#resetIdleTimer();
+      pushChunk(socket, chunk);
+    });
+    stream.on('disconnect', () => {
+      this.state = 'offline';
+      this.#resetIdleTimer();
+    });
+    stream.on('move', () => this.#onMove());
+    for (const event of ['hold', 'release', 'drain']) stream.on(event, () => this.#onFlowChange());
+    const onEnd = (error?: Error): void =>
+      void socket.destroy(stream.lostBy ?? error ?? new Error('The server closed the connection.'));
+    stream.on('error', onEnd).on('end', onEnd);
+  }
+
+  /** Whether commands should stay in node-redis' queue, where their timeouts and abort signals apply. */
+  get mustPause(): boolean {
+    return this.state !== 'online' || this.stream.isHeld || this.stream.writableNeedDrain;
+  }
+
+  /** node-redis checks this after each command. It does not resume a handshake, and version 5 lets `asap()` split a transaction. */
+  get mustEndBatch(): boolean {
+    if (!this.#hasReplied || this.#isInTransaction || !this.stream.writableNeedDrain) return false;
+    return (this.#owesDrain = true);
+  }
+
+  beginBatch(): void {
+    this.#resetIdleTimer();
+    this.stream.cork();
+    this.listener?.onBatch();
+  }
+
+  write(chunk: string | Buffer): void {
+    if (chunk === multi) this.#isInTransaction = true;
+    else if (chunk === exec || chunk === discard) this.#isInTransaction = false;
+    if (this.state !== 'closed') this.stream.write(chunk);
+  }
+
+  endBatch(): void {
+    this.stream.uncork();
+    this.#onFlowChange();
+  }
+
+  /** Called when the socket has been destroyed. */
+  close(): void {
+    this.state = 'closed';
+    this.stream.destroy();
+    this.listener?.onClose();
+  }
+
+  #onMove(): void {
+    const wasOffline = this.state === 'offline';
+    this.state = 'online';
+    this.#resetIdleTimer();
+    this.#onFlowChange();
+    this.listener?.onMove(wasOffline);
+  }
+
+  #onFlowChange(): void {
+    this.listener?.onFlowChange();
+    if (!this.#owesDrain || this.mustPause) return;
+    this.#owesDrain = false;
+    this.socket.emit('drain');
+  }
+
+  /** `socketTimeout` does not count an outage. */
+  #resetIdleTimer(): void {
+    if (this.#idleTimeoutMs) this.socket.setTimeout(this.state === 'online' ? this.#idleTimeoutMs : 0);
+  }
+}
+
+function socketMembers(bridge: SocketBridge): object {
+  const { stream } = bridge;
+  const reference = (method: 'ref' | 'unref') => (): void => {
+    lastReferenced = bridge;
+    stream[method]();
+  };
+  return {
+    cork: () => bridge.beginBatch(),
+    uncork: () => bridge.endBatch(),
+    write: (chunk: string | Buffer) => (bridge.write(chunk), true),
+    ref: reference('ref'),
+    unref: reference('unref'),
+    get writableNeedDrain() {
+      return bridge.mustEndBatch;
+    },
+    get remoteAddress() {
+      return stream.remoteAddress;
+    },
+    get remotePort() {
+      return stream.remotePort;
+    },
+  };
+}

@@ -1,0 +1,204 @@
+import type { EventEmitter } from 'node:events';
+import { Socket } from 'node:net';
+import type { Duplex, DuplexOptions } from 'node:stream';
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
+import { createFailoverStream, type Credentials } from '@switchmaster/core';
+import type { ResolverLease } from '@switchmaster/core/adapter';
+import type { ClientIdentity } from '../credentials.ts';
+import { canPause } from '../internals.ts';
+import type { Client, Library } from '../library.ts';
+import type { ClientConfig } from '../options.ts';
+import { SocketBridge } from './bridge.ts';
+import { ClientLink } from './client-link.ts';
+import { ReconnectPolicy } from './reconnect-policy.ts';
+
+/** What a client shares with its duplicates and pools. */
+export interface Context {
+  readonly library: Library;
+  readonly lease: ResolverLease;
+  readonly identity: ClientIdentity;
+}
+
+/** `close()` gives up after a second without a connection, or two seconds of a hold. */
+const closePollMs = 500;
+const maxCloseStrikes = 4;
+
+/** Gives each socket of one client, or of the clients of one pool, a failover stream. */
+export class SocketManager {
+  isRef = true;
+  readonly #context: Context;
+  readonly #config: ClientConfig;
+  readonly #isPool: boolean;
+  readonly #policy: ReconnectPolicy;
+  readonly #bridges = new Map<Duplex, SocketBridge>();
+  readonly #links = new WeakMap<Client, ClientLink>();
+  #owner: EventEmitter | undefined;
+  #isDestroyed = false;
+  #abortConnect: ((error: Error) => void) | undefined;
+  #canPause = true;
+  /** Sockets that broke under a client that cannot be paused. */
+  #brokenSockets = 0;
+
+  constructor(context: Context, config: ClientConfig, kind: 'client' | 'pool') {
+    this.#context = context;
+    this.#config = config;
+    this.#isPool = kind === 'pool';
+    this.#policy = new ReconnectPolicy(config.socket, () => context.identity.isPending);
+  }
+
+  /** The options for node-redis. It passes `socket` to `net.createConnection()`, which passes it to the stream's constructor. */
+  get libraryOptions(): object {
+    const socket = {
+      ...this.#config.socket,
+      reconnectStrategy: (retries: number, cause: Error) => this.#policy.next(retries, cause),
+      // It never calls back, so the socket itself connects to nothing.
+      lookup() {},
+      ...streamOptions(
+        (created) => this.#open(created),
+        (destroyed, error) => this.#onDestroyed(destroyed, error),
+      ),
+    };
+    // For node-redis' tracing. They are not enumerable, so that `net` does not get them.
+    Object.defineProperties(socket, {
+      host: { get: () => this.#server.host },
+      port: { get: () => this.#server.port },
+    });
+    // Maintenance notifications would look up the host, and move the client on their own.
+    return { ...this.#config.library, maintNotifications: 'disabled', socket };
+  }
+
+  attach(client: Client): void {
+    if (this.#links.has(client)) return;
+    this.#canPause = canPause(client);
+    this.#links.set(client, new ClientLink(client, () => this.isRef));
+  }
+
+  connect(owner: EventEmitter, connect: () => Promise<unknown>): Promise<void> {
+    this.#owner = owner;
+    this.#isDestroyed = false;
+    if (this.#isPool) return this.#policy.connect(owner, connect);
+    // A retry loop from before `destroy()` may be the one that connects, so `connect()` itself may never settle.
+    return this.#policy.connect(owner, async () => {
+      let onReady = (): void => {};
+      await new Promise<unknown>((resolve, reject) => {
+        this.#abortConnect = reject;
+        owner.once('ready', (onReady = () => resolve(undefined)));
+        connect().then(resolve, reject);
+      }).finally(() => owner.off('ready', onReady));
+    });
+  }
+
+  /** Resolves with `false` if `closing` is stuck because its commands have no usable connection. */
+  async finishes(closing: Promise<unknown>): Promise<boolean> {
+    const done = new AbortController();
+    const watch = async (): Promise<false> => {
+      for (let strikes = 0; strikes < maxCloseStrikes;) {
+        await sleep(closePollMs, undefined, { signal: done.signal });
+        const online = [...this.#bridges.values()].filter(({ state }) => state === 'online');
+        if (online.some(({ stream }) => !stream.isHeld)) strikes = 0;
+        else strikes += online.length > 0 ? 1 : 2;
+      }
+      return false;
+    };
+    return await Promise.race([closing.then(() => true), watch()]).finally(() => done.abort());
+  }
+
+  /** node-redis does not close sockets that are still connecting. */
+  destroy(): void {
+    this.#isDestroyed = true;
+    this.#abortConnect?.(new this.#context.library.ClientClosedError());
+    for (const socket of this.#bridges.keys()) this.#abandon(socket);
+  }
+
+  /** A client's attempt ends without an error, which would also close the client if `connect()` was called again. */
+  #abandon(socket: Duplex): void {
+    const error = new this.#context.library.ClientClosedError();
+    socket.destroy(this.#isPool ? this.#policy.decide(error, false) : undefined);
+  }
+
+  get #server(): { readonly host: string; readonly port?: number } {
+    const { name, current } = this.#context.lease;
+    const address = [...this.#bridges.values()].findLast(({ stream }) => stream.address)?.stream.address;
+    return address ?? current?.topology.master ?? { host: `sentinel:${name}` };
+  }
+
+  #open(socket: Socket): void {
+    if (this.#isDestroyed || !this.#makeRoom()) return this.#abandon(socket);
+    if (this.#brokenSockets > 0) return this.#failOnce(socket);
+    const { lease, identity } = this.#context;
+    const stream = createFailoverStream(lease.acquire(socket), {
+      ...this.#config.stream,
+      credentials: () => identity.current(),
+      waiting: () => (bridge.listener as ClientLink | undefined)?.queued,
+    });
+    const bridge: SocketBridge = new SocketBridge(socket, stream, this.#config.socket.socketTimeout);
+    this.#bridges.set(socket, bridge);
+    if (!this.isRef) stream.unref();
+    stream.on('auth', (credentials: Credentials) => identity.onAuth(credentials));
+    stream.on('disconnect', (cause: Error) => void this.#reportOutage(bridge, cause));
+  }
+
+  /** After `destroy()` and `connect()`, node-redis may run two retry loops. A client keeps one socket, the newest attempt. */
+  #makeRoom(): boolean {
+    if (this.#isPool) return true;
+    for (const [socket, { state }] of this.#bridges) {
+      if (state !== 'connecting') return false;
+      this.#abandon(socket);
+    }
+    return true;
+  }
+
+  #onDestroyed(socket: Duplex, error: Error | null): void {
+    const bridge = this.#bridges.get(socket);
+    this.#bridges.delete(socket);
+    if (error && bridge && bridge.state !== 'connecting' && !this.#canPause) this.#brokenSockets++;
+    bridge?.close();
+    this.#context.lease.release(socket);
+  }
+
+  /** The stream reconnects by itself. The client reports a failed attempt after each `connectTimeout`, as node-redis would. */
+  async #reportOutage(bridge: SocketBridge, lostBy: Error): Promise<void> {
+    const over = new AbortController();
+    const end = (): void => over.abort();
+    bridge.stream.once('move', end).once('close', end);
+    for (let retries = 0, cause = lostBy; !over.signal.aborted; retries++) {
+      const decision = this.#policy.duringOutage(retries, cause);
+      if (typeof decision !== 'number')
+        return void bridge.socket.destroy(this.#policy.decide(cause, decision));
+      if (bridge.listener) bridge.listener.onOffline(cause);
+      else this.#owner?.emit('error', cause);
+      const attemptMs = decision + (this.#config.stream.connectTimeoutMs || 5000);
+      await sleep(attemptMs, undefined, { signal: over.signal, ref: this.isRef }).catch(() => {});
+      cause = this.#context.lease.current?.diagnose?.() ?? cause;
+    }
+    bridge.stream.off('move', end).off('close', end);
+  }
+
+  /**
+   * Before version 5.9, node-redis writes commands to a broken socket and takes the next socket's replies for theirs. It rejects
+   * them when an attempt fails, so one attempt fails on purpose, after node-redis has written.
+   */
+  #failOnce(socket: Socket): void {
+    this.#brokenSockets--;
+    const error = this.#policy.decide(new Error('The command was written to a broken connection.'), 0);
+    void setImmediate().then(() => socket.destroy(error));
+  }
+}
+
+function streamOptions(
+  onCreated: (socket: Socket) => void,
+  onDestroyed: (socket: Duplex, error: Error | null) => void,
+): DuplexOptions {
+  return {
+    construct(done) {
+      if (!this.destroyed) onCreated(this as Socket);
+      done();
+    },
+    read() {},
+    destroy(error, done) {
+      onDestroyed(this, error);
+      // It is still a `net.Socket`, with a timer and a handle.
+      Socket.prototype['_destroy'].call(this as Socket, error, done);
+    },
+  };
+}

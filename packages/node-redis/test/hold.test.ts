@@ -1,0 +1,132 @@
+import { createResolver, type Resolver } from '@switchmaster/core';
+import { clientsForLevel } from '@switchmaster/test-support/test-level';
+import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { createTestClient, createTestPool, libraries, type Client } from './harness.ts';
+import { creators } from './sentinels.ts';
+
+describe.each(clientsForLevel(libraries))('%s', (_, library) => {
+  let cluster: Cluster;
+  let resolver: Resolver;
+  beforeAll(async () => {
+    cluster = await startCluster({ replicas: 1, sentinels: 1 });
+    resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  });
+  afterAll(async () => {
+    await resolver.close();
+    await cluster.stop();
+  });
+
+  const connect = (options?: object): Promise<Client> => {
+    const client = createTestClient(library, resolver, options);
+    onTestFinished(() => client.destroy());
+    return client.connect();
+  };
+
+  /** Calls `run` while a planned failover holds traffic. */
+  async function duringHold<T>(run: () => Promise<T>): Promise<T> {
+    const old = await cluster.settled();
+    const result = new Promise<T>((resolve) => {
+      const stop = resolver.on('hold', () => {
+        stop();
+        // The clients are notified after the resolver's listeners.
+        setImmediate(() => resolve(run()));
+      });
+    });
+    await cluster.failover();
+    await cluster.masterAfter(old);
+    return await result;
+  }
+
+  test('held commands can be aborted, are counted, and run before close() and quit()', async () => {
+    const [client, closing, quitting] = await Promise.all([
+      connect(),
+      connect(),
+      connect({ disableOfflineQueue: true }),
+    ]);
+    const pool = createTestPool(library, resolver, {}, { minimum: 1 });
+    await pool.connect();
+    const resumed = new Promise((resolve) => resolver.on('resume', resolve));
+    const outcomes = await duringHold(async () => {
+      const abort = new AbortController();
+      const aborted = [client, pool].map((one) =>
+        one.withAbortSignal(abort.signal).set('aborted', '1').catch(String),
+      );
+      const others = [closing.set('a', '1'), closing.close(), quitting.set('b', '1'), quitting.quit()];
+      await new Promise(setImmediate);
+      abort.abort();
+      return await Promise.all([...aborted, ...others]);
+    });
+    const abortError: unknown = expect.stringMatching(/abort/i);
+    expect(outcomes).toEqual([abortError, abortError, 'OK', undefined, 'OK', 'OK']);
+    expect(await client.mGet(['aborted', 'a', 'b'])).toEqual([null, '1', '1']);
+    expect(await resumed).toMatchObject({
+      commands: 2,
+      bytes: 2 * '*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n'.length,
+    });
+    await pool.close();
+  });
+
+  test('a failover emits `ready`, keeps the user of AUTH, and invalidates the client-side cache', async () => {
+    for (const node of cluster.nodes)
+      await node.command('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '+@all');
+    const client = await connect({ RESP: 3, clientSideCache: { ttl: 0 } });
+    await client.auth({ username: 'app', password: 'secret' });
+    await client.set('cached', 'old');
+    expect([await client.get('cached'), client.clientSideCache?.size()]).toEqual(['old', 1]);
+    const events: string[] = [];
+    for (const event of ['error', 'ready']) client.on(event, () => events.push(event));
+    expect(await duringHold(() => client.aclWhoAmI())).toBe('app');
+    expect(events).toEqual(['ready']);
+    for (const value of ['new', 'newer']) {
+      await (await cluster.master()).command('SET', 'cached', value);
+      await eventually(async () => expect(await client.get('cached')).toBe(value));
+    }
+  });
+
+  test("a large pipeline and a sentinel object's subscriptions survive a failover", async () => {
+    const client = await connect();
+    const sentinel = creators(library)['preload hook']({
+      name: cluster.name,
+      sentinelRootNodes: cluster.sentinels,
+      nodeClientOptions: { disableOfflineQueue: true },
+    });
+    onTestFinished(() => sentinel.destroy());
+    await sentinel.connect();
+    await sentinel.subscribe('early', () => {});
+    const pipeline = client.multi();
+    for (let i = 0; i < 5000; i++) pipeline.incr('counter');
+    const [replies] = await duringHold(() =>
+      Promise.all([
+        pipeline.execAsPipeline(),
+        sentinel.subscribe('late', () => {}),
+        sentinel.unsubscribe('early'),
+      ]),
+    );
+    expect(replies).toEqual(Array.from({ length: 5000 }, (__, i) => i + 1));
+    await eventually(async () => expect(await client.pubSubChannels('[el]a*')).toEqual(['late']));
+  });
+
+  test.each([{}, { disableOfflineQueue: true }])(
+    'a lost connection after WATCH fails the transaction (%j)',
+    async (options) => {
+      const client = await connect(options);
+      const master = await cluster.settled();
+      await client.watch('balance');
+      await master.command('SET', 'balance', '100');
+      const outcome = new Promise((resolve) =>
+        client.once('error', () =>
+          resolve(
+            client
+              .multi()
+              .set('balance', '2')
+              .exec()
+              .catch(() => 'rejected'),
+          ),
+        ),
+      );
+      await master.command('CLIENT', 'KILL', 'ID', await client.clientId());
+      expect([await outcome, await master.command('GET', 'balance')]).toEqual(['rejected', '100']);
+    },
+  );
+});
