@@ -95,6 +95,10 @@ const scenarios = {
     const master = await cluster.masterAfter(old);
     const count = Number(await master.command('GET', 'count'));
     assert.equal(acknowledged(load), load.increments.length, 'a request failed');
+    assert.ok(
+      load.doubles.every(({ status }) => status === 200),
+      'a microservice request failed',
+    );
     assert.equal(count, acknowledged(load), 'an acknowledged write was lost');
     await waitUntilHealthy(application);
     assert.equal(await cached(), 1, 'the cache lost its entry');

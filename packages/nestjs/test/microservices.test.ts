@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Controller, Logger, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import {
@@ -7,7 +8,7 @@ import {
   type ClientProxy,
   type MicroserviceOptions,
 } from '@nestjs/microservices';
-import { createResolver } from '@switchmaster/core';
+import { createResolver, type ConnectOptions } from '@switchmaster/core';
 import {
   eventually,
   expectNoLeaks,
@@ -89,6 +90,46 @@ test.each(faults)('requests succeed again after %s', async (_, inject) => {
   );
   expect(replies[99]).toBe(198);
   if (old.state !== 'running') await cluster.restart(old);
+});
+
+test('a planned failover fails no request, even if the other side moves later', async () => {
+  await cluster.settled();
+  const { name, sentinels } = cluster;
+  await using resolver = createResolver({ name, sentinels });
+  // Like another process, the server learns of the new master a little later.
+  const slower = new Proxy(resolver, {
+    get(target, key): unknown {
+      if (key !== 'connect') {
+        const value: unknown = Reflect.get(target, key);
+        return typeof value === 'function' ? value.bind(target) : value;
+      }
+      return async (options: ConnectOptions) => {
+        await sleep(100);
+        return await target.connect(options);
+      };
+    },
+  });
+  const server = await NestFactory.createMicroservice<MicroserviceOptions>(DoublerModule, {
+    ...sentinelTransport(slower),
+    logger: false,
+  });
+  await server.listen();
+  const proxy = ClientProxyFactory.create(sentinelTransport(resolver));
+  const results: Promise<unknown>[] = [];
+  try {
+    expect(await double(proxy, 1)).toBe(2);
+    const timer = setInterval(() => results.push(double(proxy, 21, 10_000).catch(String)), 2);
+    onTestFinished(() => clearInterval(timer));
+    const old = await cluster.master();
+    await cluster.failover();
+    await cluster.masterAfter(old);
+    const count = results.length;
+    await eventually(() => results.length > count + 200);
+    clearInterval(timer);
+    expect((await Promise.all(results)).filter((result) => result !== 42)).toEqual([]);
+  } finally {
+    await Promise.allSettled([proxy.close(), server.close()]);
+  }
 });
 
 test('stays subscribed to the reply channel between requests', async () => {

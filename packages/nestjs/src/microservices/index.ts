@@ -25,8 +25,8 @@ export interface SentinelTransport extends RedisOptions {
  * Nest's Redis transport with Sentinel failover, for `createMicroservice()`, `connectMicroservice()` and
  * `ClientsModule.register()`. It reconnects until it is closed.
  *
- * Redis Pub/Sub delivers a message at most once, and messages published while the other side is reconnecting are lost.
- * Add `timeout()` to requests.
+ * In a planned failover, messages wait up to a second for their subscribers to reach the new master. Redis Pub/Sub
+ * delivers a message at most once, so a crash can lose some: add `timeout()` to requests.
  *
  * If you pass resolver options instead of a resolver, the resolver is closed with the last client that uses it.
  *

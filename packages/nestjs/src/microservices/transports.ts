@@ -4,6 +4,7 @@ import { ClientRedis, ServerRedis } from '@nestjs/microservices';
 import { RateLimitedLogger } from '../connection/rate-limited-logger.ts';
 import { withTimeout } from '../timeout.ts';
 import { destroy, close, type Closable } from '../ioredis/lifecycle.ts';
+import { PublishGate, type Publisher } from './publish-gate.ts';
 
 /** How long closing waits for in-flight commands. */
 const quitTimeoutMs = 1000;
@@ -54,13 +55,15 @@ export class SentinelServer extends ServerRedis {
   }
 }
 
-interface TransportClient extends Closable {
+interface TransportClient extends Closable, Omit<Publisher, 'on' | 'stream'> {
   connect(): Promise<void>;
   on(event: 'error' | 'ready', listener: (error?: unknown) => void): unknown;
   sendCommand(command: Command, ...rest: unknown[]): unknown;
 }
 
 interface Command {
+  readonly name: string;
+  readonly args: readonly unknown[];
   readonly promise?: Promise<unknown>;
 }
 
@@ -109,6 +112,7 @@ function patchWhenCreated<Created>(created: Created): Created {
 function patchClient(client: TransportClient): TransportClient {
   const [sendCommand, quit] = [client.sendCommand.bind(client), client.quit.bind(client)];
   const connect = client.connect.bind(client);
+  const gate = new PublishGate(client);
   let failConnect: ((error: Error) => void) | undefined;
   client.on('error', (error) => {
     lastErrors.set(client, error);
@@ -127,9 +131,12 @@ function patchClient(client: TransportClient): TransportClient {
       }),
     sendCommand: (command: Command, ...rest: unknown[]) => {
       command.promise?.catch(() => {});
-      return sendCommand(command, ...rest);
+      if (command.name !== 'publish' || !command.promise) return sendCommand(command, ...rest);
+      gate.publish(String(command.args[0]), command.promise, () => sendCommand(command, ...rest));
+      return command.promise;
     },
     quit: async () => {
+      gate.flush();
       const timeoutError = (): Error => new Error('Redis did not reply to QUIT.');
       await withTimeout(close(client, quit), quitTimeoutMs, timeoutError).catch(() => destroy(client));
       return 'OK';

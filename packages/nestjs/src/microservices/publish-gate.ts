@@ -1,0 +1,90 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** How long after a reconnect messages wait for subscribers that may be gone for good. */
+const maxWaitMs = 1000;
+const pollIntervalMs = 10;
+/** Bounds memory if channel names are dynamic. */
+const maxChannels = 1000;
+
+/** The members of an ioredis client that the gate uses. */
+export interface Publisher {
+  readonly status: string;
+  /** Nest passes its own options to the client too. */
+  readonly options?: { readonly wildcards?: boolean | undefined };
+  readonly stream?: object | undefined;
+  call(command: string, ...args: string[]): Promise<unknown>;
+  on(event: 'ready', listener: () => void): unknown;
+}
+
+/**
+ * Delays messages after a failover until their subscribers have reached the new master too. Each process moves on its
+ * own, and Redis drops a message that is published a moment before its subscriber arrives.
+ */
+export class PublishGate {
+  readonly #client: Publisher;
+  /** How many subscribers received the last message of each channel. */
+  readonly #receivers = new Map<string, number>();
+  #queue: (() => void)[] | undefined;
+  #waitUntil = 0;
+
+  constructor(client: Publisher) {
+    this.#client = client;
+    client.on('ready', () => {
+      if (this.#receivers.size > 0) this.#waitUntil = performance.now() + maxWaitMs;
+    });
+  }
+
+  /** Calls `send` now or after the failover, in order. `reply` is the result of the `PUBLISH`. */
+  publish(channel: string, reply: Promise<unknown>, send: () => void): void {
+    reply.then((count) => this.#record(channel, Number(count))).catch(() => {});
+    if (this.#queue) this.#queue.push(send);
+    else if (!this.#isMoving()) send();
+    else {
+      this.#queue = [send];
+      void this.#flushWhenSubscribed();
+    }
+  }
+
+  /** Sends the delayed messages at once. */
+  flush(): void {
+    const queue = this.#queue ?? [];
+    this.#queue = undefined;
+    this.#waitUntil = 0;
+    for (const send of queue) send();
+  }
+
+  #isMoving(): boolean {
+    if (this.#receivers.size === 0) return false;
+    const { status, stream } = this.#client;
+    const isHeld = stream !== undefined && 'isHeld' in stream && stream.isHeld === true;
+    return isHeld || status !== 'ready' || performance.now() < this.#waitUntil;
+  }
+
+  async #flushWhenSubscribed(): Promise<void> {
+    try {
+      // The first check is held like any other command, so it runs on the new master.
+      while (!(await this.#areSubscribersBack()) && performance.now() < this.#waitUntil)
+        await sleep(pollIntervalMs);
+    } catch {
+      // The user may lack permission for PUBSUB. A connection error will also reach the messages themselves.
+    }
+    this.flush();
+  }
+
+  async #areSubscribersBack(): Promise<boolean> {
+    const expected = [...this.#receivers];
+    const [reply, patterns] = await Promise.all([
+      this.#client.call('PUBSUB', 'NUMSUB', ...expected.map(([channel]) => channel)),
+      // Redis reports only the total number of patterns, which includes those of unrelated applications.
+      this.#client.options?.wildcards === true ? this.#client.call('PUBSUB', 'NUMPAT') : 0,
+    ]);
+    const counts = (reply as unknown[]).filter((_, index) => index % 2 === 1);
+    return expected.every(([, count], index) => Number(counts[index]) + Number(patterns) >= count);
+  }
+
+  #record(channel: string, count: number): void {
+    if (count === 0) this.#receivers.delete(channel);
+    else if (this.#receivers.size < maxChannels || this.#receivers.has(channel))
+      this.#receivers.set(channel, count);
+  }
+}
