@@ -110,14 +110,11 @@ async function loadThrough(fault: (typeof faults)[number]): Promise<Record<strin
   return Object.fromEntries(await Promise.all(reports));
 }
 
-// After a standstill, the process may delete before it hears of the new master. That delete may be lost.
-it.each(faults)('under load, nothing hangs, rejects or serves a deleted value during a %s', (fault) =>
-  retryOnStall(async () =>
-    expect(await loadThrough(fault)).toMatchObject(
-      Object.fromEntries(caches.map(([name]) => [name, noViolations])),
-    ),
-  ),
-);
+it.each(faults)('under load, nothing hangs, rejects or serves a deleted value during a %s', async (fault) => {
+  expect(await loadThrough(fault)).toMatchObject(
+    Object.fromEntries(caches.map(([name]) => [name, noViolations])),
+  );
+});
 
 describe.each(selectedSetups)('with %s', (_, open) => {
   it('fails fast while Redis is down, and recovers when it restarts', async () => {
