@@ -46,6 +46,8 @@ class Writer {
   }
 }
 
+class LostWritesError extends Error {}
+
 interface Started {
   readonly library: Library;
   readonly client: object;
@@ -74,36 +76,41 @@ async function withApplications(body: (applications: readonly Started[]) => Prom
 
 describe('every client library', () => {
   test('loses no write and fails no command in a planned failover', () =>
-    retryOnStall(() =>
-      withApplications(async (applications) => {
-        const writers = applications.map(({ library, client }) => new Writer(library, client));
-        const moreWritten = async (): Promise<void> => {
-          const seen = writers.map(({ acknowledged }) => acknowledged);
-          await eventually(() => writers.every((one, i) => one.acknowledged > (seen[i] ?? 0) + 100));
-        };
-        const old = await cluster.master();
-        await moreWritten();
-        await cluster.failover();
-        const master = await cluster.masterAfter(old);
-        await moreWritten();
-        await Promise.all(writers.map((writer) => writer.stop()));
-        for (const [i, { library }] of applications.entries()) {
-          const { acknowledged, failed } = writers[i] ?? {};
-          const written = Number(await master.command('GET', library.name));
-          expect({ library: library.name, failed, written }).toEqual({
-            ...{ library: library.name, failed: 0, written: acknowledged },
-          });
-        }
-        // Nest has one logger for all applications of a process.
-        const lines = applications.flatMap((one) => one.lines);
-        const held = lines.filter((line) =>
-          /^warn mymaster: holding commands for .* \(failover\)$/.test(line),
-        );
-        const moved = lines.filter((line) =>
-          /^log mymaster: the master changed from .* \(promotion, held for \d+ ms\)$/.test(line),
-        );
-        expect([held.length, moved.length]).toEqual([applications.length, applications.length]);
-      }),
+    retryOnStall(
+      () =>
+        withApplications(async (applications) => {
+          const writers = applications.map(({ library, client }) => new Writer(library, client));
+          const moreWritten = async (): Promise<void> => {
+            const seen = writers.map(({ acknowledged }) => acknowledged);
+            await eventually(() => writers.every((one, i) => one.acknowledged > (seen[i] ?? 0) + 100));
+          };
+          const old = await cluster.master();
+          await moreWritten();
+          await cluster.failover();
+          const master = await cluster.masterAfter(old);
+          await moreWritten();
+          await Promise.all(writers.map((writer) => writer.stop()));
+          const results = [];
+          for (const [i, { library }] of applications.entries()) {
+            const { acknowledged = 0, failed } = writers[i] ?? {};
+            const written = Number(await master.command('GET', library.name));
+            if (written < acknowledged)
+              throw new LostWritesError(`${library.name} lost ${acknowledged - written} writes`);
+            results.push({ library: library.name, failed, unacknowledged: written - acknowledged });
+          }
+          expect(results).toEqual(results.map(({ library }) => ({ library, failed: 0, unacknowledged: 0 })));
+          // Nest has one logger for all applications of a process.
+          const lines = applications.flatMap((one) => one.lines);
+          const held = lines.filter((line) =>
+            /^warn mymaster: holding commands for .* \(failover\)$/.test(line),
+          );
+          const moved = lines.filter((line) =>
+            /^log mymaster: the master changed from .* \(promotion, held for \d+ ms\)$/.test(line),
+          );
+          expect([held.length, moved.length]).toEqual([applications.length, applications.length]);
+        }),
+      // A stall may fail a command, but never lose a write.
+      { shouldRetry: (error) => !(error instanceof LostWritesError) },
     ));
 
   test.each(['kill', 'freeze'] as const)('continues on the new master after a %s', async (fault) => {
