@@ -77,12 +77,12 @@ export class Dialer {
   }
 
   /** Drops the current attempt, and waits before the next one. */
-  async delay(): Promise<void> {
+  async delay(delayMs: number = retryMs): Promise<void> {
     this.#pending?.close();
     this.#pending = undefined;
     if (this.#isClosed) return;
     const release = keepProcessAlive();
-    await sleep(retryMs, (this.#retry ??= new AbortController()).signal);
+    await sleep(delayMs, (this.#retry ??= new AbortController()).signal);
     release();
   }
 

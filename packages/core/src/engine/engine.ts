@@ -188,10 +188,8 @@ export class Engine {
     const { master } = this;
     const hasQueued = this.requests.peek() !== undefined;
     // The server drops a blocked command when the connection ends, and sends the replies before it.
-    if (master?.isBlocked) master.socket?.end();
-    else if (!this.#isDrained) return;
-    else if (master?.isPassthrough && !hasQueued) master.socket?.end();
-    else if (!hasQueued || (this.#hasConnected && this.isHeld)) this.close();
+    if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.socket?.end();
+    else if (this.#isDrained && (!hasQueued || (this.#hasConnected && this.isHeld))) this.close();
   }
 
   /** Limits how long queued commands wait for a server. */

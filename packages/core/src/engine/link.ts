@@ -63,7 +63,7 @@ export class Link implements ReplyChecks {
   }
 
   isSafe(readAt: number): boolean {
-    return this.current?.gate.passes(readAt) ?? true;
+    return this.current?.isSafe(readAt) ?? true;
   }
 
   willResend(exchange: Exchange, error: string): boolean {

@@ -36,7 +36,6 @@ const fullChunkBytes = 16_384;
 /** One connection to one server, from the dial until it is lost or another server replaces it. */
 export class Upstream implements ConnectionOwner {
   readonly reader: ReplyReader;
-  readonly gate: ReplyGate;
   socket: Socket | undefined;
   /** Another server has taken over. The connection stays open for its last replies. */
   isReplaced = false;
@@ -47,6 +46,7 @@ export class Upstream implements ConnectionOwner {
   readonly #isReplica: boolean;
   readonly #connection: FollowingConnection;
   readonly #flow: FlowControl;
+  readonly #gate: ReplyGate;
   #builder: BatchBuilder | undefined;
   #server = '';
   #mayReadAgain = false;
@@ -62,7 +62,7 @@ export class Upstream implements ConnectionOwner {
     this.#session = session;
     this.#isReplica = options.role === 'replica';
     this.reader = new ReplyReader(owner.onMessage);
-    this.gate = new ReplyGate(resolver, owner.onChange);
+    this.#gate = new ReplyGate(resolver, owner.onChange);
     this.#flow = new FlowControl(owner.onChange);
     this.#connection = new FollowingConnection(resolver, options, this);
   }
@@ -110,6 +110,11 @@ export class Upstream implements ConnectionOwner {
 
   get waiting(): HeldCommands | undefined {
     return this.socket && !this.isReplaced ? this.#owner.held?.() : undefined;
+  }
+
+  /** Whether a reply that was read at `readAt` precedes any promotion. A replica acknowledges no write. */
+  isSafe(readAt: number): boolean {
+    return this.#isReplica || this.#gate.passes(readAt);
   }
 
   /** @throws SwitchmasterError As {@link FollowingConnection.open}. */
@@ -182,7 +187,7 @@ export class Upstream implements ConnectionOwner {
   reconnect(): void {
     if (!this.socket || this.isReplaced) return;
     this.isReplaced = true;
-    this.gate.close();
+    this.#gate.close();
     this.#failRequest?.(new Error('The server was replaced.'));
     this.#owner.onChange();
   }
@@ -216,16 +221,16 @@ export class Upstream implements ConnectionOwner {
 
   #write(exchanges: readonly Exchange[], { sentAt }: Batch): void {
     const output = new ByteRanges();
-    let isBlocking = false;
+    let blocker: Exchange | undefined;
     for (const exchange of exchanges) {
       const { source, from, to, command } = exchange.sent;
       output.add(source, from, to);
-      isBlocking ||= command.isBlocking && !exchange.onReply;
+      if (command.isBlocking && (!blocker || blocker.onReply)) blocker = exchange;
       this.reader.expect(exchange);
     }
     const bytes = output.take();
     if (bytes) this.socket?.write(bytes);
-    this.#flow.sent(exchanges.length, sentAt, isBlocking);
+    this.#flow.sent(exchanges.length, sentAt, blocker);
   }
 
   #receive(chunk: Buffer): void {

@@ -66,7 +66,9 @@ export class ClientConnection {
   shutDown(): void {
     this.#isShuttingDown = true;
     this.#socket.pause();
-    this.#stream.end();
+    const stream = this.#stream;
+    if (stream.isHeld && this.#heldBytes > 0) stream.once('release', () => stream.end());
+    else stream.end();
   }
 
   destroy(): void {

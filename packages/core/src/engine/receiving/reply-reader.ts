@@ -15,7 +15,8 @@ export class ReplyReader {
   /** How many exchanges have been answered. */
   answered = 0;
   /** From here on, all bytes are passed on unparsed. */
-  isPassthrough = false;
+  #isPassthrough = false;
+  #expectsPassthrough = false;
   readonly #onMessage: (reply: Reply) => void;
   readonly #counter = new MessageCounter();
   /** The server's view, which may be ahead of the session's. */
@@ -38,7 +39,8 @@ export class ReplyReader {
   }
 
   expect(exchange: Exchange): void {
-    if (this.isPassthrough) return;
+    if (this.#expectsPassthrough) return;
+    this.#expectsPassthrough = exchange.sent.command.kind === 'invalid';
     this.inFlight.push(exchange);
     this.inFlightBytes += exchange.sent.to - exchange.sent.from;
   }
@@ -58,7 +60,7 @@ export class ReplyReader {
   #begin(bytes: Buffer, at: number, readAt: number): Reply | undefined {
     const next = this.inFlight.peek();
     const kind = next?.sent.command.kind;
-    if (this.isPassthrough || kind === 'invalid') return this.#passOn(bytes.subarray(at), readAt);
+    if (this.#isPassthrough || kind === 'invalid') return this.#passOn(bytes.subarray(at), readAt);
     const header = parseHeader(bytes, at, this.#isResp2Subscriber || kind === 'subscription');
     if (!header) return void (this.#partialHeader = bytes.subarray(at));
     const exchange = this.#isPush(header, kind === 'subscription') ? undefined : next;
@@ -103,7 +105,7 @@ export class ReplyReader {
   }
 
   #passOn(bytes: Buffer, readAt: number): undefined {
-    this.isPassthrough = true;
+    this.#isPassthrough = true;
     this.inFlight.takeAll();
     this.inFlightBytes = 0;
     this.#onMessage(Reply.of(bytes, readAt));

@@ -49,6 +49,9 @@ export type Outcome =
  */
 type Cause = 'moved' | 'lost' | 'abandoned';
 
+/** Keeps a server that refuses again and again from being dialed in a tight loop. */
+const refusalDelayMs = 20;
+
 /** Takes a stream from a connection that has ended to the next one, or decides that the stream closes. */
 export async function recover(old: Upstream, context: RecoveryContext): Promise<Outcome> {
   const { options, session, requests, replies, dialer } = context;
@@ -103,8 +106,7 @@ function mayContinueAfter(cause: Cause, old: Upstream, context: RecoveryContext)
 }
 
 async function dialNext(cause: Cause, dialer: Dialer): Promise<Upstream | undefined> {
-  // The resolver needs a moment to learn why the server has refused.
-  if (cause === 'abandoned') await dialer.delay();
+  if (cause === 'abandoned') await dialer.delay(refusalDelayMs);
   return await dialer.dial(cause === 'moved');
 }
 
@@ -121,7 +123,7 @@ async function gatherEvidence(
     old.probe((offset) => (finalOffset = offset));
   const fellSilent = await drain(old, nextChange);
   const evidence: Evidence = {
-    isSafe: (readAt) => old.gate.passes(readAt),
+    isSafe: (readAt) => old.isSafe(readAt),
     willResend,
     wasSilent: isMove && fellSilent && lastFailover(resolver).phases.downAt === undefined,
     promotedAt: undefined,
@@ -146,7 +148,11 @@ function unsettled(
 function takeUnsettled(old: Upstream, queue: ReplyQueue): { exchanges: Exchange[]; isTorn: boolean } {
   const replies = queue.takeAll();
   const isTorn = replies.some(({ isStreaming }) => isStreaming);
-  const pushes = replies.filter(({ exchange, isComplete }) => !exchange && isComplete);
+  // A push that follows a subscription must not overtake its confirmation.
+  const end = replies.findIndex(({ exchange }) => exchange && exchange.sent.command.kind !== 'data');
+  const pushes = replies
+    .slice(0, end === -1 ? undefined : end)
+    .filter(({ exchange, isComplete }) => !exchange && isComplete);
   if (!isTorn && !old.isPassthrough) for (const push of pushes) queue.deliver(push, false);
   return { exchanges: unsettled(old, replies), isTorn };
 }

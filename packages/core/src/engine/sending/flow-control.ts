@@ -44,9 +44,10 @@ export class FlowControl {
     return commands >= largeBatch || at - this.#stalledAt < stallMemoryMs || isPromotionExpected();
   }
 
-  sent(commands: number, at: number, isBlocking: boolean): void {
-    if (!isBlocking) this.#latency.asked(at);
-    this.#window.sent(commands, at, isBlocking);
+  /** `blocker` is a command that may block. The engine's own `WAIT` counts as latency, since it must end before a promotion. */
+  sent(commands: number, at: number, blocker: Exchange | undefined): void {
+    if (!blocker || blocker.onReply) this.#latency.asked(at);
+    this.#window.sent(commands, at, blocker !== undefined);
   }
 
   /** `first` is the exchange that was next in line before this read. */

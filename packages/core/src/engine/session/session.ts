@@ -26,6 +26,8 @@ export class Session {
   #transaction: Request[] | undefined;
   #transactionBytes = 0;
   #isPinned = false;
+  /** `CLIENT CACHING` applies to the next command or transaction only. */
+  #caching: Args | undefined;
 
   /** `isStrict`: the client is not told of a move, so it must not depend on anything that another server lacks. */
   constructor(options: { scripts: Scripts; sharesCredentials: boolean; isStrict: boolean }) {
@@ -65,6 +67,7 @@ export class Session {
   /** Applies a request that `server` has run or queued. */
   succeeded(request: Request, server: string): void {
     const { kind } = request.command;
+    if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
     if (kind === 'data' && !this.#transaction) return;
     if (kind === 'quit') this.hasQuit = true;
     if (kind === 'script') this.#recordScript(request, server);
@@ -96,15 +99,14 @@ export class Session {
       ...this.settings.toCommands(),
       ...this.subscriptions.toCommands(),
       ...(this.isMonitoring ? [['MONITOR']] : []),
+      ...(this.#caching ? [this.#caching] : []),
     ];
   }
 
   #apply(request: Request): void {
     switch (request.command.kind) {
       case 'client':
-        this.#isPinned ||= /^(?:id|info)$/i.test(argsOf(request, 2)[1] ?? '');
-        this.#isPinned ||= argsOf(request).some((arg) => /^(?:tracking|redirect)$/i.test(arg));
-        return this.#set(request);
+        return this.#applyClient(request);
       case 'setting':
         return this.#set(request);
       case 'subscription':
@@ -123,6 +125,14 @@ export class Session {
         return this.#reset();
       default:
     }
+  }
+
+  #applyClient(request: Request): void {
+    const subcommand = argsOf(request, 2)[1]?.toLowerCase() ?? '';
+    // The client may pass its ID on, and the ID is another client's on the next server.
+    this.#isPinned ||= ['id', 'info', 'tracking'].includes(subcommand);
+    if (subcommand === 'caching') this.#caching = argsOf(request);
+    this.#set(request);
   }
 
   #set(request: Request): void {
@@ -146,6 +156,7 @@ export class Session {
     this.#transaction = undefined;
     this.#transactionBytes = 0;
     this.isWatching = false;
+    this.#caching = undefined;
     if (hasRun) for (const request of queued.slice(1)) this.succeeded(request, server);
   }
 

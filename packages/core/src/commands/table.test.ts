@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { classifyServerError } from './server-errors.ts';
+import { commandInfo, learnCommand } from './table.ts';
+
+test.each([
+  ['GET', 'read', false],
+  ['vsim', 'read', false],
+  ['MSetEx', 'write', false],
+  ['eval', 'write', false],
+  ['eval_ro', 'read', false],
+  ['xgroup', 'write', false],
+  ['blmove', 'write', true],
+  ['xread', 'none', true],
+  ['scan', 'none', false],
+  ['publish', 'other', false],
+])('%s has the effect %s', (name, effect, isBlocking) => {
+  expect(commandInfo(name)).toMatchObject({ name: name.toLowerCase(), effect, isBlocking, isKnown: true });
+});
+
+test.each([
+  ['one.get', '*1\r\n+readonly', 'read'],
+  ['one.set', '*1\r\n+write', 'write'],
+  ['one.cursor', '*1\r\n+readonly', 'other'],
+  ['one.custom', '*0', 'write'],
+])('%s counts as a write until a server describes it', (name, flags, effect) => {
+  learnCommand(name, '*1\r\n$-1\r\n');
+  expect(commandInfo(name)).toMatchObject({ effect: 'write', isKnown: false });
+  learnCommand(name, `*1\r\n*3\r\n$${name.length}\r\n${name}\r\n:2\r\n${flags}\r\n`);
+  expect(commandInfo(name.toUpperCase())).toMatchObject({ effect, isKnown: true });
+});
+
+test.each([
+  ["READONLY You can't write against a read only replica.", 'not-master'],
+  [
+    "EXECABORT Transaction discarded because of: READONLY You can't write against a read only replica.",
+    'not-master',
+  ],
+  [
+    "ERR Error running script (call to f_1): @user_script:1: @user_script: 1: -READONLY You can't write",
+    'not-master',
+  ],
+  ['REDIRECT 10.0.0.2:6379', 'not-master'],
+  [
+    'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+    'not-master',
+  ],
+  ['LOADING Redis is loading the dataset in memory', 'not-master'],
+  ['NOREPLICAS Not enough good replicas to write.', 'no-replicas'],
+  ['UNBLOCKED client unblocked via CLIENT UNBLOCK', undefined],
+  ['READONLY by choice', undefined],
+  ['WRONGPASS invalid username-password pair', undefined],
+  ['WRONGTYPE Operation against a key holding the wrong kind of value', undefined],
+])('%s is classified as %s', (error, refusal) => {
+  expect(classifyServerError(error)).toBe(refusal);
+});

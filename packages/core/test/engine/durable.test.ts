@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { Pipeline, resp } from './support.ts';
+
+const wait = { replicas: 2, timeoutMs: 500 };
+const noOp = 'PUBLISH __switchmaster__:wait ';
+
+test.each([
+  ['SET a 1, INCR b, GET a', 'SET a 1, INCR b, GET a, WAIT'],
+  ['GET a, PING', 'GET a, PING'],
+  [
+    'SET a 1, MULTI, INCR a, EXEC, MULTI, INCR a, EXEC',
+    'SET a 1, MULTI, INCR a, EXEC, MULTI, INCR a, EXEC, WAIT',
+  ],
+  ['SET a 1, MULTI, INCR a', 'SET a 1, WAIT, MULTI, INCR a'],
+  ['MULTI, INCR a, DISCARD', 'MULTI, INCR a, DISCARD'],
+  ['SET a 1, QUIT', 'SET a 1, WAIT, QUIT'],
+  ['SET a 1, SUBSCRIBE a', 'SET a 1, WAIT, SUBSCRIBE a'],
+  ['SET a 1, BLPOP a 0', `SET a 1, WAIT, BLPOP a 0, ${noOp}, WAIT`],
+])('%s is sent as %s', (commands, sent) => {
+  expect(new Pipeline().send(commands.split(', '), { wait })).toEqual(
+    sent.replaceAll('WAIT', 'WAIT 2 500').split(', '),
+  );
+});
+
+test.each<[commands: string, received: string, passed: RegExp]>([
+  ['SET a 1, GET a', '+OK|$1|1', /^$/],
+  ['SET a 1, GET a', '+OK|$1|1|:2', /^\+OK\r\n\$1\r\n1\r\n$/],
+  [
+    'SET a 1, GET a',
+    '+OK|$1|1|:1',
+    /^-IN_DOUBT .* 1 of 2 replicas confirmed it within 500 ms\.\r\n\$1\r\n1\r\n$/,
+  ],
+  ['SET a 1', '+OK|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
+  ['INCR a', '-ERR not an integer|:0', /^-ERR not an integer\r\n$/],
+  ['BLPOP a 1', '*-1|:0|:0', /^\*-1\r\n$/],
+  [
+    'BLPOP a 1',
+    '*2|$1|a|$1|x|-NOPERM no|:2',
+    /^-IN_DOUBT .* PUBLISH to __switchmaster__:wait failed: NOPERM/,
+  ],
+  ['MULTI, SET a 1', '-NOPERM no|+OK', /^-NOPERM no\r\n-IN_DOUBT /],
+  ['CLIENT REPLY OFF', '+PONG', /^-INVALID_OPTION /],
+])('%s, answered with %s', (commands, received, passed) => {
+  const pipeline = new Pipeline();
+  pipeline.send(commands.split(', '), { wait });
+  expect(pipeline.receive(resp(received), { isDurable: true })).toMatch(passed);
+});
+
+test("the client's own WAIT after a move covers its earlier writes", () => {
+  const pipeline = new Pipeline();
+  expect(pipeline.send(['WAIT 1 0'])).toEqual(['WAIT 1 0']);
+  const [next] = pipeline.move();
+  expect(next.send(['WAIT 1 0', 'WAIT 1 0'])).toEqual([noOp, 'WAIT 1 0', noOp, 'WAIT 1 0']);
+  expect(next.receive(resp(':0|:1|-NOPERM no|:1'))).toMatch(/^:1\r\n-IN_DOUBT /);
+});

@@ -1,0 +1,110 @@
+import { describe, expect, test } from 'vitest';
+import { Pipeline, resp } from './support.ts';
+
+const message = '*3|$7|message|$1|a|$2|hi';
+const confirmation = '*3|$9|subscribe|$1|a|:1';
+const invalidation = '>2|$10|invalidate|*1|$1|k';
+
+describe.each([Infinity, 1, 7])('in chunks of %d bytes', (chunkSize) => {
+  test.each<[title: string, commands: string[], received: string]>([
+    ['plain replies', ['GET a', 'LRANGE b 0 -1'], '$-1|*2|$1|x|$0|'],
+    [
+      'replies to stateful commands',
+      ['SELECT 1', 'GET a', 'EVAL return 0', 'GET a'],
+      '+OK|$3|abc|*2|$5|hello|:1|$3|abc',
+    ],
+    ['an array that looks like a message', ['LRANGE a 0 -1'], message],
+    [
+      'messages among confirmations',
+      ['SUBSCRIBE a', 'PING'],
+      `${confirmation}|${message}|*2|$4|pong|$0||${message}`,
+    ],
+    [
+      'one confirmation per channel',
+      ['SUBSCRIBE a b', 'UNSUBSCRIBE'],
+      `${confirmation}|${confirmation}${'|*3|$11|unsubscribe|$1|a|:0'.repeat(2)}`,
+    ],
+    ['pushes among replies', ['HELLO 3', 'GET a'], `%0|${invalidation}|$1|x|${invalidation}`],
+    [
+      'a RESP3 array that looks like a message',
+      ['SUBSCRIBE a', 'LRANGE a 0 -1'],
+      `>3|$9|subscribe|$1|a|:1|${message}`,
+    ],
+    ['the lines of MONITOR', ['MONITOR', 'PING'], '+OK|+1.5 [0 127.0.0.1:1] "ROLE"|+PONG'],
+    ['a long error', ['AUTH x'], `-WRONGPASS ${'no '.repeat(50)}`],
+  ])('passes on %s, and matches each reply to its command', (_, commands, received) => {
+    const pipeline = new Pipeline();
+    pipeline.send(commands);
+    expect(pipeline.receive(resp(received).slice(0, -1), {}, chunkSize) + pipeline.receive('\n')).toBe(
+      resp(received),
+    );
+    expect([pipeline.reader.answered, pipeline.reader.inFlight.length]).toEqual([commands.length, 0]);
+  });
+
+  test("hides the replies to the engine's own commands", () => {
+    const pipeline = new Pipeline();
+    expect(pipeline.send(['SET a 1'], { recordsOffsets: true })).toEqual([
+      'INFO replication',
+      'SET a 1',
+      'INFO replication',
+    ]);
+    expect(pipeline.receive(resp('$2|ab|+OK|-NOPERM no'), {}, chunkSize)).toBe('+OK\r\n');
+    expect(pipeline.send(['SET a 1'], { recordsOffsets: true })).toEqual(['SET a 1']);
+  });
+
+  test('marks the cursor of a scan', () => {
+    const pipeline = new Pipeline();
+    pipeline.send(['SCAN 0', 'GET a']);
+    const received = pipeline.receive(resp('*2|$2|17|*1|$1|a|$1|x'), {}, chunkSize);
+    expect(received).toMatch(/^\*2\r\n\$(15|16)\r\n\d+\r\n\*1\r\n\$1\r\na\r\n\$1\r\nx\r\n$/);
+  });
+});
+
+test('a small reply is passed on only when it is complete, and a large one as it arrives', () => {
+  const pipeline = new Pipeline();
+  pipeline.send(['GET a']);
+  expect(pipeline.receive('$100\r\nhel')).toBe('');
+  expect(pipeline.receive('x'.repeat(50), {}, 1)).toBe(`$100\r\nhel${'x'.repeat(50)}`);
+  expect(pipeline.receive(`${'y'.repeat(47)}\r\n`)).toBe(`${'y'.repeat(47)}\r\n`);
+});
+
+test.each<[title: string, commands: string[], received: string, passed: string]>([
+  ['a write, and what follows it', ['GET a', 'SET a 1', 'GET a'], '$-1|+OK|$1|1', '$-1'],
+  ['a write that returns null', ['PING', 'GETSET a 1'], '+PONG|$-1', '+PONG'],
+  ['EXEC, but no queued command', ['MULTI', 'SET a 1', 'EXEC'], '+OK|+QUEUED|*1|+OK', '+OK|+QUEUED'],
+  [
+    'an item, but no timeout or error',
+    ['BLPOP a 1', 'INCR a', 'BLPOP a 1'],
+    '*-1|-ERR no|*2|$1|a|$1|x',
+    '*-1|-ERR no',
+  ],
+])('while a promotion may have happened, holds back %s', (_, commands, received, passed) => {
+  const pipeline = new Pipeline();
+  pipeline.send(commands);
+  const early = pipeline.receive(resp(received), { isSafe: () => false });
+  expect(early).toBe(resp(passed));
+  expect(early + pipeline.receive('')).toBe(resp(received));
+});
+
+test.each(['CLIENT REPLY OFF', 'PSYNC ? -1'])(
+  'after %s, everything is passed on and nothing is kept',
+  (command) => {
+    const pipeline = new Pipeline();
+    pipeline.send(['PING', command, 'SET a 1', 'SET b 1']);
+    expect(pipeline.reader.inFlight.length).toBe(2);
+    expect(pipeline.receive('+PONG\r\nanything')).toBe('+PONG\r\nanything');
+  },
+);
+
+test('the server is asked once about a command that the table lacks', () => {
+  const pipeline = new Pipeline();
+  const wait = { replicas: 1, timeoutMs: 5 };
+  expect(pipeline.send(['TEST.GET a', 'TEST.GET b'], { wait })).toEqual([
+    'COMMAND INFO test.get',
+    'TEST.GET a',
+    'TEST.GET b',
+    'WAIT 1 5',
+  ]);
+  expect(pipeline.receive(resp('*1|*3|$8|test.get|:2|*1|+readonly|:1|:2|:1'))).toBe(resp(':1|:2'));
+  expect(pipeline.send(['TEST.GET a'], { wait })).toEqual(['TEST.GET a']);
+});

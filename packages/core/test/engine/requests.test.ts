@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { argsOf, createRequest } from '../../src/engine/protocol/request.ts';
+import { RequestQueue } from '../../src/engine/sending/request-queue.ts';
+import { request, resp } from './support.ts';
+
+function takeAll(queue: RequestQueue): string[] {
+  const lines: string[] = [];
+  for (let next = queue.shift(); next; next = queue.shift())
+    lines.push(next.command.kind === 'invalid' ? 'invalid' : argsOf(next).join(' '));
+  return lines;
+}
+
+test.each([1, 7, 1000])('commands leave whole, in chunks of %i bytes', (size) => {
+  const bytes = Buffer.from(resp('*3|$3|SET|$1|a|$6||*1||PING||*0|*2|$3|get|$0|'));
+  const queue = new RequestQueue();
+  const lines: string[] = [];
+  for (let at = 0; at < bytes.length; at += size) {
+    queue.append(bytes.subarray(at, at + size));
+    lines.push(...takeAll(queue));
+  }
+  expect([lines, queue.bytes]).toEqual([['SET a \r\n*1\r\n', 'PING', 'get '], 0]);
+});
+
+test.each([
+  ['a large value', ['SET', 'a', 'x'.repeat(3_000_000)]],
+  ['many arguments', ['RPUSH', 'a', ...Array.from({ length: 200_000 }, String)]],
+])('a command with %s counts as queued until it is complete', (_, args) => {
+  const { source } = createRequest(args);
+  const queue = new RequestQueue();
+  for (let at = 0; at < source.length; at += 65_536) {
+    expect([queue.peek(), queue.bytes]).toEqual([undefined, at]);
+    queue.append(source.subarray(at, at + 65_536));
+  }
+  expect(queue.shift()?.source.equals(source)).toBe(true);
+});
+
+test.each(['*x', '*1|PING', '*1|$-1', '*1|$600000000', '*01', '*3000000000', 'x'.repeat(70_000)])(
+  'after a protocol error, everything goes to the server unparsed: %.20s',
+  (text) => {
+    const queue = new RequestQueue();
+    queue.append(Buffer.from(`PING\r\n${text.length > 100 ? text : resp(text)}`));
+    expect(takeAll(queue)).toEqual(['PING', 'invalid']);
+    queue.append(Buffer.from('PING\r\n'));
+    expect(takeAll(queue)).toEqual(['invalid']);
+  },
+);
+
+test('requeued commands go first', () => {
+  const queue = new RequestQueue();
+  queue.append(Buffer.from('GET c\r\nGET'));
+  queue.requeue([request('GET a'), request('GET b')]);
+  expect(queue.held).toEqual({ commands: 3, bytes: 47 });
+  expect(takeAll(queue)).toEqual(['GET a', 'GET b', 'GET c']);
+});
+
+test('only the commands that were queued at the time are pinned to the master', () => {
+  const queue = new RequestQueue();
+  queue.append(Buffer.from('GET a\r\nGET b\r\n'));
+  queue.pinToMaster();
+  queue.append(Buffer.from('GET c\r\n'));
+  expect([1, 2, 3].map(() => queue.shift()?.masterOnly)).toEqual([true, true, false]);
+});

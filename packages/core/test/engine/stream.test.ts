@@ -1,0 +1,265 @@
+import { once } from 'node:events';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { MessageCounter, restoreError } from '../../src/adapter/index.ts';
+import {
+  confirmWrite,
+  createFailoverStream,
+  createResolver,
+  isSwitchmasterError,
+  type AdapterStreamOptions,
+  type Resolver,
+} from '../../src/index.ts';
+import { deadAddress } from '../support.ts';
+
+let cluster: Cluster;
+let resolver: Resolver;
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    replicas: 1,
+    sentinels: 1,
+    downAfterMs: 60_000,
+    nodeUsers: ['user app on >old ~* &* +@all'],
+  });
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+});
+afterAll(async () => {
+  await resolver.close();
+  await cluster.stop();
+});
+
+/** A client that resolves each command to its raw reply, with `|` for CRLF. */
+function connect(options: AdapterStreamOptions = {}, source: Resolver = resolver) {
+  const stream = createFailoverStream(source, options);
+  const counter = new MessageCounter();
+  const waiting: ((reply: string) => void)[] = [];
+  const pushes: string[] = [];
+  let message = '';
+  stream.on('data', (chunk: Buffer) => {
+    for (let at = 0; at < chunk.length;) {
+      message += chunk.toString('latin1', at, (at = counter.readOne(chunk, at)));
+      if (!counter.isBetween) continue;
+      const text = message.trim().replaceAll('\r\n', '|');
+      if (text.startsWith('>')) pushes.push(text);
+      else waiting.shift()?.(text);
+      message = '';
+    }
+  });
+  stream.on('error', () => {}).on('close', () => waiting.splice(0).forEach((resolve) => resolve('closed')));
+  onTestFinished(() => void stream.destroy());
+  const send = (line: string): Promise<string> => {
+    stream.write(`${line}\r\n`);
+    return new Promise((resolve) => waiting.push(resolve));
+  };
+  return { stream, pushes, send, all: (...lines: string[]) => Promise.all(lines.map(send)) };
+}
+
+/** A second failover within ten seconds may wait for the announcement, which takes a second. */
+async function failOver(): Promise<ClusterNode> {
+  const old = await cluster.settled();
+  await cluster.failover();
+  return await cluster.masterAfter(old);
+}
+
+async function kill(name: string): Promise<void> {
+  const master = await cluster.master();
+  const id = new RegExp(`^id=(\\d+) .* name=${name} `, 'm').exec(
+    String(await master.command('CLIENT', 'LIST')),
+  )?.[1];
+  await master.command('CLIENT', 'KILL', 'ID', id ?? '');
+}
+
+async function untilBlocked(count: number): Promise<void> {
+  const master = await cluster.master();
+  await eventually(async () =>
+    expect(await master.command('INFO', 'clients')).toContain(`blocked_clients:${count}\r`),
+  );
+}
+
+test('a planned failover keeps the stream open and restores its session', async () => {
+  let password = 'old';
+  const [client, cached, monitor, worker] = [
+    connect({ credentials: () => ({ username: 'app', password }) }),
+    connect(),
+    connect(),
+    connect(),
+  ];
+  const [strict, pinned] = [connect({ inFlight: 'close' }), connect({ inFlight: 'close' })];
+  const events: string[] = [];
+  for (const event of ['connect', 'hold', 'move', 'release'])
+    client.stream.on(event, () => events.push(event));
+  await client.all('AUTH app old', 'SELECT 2', 'CLIENT SETNAME me', 'MULTI', 'INCR n');
+  await cached.all('HELLO 3', 'CLIENT TRACKING ON', 'GET cached');
+  await Promise.all([monitor.send('MONITOR'), strict.send('PING'), pinned.send('CLIENT ID')]);
+  const popped = worker.all('BLPOP jobs 0', 'INCR behind');
+  password = 'new';
+  for (const node of cluster.nodes) await node.command('ACL', 'SETUSER', 'app', '>new', '<old');
+
+  const master = await failOver();
+
+  expect(await client.all('INCR n', 'EXEC', 'ACL WHOAMI', 'CLIENT GETNAME')).toEqual([
+    '+QUEUED',
+    '*2|:1|:2',
+    '$3|app',
+    '$2|me',
+  ]);
+  expect([events[0], ...events.slice(-3), client.stream.address?.port]).toEqual([
+    'connect',
+    'hold',
+    'move',
+    'release',
+    master.port,
+  ]);
+  expect(await master.command('INFO', 'keyspace')).toContain('db2:keys=1');
+  await cached.send('GET cached');
+  await master.command('SET', 'cached', '1');
+  await eventually(() =>
+    expect(cached.pushes).toEqual(['>2|$10|invalidate|_', '>2|$10|invalidate|*1|$6|cached']),
+  );
+  await master.command('RPUSH', 'jobs', 'job');
+  expect(await popped).toEqual(['*2|$4|jobs|$3|job', ':1']);
+  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).toMatch(/ flags=O /));
+  expect([await strict.send('PING'), pinned.stream.destroyed]).toEqual(['+PONG', true]);
+});
+
+test('writes that wait at a paused master run once on the new one', async () => {
+  const old = await cluster.settled();
+  const clients = [connect(), connect({ inFlight: 'close' })];
+  await Promise.all(clients.map(({ send }) => send('PING')));
+  await old.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  const replies = clients.map(({ all }, index) =>
+    all(`INCR paused${index}`, 'MULTI', `INCR paused${index}`, 'EXEC'),
+  );
+  await cluster.failover();
+  expect(await Promise.all(replies)).toEqual(clients.map(() => [':1', '+OK', '+QUEUED', '*1|:2']));
+  await old.command('CLIENT', 'UNPAUSE');
+  await cluster.masterAfter(old);
+});
+
+test('a write that a replaced master ran during a stall is never acknowledged', async () => {
+  const old = await cluster.settled();
+  const [rejecting, resending] = [connect(), connect({ inFlight: 'resend' })];
+  await Promise.all([rejecting.send('PING'), resending.send('PING')]);
+  const address = await resolver.master();
+  // The scripts end after the promotion, and the process reads their replies together with the sentinel's events.
+  const slow = (key: string): string =>
+    `EVAL "local function ms() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end local start = ms() while ms() - start < 700 do end return redis.call('INCR', '${key}')" 0`;
+  const started = cluster.failover();
+  await new Promise<void>((resolve) => {
+    const off = resolver.on('topology', ({ candidate }) => candidate && resolve(off()));
+  });
+  const replies = Promise.all([rejecting.send(slow('rejected')), resending.send(slow('resent'))]);
+  await new Promise((resolve) => process.nextTick(resolve));
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2000);
+  const confirmed = confirmWrite(resolver, address);
+  const [rejected, resent] = await replies;
+  await started;
+  const master = await cluster.masterAfter(old);
+  expect([resent, await master.command('GET', 'resent')]).toEqual([':1', '1']);
+  expect([rejected.split(' ')[0], await master.command('GET', 'rejected')]).toBeOneOf([
+    ['-IN_DOUBT', null],
+    [':1', '1'],
+  ]);
+  expect([await confirmed, await confirmWrite(resolver, await resolver.master())]).toEqual([false, true]);
+});
+
+describe('a lost connection', () => {
+  test('closes the stream, which counts the commands that had no effect', async () => {
+    const { stream, all } = connect();
+    await all('CLIENT SETNAME closing');
+    const replies = all('BLPOP nothing 0', 'GET a', 'PING');
+    await untilBlocked(1);
+    await kill('closing');
+    expect(await replies).toEqual(['closed', 'closed', 'closed']);
+    expect([stream.pending, stream.unsent, stream.lostBy]).toMatchObject([
+      3,
+      2,
+      { code: 'MASTER_UNREACHABLE' },
+    ]);
+  });
+
+  test('with `reconnect`, rejects or resends what was in flight, and a watched transaction fails', async () => {
+    const [rejecting, resending] = [
+      connect({ reconnect: true }),
+      connect({ reconnect: true, inFlight: 'resend' }),
+    ];
+    await Promise.all([
+      rejecting.all('CLIENT SETNAME rejecting', 'WATCH a'),
+      resending.send('CLIENT SETNAME resending'),
+    ]);
+    const [rejected, resent] = [rejecting.send('BLPOP later 0'), resending.send('BLPOP later 0')];
+    await untilBlocked(2);
+    await Promise.all([once(rejecting.stream, 'disconnect'), kill('rejecting'), kill('resending')]);
+    const error = new Error((await rejected).slice(1));
+    expect([restoreError(error), isSwitchmasterError(error), error]).toMatchObject([
+      true,
+      true,
+      { code: 'IN_DOUBT' },
+    ]);
+    expect(await rejecting.all('MULTI', 'SET a 1', 'EXEC', 'RPUSH later item')).toEqual([
+      '+OK',
+      '+QUEUED',
+      '*-1',
+      ':1',
+    ]);
+    expect(await resent).toBe('*2|$5|later|$4|item');
+  });
+
+  test('with `readReplicas`, stops no read', async () => {
+    await cluster.settled();
+    const { stream, send, all } = connect({ readReplicas: true });
+    await all('CLIENT SETNAME reading');
+    await Promise.all([once(stream, 'move'), kill('reading')]);
+    expect(await send('GET nothing')).toBe('$-1');
+  });
+});
+
+test('without a master, commands get the reason after `masterTimeoutMs`, and QUIT is answered at once', async () => {
+  await using nowhere = createResolver({ name: 'mymaster', sentinels: [await deadAddress()] });
+  const { send, all } = connect({ reconnect: true, masterTimeoutMs: 50 }, nowhere);
+  for (const reply of await all('SET a 1', 'GET a'))
+    expect(reply).toMatch(/^-SENTINELS_UNREACHABLE switchmaster: /);
+  expect(await send('QUIT')).toBe('+OK');
+});
+
+test('a stream that is ended gets its replies, and its blocked command takes nothing', async () => {
+  const { stream, send, all } = connect();
+  await send('PING');
+  const replies = all('SET ended 1', 'BLPOP abandoned 0');
+  stream.end();
+  expect(await replies).toEqual(['+OK', 'closed']);
+  await untilBlocked(0);
+});
+
+test("the server's protocol error arrives before the close", async () => {
+  expect(await connect().all('PING', '*1\r\nPING', 'PING')).toEqual([
+    '+PONG',
+    expect.stringMatching(/^-ERR Protocol error/),
+    'closed',
+  ]);
+});
+
+test('a client that does not read is told to stop writing, and gets everything later', async () => {
+  const { stream, send, all } = connect();
+  await send(`*3\r\n$3\r\nSET\r\n$5\r\nlarge\r\n$100000\r\n${'x'.repeat(100_000)}`);
+  stream.pause();
+  const replies = all(
+    ...Array.from({ length: 300 }, () => 'GET large'),
+    ...Array.from({ length: 20_000 }, () => 'PING'),
+  );
+  await eventually(() => expect(stream.readableLength).toBeGreaterThan(0));
+  expect(stream.writableNeedDrain).toBe(true);
+  const drained = once(stream, 'drain');
+  expect(stream.readableLength).toBeLessThan(10_000_000);
+  stream.resume();
+  await drained;
+  expect(new Set((await replies).map((reply) => reply.length))).toEqual(new Set([100_008, 5]));
+});
+
+test("`replicas: 'all'` waits for every replica that the sentinels could promote", async () => {
+  await cluster.settled();
+  const [replica] = await cluster.replicas();
+  expect(await connect({ durable: { replicas: 'all', timeoutMs: 30_000 } }).send('SET all 1')).toBe('+OK');
+  expect(await replica?.command('GET', 'all')).toBe('1');
+});
