@@ -65,7 +65,7 @@ async function failOver(): Promise<ClusterNode> {
 async function kill(name: string): Promise<void> {
   const master = await cluster.master();
   const id = new RegExp(`^id=(\\d+) .* name=${name} `, 'm').exec(
-    String(await master.command('CLIENT', 'LIST')),
+    (await master.command('CLIENT', 'LIST')) as string,
   )?.[1];
   await master.command('CLIENT', 'KILL', 'ID', id ?? '');
 }
