@@ -4,6 +4,8 @@ export const slowTests: readonly string[] = [
   'apps/example/test/crash.test.ts',
   'apps/example/test/failover.test.ts',
   'apps/example/test/main.test.ts',
+  'apps/reference/test/compose.test.ts',
+  'apps/reference/test/reference.test.ts',
   'apps/bench/test/chaos.test.ts',
   'apps/bench/test/clients.test.ts',
   'apps/bench/test/demo.test.ts',

@@ -29,6 +29,7 @@ export interface ConnectionOwner {
   reconnect(to: NodeAddress | undefined): void;
 }
 
+/** Options of {@link FollowingConnection}. */
 export interface FollowingConnectionOptions {
   readonly role: ConnectRole;
   /** How long {@link FollowingConnection.open} may take, in milliseconds; 0 or `undefined`: for ever. */

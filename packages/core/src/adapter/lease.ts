@@ -5,6 +5,7 @@ import type { Deployment } from '../options/types.ts';
 import { isResolver, resolverFromParsed, type Resolver } from '../resolver/resolver.ts';
 import type { ServerOptions } from '../options/server.ts';
 
+/** Options of {@link ResolverLease}. */
 export interface LeaseOptions {
   /**
    * How long the lease keeps a resolver that it has made after the last user has gone, in milliseconds. More than 0 is for

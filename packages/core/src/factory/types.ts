@@ -38,6 +38,7 @@ export interface ClientFactoryOptions<Client> {
  */
 export type CallFailure = 'refused' | 'lacks-replicas' | 'lost';
 
+/** Options of {@link ClientFactory.run}. */
 export interface RunOptions {
   /**
    * When the call is given again. Each choice includes those before it:

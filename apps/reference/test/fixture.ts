@@ -1,0 +1,6 @@
+/** Has JSDoc. */
+export function documented(): void {}
+
+export function undocumented(): void {}
+
+export type Undocumented = string;
