@@ -1,7 +1,11 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { groupsOf } from '../src/benchmark/faults.ts';
+import { failoverRows, reportPlan, throughputRows } from '../src/benchmark/plan.ts';
 import { tablesOf, withTables } from '../src/benchmark/report.ts';
 import { medianOf, resultOf, type Results, type ScenarioResult } from '../src/benchmark/results.ts';
 import { clientSpec } from '../src/clients/index.ts';
+import { scenarioNamed } from '../src/scenario/scenarios.ts';
 
 function scenario(id: string, runs: readonly Record<string, number | null>[]): ScenarioResult {
   const all = runs.map((values, i) => ({ run: i + 1, figures: values }));
@@ -22,8 +26,42 @@ test('reports a median only if most runs have a value', () => {
 
 test('replaces only the tables that were measured', () => {
   const marked = (name: string): string => `<!-- benchmark:${name} -->\n\nold\n\n<!-- /benchmark -->`;
-  const page = withTables(`${marked('planned')}\n${marked('hard')}\n`, tablesOf(results));
-  expect(page).toContain('| ioredis6 | 50 ms, 1,000 lost | 3,000 ms | never |');
+  const page = withTables(`${marked('headline')}\n${marked('failovers')}\n`, tablesOf(results));
+  expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never |');
   expect(page.match(/old/g)).toHaveLength(1);
-  expect(page).toContain(marked('hard'));
+  expect(page).toContain(marked('failovers'));
+});
+
+test('the report measures every table that the pages mark', () => {
+  const measured = (id: string, clients: readonly string[]): ScenarioResult => ({
+    ...scenario(id, []),
+    clients: clients.map((name) =>
+      resultOf(clientSpec(name), [{ run: 1, figures: { outage: 50, lost: 0, figure: 1000, ratio: 0.9 } }]),
+    ),
+  });
+  const tables = tablesOf({
+    ...results,
+    sections: {
+      faults: reportPlan.faults.map((step) => measured(step.scenario.id, step.clients)),
+      throughput: reportPlan.loads.map((load) => measured(load.id, load.clients)),
+    },
+  });
+  const markers = ['README.md', 'docs/benchmark.md'].flatMap(
+    (page) =>
+      readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8').match(/(?<=<!-- benchmark:)\w+/g) ??
+      [],
+  );
+  expect(markers).toEqual(Object.keys(tables));
+  for (const table of Object.values(tables)) expect(table).not.toContain('–');
+  expect(tables['throughput']).toContain('| GLIDE | 1,000 (0.90×) | 1,000 (0.90×) |');
+});
+
+test('every client in the throughput table has a plain client as its baseline', () => {
+  for (const name of Object.keys(throughputRows)) expect(clientSpec(name).baseline).toMatch(/^plain-/);
+});
+
+test('clients share servers unless the timing or the load forbids it', () => {
+  const clients = Object.keys(failoverRows).slice(0, 4).map(clientSpec);
+  const sizes = (id: string): number[] => groupsOf(scenarioNamed(id), clients).map(({ length }) => length);
+  expect(['S1', 'S3', 'S15'].map(sizes)).toEqual([[4], [1, 1, 2], [1, 1, 1, 1]]);
 });

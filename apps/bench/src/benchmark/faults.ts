@@ -38,15 +38,12 @@ export async function measureFault(
 ): Promise<ScenarioResult> {
   const mode = scenario.mode ?? options.mode;
   const clients = selected.filter(({ startProxy }) => mode !== 'reads' || !startProxy);
-  const batchSize = scenario.needsOwnServers ? 1 : clientsPerCore * availableParallelism();
   const runsByClient = new Map<string, Run[]>(clients.map(({ name }) => [name, []]));
   for (let run = 1; run <= runs; run++)
-    for (let from = 0; from < clients.length; from += batchSize) {
-      const scenarioRun = await runScenario({
-        scenario,
-        clients: clients.slice(from, from + batchSize),
-        mode,
-      });
+    for (const group of groupsOf(scenario, clients)) {
+      // Our clients leave the old master at the promotion. If one did not, its later writes would count as lost.
+      const demotes = scenario.demotes === true && group.some(({ kind }) => kind !== 'ours');
+      const scenarioRun = await runScenario({ scenario: { ...scenario, demotes }, clients: group, mode });
       const apart = exclusionReason(scenarioRun, busy || mode === 'bulk');
       for (const [{ name }, result] of scenarioRun.results ?? [])
         runsByClient
@@ -60,6 +57,23 @@ export async function measureFault(
     figures: quantities,
     clients: clients.map((client) => resultOf(client, runsByClient.get(client.name) ?? [])),
   };
+}
+
+/**
+ * The clients that share a deployment. In a planned failover, only ours are timed to the millisecond, so the others share
+ * one unless their load saturates it.
+ */
+export function groupsOf(
+  { needsOwnServers, mode }: Scenario,
+  clients: readonly ClientSpec[],
+): ClientSpec[][] {
+  const alone = clients.filter(({ kind }) => needsOwnServers && (kind === 'ours' || mode === 'bulk'));
+  const others = clients.filter((client) => !alone.includes(client));
+  const size = clientsPerCore * availableParallelism();
+  const shared = Array.from({ length: Math.ceil(others.length / size) }, (_, i) =>
+    others.slice(i * size, (i + 1) * size),
+  );
+  return [...alone.map((client) => [client]), ...shared];
 }
 
 function exclusionReason(scenarioRun: ScenarioRun, busy: boolean): string | undefined {

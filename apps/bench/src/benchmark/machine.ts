@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { serverBinary } from '@switchmaster/testing';
 
-const libraries = ['ioredis', 'ioredis5', 'iovalkey', 'redis', '@keyv/redis'];
+const libraries = ['ioredis', 'redis', '@valkey/valkey-glide', '@keyv/redis'];
 
 /** Describes the CPU and the versions of Node.js, the server and the client libraries in one line. */
 export function describeMachine(): string {

@@ -10,7 +10,8 @@ import { scenarioNamed, scenarios } from '../scenario/scenarios.ts';
 import { measureFault } from './faults.ts';
 import { loads, measureLoad } from './loads.ts';
 import { describeMachine } from './machine.ts';
-import { compared, writeReport } from './report.ts';
+import { failoverRows, reportPlan, type Plan } from './plan.ts';
+import { writeReport } from './report.ts';
 import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
 
 interface Options {
@@ -43,27 +44,43 @@ const command = new Command('bench')
   .addOption(new Option('--runs <n>', 'runs per measurement').argParser(integerParser(1, 1000)))
   .option('--busy', 'also count runs on an overloaded machine', false)
   .option('--json <file>', 'write the results to a file')
-  .option('--report', 'update the tables in README.md and docs/benchmark.md', false)
+  .option('--report', 'measure the tables of README.md and docs/benchmark.md, and update them', false)
   .option('--render <file>', 'update the tables from a --json file, without measuring')
   .option('--list', 'list the scenarios and clients', false);
 const options = parseCommandLine(command).opts<Options>();
 
 if (options.list) process.stdout.write(renderList());
-else if (options.render === undefined) await measure(options);
+else if (options.render === undefined) await measure(planOf(options), options);
 else writeReport(JSON.parse(readFileSync(options.render, 'utf8')) as Results);
 
+/** The measurements that the options select. `--report` alone selects those of the published tables. */
+function planOf({ section, scenario, mode: modes, report }: Options): Plan {
+  if (report && !section && !scenario) return reportPlan;
+  const chosen = section ?? (scenario ? ['faults'] : sectionNames);
+  const requested = scenario?.flatMap((id) =>
+    ids.includes(id) ? [id] : ids.filter((other) => other.startsWith(id)),
+  );
+  const selected = requested?.map(scenarioNamed) ?? scenarios.filter(({ isOptIn }) => !isOptIn);
+  return {
+    faults: (chosen.includes('faults') ? selected : []).flatMap((fault) =>
+      (fault.mode === undefined ? modes : [fault.mode]).map((mode) => ({
+        scenario: fault,
+        mode,
+        clients: Object.keys(failoverRows),
+        runs: mode === 'bulk' ? 1 : 3,
+      })),
+    ),
+    loads: loads.filter((load) => chosen.includes(load.section)),
+  };
+}
+
 /** Prints and saves each result as soon as it is known. A failed measurement does not stop the others. */
-async function measure({
-  scenario,
-  client,
-  mode: modes,
-  runs,
-  busy,
-  json,
-  report,
-  ...rest
-}: Options): Promise<void> {
-  const chosen = rest.section ?? (scenario ? ['faults'] : sectionNames);
+async function measure(plan: Plan, { client, runs, busy, json, report }: Options): Promise<void> {
+  const needsHaproxy = [...plan.faults, ...plan.loads].some(({ clients }) =>
+    clientsNamed(client ?? clients).some(({ name }) => name === 'haproxy'),
+  );
+  if (needsHaproxy && spawnSync('haproxy', ['-v']).status !== 0)
+    throw new Error('HAProxy is not on PATH. Install it, or select other clients with --client.');
   const colors = colorsOf(process.stdout);
   const sections: Record<string, ScenarioResult[]> = {};
   const results: Results = {
@@ -87,27 +104,20 @@ async function measure({
     }
   };
 
-  if (chosen.includes('faults')) {
-    const requested = scenario?.flatMap((id) =>
-      ids.includes(id) ? [id] : ids.filter((other) => other.startsWith(id)),
+  for (const { scenario, mode, ...step } of plan.faults) {
+    const clients = clientsNamed(client ?? step.clients).filter(({ kind }) => kind !== 'plain');
+    await record(
+      'faults',
+      scenario.id,
+      measureFault(scenario, clients, { mode, runs: runs ?? step.runs, busy }),
     );
-    const selected = requested?.map(scenarioNamed) ?? scenarios.filter(({ isOptIn }) => !isOptIn);
-    const clients = clientsNamed(client ?? compared).filter(({ kind }) => kind !== 'plain');
-    for (const fault of selected)
-      for (const mode of fault.mode === undefined ? modes : modes.slice(0, 1))
-        await record(
-          'faults',
-          fault.id,
-          measureFault(fault, clients, { mode, runs: runs ?? (fault.mode === 'bulk' ? 1 : 3), busy }),
-        );
   }
-  const selectedLoads = loads.filter(({ section }) => chosen.includes(section));
-  if (selectedLoads.length > 0) {
+  if (plan.loads.length > 0) {
     // Measure the built packages: the TypeScript loader adds CPU time and memory.
     if (spawnSync('pnpm', ['build'], { stdio: ['ignore', 'ignore', 2] }).status !== 0)
       throw new Error('The build failed. Run "pnpm build" to see why.');
     await using cluster = await startCluster();
-    for (const load of selectedLoads)
+    for (const load of plan.loads)
       await record(
         load.section,
         load.id,

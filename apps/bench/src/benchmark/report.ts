@@ -2,20 +2,19 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { formatMs, formatCount } from '../util/numbers.ts';
+import { failoverRows, throughputRows } from './plan.ts';
 import { medianOf, type Results, type ScenarioResult } from './results.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const files = ['README.md', 'docs/benchmark.md'];
 
-/** The clients in the published tables, in row order. */
-export const compared: readonly string[] = [
+/** The README repeats these rows of the failover table. */
+const headlineClients = new Set([
   'switchmaster-ioredis6',
   'ioredis6',
-  'ioredis6-tuned',
   'switchmaster-node-redis6',
   'node-redis6',
-  'haproxy',
-];
+]);
 
 /** Updates the tables in the documentation for which there are new results. */
 export function writeReport(results: Results): void {
@@ -38,90 +37,77 @@ export function withTables(text: string, tables: Readonly<Record<string, string 
 
 /** The Markdown tables by name. A table is `undefined` if any of its scenarios was not measured. */
 export function tablesOf(results: Results): Record<string, string | undefined> {
-  const { faults = [], throughput = [], latency = [], resources = [] } = results.sections;
-  const find = (id: string): ScenarioResult | undefined => faults.find(({ scenario }) => scenario === id);
-  const [planned, crash, hang] = ['S3', 'S1', 'S2'].map(find);
-  const [bulk, minReplicas, farLeader, readers] = ['S15', 'S17', 'S18', 'S16'].map(find);
-  const measured = `${results.startedAt.slice(0, 10)}, \`bench ${results.command}\`: ${results.machine}.`;
-  const outage = (result: ScenarioResult | undefined) => (client: string) => {
-    const ms = medianOf(result, client, 'outage');
-    return ms === undefined ? '–' : ms === null ? 'never' : formatMs(ms);
-  };
-  /** The downtime, followed by the lost and failed writes, if any. */
-  const impact = (result: ScenarioResult) => (client: string) =>
-    [outage(result)(client), losses(result)(client)].filter((text) => text !== '0').join(', ');
-  const loads = [...throughput, ...latency, ...resources];
+  const all = Object.values(results.sections).flat();
+  const find = (id: string): ScenarioResult | undefined => all.find(({ scenario }) => scenario === id);
+  const [planned, bulk, crash, hang] = ['S3', 'S15', 'S1', 'S2'].map(find);
+  const [set1, get1, set50, get50] = ['set-1', 'get-1', 'set-50', 'get-50'].map(find);
+  const source = `Measured on ${results.startedAt.slice(0, 10)} with \`pnpm bench ${results.command}\`: ${results.machine}.`;
+  const faults = planned &&
+    crash &&
+    hang && { 'planned failover': impact(planned), crash: impact(crash), hang: impact(hang) };
+  const rates = set1 &&
+    get1 &&
+    set50 &&
+    get50 && { 'one at a time': rate([set1, get1]), '50 in flight': rate([set50, get50]) };
+  const headlineRows = Object.entries(failoverRows).filter(([client]) => headlineClients.has(client));
   return {
-    planned:
-      planned &&
-      crash &&
-      hang &&
-      `${table(compared, {
-        client: (client) => client,
-        'planned failover': impact(planned),
-        crash: impact(crash),
-        hang: impact(hang),
-      })}\n\nMedians, at 100 writes a second, \`down-after-milliseconds 1000\`. \`never\`: not within 8 s.`,
-    hard:
+    headline: faults && table(headlineRows, faults),
+    failovers:
+      faults &&
       bulk &&
-      minReplicas &&
-      farLeader &&
-      readers &&
-      `${table(compared, {
-        client: (client) => client,
-        '5,000 in flight': losses(bulk),
-        '`min-replicas-to-write 1`': losses(minReplicas),
-        'leader 50 ms away': losses(farLeader),
-        'reads without a master': outage(readers),
-      })}\n\n${measured}`,
-    loads: throughput.length > 0 ? `${loadTable(loads)}\n\n${measured}` : undefined,
+      `${table(Object.entries(failoverRows), { ...faults, 'planned, 5,000 in flight': losses(bulk) })}\n\n${source}`,
+    throughput: rates && `${table(Object.entries(throughputRows), rates)}\n\n${source}`,
   };
 }
 
-/** Formats a client's lost and failed writes. */
-function losses(result: ScenarioResult): (client: string) => string {
+/** Formats one client's result. */
+type Cell = (client: string) => string;
+
+const notMeasured = '–';
+
+/** The write downtime, followed by the lost and failed writes, if any. */
+function impact(result: ScenarioResult): Cell {
   return (client) => {
-    const counts = ['lost', 'failed'].flatMap((name) => {
-      const value = medianOf(result, client, name);
-      return value ? [`${formatCount(value)} ${name}`] : [];
-    });
-    return counts.join(', ') || '0';
+    const ms = medianOf(result, client, 'outage');
+    if (ms === undefined) return notMeasured;
+    return [ms === null ? 'never' : formatMs(ms), ...lossesOf(result, client)].join(', ');
   };
 }
 
-function loadTable(loads: readonly ScenarioResult[]): string {
-  const rows = loads.flatMap(({ title, figures, clients }) =>
-    clients.map(({ client, summary }) => {
-      const { figure: ours, plain, ratio } = summary;
-      const [{ unit } = { unit: 'count' }] = figures;
-      const show = (value = NaN): string =>
-        unit === 'bytes'
-          ? `${(value / 1024).toFixed(1)} KiB`
-          : unit === 'ms'
-            ? formatMs(value)
-            : formatCount(value);
-      return [title, client, show(ours?.median), show(plain?.median), ratio?.median.toFixed(2) ?? ''];
-    }),
-  );
-  return markdownTable(['load', 'client', 'with switchmaster', 'plain client', 'ratio'], rows, 2);
+function losses(result: ScenarioResult): Cell {
+  return (client) =>
+    medianOf(result, client, 'lost') === undefined
+      ? notMeasured
+      : lossesOf(result, client).join(', ') || '0 lost';
 }
 
+function lossesOf(result: ScenarioResult, client: string): string[] {
+  return ['lost', 'failed', 'hung'].flatMap((name) => {
+    const value = medianOf(result, client, name);
+    return value ? [`${formatCount(value)} ${name}`] : [];
+  });
+}
+
+/** Operations per second and their ratio to the plain client, from whichever load measured the client. */
+function rate(loads: readonly ScenarioResult[]): Cell {
+  return (client) => {
+    const load = loads.find((result) => medianOf(result, client, 'ratio'));
+    const [perSecond, ratio] = ['figure', 'ratio'].map((name) => medianOf(load, client, name));
+    return perSecond && ratio ? `${formatCount(perSecond)} (${ratio.toFixed(2)}×)` : notMeasured;
+  };
+}
+
+/** Renders a Markdown table, which oxfmt aligns afterwards. */
 function table(
-  clients: readonly string[],
-  columns: Readonly<Record<string, (client: string) => string>>,
+  rows: readonly (readonly [client: string, label: string])[],
+  columns: Readonly<Record<string, Cell>>,
 ): string {
-  return markdownTable(
-    Object.keys(columns),
-    clients.map((client) => Object.values(columns).map((cell) => cell(client))),
-  );
-}
-
-/** Renders a Markdown table, which oxfmt aligns afterwards. The first `textColumns` columns are left-aligned. */
-function markdownTable(
-  head: readonly string[],
-  rows: readonly (readonly string[])[],
-  textColumns = 1,
-): string {
-  const align = head.map((_, i) => (i < textColumns ? '---' : '--:'));
-  return [head, align, ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+  const cells = Object.values(columns);
+  return [
+    ['client', ...Object.keys(columns)],
+    ['---', ...cells.map(() => '--:')],
+    ...rows.map(([client, label]) => [label, ...cells.map((cell) => cell(client))]),
+  ]
+    .map((row) => `| ${row.join(' | ')} |`)
+    .join('\n');
 }

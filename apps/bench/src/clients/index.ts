@@ -40,14 +40,14 @@ export const clientSpecs: readonly ClientSpec[] = [
     ours('switchmaster-ioredis6-replicas', '`readReplicas`', ioredis('ioredis6', {}, replicas)),
     ours('switchmaster-ioredis6-minority', "onMinority: 'hold'", ioredis('ioredis6', { onMinority: 'hold' })),
   ]),
-  ...comparedWith('switchmaster-ioredis6-wait', [
+  ...comparedWith('plain-ioredis6', [
     ours('switchmaster-ioredis6-durable', '`durable`', ioredis('ioredis6', {}, { durable: { replicas: 1 } })),
+    ours('switchmaster-ioredis6-wait', manualWait, withManualWait(ioredis('ioredis6'))),
   ]),
-  ...comparedWith('switchmaster-node-redis6-wait', [
+  ...comparedWith('plain-node-redis6', [
     ours('switchmaster-node-redis6-durable', '`durable`', nodeRedis({ durable: { replicas: 1 } })),
+    ours('switchmaster-node-redis6-wait', manualWait, withManualWait(nodeRedis())),
   ]),
-  ours('switchmaster-ioredis6-wait', manualWait, withManualWait(ioredis('ioredis6'))),
-  ours('switchmaster-node-redis6-wait', manualWait, withManualWait(nodeRedis())),
   ...comparedWith('plain-iovalkey', [
     ours('switchmaster-iovalkey', '@switchmaster/ioredis', ioredis('iovalkey')),
     peer('iovalkey', builtIn, ioredisSentinel('iovalkey')),
@@ -67,7 +67,7 @@ export const clientSpecs: readonly ClientSpec[] = [
 ];
 
 function comparedWith(plainName: string, all: readonly ClientSpec[]): ClientSpec[] {
-  return all.map((spec) => ({ ...spec, plain: plainName }));
+  return all.map((spec) => ({ ...spec, baseline: plainName }));
 }
 
 function plain(name: string, connect: ClientSpec['connect']): ClientSpec {

@@ -2,7 +2,7 @@ import type { ClientSpec } from './types.ts';
 
 /**
  * Wraps a client so that each batch of writes is followed by one `WAIT`, as an application would do manually.
- * This is the baseline for the cost of `durable`.
+ * Compare it with `durable`.
  */
 export function withManualWait(connect: ClientSpec['connect']): ClientSpec['connect'] {
   return async (deployment, options) => {
