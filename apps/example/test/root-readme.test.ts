@@ -1,6 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import { parseExamples, runExample } from '@switchmaster/test-support/readme';
+import {
+  parseExamples,
+  runExample,
+  type Example,
+  type ExampleResult,
+} from '@switchmaster/test-support/readme';
 import 'reflect-metadata';
 import { startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -15,14 +20,35 @@ describe('the examples in the root README', () => {
   });
   afterAll(() => cluster.stop());
 
-  test('has one example', () => expect(examples).toHaveLength(1));
-
-  test.each(examples)('$code', async (example) => {
-    const { output } = await runExample(example, {
+  const run = (example: Example, append = ''): Promise<ExampleResult> =>
+    runExample(example, {
       from: import.meta.url,
       inside: fileURLToPath(new URL('.', import.meta.url)),
       sentinels: cluster.sentinels,
+      append,
     });
-    expect(output).toEqual(example.expectedOutput);
+
+  test('cover a client and the three uses', () =>
+    expect(examples.map(({ heading }) => heading)).toEqual([
+      'Start',
+      'NestJS',
+      'cache-manager',
+      'A custom client',
+    ]));
+
+  test.each(examples)('$heading', async (example) => {
+    expect((await run(example)).output).toEqual(example.expectedOutput);
+  });
+
+  test('the NestJS module provides a connected client', async () => {
+    const { output } = await run(
+      examples.find(({ heading }) => heading === 'NestJS') as Example,
+      `import { NestFactory } from '@nestjs/core';
+       import { getRedisToken } from '@switchmaster/nestjs';
+       const app = await NestFactory.createApplicationContext(AppModule, { logger: false });
+       console.log(await app.get(getRedisToken()).ping());
+       await app.close();`,
+    );
+    expect(output).toEqual(['PONG']);
   });
 });

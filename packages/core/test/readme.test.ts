@@ -2,7 +2,13 @@ import { readFile } from 'node:fs/promises';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
 import { eventually, startCluster, retryOnStall, Writer, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createResolver, isSwitchmasterError, type Resolver, type ResolverOptions } from '../src/index.ts';
+import {
+  createResolver,
+  isSwitchmasterError,
+  type FailoverStream,
+  type Resolver,
+  type ResolverOptions,
+} from '../src/index.ts';
 import { parseResolverOptions } from '../src/options/deployment.ts';
 import { assertNoLeaks, Recorder } from './support.ts';
 
@@ -36,7 +42,7 @@ function table(marker: string): Map<string, string[]> {
 describe('the examples', () => {
   let cluster: Cluster;
   beforeAll(async () => {
-    cluster = await startCluster({ names: ['mymaster', 'orders', 'carts'], replicas: 1 });
+    cluster = await startCluster({ replicas: 1 });
   });
   afterAll(() => cluster.stop());
 
@@ -59,20 +65,23 @@ describe('the examples', () => {
 
   it('include a custom client that loses and fails no write in a planned failover', () =>
     retryOnStall(async () => {
-      const example = examples.find(({ code }) => code.includes('createTinyClient')) as Example;
+      const example = examples.find(({ code }) => code.includes('function send(')) as Example;
       const { exports } = await runExample(example, {
         ...{ from, sentinels: cluster.sentinels },
-        without: 'client.close();\nawait resolver.close();\n',
-        append: 'export { client, resolver };',
+        without: 'stream.destroy();\nawait resolver.close();\n',
+        append: 'export { send, stream, resolver };',
       });
-      const { client, resolver } = exports as {
-        client: { send(text: string): Promise<string>; close(): void };
+      const { send, stream, resolver } = exports as {
+        send: (command: string) => Promise<string>;
+        stream: FailoverStream;
         resolver: Resolver;
       };
       try {
         const { calls } = new Recorder(resolver);
         const old = await cluster.settled();
-        const writer = new Writer({ set: (key, value) => client.send(`SET ${key} ${value}`) });
+        const writer = new Writer({
+          set: async (key, value) => expect(await send(`SET ${key} ${value}`)).toBe('+OK'),
+        });
         writer.start();
         await writer.more(100);
         await cluster.failover();
@@ -84,7 +93,7 @@ describe('the examples', () => {
           (await master.command('MGET', ...keys)) as (string | null)[];
         expect(await writer.check(read)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
       } finally {
-        client.close();
+        stream.destroy();
         await resolver.close();
       }
     }));
@@ -171,4 +180,11 @@ it('the events table lists every event and its diagnostics channel', async () =>
   expect(new Set([...table('events').values()].flatMap(([channel]) => channel || []))).toEqual(
     new Set(channels),
   );
+});
+
+it('the guard page lists every reason', async () => {
+  const source = await readFile(new URL('../src/topology/guard-event.ts', import.meta.url), 'utf8');
+  const reasons = [...source.matchAll(/^ {2}\| '([\w-]+)'/gm)].map(([, reason = '']) => reason);
+  expect(reasons).toContain('grace');
+  expect(reasons.filter((reason) => !readme.includes(`| \`${reason}\` `))).toEqual([]);
 });

@@ -34,10 +34,8 @@ test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md ru
   expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
 });
 
-test('the example of proxy.md runs, on free ports', async () => {
-  const page = (await read('proxy'))
-    .replaceAll(/ \/\/ .*6379.*/g, '')
-    .replaceAll(/\b(6379|6380|9121)\b/g, '0');
+test("the example of the proxy's README runs, on a free port", async () => {
+  const page = (await read('../packages/proxy/README')).replace('listen: 6379', 'listen: 0');
   expect(await missingOutput(page, cluster.sentinels)).toEqual([]);
 });
 
