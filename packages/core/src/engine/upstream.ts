@@ -134,7 +134,7 @@ export class Upstream implements ConnectionOwner {
 
   send(requests: readonly Request[], wait: WaitSettings | undefined): readonly Exchange[] {
     const batch = this.#newBatch();
-    const recordsOffsets = !this.#isReplica && this.#flow.mayReadLate(requests.length, batch.sentAt);
+    const recordsOffsets = !this.#isReplica && this.#flow.shouldRecordOffsets(requests.length, batch.sentAt);
     const exchanges = this.#batchBuilder.build(requests, batch, { wait, recordsOffsets });
     this.#write(exchanges, batch);
     return exchanges;

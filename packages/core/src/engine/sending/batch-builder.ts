@@ -1,5 +1,5 @@
 import { learnCommand } from '../../commands/table.ts';
-import { parseReplication, type History } from '../../topology/replication.ts';
+import type { History } from '../../topology/replication.ts';
 import { internalExchange, type Batch, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, createRequest, type Request } from '../protocol/request.ts';
@@ -8,6 +8,8 @@ import { advanceWaitOffset, withWaits, type WaitSettings } from './durable.ts';
 import { Rewriter } from './rewriter.ts';
 
 const infoReplication = createRequest(['INFO', 'replication']);
+/** Does not match on a replica, which reports the offset of its new master. */
+const masterOffset = /role:master\r\n[^]*master_replid:(\w+)[^]*master_repl_offset:(\d+)/;
 const maxLookups = 100;
 
 export interface BatchOptions {
@@ -59,8 +61,8 @@ export class BatchBuilder {
     if (!this.#mayRunInfo || !this.#acceptsInternal) return undefined;
     return internalExchange(infoReplication, batch, (text) => {
       if (/^-(?:NOPERM|ERR unknown)/.test(text)) this.#mayRunInfo = false;
-      // A replica reports the offset of its new master.
-      onOffset(text.includes('role:master') ? parseReplication(text).history : undefined);
+      const [, id, offset] = masterOffset.exec(text) ?? [];
+      onOffset(id === undefined ? undefined : { id, offset: Number(offset) });
     });
   }
 

@@ -15,12 +15,16 @@ const largeBatch = 200;
 const stallMs = 50;
 const stallMemoryMs = 10_000;
 
+/** Outside a failover, small batches get offsets at most this often. */
+const recordIntervalMs = 20;
+
 /** Limits the commands in flight on one connection to what the master answers before a replica can be promoted. */
 export class FlowControl {
   readonly #window = new InFlightWindow();
   readonly #latency = new LatencyTracker();
   readonly #stallGate: StallGate;
   #stalledAt = -Infinity;
+  #recordedAt = -Infinity;
 
   /** `resume` is called when sending may continue after an event-loop stall. */
   constructor(resume: () => void) {
@@ -39,9 +43,12 @@ export class FlowControl {
     return inFlightBytes >= maxInFlightBytes ? 0 : this.#window.room;
   }
 
-  /** Whether the replies to a batch may well be read only after a promotion. */
-  mayReadLate(commands: number, at: number): boolean {
-    return commands >= largeBatch || at - this.#stalledAt < stallMemoryMs || isPromotionExpected();
+  /** Whether the replies to a batch may well be read only after a promotion, and offsets are then worth their cost. */
+  shouldRecordOffsets(commands: number, at: number): boolean {
+    if (commands >= largeBatch || isPromotionExpected()) return true;
+    if (at - this.#stalledAt >= stallMemoryMs || at - this.#recordedAt < recordIntervalMs) return false;
+    this.#recordedAt = at;
+    return true;
   }
 
   /** `blocker` is a command that may block. The engine's own `WAIT` counts as latency, since it must end before a promotion. */
