@@ -1,4 +1,5 @@
-import { promotionDueAt } from './selectors.ts';
+import { addressKey } from '../address.ts';
+import { oneWayLatencyMs, promotionDueAt } from './selectors.ts';
 import type { Topology } from './topology.ts';
 
 /** The shortest time from the leader's choice of a replica to its promotion. */
@@ -17,5 +18,15 @@ export function safeUntil(t: Topology): number {
   if (failover?.selectedAt === undefined) return -Infinity;
   const dueAt = promotionDueAt(t, failover);
   // Without the leader's tick, `dueAt` is only the moment when this process read the event.
-  return (dueAt === failover.since ? failover.selectedAt + minTickMs : dueAt) - marginMs;
+  return (
+    (dueAt === failover.since ? failover.selectedAt + minTickMs : dueAt) -
+    marginMs -
+    replicationLagMs(t, failover.leader)
+  );
+}
+
+/** If the leader is farther away than the master, a write can be acknowledged here before it reaches that zone. */
+function replicationLagMs(t: Topology, leader: string): number {
+  const master = t.master && t.roles.get(addressKey(t.master));
+  return Math.max(0, oneWayLatencyMs(t, leader) - (master?.roundTripMs ?? 0) / 2);
 }

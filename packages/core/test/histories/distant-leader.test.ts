@@ -1,3 +1,5 @@
+import { expect, test } from 'vitest';
+import { safeUntil } from '../../src/topology/safe-until.ts';
 import {
   A,
   B,
@@ -9,6 +11,7 @@ import {
   isMaster,
   publishes,
   reports,
+  runHistory,
   stage,
   threeSentinels,
   tick,
@@ -56,3 +59,9 @@ cases('a leader that is far away', [
     actions: [start],
   },
 ]);
+
+test('a reply is safe only if the write had time to reach the distant zone before the promotion', () => {
+  const { end } = runHistory([...begun(60), [1100, stage('s1', 'selected', B)]]);
+  // Selected at 1070, promoted 52 ms later at the earliest, minus 30 ms of replication and 3 ms of margin.
+  expect(safeUntil(end)).toBe(1089);
+});
