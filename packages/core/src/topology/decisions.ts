@@ -16,6 +16,7 @@ import {
   hasFreshMasterRole,
   successorOf,
 } from './selectors.ts';
+import { earliestMoveAt } from './coordinated-failover.ts';
 import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
@@ -102,6 +103,11 @@ const followDemotion: Rule = (t, now, emit) => {
     : t;
 };
 
+const moveRules: readonly Rule[] = [followPromotion, followAnnouncement, followDemotion];
+
+const followNewMaster: Rule = (t, now, emit) =>
+  t.master && now < earliestMoveAt(t) ? t : moveRules.reduce((current, rule) => rule(current, now, emit), t);
+
 /** Discards a failover whose leader disconnected, or whose abort event was missed. */
 const expireFailover: Rule = (t, now) => {
   const failover = t.failover;
@@ -167,9 +173,7 @@ const updateUnusableReadNodes: Rule = (t, now) => {
 const rules: readonly Rule[] = [
   confirmProvisional,
   undoProvisional,
-  followPromotion,
-  followAnnouncement,
-  followDemotion,
+  followNewMaster,
   expireFailover,
   expireFailoverStart,
   updateMinority,
@@ -230,6 +234,7 @@ export function nextDeadline(t: Topology, now: number): number {
     t.failover ? t.failover.since + announcementTimeoutMs : Infinity,
     t.failover ? promotionDueAt(t, t.failover) : Infinity,
     t.failoverStart ? t.failoverStart.at + selectionTimeoutMs : Infinity,
+    earliestMoveAt(t),
     nextHoldAt(t),
     t.lacksReplicas && t.masterChange ? t.masterChange.since + fewReplicasMs : Infinity,
     t.minority ? Infinity : minoritySince(t),

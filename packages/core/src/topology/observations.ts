@@ -162,6 +162,7 @@ function recordFailover(
       (same ? known.selectedAt : undefined) ??
       (stage === 'selected' ? now - lateMs - oneWayLatencyMs(t, leader) : undefined),
     promotingSince: (same ? known.promotingSince : undefined) ?? (stage === 'selected' ? undefined : now),
+    confirmedAt: (same ? known.confirmedAt : undefined) ?? (stage === 'promoted' ? now : undefined),
     inSyncAt: same ? known.inSyncAt : undefined,
   };
   const phases = same ? t.phases : { ...currentPhases(t), selectedAt: now };

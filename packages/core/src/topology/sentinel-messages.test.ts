@@ -223,6 +223,12 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     expect(parseReport(replies).tickMs).toBe(tickMs);
   });
 
+  it("recognizes Valkey's coordinated failover", () => {
+    expect(
+      report({ row: row({ flags: 'master,failover_in_progress,coordinated_failover' }) }).isCoordinated,
+    ).toBe(true);
+  });
+
   it('throws an error reply', () => {
     const refusal = new ReplyError("NOPERM User app has no permissions to run the 'sentinel|master' command");
     expect(() => parseReport([[A.host, '6379'], refusal, [], []])).toThrow(refusal);

@@ -64,6 +64,8 @@ export interface Report {
   readonly configEpoch: number;
   /** Whether this sentinel is leading a failover. */
   readonly leading: boolean;
+  /** Whether that failover is Valkey's `SENTINEL FAILOVER … COORDINATED`. */
+  readonly isCoordinated?: true;
   /** The progress of that failover, once it has a candidate. */
   readonly failover: { readonly stage: FailoverStage; readonly candidate: NodeAddress } | undefined;
   readonly replicas: readonly ReportedReplica[];
@@ -174,6 +176,7 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
     master: toAddress(host, port),
     configEpoch: toNumber(row.get('config-epoch')),
     leading: flagsOf(row).has('failover_in_progress'),
+    ...(flagsOf(row).has('coordinated_failover') && { isCoordinated: true }),
     failover: failoverIn(row, replicaRows),
     replicas: toReplicas(replicaRows),
     undemoted: replicaRows.filter(isUndemoted).flatMap((one) => addressIn(one) ?? []),

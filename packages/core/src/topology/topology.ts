@@ -134,6 +134,8 @@ export interface Failover {
   readonly inSyncAt: number | undefined;
   /** From this time on, the role `master` on the candidate means that it was promoted. */
   readonly promotingSince: number | undefined;
+  /** When the leader reported the stage `promoted`. */
+  readonly confirmedAt?: number | undefined;
 }
 
 /** A move that a majority of the reachable sentinels has not confirmed yet. */

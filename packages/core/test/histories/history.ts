@@ -63,6 +63,7 @@ interface ReportFields {
   readonly of?: readonly string[];
   readonly undemoted?: readonly NodeAddress[];
   readonly tickMs?: number;
+  readonly isCoordinated?: true;
   readonly runIds?: readonly ReportedRunId[];
   readonly replicas?: readonly ReportedReplica[];
   /** How long ago the query was sent. */
@@ -90,6 +91,7 @@ export const reports =
       replicas: fields.replicas ?? [],
       undemoted: fields.undemoted ?? [],
       peers: peersOf(sentinel, fields.of ?? threeSentinels),
+      ...(fields.isCoordinated && { isCoordinated: true }),
       runIds: fields.runIds ?? [],
       tickMs: fields.tickMs,
     },

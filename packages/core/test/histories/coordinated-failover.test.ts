@@ -1,0 +1,54 @@
+import {
+  A,
+  B,
+  cases,
+  isMaster,
+  isReplicaOf,
+  lost,
+  reports,
+  settled,
+  stage,
+  start,
+  tick,
+  type History,
+} from './history.ts';
+
+const coordinated = { leading: true, isCoordinated: true } as const;
+
+/** The nodes have swapped roles at 170, but the leader has not seen it yet. */
+const swapped: History = [
+  ...settled,
+  [100, stage('s1', 'selected', B)],
+  [101, reports('s1', A, 1, coordinated)],
+  [160, stage('s1', 'waiting', B)],
+  [170, isReplicaOf(A, B), isMaster(B)],
+];
+
+cases("Valkey's coordinated failover", [
+  {
+    title: 'moves only after the leader has disconnected the clients of the new master',
+    history: [
+      ...swapped,
+      [1100, stage('s1', 'promoted', B), reports('s1', B, 2, coordinated), reports('s2', B, 2)],
+      [1150, isMaster(B)],
+      [1300, tick],
+    ],
+    actions: [start, '100 hold failover', '1200 move A→B promotion'],
+  },
+  {
+    title: 'moves immediately if the leader disconnects',
+    history: [...swapped, [300, lost('s1')]],
+    actions: [start, '100 hold failover', '300 move A→B demotion'],
+  },
+  {
+    title: 'waits no longer than hold.timeoutMs',
+    history: [...swapped, [2050, isMaster(B)], [3000, tick]],
+    actions: [start, '100 hold failover', '2100 move A→B promotion'],
+  },
+  {
+    title: 'moves at the promotion if holds are disabled',
+    settings: { holdTimeoutMs: undefined },
+    history: swapped,
+    actions: [start, '170 move A→B promotion'],
+  },
+]);
