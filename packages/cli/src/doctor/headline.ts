@@ -39,7 +39,7 @@ function writeStatus(snapshot: Snapshot): Headline {
     const impact = state === 'full' ? 'New clients cannot write.' : 'Writes are unavailable.';
     return { text: `${impact} ${outage.what} ${firstSentence(outage.todo)}`, writable: false, outage };
   }
-  if (state !== 'well' || master.info.size === 0) return unknown(whyUnknown(master));
+  if (state !== 'healthy' || master.info.size === 0) return unknown(whyUnknown(master));
   const failover = isFailingOver(snapshot) ? ' A failover is in progress.' : '';
   return { text: `Master ${address} accepts writes.${failover}`, writable: true, outage };
 }

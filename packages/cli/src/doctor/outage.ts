@@ -15,38 +15,38 @@ import {
 /**
  * The state of the node that the sentinels report as the master:
  *
- * - `well`: it responds as a master. Rules check whether it accepts every write.
- * - `dead`: its host refuses connections. `gone`: its host is unreachable. `hung`: it accepts connections but does not
+ * - `healthy`: it responds as a master. Rules check whether it accepts every write.
+ * - `dead`: its host refuses connections. `unreachable`: its host is unreachable. `hung`: it accepts connections but does not
  * reply.
  * - `busy`: it runs a script. `loading`: it loads its data from disk. `full`: it has reached `maxclients`.
  * - `replica`: it responds as a replica.
- * - `unseen`: it cannot be queried from here, but may be fine.
- * - `unnamed`: the sentinels report no master.
+ * - `unknown`: it cannot be queried from here, but may be fine.
+ * - `none`: the sentinels report no master.
  */
 export type MasterState =
-  | 'well'
+  | 'healthy'
   | 'dead'
-  | 'gone'
+  | 'unreachable'
   | 'hung'
   | 'busy'
   | 'loading'
   | 'full'
   | 'replica'
-  | 'unseen'
-  | 'unnamed';
+  | 'unknown'
+  | 'none';
 
 export function masterState(snapshot: Snapshot): MasterState {
   const master = masterOf(snapshot);
-  if (!master) return 'unnamed';
+  if (!master) return 'none';
   const { failure, info, role } = master;
   if (!failure) {
     if (info.get('loading') === '1') return 'loading';
-    return role === 'replica' ? 'replica' : 'well';
+    return role === 'replica' ? 'replica' : 'healthy';
   }
   if (failure.reason === 'busy' || failure.reason === 'full') return failure.reason;
-  if (!isUnresponsive(master) || wasSeenRecently(snapshot, master)) return 'unseen';
+  if (!isUnresponsive(master) || wasSeenRecently(snapshot, master)) return 'unknown';
   if (failure.reason === 'silent') return 'hung';
-  return isProcessDown(master) ? 'dead' : 'gone';
+  return isProcessDown(master) ? 'dead' : 'unreachable';
 }
 
 /** Whether the host is up but nothing listens on the port. */
@@ -78,8 +78,8 @@ export function isFailingOver(snapshot: Snapshot): boolean {
 export const masterIsHealthy: Precondition = (snapshot) => {
   if (isFailingOver(snapshot)) return 'Wait until the failover has finished, then run the doctor again.';
   const state = masterState(snapshot);
-  if (state === 'well') return undefined;
-  return state === 'unseen'
+  if (state === 'healthy') return undefined;
+  return state === 'unknown'
     ? 'Run the doctor from a host that can query the master first.'
     : 'Do not change this during the outage. Run the doctor again afterwards.';
 };

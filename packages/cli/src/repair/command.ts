@@ -20,6 +20,7 @@ import {
 } from '../doctor/snapshot.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { createOutput, type Output } from '../output.ts';
+import { formatPause, pauseOf } from '../pause/state.ts';
 import { ReconnectingConnection } from '../reconnecting-connection.ts';
 import { findLockHolder } from '../switchover/lock.ts';
 import { bulletList, wrap } from '../wrap.ts';
@@ -117,6 +118,8 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
   let reported: string | undefined;
   for (const deadline = performance.now() + settleTimeoutMs; ;) {
     const snapshot = await takeSnapshot(connection, signal);
+    const pause = reported === undefined && mayPromote ? pauseOf(snapshot) : undefined;
+    if (pause) output.note(formatPause(pause));
     const recovery = mayPromote ? recoveryFor(snapshot) : undefined;
     if (recovery) return { kind: 'outage', recovery };
     const master = masterOf(snapshot);

@@ -120,7 +120,7 @@ function doubts(
     snapshot.nodes.some((node) => node === target || sharesReplicationId(node, target));
   return [
     // A master that is only cut off may still serve other clients.
-    state === 'gone' && `Is the host of ${oldMaster} down, and not just unreachable from here?`,
+    state === 'unreachable' && `Is the host of ${oldMaster} down, and not just unreachable from here?`,
     state === 'hung' && `Has ${oldMaster} been unresponsive for longer than a slow command takes?`,
     !belongs && `Does ${newMaster} hold the data of this deployment?`,
     target.role === 'replica' &&
@@ -169,7 +169,7 @@ function oldMasterNote(snapshot: Snapshot): string {
   const state = masterState(snapshot);
   if (!master || state === 'replica') return '';
   const address = formatAddress(master.address);
-  if (state === 'dead' || state === 'gone')
+  if (state === 'dead' || state === 'unreachable')
     return ` Do not start ${address} before the failover: if it returns without its latest writes, the replicas discard them too.`;
   return ` When ${address} responds again, it becomes a replica.`;
 }

@@ -8,7 +8,7 @@ export const noReplica: Rule = {
   summary: 'A master without replicas.',
   check(snapshot) {
     // During an outage, the advice that ends the outage is more useful.
-    if (replicasOf(snapshot).length > 0 || masterState(snapshot) !== 'well') return [];
+    if (replicasOf(snapshot).length > 0 || masterState(snapshot) !== 'healthy') return [];
     const connected = masterOf(snapshot)?.replicas ?? [];
     return [
       {

@@ -17,7 +17,7 @@ export const nodeDown: Rule = {
 
 const symptoms: Readonly<Partial<Record<MasterState, string>>> = {
   dead: 'is down',
-  gone: 'is unreachable',
+  unreachable: 'is unreachable',
   hung: 'accepts connections but does not reply',
 };
 

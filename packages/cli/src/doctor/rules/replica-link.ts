@@ -17,7 +17,7 @@ export const replicaLink: Rule = {
   summary: 'Replicas whose link to the master is down.',
   check(snapshot) {
     // In an outage every replica has lost its link, and can still be promoted.
-    if (masterState(snapshot) !== 'well') return [];
+    if (masterState(snapshot) !== 'healthy') return [];
     // Another rule reports replicas that are down.
     const replicas = replicasOf(snapshot).filter((node) => !isDown(snapshot, node));
     const disconnected = replicas.filter((node) => isLinkDown(snapshot, node));

@@ -14,7 +14,7 @@ export const staleMaster: Rule = {
     const master = masterOf(snapshot);
     const state = masterState(snapshot);
     // In an outage, an unmonitored node may be the real master.
-    const seconds = [...replicasOf(snapshot), ...(state === 'well' ? snapshot.unmonitored : [])].filter(
+    const seconds = [...replicasOf(snapshot), ...(state === 'healthy' ? snapshot.unmonitored : [])].filter(
       (node) => node.role === 'master' && !(master && isSameProcess(node, master)),
     );
     const aliases = snapshot.nodes.filter((node) => master && node !== master && isSameProcess(node, master));

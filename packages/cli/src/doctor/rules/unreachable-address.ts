@@ -33,7 +33,7 @@ export const unreachableAddress: Rule = {
 function nodes(snapshot: Snapshot): Finding[] {
   return snapshot.nodes.filter(isUnresponsive).flatMap((node) => {
     if (!node.failure) return [];
-    if (node === masterOf(snapshot) && masterState(snapshot) !== 'unseen') return [];
+    if (node === masterOf(snapshot) && masterState(snapshot) !== 'unknown') return [];
     if (!isUp(viewsOf(snapshot, node)))
       return isConnected(snapshot, node) ? [unreachableForAll(node, node.failure)] : [];
     return [finding('node', node.address, node.failure, node === masterOf(snapshot) ? 'problem' : 'warning')];
