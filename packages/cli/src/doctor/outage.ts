@@ -1,4 +1,4 @@
-import { sameAddress } from '@switchmaster/core';
+import { addressKey, sameAddress } from '@switchmaster/core';
 import { type Row, toNumber } from '../replies.ts';
 import type { Precondition } from './advice.ts';
 import {
@@ -82,6 +82,14 @@ export const masterIsHealthy: Precondition = (snapshot) => {
   return state === 'unknown'
     ? 'Run the doctor from a host that can query the master first.'
     : 'Do not change this during the outage. Run the doctor again afterwards.';
+};
+
+/** The precondition of `REPLICAOF`, which deletes a node's data: it must be certain which node is the master. */
+export const sentinelsAgree: Precondition = (snapshot) => {
+  const reported = monitoringSentinels(snapshot).flatMap(({ masterAddress }) => masterAddress ?? []);
+  return new Set(reported.map(addressKey)).size > 1
+    ? 'Wait until all sentinels report the same master, then run the doctor again.'
+    : undefined;
 };
 
 /** `SENTINEL RESET` forgets every node that is down. An old master that returns after that is never demoted. */

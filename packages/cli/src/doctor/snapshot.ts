@@ -1,6 +1,6 @@
 import { addressKey, formatAddress, sameAddress, type NodeAddress } from '@switchmaster/core';
 import { type MonitoredMaster, parseMonitoredMaster } from '@switchmaster/core/internal';
-import type { Row } from '../replies.ts';
+import { type Row, toNumber } from '../replies.ts';
 
 /** Why a server could not be queried. */
 export interface ConnectionFailure {
@@ -109,10 +109,16 @@ export function monitoringSentinels({ sentinels }: Snapshot): SentinelSnapshot[]
   return sentinels.filter(({ masterAddress }) => masterAddress !== undefined);
 }
 
-/** The node that most sentinels report as the master. */
+/**
+ * The master according to the sentinels with the highest config epoch, and to most of those. The others have missed a
+ * failover and will adopt it, even if they are the majority.
+ */
 export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
   const votes = new Map<string, number>();
-  for (const { masterAddress } of monitoringSentinels(snapshot)) {
+  const sentinels = monitoringSentinels(snapshot);
+  const epochOf = ({ master }: SentinelSnapshot): number => toNumber(master.get('config-epoch')) ?? 0;
+  const latest = Math.max(...sentinels.map(epochOf));
+  for (const { masterAddress } of sentinels.filter((sentinel) => epochOf(sentinel) === latest)) {
     const key = masterAddress ? addressKey(masterAddress) : '';
     votes.set(key, (votes.get(key) ?? 0) + 1);
   }

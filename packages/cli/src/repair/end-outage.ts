@@ -41,7 +41,9 @@ export async function endOutage(
 ): Promise<string[]> {
   const recheck = async (): Promise<Recovery> => {
     const current = recoveryFor(await takeSnapshot(options, signal));
-    const isConfirmed = current?.question === undefined || current.question === confirmed.question;
+    // The commands may settle one of several questions, such as the one about replica-priority 0.
+    const questions = current?.question?.split(/(?<=\?) /) ?? [];
+    const isConfirmed = questions.every((question) => confirmed.question?.includes(question));
     if (current && isConfirmed && sameAddress(current.newMaster, confirmed.newMaster)) return current;
     throw new Error('The deployment has changed, so nothing was promoted. Run "switchmaster doctor".');
   };

@@ -23,8 +23,9 @@ assertNoLeaks();
  * An operator follows the doctor's advice to the letter in random outages, and knows only which nodes have an
  * append-only file. SWITCHMASTER_SEEDS=200 runs the seeds 1 to 200.
  */
-const seedCount = Number(process.env['SWITCHMASTER_SEEDS'] ?? 5);
-const scenarios = Array.from({ length: seedCount }, (_, i) => scenarioOf(i + 1));
+const seedCount = Number(process.env['SWITCHMASTER_SEEDS'] ?? 0);
+const seeds = seedCount > 0 ? Array.from({ length: seedCount }, (_, i) => i + 1) : [1, 2, 3, 11, 66];
+const scenarios = seeds.map(scenarioOf);
 
 const diagnose = async (cluster: Cluster) =>
   sortSnapshot(await takeSnapshot(optionsFor(cluster, { connectTimeoutMs: 5000, commandTimeoutMs: 5000 })));

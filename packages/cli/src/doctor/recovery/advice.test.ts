@@ -105,7 +105,7 @@ describe('recoveryAdvice()', () => {
     [
       'prefers a master that ran after the replica lost its link',
       outage(cutOffLong, soon),
-      /^Recover the newest data first: 10.0.0.1:6379 may have newer data .* lost or unavailable\?/,
+      /^Recover the newest data first: 10.0.0.1:6379 may have newer data (?!.*Do not start).* lost or unavailable\?/,
     ],
     [
       'starts the master first if no node responds',
@@ -118,7 +118,7 @@ describe('recoveryAdvice()', () => {
         replica('10.0.0.2', { db0: 'keys=50' }),
         replica('10.0.0.3', { db0: 'keys=550', slave_repl_offset: 1, master_link_down_since_seconds: -1 }),
       ]),
-      /Is the data of 10.0.0.3:6379 the newest\?.* 550 keys/,
+      /550 keys.* Is the data of 10.0.0.3:6379 the newest\?/,
     ],
     [
       'does not guess while a replica rejects the credentials',

@@ -43,7 +43,9 @@ export function recoveryAdvice(snapshot: Snapshot): Advice | string {
     const seconds = Math.max(0, Math.ceil(dueMs / 1000)) + 2;
     return `Wait: the sentinels will promote a replica within ${seconds} s.${oldMasterNote(snapshot)}`;
   }
-  const promotion = promote(snapshot, target, replicas);
+  // If the master may have newer data, the advice is to start it.
+  const note = newer.some((node) => node === masterOf(snapshot)) ? '' : oldMasterNote(snapshot);
+  const promotion = promote(snapshot, target, replicas, note);
   const questions = [
     newer.length > 0 && `Is the data of ${list(addressesOf(newer))} lost or unavailable?`,
     ...doubts(snapshot, target, replicas),
@@ -78,12 +80,13 @@ function promote(
   snapshot: Snapshot,
   target: NodeSnapshot,
   replicas: readonly NodeSnapshot[],
+  note: string,
 ): Omit<Advice, 'preconditions'> {
   const canForce = target !== masterOf(snapshot) && !areNodesLocked(snapshot);
   const commands = canForce ? forcedFailover(snapshot, target) : undefined;
   if (!commands) return manualFailover(snapshot, target, replicas);
   const retry = isFailingOver(snapshot) ? ' If the reply is INPROG, try again after 10 s.' : '';
-  return { text: `${oldMasterNote(snapshot)}${retry}`, commands, newMaster: target.address };
+  return { text: `${note}${retry}`, commands, newMaster: target.address };
 }
 
 function describeTarget({ address, role }: NodeSnapshot): string {
@@ -128,7 +131,7 @@ function doubts(
       `May ${newMaster} become the master, despite its replica-priority 0?`,
     withData.length > 1 &&
       withData.some(hasLostOffset) &&
-      `Is the data of ${newMaster} the newest? A replica lost its offset in a restart, so only sizes can be compared: ${list(sizes)}.`,
+      `A replica lost its offset in a restart, so only sizes can be compared: ${list(sizes)}. Is the data of ${newMaster} the newest?`,
   ];
 }
 

@@ -16,17 +16,17 @@ export const masterAddress: Rule = {
       ([master, sentinels]) => `${master} (according to ${list(addressesOf(sentinels))})`,
     );
     const master = masterOf(snapshot);
-    const minority = monitoringSentinels(snapshot).filter(
+    const outdated = monitoringSentinels(snapshot).filter(
       (one) => !master || !one.masterAddress || !sameAddress(one.masterAddress, master.address),
     );
-    const fix = master && monitorMaster(snapshot, minority, master.address);
+    const fix = master && monitorMaster(snapshot, outdated, master.address);
     return [
       {
         severity: 'problem',
         what: `The sentinels report ${groups.size} masters: ${list(views)}.`,
         why: 'Clients write to different masters, depending on the sentinel they query. Only the writes to one of them will survive.',
         todo: {
-          text: `After a failover, they agree within seconds, so run the doctor again. If they still differ, reconfigure the minority.${fix?.text ?? ''}`,
+          text: `After a failover, they agree within seconds, so run the doctor again. If they still differ, reconfigure those with an outdated master.${fix?.text ?? ''}`,
           commands: fix?.commands ?? [],
         },
         about: addressesOf([...groups.values()].flat()),

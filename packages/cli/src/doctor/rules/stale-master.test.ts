@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { aNode, healthySnapshot, info, nodes } from '../../../test/healthy-snapshot.ts';
+import { aNode, healthySnapshot, info, masterRow, nodes, sentinels } from '../../../test/healthy-snapshot.ts';
 import { planFixes } from '../../repair/fixes.ts';
 import { runRules } from '../run-rules.ts';
 import { staleMaster } from './stale-master.ts';
@@ -38,4 +38,16 @@ it('never makes the master a replica of its own second address', () => {
   expect(found).toMatchObject([{ rule: 'stale-master', severity: 'problem', about: ['10.0.0.2:6379'] }]);
   expect(found[0]?.todo).not.toContain('REPLICAOF');
   expect(planFixes(snapshot)).toEqual([]);
+});
+
+it('does not demote the new master when most sentinels return with an old config epoch', () => {
+  const snapshot = healthySnapshot({
+    ...nodes({ '10.0.0.2': { role: 'master', replicates: undefined } }),
+    ...sentinels({
+      1: { masterAddress: { host: '10.0.0.2', port: 6379 }, master: masterRow({ 'config-epoch': 4 }) },
+    }),
+  });
+  const found = runRules(snapshot);
+  expect(found.find(({ rule }) => rule === 'stale-master')?.about).toEqual(['10.0.0.1:6379']);
+  expect(found.filter(({ todo }) => todo.includes('REPLICAOF'))).toEqual([]);
 });

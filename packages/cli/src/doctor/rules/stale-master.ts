@@ -1,7 +1,7 @@
 import { formatAddress } from '@switchmaster/core';
 import { type Advice, replicate } from '../advice.ts';
 import { count } from '../format.ts';
-import { keyCount, masterState, sharesReplicationId } from '../outage.ts';
+import { keyCount, masterIsHealthy, masterState, sentinelsAgree, sharesReplicationId } from '../outage.ts';
 import { recoveryAdvice } from '../recovery/advice.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { resetSentinels } from '../sentinel-reset.ts';
@@ -72,5 +72,6 @@ function demote(node: NodeSnapshot, master: NodeSnapshot): Advice {
       ? `It shares no replication history with the master. Does ${formatAddress(node.address)} belong to this deployment, and may its ${data} be deleted?`
       : undefined,
     commands: replicate([node], master),
+    preconditions: [masterIsHealthy, sentinelsAgree],
   };
 }

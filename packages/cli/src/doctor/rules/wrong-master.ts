@@ -1,5 +1,6 @@
 import { formatAddress, type NodeAddress, sameAddress } from '@switchmaster/core';
 import { replicate } from '../advice.ts';
+import { masterIsHealthy, sentinelsAgree } from '../outage.ts';
 import type { Finding, Rule } from '../rule.ts';
 import { isSameProcess, masterOf, type NodeSnapshot, replicasOf, type Snapshot } from '../snapshot.ts';
 
@@ -33,6 +34,7 @@ function checkReplica(node: NodeSnapshot, master: NodeSnapshot, snapshot: Snapsh
           ? undefined
           : `Is ${formatAddress(replicates)} a different node, and not a second address of the master?`,
         commands: replicate([node], master),
+        preconditions: [masterIsHealthy, sentinelsAgree],
       },
       about: [formatAddress(address)],
     },
@@ -52,6 +54,7 @@ function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Sn
       todo: {
         text: 'Make it replicate the master, unless this is intended, as for a backup.',
         commands: replicate([node], master),
+        preconditions: [masterIsHealthy, sentinelsAgree],
       },
       about: [formatAddress(address)],
     },
