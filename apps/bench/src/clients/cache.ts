@@ -1,3 +1,4 @@
+import { until } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
 import type { Client, ClientSpec } from './types.ts';
 
@@ -40,7 +41,8 @@ export const plainCache: ClientSpec['connect'] = async ({ address: { host, port 
 
 async function connected(store: Keyv, onClose?: () => unknown): Promise<Client> {
   store.on('error', () => {});
-  await store.get('connected');
+  // Our store reports a miss while it is still loading its client library or connecting.
+  await until(async () => (await store.set('connected', true)) && (await store.get('connected')));
   return {
     set: (key, value) => store.set(key, value),
     get: (key) => store.get(key),
