@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { eventually } from '@switchmaster/testing';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import {
@@ -32,17 +33,17 @@ interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly clients: ClientFactory<Client>;
-  readonly made: readonly Client[];
+  readonly created: readonly Client[];
 }
 
 async function createFixture(options: Partial<ClientFactoryOptions<Client>> = {}): Promise<Fixture> {
   const fakes = await startFakes();
   const resolver = fastResolver({ sentinels: fakes.addresses });
-  const made: Client[] = [];
+  const created: Client[] = [];
   const clients = createClientFactory<Client>(resolver, {
     create: (address) => {
       const client = { address, closed: false };
-      made.push(client);
+      created.push(client);
       return client;
     },
     close: (client) => (client.closed = true),
@@ -50,7 +51,7 @@ async function createFixture(options: Partial<ClientFactoryOptions<Client>> = {}
     ...options,
   });
   return {
-    ...{ fakes, resolver, clients, made },
+    ...{ fakes, resolver, clients, created },
     async [Symbol.asyncDispose]() {
       await clients.close();
       await resolver.close();
@@ -68,13 +69,16 @@ function promote({ fakes }: Fixture): void {
   fakes.promote(at(fakes.sentinels, 0), fakes.replica);
 }
 
+const timeOut = (): Promise<never> =>
+  Promise.reject(Object.assign(new ClassifiedError('lost'), { message: 'Command timed out' }));
+
 const portOf = async ({ address }: Client): Promise<number> => address.port;
 
 /** A call that the test settles. */
 class PendingCall<T> {
   resolve!: (value: T) => void;
   reject!: (error: Error) => void;
-  readonly answer: Promise<T> = new Promise((resolve, reject) => {
+  readonly result: Promise<T> = new Promise((resolve, reject) => {
     this.resolve = resolve;
     this.reject = reject;
   });
@@ -92,7 +96,7 @@ describe('calls through a client factory', () => {
 
   it('wait during a hold, then go to the new master', async () => {
     await using fixture = await createFixture();
-    const { clients, fakes, made } = fixture;
+    const { clients, fakes, created } = fixture;
     await clients.run(portOf);
     await hold(fixture);
     const order: number[] = [];
@@ -102,28 +106,28 @@ describe('calls through a client factory', () => {
     promote(fixture);
     expect(await Promise.all(waiting)).toEqual([1, 2, 3].map(() => fakes.replica.port));
     expect(order).toEqual([1, 2, 3]);
-    await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
+    await eventually(() => expect(created.map(({ closed }) => closed)).toEqual([true, false]));
   });
 
   it('are limited to maxPending at a time', async () => {
     await using fixture = await createFixture({ maxPending: 2 });
     const calls = [new PendingCall<number>(), new PendingCall<number>(), new PendingCall<number>()];
-    let input = 0;
-    const answers = calls.map(({ answer }) => fixture.clients.run(() => (input++, answer)));
-    await eventually(() => expect(input).toBe(2));
+    let attempts = 0;
+    const results = calls.map(({ result }) => fixture.clients.run(() => (attempts++, result)));
+    await eventually(() => expect(attempts).toBe(2));
     at(calls, 0).resolve(0);
-    await eventually(() => expect(input).toBe(3));
+    await eventually(() => expect(attempts).toBe(3));
     calls.forEach(({ resolve }, i) => resolve(i));
-    expect(await Promise.all(answers)).toEqual([0, 1, 2]);
+    expect(await Promise.all(results)).toEqual([0, 1, 2]);
   });
 
   it("reject with the server's error and are not retried", async () => {
     await using fixture = await createFixture();
-    let input = 0;
+    let attempts = 0;
     const wrong = new Error('WRONGTYPE');
-    const call = fixture.clients.run(() => (input++, Promise.reject(wrong)), { repeat: 'lost' });
+    const call = fixture.clients.run(() => (attempts++, Promise.reject(wrong)), { repeat: 'lost' });
     await expect(call).rejects.toBe(wrong);
-    expect(input).toBe(1);
+    expect(attempts).toBe(1);
   });
 
   it('fail after masterTimeoutMs with the reason', async () => {
@@ -138,70 +142,165 @@ describe('calls through a client factory', () => {
       throw new ClassifiedError('lost');
     };
     await using fixture = await createFixture({ masterTimeoutMs: 300, create });
+    await fixture.resolver.master();
     await expect(fixture.clients.run(portOf)).rejects.toThrow(/lost|The sentinels report/i);
   });
 
-  const cases: [trouble: CallFailure, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
+  const cases: [failure: CallFailure, repeat: RunOptions['repeat'], outcome: string, times: number][] = [
     ['refused', 'never', 'refused', 1],
-    ['refused', undefined, 'answered', 2],
+    ['refused', undefined, 'resolved', 2],
     ['lacks-replicas', undefined, 'lacks-replicas', 1],
     ['lost', undefined, 'lost', 1],
     ['lost', 'moved', 'lost', 1],
-    ['lost', 'lost', 'answered', 2],
+    ['lost', 'lost', 'resolved', 2],
   ];
-  it.each(cases)('that fail as %s, with `repeat: %s`, are %s', async (kind, repeat, outcome, times) => {
+  it.each(cases)('that fail as %s, with `repeat: %s`, end as %s', async (kind, repeat, outcome, times) => {
     await using fixture = await createFixture();
-    let input = 0;
+    let attempts = 0;
     const call = async (): Promise<string> => {
-      if (++input === 1) throw new ClassifiedError(kind);
-      return 'answered';
+      if (++attempts === 1) throw new ClassifiedError(kind);
+      return 'resolved';
     };
-    const answer = fixture.clients
+    const result = fixture.clients
       .run(call, { repeat })
       .catch((error: unknown) => (error as ClassifiedError).message);
-    expect([await answer, input]).toEqual([outcome, times]);
+    expect([await result, attempts]).toEqual([outcome, times]);
   });
 
   it('cause no MaxListenersExceededWarning when many are refused', async () => {
     await using fixture = await createFixture();
     const warnings: string[] = [];
-    const note = ({ message }: Error): number => warnings.push(message);
-    process.on('warning', note);
-    onTestFinished(() => void process.off('warning', note));
-    let input = 0;
+    const record = ({ message }: Error): number => warnings.push(message);
+    process.on('warning', record);
+    onTestFinished(() => void process.off('warning', record));
+    let attempts = 0;
     const call = async (): Promise<void> => {
-      if (++input <= 24) throw new ClassifiedError('refused');
+      if (++attempts <= 24) throw new ClassifiedError('refused');
     };
     await Promise.all(Array.from({ length: 24 }, () => fixture.clients.run(call)));
-    expect([input, warnings]).toEqual([48, []]);
+    expect([attempts, warnings]).toEqual([48, []]);
   });
 
   it('that are blocking continue on the new master', async () => {
     await using fixture = await createFixture();
     const { clients, fakes } = fixture;
     const old = new PendingCall<number>();
-    let input = 0;
-    const call = (client: Client): Promise<number> => (++input === 1 ? old.answer : portOf(client));
-    const answer = clients.run(call, { repeat: 'moved', blocking: true });
-    await eventually(() => expect(input).toBe(1));
+    let attempts = 0;
+    const call = (client: Client): Promise<number> => (++attempts === 1 ? old.result : portOf(client));
+    const result = clients.run(call, { repeat: 'moved', blocking: true });
+    await eventually(() => expect(attempts).toBe(1));
     await hold(fixture);
     promote(fixture);
-    await eventually(() => expect(fixture.made).toHaveLength(2));
+    await eventually(() => expect(fixture.created).toHaveLength(2));
     old.reject(new ClassifiedError('lost'));
-    expect(await answer).toBe(fakes.replica.port);
+    expect(await result).toBe(fakes.replica.port);
   });
 
-  it('replace an unresponsive client, which is closed after its last call', async () => {
+  it('do not overtake a call that timed out: its client is closed first, after its last call', async () => {
     await using fixture = await createFixture();
-    const { clients, made } = fixture;
-    const slow = new PendingCall<string>();
-    const slowAnswer = clients.run(() => slow.answer);
-    await expect(clients.run(() => Promise.reject(new ClassifiedError('lost')))).rejects.toThrow('lost');
-    expect(await clients.run(portOf)).toBe(fixture.fakes.master.port);
-    expect(made.map(({ closed }) => closed)).toEqual([false, false]);
-    slow.resolve('late');
-    expect(await slowAnswer).toBe('late');
-    await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false]));
+    const { clients, created } = fixture;
+    const blocked = new PendingCall<string>();
+    const blockedResult = clients.run(() => blocked.result, { blocking: true });
+    await expect(clients.run(timeOut)).rejects.toThrow('timed out');
+    const next = clients.run(async (client) => [created.indexOf(client), at(created, 0).closed]);
+    expect(await clients.get()).toBe(at(created, 1));
+    expect(created.map(({ closed }) => closed)).toEqual([false, false]);
+    blocked.resolve('late');
+    expect(await blockedResult).toBe('late');
+    expect(await next).toEqual([1, true]);
+  });
+
+  it('wait no longer than masterTimeoutMs for the calls of an unresponsive client', async () => {
+    await using fixture = await createFixture({ masterTimeoutMs: 1000 });
+    const { clients, created } = fixture;
+    await clients.get();
+    void clients.run(() => new PendingCall().result, { blocking: true });
+    await expect(clients.run(timeOut)).rejects.toThrow('timed out');
+    expect(await clients.run(async () => created.map(({ closed }) => closed))).toEqual([true, false]);
+  });
+
+  it('do not overtake a call in flight after renew(), unless it is blocking', async () => {
+    await using fixture = await createFixture();
+    const { clients, created } = fixture;
+    await clients.run(portOf);
+    const [write, pop] = [new PendingCall<number>(), new PendingCall<number>()];
+    const order: string[] = [];
+    void clients.run(() => (order.push('pop'), pop.result), { blocking: true });
+    void clients.run(() => (order.push('write'), write.result));
+    await eventually(() => expect(order).toHaveLength(2));
+    clients.renew();
+    const next = clients.run(async () => order.push('next'));
+    await clients.get();
+    await new Promise(setImmediate);
+    order.push('reply');
+    write.resolve(1);
+    await next;
+    expect([order, at(created, 0).closed]).toEqual([['pop', 'write', 'reply', 'next'], false]);
+    pop.resolve(1);
+    await eventually(() => expect(at(created, 0).closed).toBe(true));
+  });
+
+  it('are retried before later calls', async () => {
+    await using fixture = await createFixture();
+    const order: string[] = [];
+    const refuseOnce = async (): Promise<void> => {
+      if (order.push('first') === 1) throw new ClassifiedError('refused');
+    };
+    const first = fixture.clients.run(refuseOnce);
+    await eventually(() => expect(order).not.toEqual([]), { intervalMs: 1 });
+    await Promise.all([first, fixture.clients.run(async () => order.push('second'))]);
+    expect(order).toEqual(['first', 'first', 'second']);
+  });
+
+  it.each([
+    ['times out', timeOut, 1],
+    ['always loses its connection', () => Promise.reject(new ClassifiedError('lost')), 3],
+  ])("are not run 17 times on a healthy master if one %s, with repeat: 'lost'", async (_, fail, expected) => {
+    await using fixture = await createFixture();
+    let attempts = 0;
+    const call = fixture.clients.run(() => (attempts++, fail()), { repeat: 'lost' });
+    await expect(call).rejects.toBeInstanceOf(ClassifiedError);
+    expect(attempts).toBe(expected);
+  });
+
+  it("that time out on a dead master are retried on the next one, with repeat: 'lost'", async () => {
+    await using fixture = await createFixture();
+    const { clients, fakes } = fixture;
+    const call = async (client: Client): Promise<number> => {
+      if (client.address.port === fakes.replica.port) return await portOf(client);
+      await fakes.master.close();
+      return await timeOut();
+    };
+    const result = clients.run(call, { repeat: 'lost' });
+    await eventually(() => expect(fixture.created).toHaveLength(2));
+    fakes.announce(fakes.replica);
+    fakes.replica.promote();
+    expect(await result).toBe(fakes.replica.port);
+  });
+
+  it('that throw synchronously are rejected, and do not block the queue', async () => {
+    await using fixture = await createFixture({ maxPending: 1 });
+    const failing = fixture.clients.run(() => {
+      throw new Error('boom');
+    });
+    const next = fixture.clients.run(portOf);
+    await expect(failing).rejects.toThrow('boom');
+    expect(await next).toBe(fixture.fakes.master.port);
+  });
+
+  it('keep their AsyncLocalStorage context when queued and when retried', async () => {
+    await using fixture = await createFixture();
+    const storage = new AsyncLocalStorage<string>();
+    await fixture.clients.run(portOf);
+    await hold(fixture);
+    const seen: (string | undefined)[] = [];
+    const call = async (): Promise<void> => {
+      if (seen.push(storage.getStore()) <= 2) throw new ClassifiedError('refused');
+    };
+    const calls = ['a', 'b'].map((store) => storage.run(store, () => fixture.clients.run(call)));
+    promote(fixture);
+    await Promise.all(calls);
+    expect(seen).toEqual(['a', 'b', 'a', 'b']);
   });
 
   it("reject with the factory's close reason, and immediately after that", async () => {
@@ -212,6 +311,76 @@ describe('calls through a client factory', () => {
     const reason = new Error('closed by the user');
     await Promise.all([fixture.clients.close(reason), expect(waiting).rejects.toBe(reason)]);
     await expect(fixture.clients.run(portOf)).rejects.toMatchObject({ code: 'CLOSED' });
+  });
+});
+
+describe('the result of a call', () => {
+  /** Starts a call on the old master, and returns once the promotion of another one is overdue. */
+  async function startLateCall(fixture: Fixture, options: RunOptions = {}) {
+    const { clients, fakes } = fixture;
+    const late = new PendingCall<number>();
+    let isSent = false;
+    const call = (client: Client): Promise<number> =>
+      isSent ? portOf(client) : ((isSent = true), late.result);
+    const outcome = clients.run(call, options).catch((error: unknown) => error);
+    await eventually(() => expect(isSent).toBe(true));
+    await hold(fixture);
+    const dueAt = performance.now() + 150;
+    await eventually(() => performance.now() > dueAt);
+    return { outcome, reply: () => late.resolve(fakes.master.port) };
+  }
+
+  it.each([
+    ['before', undefined],
+    ['after', undefined],
+    ['before', 'never'],
+    ['before', 'moved'],
+    ['after', 'lost'],
+  ] as const)('is not returned if it arrives too late, %s the move (repeat: %s)', async (when, repeat) => {
+    await using fixture = await createFixture();
+    const { outcome, reply } = await startLateCall(fixture, { repeat });
+    if (when === 'before') reply();
+    promote(fixture);
+    await eventually(() => expect(fixture.created).toHaveLength(2));
+    reply();
+    const inDoubt: unknown = expect.objectContaining({ code: 'IN_DOUBT' });
+    const isRetried = repeat === 'moved' || repeat === 'lost';
+    expect(await outcome).toEqual(
+      isRetried ? fixture.fakes.replica.port : inDoubt,
+    );
+  });
+
+  it('is returned if the failover is aborted', async () => {
+    await using fixture = await createFixture();
+    const { fakes } = fixture;
+    const { outcome, reply } = await startLateCall(fixture);
+    reply();
+    fakes.abort(at(fakes.sentinels, 0));
+    expect(await outcome).toBe(fakes.master.port);
+  });
+
+  it('is not returned if the events of a failover are still unread after an event-loop stall', async () => {
+    await using fixture = await createFixture();
+    const { clients, fakes } = fixture;
+    await clients.run(portOf);
+    const call = async (): Promise<string> => {
+      fakes.select(at(fakes.sentinels, 0), fakes.replica);
+      promote(fixture);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);
+      return 'OK';
+    };
+    await expect(clients.run(call)).rejects.toMatchObject({ code: 'IN_DOUBT' });
+  });
+
+  it('is returned if it arrives while the factory closes, before the resolver is closed', async () => {
+    const pending = new PendingCall<string>();
+    await using fixture = await createFixture({ close: () => pending.resolve('OK') });
+    let isSent = false;
+    const result = fixture.clients.run(() => ((isSent = true), pending.result));
+    await eventually(() => expect(isSent).toBe(true));
+    await fixture.clients.close();
+    await fixture.resolver.close();
+    expect(await result).toBe('OK');
   });
 });
 

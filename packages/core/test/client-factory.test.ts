@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { eventually, startCluster, retryOnStall } from '@switchmaster/testing';
+import { connectRedis, eventually, startCluster, retryOnStall } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import {
   createClientFactory,
@@ -33,7 +33,7 @@ interface Fixture extends AsyncDisposable {
   readonly fakes: Fakes;
   readonly resolver: Resolver;
   readonly clients: ClientFactory<Client>;
-  readonly made: Client[];
+  readonly created: Client[];
   readonly errors: string[];
   /** Runs before each client is created. It may throw. */
   beforeCreate: (address: NodeAddress) => void | Promise<void>;
@@ -43,14 +43,14 @@ interface Fixture extends AsyncDisposable {
 async function createFixture(options: Partial<ResolverOptions> = {}, host?: string): Promise<Fixture> {
   const fakes = await startFakes(host === undefined ? {} : { host });
   const resolver = fastResolver({ sentinels: fakes.addresses, ...options });
-  const made: Client[] = [];
+  const created: Client[] = [];
   const errors: string[] = [];
   resolver.on('error', ({ message }) => void errors.push(message));
   const clients = createClientFactory<Client>(resolver, {
     create: async (address) => {
       await fixture.beforeCreate(address);
       const client = { address, closed: false };
-      made.push(client);
+      created.push(client);
       return client;
     },
     close: async (client) => {
@@ -59,7 +59,7 @@ async function createFixture(options: Partial<ResolverOptions> = {}, host?: stri
     },
   });
   const fixture: Fixture = {
-    ...{ fakes, resolver, clients, made, errors },
+    ...{ fakes, resolver, clients, created, errors },
     beforeCreate: () => {},
     beforeClose: () => {},
     async [Symbol.asyncDispose]() {
@@ -79,51 +79,51 @@ function failOver({ fakes }: Fixture): void {
 describe('a client factory', () => {
   it('creates one client per master, on demand', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes } = fixture;
-    expect(made).toEqual([]);
+    const { clients, created, fakes } = fixture;
+    expect(created).toEqual([]);
     const [one, two] = await Promise.all([clients.get(within(20_000)), clients.get(within(20_000))]);
     expect(one).toBe(two);
     expect(await clients.get()).toBe(one);
-    expect(made).toEqual([{ address: addressOnly(fakes.master), closed: false }]);
+    expect(created).toEqual([{ address: addressOnly(fakes.master), closed: false }]);
   });
 
   it("closes the old master's client and creates a new one", async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes } = fixture;
+    const { clients, created, fakes } = fixture;
     const old = await clients.get(within(20_000));
     failOver(fixture);
     await eventually(() => expect(old.closed).toBe(true));
     const fresh = await clients.get(within(20_000));
     expect(fresh.address).toEqual(addressOnly(fakes.replica));
-    expect(made).toHaveLength(2);
+    expect(created).toHaveLength(2);
   });
 
   it('creates the next client at the move, before it is requested', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes } = fixture;
+    const { clients, created, fakes } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(fixture.resolver.topology.phase).toBe('holding'));
-    expect(made).toHaveLength(1);
+    expect(created).toHaveLength(1);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(made).toHaveLength(2));
-    expect(await clients.get(within(20_000))).toBe(made[1]);
-    expect(made[1]).toEqual({ address: addressOnly(fakes.replica), closed: false });
+    await eventually(() => expect(created).toHaveLength(2));
+    expect(await clients.get(within(20_000))).toBe(created[1]);
+    expect(created[1]).toEqual({ address: addressOnly(fakes.replica), closed: false });
   });
 
   it('creates no client at a move if none was ever requested', async () => {
     await using fixture = await createFixture();
-    const { made, fakes, resolver } = fixture;
+    const { created, fakes, resolver } = fixture;
     await resolver.master(within(20_000));
     failOver(fixture);
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     await resolver.master(within(20_000));
-    expect(made).toEqual([]);
+    expect(created).toEqual([]);
   });
 
   it('creates the client on demand if that failed at the move', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes } = fixture;
+    const { clients, created, fakes } = fixture;
     await clients.get(within(20_000));
     const tried: NodeAddress[] = [];
     fixture.beforeCreate = (address) => {
@@ -134,12 +134,12 @@ describe('a client factory', () => {
     await eventually(() => expect(tried).toEqual([addressOnly(fakes.replica)]));
     fixture.beforeCreate = () => {};
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
-    expect(made).toHaveLength(2);
+    expect(created).toHaveLength(2);
   });
 
   it('closes a client that was still being created when its master was replaced', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes, resolver } = fixture;
+    const { clients, created, fakes, resolver } = fixture;
     const first = await clients.get(within(20_000));
     let finish: (() => void) | undefined;
     fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
@@ -151,14 +151,14 @@ describe('a client factory', () => {
     await eventually(() => expect(resolver.topology.master).toEqual(addressOnly(fakes.master)));
     const last = await clients.get(within(20_000));
     finish?.();
-    await eventually(() => expect(made.map(({ closed }) => closed)).toEqual([true, false, true]));
-    expect(made).toEqual([first, last, { address: addressOnly(fakes.replica), closed: true }]);
+    await eventually(() => expect(created.map(({ closed }) => closed)).toEqual([true, false, true]));
+    expect(created).toEqual([first, last, { address: addressOnly(fakes.replica), closed: true }]);
     expect(last.address).toEqual(addressOnly(fakes.master));
   });
 
   it('never returns a client of a former master, even to a caller that was waiting for it', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes } = fixture;
+    const { clients, created, fakes } = fixture;
     let finish = (): void => {};
     fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
     const waiting = clients.get(within(20_000));
@@ -170,8 +170,8 @@ describe('a client factory', () => {
     await eventually(() => expect(fixture.resolver.topology.master).toEqual(addressOnly(fakes.replica)));
     slow();
     expect((await waiting).address).toEqual(addressOnly(fakes.replica));
-    await eventually(() => expect(made.filter(({ closed }) => closed)).toHaveLength(1));
-    expect(made.find(({ closed }) => closed)?.address).toEqual(addressOnly(fakes.master));
+    await eventually(() => expect(created.filter(({ closed }) => closed)).toHaveLength(1));
+    expect(created.find(({ closed }) => closed)?.address).toEqual(addressOnly(fakes.master));
   });
 
   it('waits while traffic is held', async () => {
@@ -231,7 +231,7 @@ describe('a client factory', () => {
 
   it('can be aborted while a client is being created, and the next caller gets that client', async () => {
     await using fixture = await createFixture();
-    const { clients, made } = fixture;
+    const { clients, created } = fixture;
     let finish = (): void => {};
     fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
     await fixture.resolver.master(within(20_000));
@@ -243,7 +243,7 @@ describe('a client factory', () => {
     await expect(clients.get({ signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
     finish();
     const client = await clients.get(within(20_000));
-    expect(made).toEqual([client]);
+    expect(created).toEqual([client]);
   });
 
   it('closes its client on close(), leaves the resolver open, and returns no more clients', async () => {
@@ -254,7 +254,7 @@ describe('a client factory', () => {
     expect(client.closed).toBe(true);
     await expect(clients.get()).rejects.toMatchObject({
       code: 'CLOSED',
-      message: 'the client factory was closed',
+      message: 'The client factory is closed.',
     });
     expect(await resolver.master()).toEqual(addressOnly(fakes.master));
     await clients.close();
@@ -262,21 +262,21 @@ describe('a client factory', () => {
 
   it('rejects pending calls on close(), and closes a client that is created afterwards', async () => {
     await using fixture = await createFixture();
-    const { clients, made } = fixture;
+    const { clients, created } = fixture;
     let finish: (() => void) | undefined;
     fixture.beforeCreate = () => new Promise((resolve) => (finish = resolve));
     const waiting = clients.get(within(20_000));
     await eventually(() => expect(finish).toBeDefined());
     await clients.close();
     await expect(waiting).rejects.toMatchObject({ code: 'CLOSED' });
-    expect(made).toEqual([]);
+    expect(created).toEqual([]);
     finish?.();
-    await eventually(() => expect(made).toMatchObject([{ closed: true }]));
+    await eventually(() => expect(created).toMatchObject([{ closed: true }]));
   });
 
   it('creates no client for a call that was pending at close()', async () => {
     await using fixture = await createFixture();
-    const { clients, made, fakes, resolver } = fixture;
+    const { clients, created, fakes, resolver } = fixture;
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
@@ -284,7 +284,7 @@ describe('a client factory', () => {
     await clients.close();
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     await expect(waiting).rejects.toMatchObject({ code: 'CLOSED' });
-    expect(made).toMatchObject([{ closed: true }]);
+    expect(created).toMatchObject([{ closed: true }]);
   });
 
   it('rejects pending calls when its resolver is closed', async () => {
@@ -343,4 +343,34 @@ it('a client that cannot reconnect survives a real failover', () =>
     const after = await clients.get(within(20_000));
     expect(await sendCommand(after, 'SET after 1')).toBe('+OK');
     expect(after.remotePort).toBe((await cluster.masterAfter(old)).port);
+  }));
+
+it('run() fails no call and loses no write in a planned failover', () =>
+  retryOnStall(async () => {
+    await using cluster = await startCluster({ replicas: 1 });
+    await using resolver = resolverOf(cluster);
+    await using clients = createClientFactory(resolver, {
+      create: (address) => connectRedis(address),
+      close: (client) => client.close(),
+    });
+    const old = await cluster.settled();
+    let acknowledged = 0;
+    let isWriting = true;
+    const write = async (): Promise<void> => {
+      await clients.run((client) => client.command('INCR', 'counter'));
+      acknowledged++;
+    };
+    const keepWriting = async (): Promise<void> => {
+      for (;;) {
+        await write();
+        if (!isWriting) return;
+      }
+    };
+    await write();
+    const failover = cluster.failover().then(() => cluster.masterAfter(old));
+    const [master] = await Promise.all([
+      failover.finally(() => (isWriting = false)),
+      ...Array.from({ length: 5 }, keepWriting),
+    ]);
+    expect(await master.command('GET', 'counter')).toBe(String(acknowledged));
   }));

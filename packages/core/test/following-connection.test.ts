@@ -28,7 +28,7 @@ async function createFixture(
     {
       hold: () => calls.push('hold'),
       release: () => calls.push('release'),
-      reconnect: (to) => calls.push(`leave for ${to ? formatAddress(to) : 'another'}`),
+      reconnect: (to) => calls.push(`reconnect to ${to ? formatAddress(to) : 'another'}`),
     },
   );
   return {
@@ -66,7 +66,7 @@ describe('FollowingConnection', () => {
     await eventually(() => expect(calls).toEqual(['hold']));
     expect(connection.isHeld).toBe(true);
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
-    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `reconnect to ${name(fakes.replica)}`]));
     expect(connection.isHeld).toBe(false);
     socket.destroy();
   });
@@ -106,7 +106,7 @@ describe('FollowingConnection', () => {
     await eventually(() => expect(resolver.replicas()).toHaveLength(0));
     expect(calls).toEqual([]);
     fakes.replica.role = 'master';
-    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.master)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `reconnect to ${name(fakes.master)}`]));
     socket.destroy();
   });
 
@@ -117,7 +117,7 @@ describe('FollowingConnection', () => {
     const socket = await open(fixture);
     expect(connection.address).toMatchObject({ port: fakes.master.port });
     fakes.replica.link = 'connected';
-    await eventually(() => expect(calls).toEqual(['hold', `leave for ${name(fakes.replica)}`]));
+    await eventually(() => expect(calls).toEqual(['hold', `reconnect to ${name(fakes.replica)}`]));
     socket.destroy();
   });
 
@@ -153,7 +153,7 @@ describe('FollowingConnection with slow commands', () => {
   const master = { host: '127.0.0.1', port: 1 };
 
   /** Records the calls to the connection's owner while the test drives a fake resolver. */
-  async function script(slowestMs: number) {
+  async function withFakeResolver(slowestMs: number) {
     let follower: Follower | undefined;
     const resolver = {
       topology: { phase: 'following', master },
@@ -178,7 +178,7 @@ describe('FollowingConnection with slow commands', () => {
   }
 
   it('holds once as soon as a failover starts, until the resolver ends the hold', async () => {
-    const { connection, calls, follower } = await script(40);
+    const { connection, calls, follower } = await withFakeResolver(40);
     follower()?.prepare?.(10);
     follower()?.prepare?.(10);
     expect(calls).toEqual(['hold']);
@@ -189,14 +189,14 @@ describe('FollowingConnection with slow commands', () => {
   });
 
   it('releases by itself if the resolver does not start a hold', async () => {
-    const { connection, calls, follower } = await script(40);
+    const { connection, calls, follower } = await withFakeResolver(40);
     follower()?.prepare?.(10);
     await eventually(() => expect(calls).toEqual(['hold', 'release']));
     connection.close();
   });
 
   it('does not hold early if its commands are fast enough', async () => {
-    const { connection, calls, follower } = await script(40);
+    const { connection, calls, follower } = await withFakeResolver(40);
     follower()?.prepare?.(40);
     expect(calls).toEqual([]);
     connection.close();

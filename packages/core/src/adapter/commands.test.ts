@@ -1,8 +1,8 @@
 import { expect, test, it } from 'vitest';
 import { encodePipeline } from '../wire/resp/encoder.ts';
-import { endsInWait, isBlockingCommand, withRemainingTimeout } from './commands.ts';
+import { endsInBlockingCommand, isBlockingCommand, withRemainingTimeout } from './commands.ts';
 
-const commands: readonly (readonly [command: string, waits: boolean])[] = [
+const commands: readonly (readonly [command: string, isBlocking: boolean])[] = [
   ['WAIT 1 500', true],
   ['wait 1 500', true],
   ['BLPOP list 0', true],
@@ -15,10 +15,10 @@ const commands: readonly (readonly [command: string, waits: boolean])[] = [
   ['PING', false],
 ];
 
-test.each(commands)('%s', (command, waits) => {
+test.each(commands)('detects whether %s blocks', (command, isBlocking) => {
   const args = command.split(' ');
-  expect(isBlockingCommand(encodePipeline([args]))).toBe(waits);
-  expect(endsInWait(encodePipeline([['SET', 'key', 'value'], args]))).toBe(waits);
+  expect(isBlockingCommand(encodePipeline([args]))).toBe(isBlocking);
+  expect(endsInBlockingCommand(encodePipeline([['SET', 'key', 'value'], args]))).toBe(isBlocking);
 });
 
 it.each([
@@ -39,11 +39,11 @@ it.each([
   ['XREAD STREAMS a 0', undefined],
   ['BLPOP a soon', undefined],
   ['GET a', undefined],
-])('%s, after 1.5 s: %s', (command, rest) => {
-  expect(withRemainingTimeout(command.split(' '), 1500)?.join(' ')).toBe(rest);
+])('%s is resent after 1.5 s as %s', (command, expected) => {
+  expect(withRemainingTimeout(command.split(' '), 1500)?.join(' ')).toBe(expected);
 });
 
-it('reads bytes and numbers', () => {
+it('accepts Buffers and numbers as arguments', () => {
   expect(withRemainingTimeout([Buffer.from('BLPOP'), Buffer.from('a'), 5], 2000)).toEqual([
     Buffer.from('BLPOP'),
     Buffer.from('a'),

@@ -19,6 +19,6 @@ export function isBlockingCommand(command: string): boolean {
 }
 
 /** Whether the last command of a RESP-encoded pipeline may block. */
-export function endsInWait(pipeline: string): boolean {
+export function endsInBlockingCommand(pipeline: string): boolean {
   return isBlockingCommand(pipeline.slice(pipeline.lastIndexOf('\r\n*') + 2));
 }

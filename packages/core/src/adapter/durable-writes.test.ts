@@ -3,14 +3,14 @@ import { DurableWrites, type DurableClient } from './durable-writes.ts';
 
 const durability = { replicas: 1, timeoutMs: 500 };
 
-/** A client whose `WAIT` has this answer, maybe after a reconnect. */
-function clientOf(answer: () => number, reconnects = false): DurableClient {
+/** A client whose `WAIT` returns `reply()`, optionally after a reconnect. */
+function clientOf(reply: () => number, reconnects = false): DurableClient {
   const client = {
     connection: 1,
     wait: () =>
       Promise.resolve().then(() => {
         if (reconnects) client.connection++;
-        return answer();
+        return reply();
       }),
   };
   return client;
@@ -20,36 +20,32 @@ const refused = new Error('NOPERM');
 
 it.each([
   ['replicas have it', clientOf(() => 1), 'OK'],
-  [
-    'too few replicas have it',
-    clientOf(() => 0),
-    'SET was run, .* 0 of 1 replicas confirmed it within 500 ms',
-  ],
-  ['WAIT went elsewhere', clientOf(() => 1, true), 'SET was run, .* the connection was lost'],
+  ['too few replicas have it', clientOf(() => 0), 'ran SET, .* 0 of 1 replicas confirmed it within 500 ms'],
+  ['WAIT ran on another connection', clientOf(() => 1, true), 'ran SET, .* the connection was lost'],
   [
     'WAIT was refused',
     clientOf(() => {
       throw refused;
     }),
-    'SET was run, .* 0 of 1 replicas',
+    'ran SET, .* 0 of 1 replicas',
   ],
 ])('a write is acknowledged only if replicas have it: %s', async (_, client, expected) => {
   const writes = new DurableWrites(client, durability, () => {});
-  const turn = writes.track('set');
-  const outcome = turn?.confirmed('set', Promise.resolve('OK')).catch(String);
+  const batch = writes.track('set');
+  const outcome = batch?.confirmed('set', Promise.resolve('OK')).catch(String);
   await writes.confirm();
   expect(await outcome).toMatch(new RegExp(expected));
 });
 
-it('all writes of a turn share one WAIT, and a transaction has it behind EXEC', () => {
-  const begun: string[] = [];
-  const given = ['get', 'set', 'incr', 'multi', 'set', 'exec'];
+it('the writes of one iteration share a WAIT, which follows EXEC in a transaction', () => {
+  const started: string[] = [];
+  const commands = ['get', 'set', 'incr', 'multi', 'set', 'exec'];
   const writes = new DurableWrites(
     clientOf(() => 1),
     durability,
-    () => begun.push('turn'),
+    () => started.push('batch'),
   );
-  const turns = given.map((name) => writes.track(name));
-  expect(turns.map(Boolean)).toEqual([false, true, true, false, false, true]);
-  expect([new Set(turns).size, begun]).toEqual([2, ['turn']]);
+  const batches = commands.map((name) => writes.track(name));
+  expect(batches.map(Boolean)).toEqual([false, true, true, false, false, true]);
+  expect([new Set(batches).size, started]).toEqual([2, ['batch']]);
 });

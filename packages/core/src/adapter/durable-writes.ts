@@ -2,69 +2,63 @@ import { SwitchmasterError } from '../errors.ts';
 import type { Durability } from '../options/client.ts';
 import { isWrite } from './commands.ts';
 
-/** The members of a client that this file uses. */
+/** What {@link DurableWrites} needs from a client. */
 export interface DurableClient {
   /** A different value for each connection. */
   readonly connection: unknown;
-  /** Sends `WAIT` behind all given commands. */
+  /** Sends `WAIT` after all earlier commands. */
   wait(replicas: number, timeoutMs: number): Promise<unknown>;
 }
 
 /**
- * Has a client acknowledge its writes when replicas have them: one `WAIT` follows all writes of a turn of the event loop, and
- * their replies are kept until it is answered.
- *
- * @example
- * const writes = new DurableWrites(client, { replicas: 1, timeoutMs: 500 }, () => process.nextTick(() => writes.confirm()));
- * const turn = writes.track('set');
- * const reply = client.send(command);
- * return turn ? turn.confirmed('set', reply) : reply;
+ * Acknowledges writes only once replicas have them. One `WAIT` follows the writes of each event-loop iteration, and
+ * their replies are delayed until it returns.
  */
 export class DurableWrites {
   readonly #client: DurableClient;
   readonly #durability: Durability;
-  readonly #begun: () => void;
-  #turn: WaitBatch | undefined;
-  /** Between `MULTI` and `EXEC` nothing is run, and `WAIT` would be part of the transaction. */
-  #isQueueing = false;
+  readonly #onFirstWrite: () => void;
+  #batch: WaitBatch | undefined;
+  /** Between `MULTI` and `EXEC`, a `WAIT` would become part of the transaction. */
+  #isInTransaction = false;
 
-  /** `begun` is called when a turn has its first write: {@link confirm} is to follow before anything of the turn is sent. */
-  constructor(client: DurableClient, durability: Durability, begun: () => void) {
+  /** `onFirstWrite` is called when a batch starts. Call {@link confirm} before the batch's commands are flushed. */
+  constructor(client: DurableClient, durability: Durability, onFirstWrite: () => void) {
     this.#client = client;
     this.#durability = durability;
-    this.#begun = begun;
+    this.#onFirstWrite = onFirstWrite;
   }
 
-  /** Whether writes were given since the last {@link confirm}. */
+  /** Whether there were writes since the last {@link confirm}. */
   get areOpen(): boolean {
-    return this.#turn !== undefined;
+    return this.#batch !== undefined;
   }
 
   /**
-   * To be called with the name of each command, in small letters and in the order in which they are given. For a
-   * write it returns the turn, which must be told of the reply. A write that `isRepeated` has its turn already.
+   * Call this for each command in order, with its lowercase name. For a write, it returns the batch to pass the reply
+   * to. A resent write already has its batch.
    */
-  track(name: string, isRepeated: boolean = false): WaitBatch | undefined {
-    if (name === 'multi') this.#isQueueing = true;
-    else if (name === 'exec' || name === 'discard') this.#isQueueing = false;
-    if (this.#isQueueing || isRepeated || !isWrite(name)) return undefined;
-    if (!this.#turn) {
-      this.#turn = new WaitBatch(this.#client, this.#durability);
-      this.#begun();
+  track(name: string, isResent: boolean = false): WaitBatch | undefined {
+    if (name === 'multi') this.#isInTransaction = true;
+    else if (name === 'exec' || name === 'discard') this.#isInTransaction = false;
+    if (this.#isInTransaction || isResent || !isWrite(name)) return undefined;
+    if (!this.#batch) {
+      this.#batch = new WaitBatch(this.#client, this.#durability);
+      this.#onFirstWrite();
     }
-    return this.#turn;
+    return this.#batch;
   }
 
-  /** Sends a `WAIT` for the writes that were given since the last one. Resolves when it is answered. */
+  /** Sends a `WAIT` for the writes since the last one, and resolves when it returns. */
   async confirm(): Promise<void> {
-    const turn = this.#turn;
-    this.#turn = undefined;
-    await turn?.confirm();
+    const batch = this.#batch;
+    this.#batch = undefined;
+    await batch?.confirm();
   }
 }
 
-/** A write that the master has run, and the callbacks of its caller. */
-interface Answered {
+/** A write that the master has run, and its caller's callbacks. */
+interface PendingWrite {
   readonly connection: unknown;
   readonly name: string;
   readonly reply: unknown;
@@ -72,19 +66,19 @@ interface Answered {
   readonly reject: (error: Error) => void;
 }
 
-/** How many replicas a `WAIT` has counted, and on which connection. */
+/** How many replicas a `WAIT` counted, and on which connection. */
 interface Outcome {
   readonly connection: unknown;
   readonly confirmed: number;
   readonly cause: unknown;
 }
 
-/** The writes of one turn of the event loop. */
+/** The writes of one event-loop iteration. */
 export class WaitBatch {
   readonly #client: DurableClient;
   readonly #durability: Durability;
-  readonly #answered: Answered[] = [];
-  /** Set when `WAIT` is answered. */
+  readonly #writes: PendingWrite[] = [];
+  /** Set when `WAIT` returns. */
   #outcome: Outcome | undefined;
 
   constructor(client: DurableClient, durability: Durability) {
@@ -92,19 +86,19 @@ export class WaitBatch {
     this.#durability = durability;
   }
 
-  /** To be called when the master has run a write: `resolve` is called with the reply, or `reject` if the write is in doubt. */
+  /** Call this with the master's reply to a write. Calls `resolve` once replicas have the write, and otherwise `reject`. */
   answered<Reply>(
     name: string,
     reply: Reply,
     resolve: (reply: Reply) => void,
     reject: (error: Error) => void,
   ): void {
-    const write: Answered = { connection: this.#client.connection, name, reply, resolve, reject };
+    const write: PendingWrite = { connection: this.#client.connection, name, reply, resolve, reject };
     if (this.#outcome) this.#settle(write, this.#outcome);
-    else this.#answered.push(write);
+    else this.#writes.push(write);
   }
 
-  /** The same for a client that gives promises. Resolves with the reply when replicas have the write. */
+  /** The promise form of {@link answered}. */
   confirmed<Reply>(name: string, reply: Promise<Reply>): Promise<Reply> {
     return new Promise((resolve, reject) => {
       reply.then((value) => this.answered<Reply>(name, value, resolve, reject), reject);
@@ -120,22 +114,22 @@ export class WaitBatch {
     );
     const outcome = { connection: this.#client.connection, confirmed, cause };
     this.#outcome = outcome;
-    for (const write of this.#answered) this.#settle(write, outcome);
+    for (const write of this.#writes) this.#settle(write, outcome);
   }
 
-  #settle(write: Answered, { connection, confirmed, cause }: Outcome): void {
+  #settle(write: PendingWrite, { connection, confirmed, cause }: Outcome): void {
     const { replicas, timeoutMs } = this.#durability;
-    // Another connection may lead to another master, which was not asked about this write.
-    const isAsked = write.connection === connection;
-    if (isAsked && confirmed >= replicas) return write.resolve(write.reply as never);
-    const why = isAsked
+    // Another connection may lead to another master, whose `WAIT` says nothing about this write.
+    const isSameConnection = write.connection === connection;
+    if (isSameConnection && confirmed >= replicas) return write.resolve(write.reply as never);
+    const reason = isSameConnection
       ? `${confirmed} of ${replicas} replicas confirmed it within ${timeoutMs} ms`
       : 'the connection was lost before a replica confirmed it';
-    write.reject(doubt(write.name, why, cause));
+    write.reject(inDoubt(write.name, reason, cause));
   }
 }
 
-function doubt(name: string, why: string, cause: unknown): SwitchmasterError {
-  const message = `${name.toUpperCase()} was run, and whether it outlives the master is in doubt: ${why}`;
+function inDoubt(name: string, reason: string, cause: unknown): SwitchmasterError {
+  const message = `The master ran ${name.toUpperCase()}, but a failover may lose it: ${reason}.`;
   return new SwitchmasterError('IN_DOUBT', message, cause === undefined ? undefined : { cause });
 }

@@ -6,38 +6,31 @@ import { DirectWriter } from '../wire/direct-writer.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { WriteCoalescer } from './write-coalescer.ts';
 import { InFlightLimiter } from './in-flight-limiter.ts';
-import { endsInWait, isBlockingCommand } from './commands.ts';
+import { endsInBlockingCommand, isBlockingCommand } from './commands.ts';
 
 /** One write of a client: a command or a pipeline. */
 type Chunk = string | Uint8Array;
 
-/**
- * Keeps the commands that a client writes to a socket while there is no room (see {@link InFlightLimiter}), and while traffic
- * is held.
- *
- * @example
- * const writes = new PacedWrites(await resolver.connect());
- * client.use(writes.socket); // writes whole commands, as text or as bytes
- */
+/** Takes over a socket's `write()`, and queues commands while traffic is held or too many are in flight. */
 export class HoldableSocketWriter {
   readonly socket: Socket;
-  readonly #outlet: InFlightLimiter;
+  readonly #limiter: InFlightLimiter;
   readonly #batch: WriteCoalescer;
   readonly #writer: DirectWriter;
-  readonly #kept: Chunk[] = [];
-  /** Whether the first kept chunk is the rest of a half-sent pipeline. */
-  #isBegun = false;
+  readonly #queued: Chunk[] = [];
+  /** Whether the first queued chunk is the rest of a partly sent pipeline. */
+  #isPartlySent = false;
   #isHeld = false;
   #isListening = false;
 
-  /** The `PacedWrites` of a socket, if it has one. */
+  /** Returns the instance that has taken over `socket`, if any. */
   static of(socket: object): HoldableSocketWriter | undefined {
     return (socket as Partial<PacedSocket>)[writesOf];
   }
 
   constructor(socket: Socket) {
     const sendMore = (): void => this.#sendMore();
-    this.#outlet = new InFlightLimiter(sendMore);
+    this.#limiter = new InFlightLimiter(sendMore);
     this.#batch = new WriteCoalescer(sendMore);
     this.#writer = new DirectWriter(socket);
     this.socket = Object.assign(socket, { [writesOf]: this, write, end });
@@ -49,12 +42,12 @@ export class HoldableSocketWriter {
     return Reflect.get(Socket.prototype, 'bytesWritten', this.socket) + this.#writer.bytesWritten;
   }
 
-  /** The commands that were not sent. The rest of a pipeline whose beginning was sent does not count. */
+  /** The queued commands, without the rest of a partly sent pipeline. */
   get waiting(): HeldCommands {
-    const kept = this.#kept.slice(this.#isBegun ? 1 : 0);
+    const queued = this.#queued.slice(this.#isPartlySent ? 1 : 0);
     return {
-      commands: kept.reduce((sum, chunk) => sum + commandsIn(chunk), 0),
-      bytes: kept.reduce((sum, chunk) => sum + Buffer.byteLength(chunk), 0),
+      commands: queued.reduce((sum, chunk) => sum + commandsIn(chunk), 0),
+      bytes: queued.reduce((sum, chunk) => sum + Buffer.byteLength(chunk), 0),
     };
   }
 
@@ -63,9 +56,9 @@ export class HoldableSocketWriter {
     return this.waiting.commands;
   }
 
-  /** How long the slowest of the recent commands took. */
+  /** The latency of the slowest recent command. */
   get slowestMs(): number {
-    return this.#outlet.slowestMs;
+    return this.#limiter.slowestMs;
   }
 
   /** Whether traffic is held. */
@@ -73,18 +66,15 @@ export class HoldableSocketWriter {
     return this.#isHeld;
   }
 
-  /** Whether traffic is held, no command is kept, and all commands are answered. */
+  /** Whether traffic is held, and no command is queued or in flight. */
   get isHeldIdle(): boolean {
-    return this.#isHeld && this.#kept.length === 0 && this.#outlet.isIdle;
+    return this.#isHeld && this.#queued.length === 0 && this.#limiter.isIdle;
   }
 
-  /**
-   * Sends nothing more, except the rest of a pipeline whose beginning was sent. If the promotion may be too near,
-   * the rest is kept, and the client reports it as failed.
-   */
+  /** Stops sending. The rest of a partly sent pipeline is still sent, unless the promotion may be too close. */
   hold(): void {
     this.#isHeld = true;
-    if (this.#isBegun && this.#outlet.canFinishPipeline) this.#send(Infinity);
+    if (this.#isPartlySent && this.#limiter.canFinishPipeline) this.#send(Infinity);
   }
 
   release(): void {
@@ -94,89 +84,86 @@ export class HoldableSocketWriter {
 
   write(chunk: Chunk): void {
     if (!this.#isListening) this.#listen();
-    this.#kept.push(chunk);
+    this.#queued.push(chunk);
     this.#batch.add(chunk.length);
   }
 
-  /** Sends all commands that are not held, even without room: the client writes nothing after this, and may exit. */
+  /** Sends all queued commands regardless of capacity, unless traffic is held. For a client that is about to close. */
   sendAll(): void {
     applyDueHolds();
-    if (!this.#mayLeave) return;
-    if (!this.#outlet.canFinishPipeline) this.#readNewsFirst();
+    if (!this.#maySend) return;
+    if (!this.#limiter.canFinishPipeline) this.#deferRepliesUntilPoll();
     this.#send(Infinity);
   }
 
-  /** The master may have been replaced during a long turn. Its replies would then acknowledge writes that are lost. */
-  #readNewsFirst(): void {
+  /** The master may have been replaced during an event-loop stall, and its replies would acknowledge lost writes. */
+  #deferRepliesUntilPoll(): void {
     this.socket.pause();
     afterNextPoll(() => void (this.#isHeld ? this.socket.destroy() : this.socket.resume()));
   }
 
-  /**
-   * This listener is called before the client's own. If it were added before the first command, it would take data that
-   * the client has yet to listen for.
-   */
+  /** Added at the first write. Any earlier, it would consume data before the client has added its own listener. */
   #listen(): void {
     this.#isListening = true;
     this.socket.prependListener('data', (chunk: Buffer) => {
-      this.#batch.answered();
-      this.#outlet.received(chunk);
+      this.#batch.received();
+      this.#limiter.received(chunk);
     });
-    this.socket.once('close', () => this.#outlet.close());
+    this.socket.once('close', () => this.#limiter.close());
   }
 
   #sendMore(): void {
-    if (this.#kept.length === 0) return;
+    if (this.#queued.length === 0) return;
     applyDueHolds();
-    while (this.#mayLeave) {
-      const room = this.#outlet.capacity;
-      // The outlet calls this again when there is room.
-      if (room === 0) return;
-      const only = this.#kept.length === 1 ? this.#kept[0] : undefined;
+    while (this.#maySend) {
+      const capacity = this.#limiter.capacity;
+      // The limiter calls this method again when there is capacity.
+      if (capacity === 0) return;
+      const only = this.#queued.length === 1 ? this.#queued[0] : undefined;
       if (only !== undefined && isCommand(only)) return this.#sendOnly(only);
-      this.#send(room);
+      this.#send(capacity);
     }
   }
 
-  /** The usual case, which needs no list. */
+  /** The common case of a single command. */
   #sendOnly(command: string): void {
-    this.#kept.pop();
+    this.#queued.pop();
     this.#writer.write(command);
-    // The server works meanwhile.
-    this.#outlet.sentCommand(command);
+    // After the write, so that the server can already work on it.
+    this.#limiter.sentCommand(command);
   }
 
-  get #mayLeave(): boolean {
-    return this.#kept.length > 0 && !this.#isHeld && !this.socket.destroyed;
+  get #maySend(): boolean {
+    return this.#queued.length > 0 && !this.#isHeld && !this.socket.destroyed;
   }
 
-  #send(room: number): void {
-    const kept = this.#kept;
+  #send(capacity: number): void {
+    const queued = this.#queued;
     let commands = 0;
     let next = 0;
     let rest: Uint8Array | undefined;
-    let isWaiting = false;
-    for (let chunk = kept[0]; chunk !== undefined && commands < room && !rest; chunk = kept[next]) {
-      if (this.#isHeld && !(this.#isBegun && next === 0)) break;
+    let isBlocking = false;
+    for (let chunk = queued[0]; chunk !== undefined && commands < capacity && !rest; chunk = queued[next]) {
+      if (this.#isHeld && !(this.#isPartlySent && next === 0)) break;
       if (isCommand(chunk)) {
         commands++;
-        isWaiting ||= isBlockingCommand(chunk);
+        isBlocking ||= isBlockingCommand(chunk);
       } else {
-        isWaiting ||= typeof chunk === 'string' && endsInWait(chunk);
+        isBlocking ||= typeof chunk === 'string' && endsInBlockingCommand(chunk);
         const bytes = toBytes(chunk);
         const counter = new MessageCounter();
-        const until = counter.read(bytes, 0, Math.max(room - commands, InFlightLimiter.minPipelineChunk));
+        const until = counter.read(bytes, 0, Math.max(capacity - commands, InFlightLimiter.minPipelineChunk));
         commands += counter.total;
-        kept[next] = bytes.subarray(0, until);
+        queued[next] = bytes.subarray(0, until);
         if (until < bytes.length) rest = bytes.subarray(until);
       }
       next++;
     }
-    const leaving = kept.splice(0, next);
-    if (next > 0) this.#isBegun = rest !== undefined;
-    if (rest) kept.unshift(rest);
-    this.#outlet.sent(commands, isWaiting);
-    writeTogether(this.socket, leaving);
+    const outgoing = queued.splice(0, next);
+    if (next > 0) this.#isPartlySent = rest !== undefined;
+    if (rest) queued.unshift(rest);
+    this.#limiter.sent(commands, isBlocking);
+    writeTogether(this.socket, outgoing);
   }
 }
 
@@ -200,23 +187,23 @@ function end(this: PacedSocket, ...args: Parameters<Socket['end']>): PacedSocket
   return Socket.prototype.end.apply(this, args) as PacedSocket;
 }
 
-/** One long text is written far faster than many short ones. */
+/** Writing one long string is much faster than writing many short ones. */
 function writeTogether(socket: Socket, chunks: readonly Chunk[]): void {
-  if (chunks.length === 1) return pass(socket, chunks[0]);
+  if (chunks.length === 1) return writeToSocket(socket, chunks[0]);
   let text = '';
   socket.cork();
   for (const chunk of chunks) {
     if (typeof chunk === 'string') text += chunk;
     if (typeof chunk === 'string' && text.length < socket.writableHighWaterMark) continue;
-    pass(socket, text);
+    writeToSocket(socket, text);
     text = '';
-    if (typeof chunk !== 'string') pass(socket, chunk);
+    if (typeof chunk !== 'string') writeToSocket(socket, chunk);
   }
-  pass(socket, text);
+  writeToSocket(socket, text);
   socket.uncork();
 }
 
-function pass(socket: Socket, chunk: Chunk = ''): void {
+function writeToSocket(socket: Socket, chunk: Chunk = ''): void {
   if (chunk.length > 0) Socket.prototype.write.call(socket, chunk);
 }
 

@@ -6,112 +6,102 @@ import { StallGate } from './stall-gate.ts';
 import { isBlockingCommand } from './commands.ts';
 import { InFlightWindow } from './in-flight-window.ts';
 
-/** A master that answers nothing for this long is busy, or has been told not to answer. */
+/** A master that sends no reply for this long is busy, or has replies turned off. */
 const silenceMs = 100;
 
 /**
- * Says how much may leave on one connection: never more than the master answers before a replica can be promoted, and
- * nothing while the process may have unread news of a failover. The client keeps the rest, and the connection is as busy as
- * ever.
- *
- * @example
- * const outlet = new Outlet(() => writeMore());
- * socket.on('data', (chunk) => outlet.received(chunk));
- * // before each write
- * if (outlet.capacity > 0) {
- *   outlet.sent(1);
- *   socket.write(command);
- * } else later.push(command);
+ * Limits what is sent on one connection: no more than the master can finish before a promotion, and nothing right after
+ * an event-loop stall. The client queues the rest.
  */
 export class InFlightLimiter {
   /**
-   * A pipeline of no more commands than this is sent whole: when a part of it was answered, the rest cannot go to another
+   * A pipeline up to this size is sent whole, because the rest of a partly executed pipeline cannot go to another
    * master.
    */
   static readonly minPipelineChunk: number = 1000;
   readonly #window = new InFlightWindow();
   readonly #replies = new MessageCounter();
-  readonly #times = new LatencyTracker();
+  readonly #latency = new LatencyTracker();
   readonly #resume: () => void;
-  readonly #news: StallGate;
-  /** Set while the client waits for room. */
-  #cancelDoubt: (() => void) | undefined;
+  readonly #stallGate: StallGate;
+  /** Set while the client waits for capacity. */
+  #cancelSilenceTimer: (() => void) | undefined;
 
-  /** `resume` is called when there is room again. */
+  /** `resume` is called when there is capacity again. */
   constructor(resume: () => void) {
     this.#resume = resume;
-    this.#news = new StallGate(resume);
+    this.#stallGate = new StallGate(resume);
   }
 
-  /** How many commands may leave now. */
+  /** How many commands may be sent now. */
   get capacity(): number {
-    if (this.#news.mustBeRead) return 0;
-    const { room } = this.#window;
-    if (room === 0 && !this.#cancelDoubt) this.#doubtSoon();
-    return room;
+    if (this.#stallGate.isBlocked) return 0;
+    const { capacity } = this.#window;
+    if (capacity === 0 && !this.#cancelSilenceTimer) this.#startSilenceTimer();
+    return capacity;
   }
 
-  /** How many commands were sent and have no answer. */
+  /** How many commands are in flight. */
   get unanswered(): number {
-    return this.#window.unanswered;
+    return this.#window.inFlight;
   }
 
-  /** Whether all is answered. */
+  /** Whether no command is in flight. */
   get isIdle(): boolean {
     return this.unanswered === 0;
   }
 
   /**
-   * Whether the rest of a pipeline whose beginning was sent may follow when traffic is held: it has to be answered before
-   * the promotion, and the process may have heard too late of that.
+   * Whether the rest of a partly sent pipeline may follow during a hold. After an event-loop stall, the promotion may
+   * be too close.
    */
   get canFinishPipeline(): boolean {
     return !isLagging();
   }
 
-  /** How long the slowest of the recent commands took. */
+  /** The latency of the slowest recent command. */
   get slowestMs(): number {
-    return this.#times.slowestMs(now());
+    return this.#latency.slowestMs(now());
   }
 
-  /** `isWaiting`: one of them at least waits by intent, as `WAIT` and `BLPOP` do. */
-  sent(commands: number, isWaiting?: boolean): void {
+  /** `isBlocking`: at least one of the commands blocks, like `WAIT` or `BLPOP`. */
+  sent(commands: number, isBlocking?: boolean): void {
     const at = now();
-    this.#times.asked(at);
-    this.#window.sent(commands, at, isWaiting);
+    this.#latency.sent(at);
+    this.#window.sent(commands, at, isBlocking);
   }
 
-  /** One command, of which `text` is the beginning. */
+  /** Records one command. `text` is the start of its RESP encoding. */
   sentCommand(text: string): void {
     this.sent(1, isBlockingCommand(text));
   }
 
-  /** To be called before the client reads the chunk, so that the master has work meanwhile. */
+  /** Call this before the client parses the chunk, so that the master gets more commands meanwhile. */
   received(chunk: Uint8Array): void {
     this.#replies.read(chunk);
     const at = now();
-    this.#times.answered(at, msSinceLastPoll);
+    this.#latency.received(at, msSinceLastPoll);
     this.#window.received(this.#replies.total, at, msSinceLastPoll);
-    if (this.#cancelDoubt && this.#window.room > 0) this.#goOn();
+    if (this.#cancelSilenceTimer && this.#window.capacity > 0) this.#resumeSending();
   }
 
-  /** To be called when the connection has ended. */
+  /** Call this when the connection closes. */
   close(): void {
-    this.#cancelDoubt?.();
+    this.#cancelSilenceTimer?.();
   }
 
-  #doubtSoon(): void {
+  #startSilenceTimer(): void {
     const { total } = this.#replies;
-    this.#cancelDoubt = deadline(silenceMs, () => {
-      if (this.#replies.total !== total) return this.#doubtSoon();
+    this.#cancelSilenceTimer = deadline(silenceMs, () => {
+      if (this.#replies.total !== total) return this.#startSilenceTimer();
       this.#window.suspendLimit();
-      this.#goOn();
+      this.#resumeSending();
     });
   }
 
-  #goOn(): void {
-    this.#cancelDoubt?.();
-    this.#cancelDoubt = undefined;
+  #resumeSending(): void {
+    this.#cancelSilenceTimer?.();
+    this.#cancelSilenceTimer = undefined;
     this.#resume();
   }
 }

@@ -1,90 +1,95 @@
-/** How long the master may take for the commands that are unanswered when a hold begins. */
+/** The commands in flight when a hold begins must finish within this time. */
 const drainMs = 5;
-/** Commands per millisecond of a healthy master: the first guess of the pace, and its upper limit. */
-const usualPace = 200;
+/** Commands per millisecond of a healthy master: the initial estimate of the rate, and its upper limit. */
+const maxRate = 200;
 /**
- * So many commands may take longer: a client whose answers take more than 10 ms is held 52 ms before the promotion at the
- * latest (see `finishWithinMs()`).
+ * A window this small may take longer to drain, because a client whose replies take more than 10 ms is held at least 52
+ * ms before the promotion (see `finishWithinMs()`).
  */
-const few = { commands: 100, drainMs: 40 } as const;
-/** One command that the master runs, and one that is there when it has finished. */
-const leastLimit = 2;
-/** The clock is not more exact than this. */
-const shortestMs = 0.01;
-/** A long way, or a busy machine, delays some answers. Where the master is slow, all answers of a second are. */
+const smallWindow = { commands: 100, drainMs: 40 } as const;
+/** One command is running and the next one is already waiting, so the master is never idle. */
+const minLimit = 2;
+/** The clock's resolution. */
+const minRoundTripMs = 0.01;
+/**
+ * Network jitter or a busy machine delays some replies. The limit is lowered only if all replies are slow for this
+ * long.
+ */
 const slowForMs = 1000;
 
-/** The time from the sending of one command to its answer. The number of answers in that time tells the pace. */
-interface Round {
-  readonly until: number;
+/** One round trip. The number of replies that arrive during it gives the master's rate. */
+interface RoundTrip {
+  readonly lastCommand: number;
   readonly since: number;
-  readonly answered: number;
-  /** One of its answers waits by intent. */
-  readonly isIdling: boolean;
+  readonly replies: number;
+  /** A blocking command was in flight, so the duration says nothing about the rate. */
+  readonly isBlocked: boolean;
 }
 
 /**
- * How many commands may be unanswered on one connection. A command that is on the wire when a replica is promoted is
- * still run by the old master, and lost; so there are never more than the master answers before that. That number
- * still keeps the master busy.
+ * Limits the commands in flight on one connection. A command that is in flight at a promotion runs on the old master
+ * and is lost, so the limit is what the master can finish before then. That is still enough to keep it busy.
  */
 export class InFlightWindow {
   #sent = 0;
-  /** The number of the last command that waits by intent. */
-  #lastWaiting = 0;
-  #answered = 0;
-  #limit = usualPace * drainMs;
-  #round: Round | undefined;
-  #leastRoundMs = Infinity;
-  /** Since when all rounds have been slow, and the highest limit that one of them allows. */
+  /** The sequence number of the last blocking command. */
+  #lastBlocking = 0;
+  #replies = 0;
+  #limit = maxRate * drainMs;
+  #roundTrip: RoundTrip | undefined;
+  #fastestRoundTripMs = Infinity;
+  /** Since when all round trips have been slow, and the highest limit that any of them allows. */
   #slow: { readonly since: number; readonly limit: number } | undefined;
-  #isInDoubt = false;
+  #isSuspended = false;
 
-  /** How many more commands may leave now. */
-  get room(): number {
-    return this.#isInDoubt ? Infinity : Math.max(0, this.#limit - this.unanswered);
+  /** How many more commands may be sent now. */
+  get capacity(): number {
+    return this.#isSuspended ? Infinity : Math.max(0, this.#limit - this.inFlight);
   }
 
-  get unanswered(): number {
-    return this.#sent - this.#answered;
+  get inFlight(): number {
+    return this.#sent - this.#replies;
   }
 
-  /** `isWaiting`: one of them at least waits by intent, as `WAIT` and `BLPOP` do. */
-  sent(commands: number, at: number, isWaiting: boolean = false): void {
+  /** `isBlocking`: at least one of the commands blocks, like `WAIT` or `BLPOP`. */
+  sent(commands: number, at: number, isBlocking: boolean = false): void {
     this.#sent += commands;
-    if (isWaiting) this.#lastWaiting = this.#sent;
-    this.#round ??= {
-      until: this.#sent,
+    if (isBlocking) this.#lastBlocking = this.#sent;
+    this.#roundTrip ??= {
+      lastCommand: this.#sent,
       since: at,
-      answered: this.#answered,
-      isIdling: this.#lastWaiting > this.#answered,
+      replies: this.#replies,
+      isBlocked: this.#lastBlocking > this.#replies,
     };
   }
 
-  /** `answered` counts from the start. For as long as `unreadMs` the process may not have read what was there. */
-  received(answered: number, at: number, unreadMs: () => number): void {
-    this.#answered = answered;
-    // Messages to a subscriber come without a command.
-    this.#sent = Math.max(this.#sent, answered);
-    if (this.unanswered === 0) this.#isInDoubt = false;
-    const round = this.#round;
-    if (round === undefined || answered < round.until) return;
-    this.#round = undefined;
-    if (!round.isIdling) this.#learn(answered - round.answered, round.since, at, unreadMs);
+  /**
+   * `replies` is the total so far. `unreadMs` returns how long they may have waited in the socket before they were
+   * read.
+   */
+  received(replies: number, at: number, unreadMs: () => number): void {
+    this.#replies = replies;
+    // Pub/Sub messages arrive without a command.
+    this.#sent = Math.max(this.#sent, replies);
+    if (this.inFlight === 0) this.#isSuspended = false;
+    const round = this.#roundTrip;
+    if (round === undefined || replies < round.lastCommand) return;
+    this.#roundTrip = undefined;
+    if (!round.isBlocked) this.#adjustLimit(replies - round.replies, round.since, at, unreadMs);
   }
 
-  /** To be called when answers stay away: some commands have none. There is no limit until all is answered. */
+  /** Lifts the limit until no command is in flight. For servers that have stopped replying, as after `CLIENT REPLY OFF`. */
   suspendLimit(): void {
-    this.#isInDoubt = true;
+    this.#isSuspended = true;
   }
 
-  #learn(answers: number, since: number, at: number, unreadMs: () => number): void {
-    const tookMs = Math.max(at - since, shortestMs);
-    this.#leastRoundMs = Math.min(this.#leastRoundMs, tookMs);
-    const allowedMs = this.#leastRoundMs * 1.5 + drainMs;
-    const pace = Math.min(answers / tookMs, usualPace);
+  #adjustLimit(count: number, since: number, at: number, unreadMs: () => number): void {
+    const tookMs = Math.max(at - since, minRoundTripMs);
+    this.#fastestRoundTripMs = Math.min(this.#fastestRoundTripMs, tookMs);
+    const allowedMs = this.#fastestRoundTripMs * 1.5 + drainMs;
+    const rate = Math.min(count / tookMs, maxRate);
     const limit = Math.floor(
-      Math.max(leastLimit, pace * allowedMs, Math.min(few.commands, pace * few.drainMs)),
+      Math.max(minLimit, rate * allowedMs, Math.min(smallWindow.commands, rate * smallWindow.drainMs)),
     );
     if (limit >= this.#limit || tookMs <= allowedMs || tookMs - unreadMs() <= allowedMs) {
       this.#limit = Math.max(this.#limit, limit);

@@ -1,72 +1,72 @@
 import { expect, test } from 'vitest';
 import { LatencyTracker } from './latency-tracker.ts';
 
-type Step = [at: number, what: 'asked' | 'answered', unreadMs?: number];
+type Step = [at: number, event: 'sent' | 'received', unreadMs?: number];
 
 const histories: [title: string, steps: Step[], at: number, slowestMs: number][] = [
-  ['nothing was asked', [], 0, 0],
+  ['is 0 without commands', [], 0, 0],
   [
-    'the slower of two',
+    'is the higher of two latencies',
     [
-      [0, 'asked'],
-      [40, 'answered'],
-      [50, 'asked'],
-      [51, 'answered'],
+      [0, 'sent'],
+      [40, 'received'],
+      [50, 'sent'],
+      [51, 'received'],
     ],
     60,
     40,
   ],
   [
-    'commands behind a slow one do not hide it',
+    'is measured from the first of several commands',
     [
-      [0, 'asked'],
-      [30, 'asked'],
-      [40, 'answered'],
+      [0, 'sent'],
+      [30, 'sent'],
+      [40, 'received'],
     ],
     60,
     40,
   ],
   [
-    'an answer that was there before it was read',
+    'excludes the time that a reply was unread',
     [
-      [0, 'asked'],
-      [40, 'answered', 35],
+      [0, 'sent'],
+      [40, 'received', 35],
     ],
     60,
     5,
   ],
   [
-    'a message that nobody asked for',
+    'ignores Pub/Sub messages',
     [
-      [0, 'asked'],
-      [1, 'answered'],
-      [500, 'answered'],
+      [0, 'sent'],
+      [1, 'received'],
+      [500, 'received'],
     ],
     600,
     1,
   ],
   [
-    'one that waits for a list is not slow',
+    'ignores blocking commands',
     [
-      [0, 'asked'],
-      [5000, 'answered'],
+      [0, 'sent'],
+      [5000, 'received'],
     ],
     5000,
     0,
   ],
   [
-    'one that is long past',
+    'ignores old commands',
     [
-      [0, 'asked'],
-      [40, 'answered'],
+      [0, 'sent'],
+      [40, 'received'],
     ],
     11_000,
     0,
   ],
 ];
 
-test.each(histories)('%s', (_, steps, at, slowestMs) => {
-  const times = new LatencyTracker();
-  for (const [when, what, unreadMs = 0] of steps) times[what](when, () => unreadMs);
-  expect(times.slowestMs(at)).toBe(slowestMs);
+test.each(histories)('slowestMs %s', (_, steps, at, slowestMs) => {
+  const tracker = new LatencyTracker();
+  for (const [when, event, unreadMs = 0] of steps) tracker[event](when, () => unreadMs);
+  expect(tracker.slowestMs(at)).toBe(slowestMs);
 });

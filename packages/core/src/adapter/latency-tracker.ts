@@ -1,42 +1,42 @@
-/** For how long a slow command counts: a client that has sent one is likely to send more. */
+/** How long a slow command is remembered. A client that has sent one is likely to send more. */
 const rememberedMs = 10_000;
 
-/** A command that takes longer is not slow: it waits, as `BLPOP` does. */
-const longestCountedMs = 1000;
+/** A command that takes longer than this is assumed to be blocking, like `BLPOP`, and is ignored. */
+const maxLatencyMs = 1000;
 
-interface AnswerTime {
-  readonly tookMs: number;
+interface Sample {
+  readonly latencyMs: number;
   readonly at: number;
 }
 
-/** How long a server takes to answer, from the first command after its last answer on. */
+/** Tracks the highest recent latency of a server, measured from the first command after a reply to the next reply. */
 export class LatencyTracker {
-  #askedAt: number | undefined;
-  #slowest: AnswerTime | undefined;
+  #sentAt: number | undefined;
+  #slowest: Sample | undefined;
 
-  /** The longest recent time; 0 if there is none. */
+  /** The highest recent latency, or 0 if there is none. */
   slowestMs(at: number): number {
     const slowest = this.#slowest;
-    return slowest && at - slowest.at < rememberedMs ? slowest.tookMs : 0;
+    return slowest && at - slowest.at < rememberedMs ? slowest.latencyMs : 0;
   }
 
-  asked(at: number): void {
-    this.#askedAt ??= at;
+  sent(at: number): void {
+    this.#sentAt ??= at;
   }
 
-  /** `unreadMs`: for how long the answer may have been there before the process read it. */
-  answered(at: number, unreadMs: () => number): void {
-    if (this.#askedAt === undefined) return;
-    const untilReadMs = at - this.#askedAt;
-    this.#askedAt = undefined;
-    this.note(untilReadMs, at, unreadMs);
+  /** `unreadMs` returns how long the reply may have waited in the socket before it was read. */
+  received(at: number, unreadMs: () => number): void {
+    if (this.#sentAt === undefined) return;
+    const elapsedMs = at - this.#sentAt;
+    this.#sentAt = undefined;
+    this.record(elapsedMs, at, unreadMs);
   }
 
-  /** For clients that know of each command how long it took. */
-  note(untilReadMs: number, at: number, unreadMs: () => number): void {
+  /** For callers that measure each command themselves. */
+  record(elapsedMs: number, at: number, unreadMs: () => number): void {
     const slowestMs = this.slowestMs(at);
-    if (untilReadMs < slowestMs) return;
-    const tookMs = untilReadMs - unreadMs();
-    if (tookMs <= longestCountedMs && tookMs >= slowestMs) this.#slowest = { tookMs, at };
+    if (elapsedMs < slowestMs) return;
+    const latencyMs = elapsedMs - unreadMs();
+    if (latencyMs <= maxLatencyMs && latencyMs >= slowestMs) this.#slowest = { latencyMs, at };
   }
 }

@@ -8,18 +8,18 @@ import type { ServerOptions } from '../options/server.ts';
 /** Options of {@link ResolverLease}. */
 export interface LeaseOptions {
   /**
-   * How long the lease keeps a resolver that it has made after the last user has gone, in milliseconds. More than 0 is for
-   * clients that release it before they connect again. Default 0.
+   * How long a resolver that the lease created stays open after its last user has released it, in milliseconds. Set it
+   * for clients that release the resolver before they reconnect. Default: 0.
    */
   readonly graceMs?: number | undefined;
-  /** The client's own credentials and TLS options. They fill the gaps in the deployment's option `node`. */
+  /** The client's own credentials and TLS options. They apply where the deployment's `node` option has none. */
   readonly node?: ServerOptions | undefined;
 }
 
 /**
- * A resolver and its users, for adapters that take a resolver or the options of one. One that is made from options connects
- * when the first user comes, is closed when the last one has gone, and is made anew for the next. One that was handed in is
- * left as it is.
+ * Manages the resolver of an adapter that accepts either a resolver or options for one. A resolver created from options
+ * is opened for the first user, closed after the last, and created again for the next. A resolver that was passed in is
+ * never closed.
  *
  * @example
  * const lease = new ResolverLease(resolverOrOptions);
@@ -27,18 +27,18 @@ export interface LeaseOptions {
  * connection.once('close', () => lease.release(connection));
  */
 export class ResolverLease {
-  /** The master's name in the sentinels' configuration. */
+  /** The master's name, as in `sentinel monitor`. */
   readonly name: string;
-  /** The database that the URL of the deployment names. */
+  /** The database number from the URL. */
   readonly database: number | undefined;
-  /** `undefined` for a resolver that was handed in: it is never closed here, so its users need not be known. */
+  /** `undefined` if a resolver was passed in. Its users are not tracked then. */
   readonly #options: ParsedResolverOptions | undefined;
   readonly #users = new Set<object>();
   readonly #graceMs: number;
   #resolver: Resolver | undefined;
   #cancelClose: (() => void) | undefined;
 
-  /** @throws SwitchmasterError `INVALID_OPTION`, at once. */
+  /** @throws SwitchmasterError `INVALID_OPTION`. */
   constructor(source: Resolver | Deployment, { graceMs = 0, node }: LeaseOptions = {}) {
     if (isResolver(source)) this.#resolver = source;
     else this.#options = parseResolverOptions(withClientDefaults(source, node));
@@ -48,20 +48,23 @@ export class ResolverLease {
     this.#graceMs = graceMs;
   }
 
-  /** The resolver that is in use, or was last. `undefined` before the first use. */
+  /** The current or most recent resolver. `undefined` before the first use. */
   get current(): Resolver | undefined {
     return this.#resolver;
   }
 
-  /** The resolver that is in use, or was last. If there was none, it is made now, and closed again unless a user comes. */
+  /**
+   * Like {@link current}, but creates the first resolver if necessary. That one is closed after `graceMs` unless it is
+   * acquired.
+   */
   get resolver(): Resolver {
-    const known = this.#resolver;
+    const existing = this.#resolver;
     const resolver = this.#open();
-    if (!known && this.#graceMs > 0) this.#closeLater();
+    if (!existing && this.#graceMs > 0) this.#closeLater();
     return resolver;
   }
 
-  /** The same user may come twice; it is one user. */
+  /** Registers `user` and returns an open resolver. Acquiring twice with the same `user` counts once. */
   acquire(user: object): Resolver {
     this.#cancelClose?.();
     if (this.#options) this.#users.add(user);
@@ -69,7 +72,7 @@ export class ResolverLease {
     return this.#open();
   }
 
-  /** It may never have acquired anything: then a resolver without any user is closed. */
+  /** Removes `user`, if it was registered, and closes a resolver that has no users. */
   release(user: object): void {
     this.#users.delete(user);
     if (this.#options && this.#users.size === 0) this.#closeLater();
@@ -79,7 +82,7 @@ export class ResolverLease {
     return (this.#resolver ??= resolverFromParsed(this.#options as ParsedResolverOptions));
   }
 
-  /** The last user is gone, and nobody is left to handle an error. */
+  /** Errors are ignored, because no user is left to handle them. */
   #closeLater(): void {
     const close = (): void => void this.#resolver?.close().catch(() => {});
     this.#cancelClose?.();

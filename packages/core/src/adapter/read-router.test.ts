@@ -12,11 +12,11 @@ it.each([
   ['xread', false],
   ['ping', false],
   ['json.get', false],
-])('%s may be answered by a replica: %s', (name, expected) => {
+])('%s may go to a replica: %s', (name, expected) => {
   expect(new ReadRouter(new RecentWrites(1000)).leadsToReplica(name)).toBe(expected);
 });
 
-it('a client reads what it has written', () => {
+it('reads go to the master during a write and for afterWriteMs after it', () => {
   let now = 0;
   const writes = new RecentWrites(1000, () => now);
   const route = new ReadRouter(writes);
@@ -32,7 +32,7 @@ it('a client reads what it has written', () => {
   expect(route.leadsToReplica('get')).toBe(true);
 });
 
-it('what is read under WATCH comes from the master', () => {
+it('reads go to the master between WATCH and EXEC', () => {
   const route = new ReadRouter(new RecentWrites(1000));
   route.leadsToReplica('watch');
   expect(route.leadsToReplica('get')).toBe(false);

@@ -1,14 +1,14 @@
 import { isRead } from './commands.ts';
 
-/** Between these, a connection has a state that its commands depend on. */
-const begins: ReadonlySet<string> = new Set(['watch', 'multi']);
-const ends: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard']);
+/** Commands between these depend on the state of their connection. */
+const transactionStarts: ReadonlySet<string> = new Set(['watch', 'multi']);
+const transactionEnds: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard']);
 
-/** The writes of a client or a pool. For a while, a replica may lack them. */
+/** Tracks whether a client or a pool has written so recently that a replica may not have the write yet. */
 export class RecentWrites {
   readonly #afterWriteMs: number;
   readonly #now: () => number;
-  #writing = 0;
+  #inFlight = 0;
   #wroteAt = -Infinity;
 
   constructor(afterWriteMs: number, now: () => number = () => performance.now()) {
@@ -17,33 +17,33 @@ export class RecentWrites {
   }
 
   get areRecent(): boolean {
-    return this.#writing > 0 || this.#now() - this.#wroteAt < this.#afterWriteMs;
+    return this.#inFlight > 0 || this.#now() - this.#wroteAt < this.#afterWriteMs;
   }
 
-  /** A write was given. The returned function is to be called when it has its answer. */
+  /** Records a write. Call the returned function when its reply arrives. */
   write(): () => void {
-    this.#writing++;
-    return this.#answered;
+    this.#inFlight++;
+    return this.#onReply;
   }
 
-  readonly #answered = (): void => {
-    if (--this.#writing === 0) this.#wroteAt = this.#now();
+  readonly #onReply = (): void => {
+    if (--this.#inFlight === 0) this.#wroteAt = this.#now();
   };
 }
 
-/** Decides whether the master or a replica gets a command, so that a client reads what it has written. */
+/** Routes reads to a replica, except when that could miss a recent write or break a transaction. */
 export class ReadRouter {
   readonly #writes: RecentWrites;
-  #isBound = false;
+  #isInTransaction = false;
 
   constructor(writes: RecentWrites) {
     this.#writes = writes;
   }
 
-  /** To be called with the name of each command, in small letters and in the order in which they are given. */
+  /** Call this for each command in order, with its lowercase name. */
   leadsToReplica(name: string): boolean {
-    if (begins.has(name)) this.#isBound = true;
-    else if (ends.has(name)) this.#isBound = false;
-    return !this.#isBound && isRead(name) && !this.#writes.areRecent;
+    if (transactionStarts.has(name)) this.#isInTransaction = true;
+    else if (transactionEnds.has(name)) this.#isInTransaction = false;
+    return !this.#isInTransaction && isRead(name) && !this.#writes.areRecent;
   }
 }

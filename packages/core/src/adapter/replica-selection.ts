@@ -2,7 +2,7 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 
-/** Remembers which replicas a reader could choose from, so that it chooses again when there is another one. */
+/** Remembers which replicas a reader chose from, so that it can choose again when a new one appears. */
 export class ReplicaSelection {
   readonly #resolver: Resolver;
   readonly #prefer: ReplicaSelector | undefined;
@@ -13,7 +13,7 @@ export class ReplicaSelection {
     this.#prefer = prefer;
   }
 
-  /** The reader's preference, or else the resolver's. It notes which replicas have answered. */
+  /** The reader's selector, or else the resolver's, wrapped to record the candidates. */
   get prefer(): ReplicaSelector | undefined {
     const prefer = this.#prefer;
     return (
@@ -25,7 +25,10 @@ export class ReplicaSelection {
     );
   }
 
-  /** The healthy replicas that did not answer when the reader chose. Without a preference it does not matter which one it has. */
+  /**
+   * The healthy replicas that were not candidates last time. Empty without a selector, because any replica will do
+   * then.
+   */
   get newReplicas(): readonly NodeAddress[] {
     if (!this.#prefer) return [];
     return this.#resolver.replicas().filter((one) => !this.#known.some((known) => sameAddress(one, known)));

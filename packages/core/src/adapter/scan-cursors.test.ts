@@ -4,7 +4,7 @@ import { cursorPosition, ScanCursors } from './scan-cursors.ts';
 const serverA = { remoteAddress: '10.0.0.1', remotePort: 6379 };
 const serverB = { remoteAddress: '10.0.0.2', remotePort: 6379 };
 
-/** A server with four pages, whose cursors are `1` to `3`; another server's cursors would lead it to the wrong page. */
+/** Returns the next cursor of a scan with four pages. */
 function page(cursor: string): string {
   return `${(Number(cursor) + 1) % 4}`;
 }
@@ -20,42 +20,42 @@ function scan(connections: Iterable<ScanCursors>): string[] {
   return sent;
 }
 
-function* inTurn(...servers: readonly (typeof serverA)[]): Generator<ScanCursors> {
+function* alternating(...servers: readonly (typeof serverA)[]): Generator<ScanCursors> {
   for (;;) for (const server of servers) yield new ScanCursors(server);
 }
 
 describe('ScanCursors', () => {
-  it('goes on where the cursor came from, on whatever connection', () => {
-    expect(scan(inTurn(serverA))).toEqual(['0', '1', '2', '3']);
+  it('continues on any connection to the same server', () => {
+    expect(scan(alternating(serverA))).toEqual(['0', '1', '2', '3']);
   });
 
-  it('begins again at another server, and goes on there', () => {
+  it('restarts on another server', () => {
     const [a, b] = [new ScanCursors(serverA), new ScanCursors(serverB)];
     expect(scan([a, a, b, b, b, b])).toEqual(['0', '1', '0', '1', '2', '3']);
   });
 
-  it('refuses a scan whose server changes at each page', () => {
-    expect(() => scan(inTurn(serverA, serverB))).toThrow(
+  it('fails a scan whose server changes on every page', () => {
+    expect(() => scan(alternating(serverA, serverB))).toThrow(
       expect.objectContaining({ code: 'SCAN_INTERRUPTED' }),
     );
   });
 
   it.each(['0', '17', '4294967295', '18446744073709551615', 'x', '-1', ''])(
-    'sends the cursor %j, which has no mark, as it is',
-    (given) => {
-      expect(new ScanCursors(serverA).toServer(given)).toBe(given);
+    'sends the untagged cursor %j unchanged',
+    (cursor) => {
+      expect(new ScanCursors(serverA).toServer(cursor)).toBe(cursor);
     },
   );
 
-  it('gives cursors that are exact as numbers, and the end as it is', () => {
+  it('returns safe integers, and does not tag the final 0', () => {
     const cursors = new ScanCursors(serverA);
-    const given = cursors.toClient('4294967295', '0');
-    expect(`${Number(given)}`).toBe(given);
-    expect(cursors.toServer(given)).toBe('4294967295');
-    expect(cursors.toClient('0', given)).toBe('0');
+    const cursor = cursors.toClient('4294967295', '0');
+    expect(`${Number(cursor)}`).toBe(cursor);
+    expect(cursors.toServer(cursor)).toBe('4294967295');
+    expect(cursors.toClient('0', cursor)).toBe('0');
   });
 
-  it('leaves the cursors of a server alone whose own are as large as marked ones', () => {
+  it('stops tagging for a server whose own cursors are as large as tagged ones', () => {
     const cursors = new ScanCursors(serverA);
     const large = `${2 ** 50 + 1}`;
     expect(cursors.toClient(large, '0')).toBe(large);
@@ -70,6 +70,6 @@ it.each([
   ['SScan', 1],
   ['zscan', 1],
   ['get', undefined],
-])('knows which argument of %s is a cursor', (command, position) => {
+])('finds the cursor argument of %s', (command, position) => {
   expect(cursorPosition(command)).toBe(position);
 });

@@ -8,66 +8,66 @@ const positions: ReadonlyMap<string, number> = new Map([
   ['zscan', 1],
 ]);
 
-/** Which argument of a command is a cursor: 0 for `SCAN`, 1 for `HSCAN`; `undefined` for commands without one. */
+/** Returns the index of a command's cursor argument: 0 for `SCAN`, 1 for `HSCAN`, `undefined` if it has none. */
 export function cursorPosition(command: string): number | undefined {
   return positions.get(command.toLowerCase());
 }
 
-/** A cursor is the number of a bucket, so it is far below this. */
+/** A server's cursor is a hash table index, so it is far below this. */
 const endOfCursor = 2 ** 32;
-const mostRestarts = 7;
-/** From its lowest bits up, a marked cursor has the server's cursor, the number of restarts and the server's mark. */
-const endOfRestarts = endOfCursor * (mostRestarts + 1);
-/** A marked cursor must be a safe integer. */
-const endOfMark = 2 ** 53 / endOfRestarts;
+const maxRestarts = 7;
+/** From the lowest bits up, a tagged cursor holds the server's cursor, the number of restarts and the server's tag. */
+const endOfRestarts = endOfCursor * (maxRestarts + 1);
+/** A tagged cursor must be a safe integer. */
+const endOfTag = 2 ** 53 / endOfRestarts;
 
-interface Marked {
-  readonly mark: number;
+interface Tagged {
+  readonly tag: number;
   readonly restarts: number;
 }
 
 /**
- * A cursor means nothing to another server, which would leave out keys. So the cursors that a program gets are marked
- * with their server, and a scan that comes to another server begins there again: it repeats keys and omits none. A server
- * ignores the marks, so a program may give a marked cursor to any client, or store it.
+ * Makes `SCAN`, `HSCAN`, `SSCAN` and `ZSCAN` safe across a failover. A cursor from one server would skip keys on
+ * another, so each cursor is tagged with its server, and the scan restarts when the server changes. It may then return
+ * keys twice, but misses none. Servers ignore the tag, so a tagged cursor can be stored or passed to any client.
  *
  * @example
- * const cursors = new ScanCursors(socket); // one for each connection
- * const [next, keys] = await send('SCAN', cursors.toServer(given));
- * return [cursors.toClient(next, given), keys];
+ * const cursors = new ScanCursors(socket); // one per connection
+ * const [next, keys] = await send('SCAN', cursors.toServer(cursor));
+ * return [cursors.toClient(next, cursor), keys];
  */
 export class ScanCursors {
-  readonly #mark: number;
-  /** The server's own cursors are so large that they look like marked ones. */
-  #isUnmarked = false;
+  readonly #tag: number;
+  /** This server's own cursors are so large that they look like tagged ones. */
+  #isTaggingOff = false;
 
   constructor({ remoteAddress, remotePort }: Pick<Socket, 'remoteAddress' | 'remotePort'>) {
-    this.#mark = markOf(`${remoteAddress} ${remotePort}`);
+    this.#tag = tagOf(`${remoteAddress} ${remotePort}`);
   }
 
   /**
-   * Turns a program's cursor into the cursor for this server.
+   * Converts the application's cursor to one for this server.
    *
-   * @throws SwitchmasterError `SCAN_INTERRUPTED` where the scan has begun again too often: it would never end.
+   * @throws SwitchmasterError `SCAN_INTERRUPTED` if the scan has restarted so often that it may never finish.
    */
-  toServer(given: string): string {
-    const marked = this.#isUnmarked ? undefined : marksOf(given);
-    if (!marked) return given;
-    if (marked.mark === this.#mark) return `${Number(given) % endOfCursor}`;
-    if (marked.restarts < mostRestarts) return '0';
-    const message = `the scan was begun again ${mostRestarts} times, since its server changed each time: begin it anew with the cursor 0`;
+  toServer(cursor: string): string {
+    const tagged = this.#isTaggingOff ? undefined : parseTag(cursor);
+    if (!tagged) return cursor;
+    if (tagged.tag === this.#tag) return `${Number(cursor) % endOfCursor}`;
+    if (tagged.restarts < maxRestarts) return '0';
+    const message = `The scan restarted ${maxRestarts} times because its server kept changing. Start it again with cursor 0.`;
     throw new SwitchmasterError('SCAN_INTERRUPTED', message);
   }
 
-  /** Marks the server's cursor for the program. `given` is the program's previous cursor. */
-  toClient(answered: string, given: string): string {
-    if (!isCursor(answered)) return answered;
-    const cursor = Number(answered);
-    if (cursor >= endOfCursor) this.#isUnmarked = true;
-    if (this.#isUnmarked) return answered;
-    const { mark, restarts } = marksOf(given) ?? { mark: this.#mark, restarts: 0 };
-    const now = mark === this.#mark ? restarts : restarts + 1;
-    return `${this.#mark * endOfRestarts + now * endOfCursor + cursor}`;
+  /** Tags the server's cursor for the application. `previous` is the cursor that the application passed. */
+  toClient(next: string, previous: string): string {
+    if (!isCursor(next)) return next;
+    const cursor = Number(next);
+    if (cursor >= endOfCursor) this.#isTaggingOff = true;
+    if (this.#isTaggingOff) return next;
+    const { tag, restarts } = parseTag(previous) ?? { tag: this.#tag, restarts: 0 };
+    const totalRestarts = tag === this.#tag ? restarts : restarts + 1;
+    return `${this.#tag * endOfRestarts + totalRestarts * endOfCursor + cursor}`;
   }
 
   /** @deprecated Use {@link toServer}. */
@@ -81,21 +81,21 @@ export class ScanCursors {
   }
 }
 
-/** `0` begins and ends a scan, so it is never marked. */
+/** `0` starts and ends a scan, so it is never tagged. */
 function isCursor(text: string): boolean {
   return /^[1-9]\d*$/.test(text);
 }
 
-function marksOf(given: string): Marked | undefined {
-  const value = isCursor(given) ? Number(given) : 0;
+function parseTag(cursor: string): Tagged | undefined {
+  const value = isCursor(cursor) ? Number(cursor) : 0;
   if (value < endOfRestarts || value > Number.MAX_SAFE_INTEGER) return undefined;
-  const restarts = Math.floor(value / endOfCursor) % (mostRestarts + 1);
-  return { mark: Math.floor(value / endOfRestarts), restarts };
+  const restarts = Math.floor(value / endOfCursor) % (maxRestarts + 1);
+  return { tag: Math.floor(value / endOfRestarts), restarts };
 }
 
-/** A server has the same mark in every process. A mark is never 0. */
-function markOf(server: string): number {
+/** An FNV-1a hash, so that a server has the same tag in every process. Never 0. */
+function tagOf(server: string): number {
   let hash = 0x811c9dc5;
-  for (const letter of server) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193) >>> 0;
-  return (hash % (endOfMark - 1)) + 1;
+  for (const char of server) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193) >>> 0;
+  return (hash % (endOfTag - 1)) + 1;
 }

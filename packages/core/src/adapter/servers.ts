@@ -10,37 +10,37 @@ import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
 
-/** An authenticated connection to one server, on RESP2, for questions of your own. It does not dial again. */
+/** An authenticated RESP2 connection to one server, for your own commands. It does not reconnect. */
 export interface ServerConnection extends Disposable {
   readonly kind: ServerKind;
-  /** The announced address: what the server is known by. */
+  /** The server's announced address. */
   readonly address: NodeAddress;
-  /** What the server showed in TLS; `undefined` on plain TCP. */
+  /** The server's TLS certificate. `undefined` without TLS. */
   readonly certificate: PeerCertificate | undefined;
   /**
-   * One command. An error reply is thrown as a `ReplyError`. A command that is not answered within
-   * `commandTimeoutMs` ends the connection.
+   * Sends a command, and rejects with a `ReplyError` for an error reply. If there is no reply within
+   * `commandTimeoutMs`, the connection is closed.
    */
   request(...command: readonly (string | number)[]): Promise<Reply>;
-  /** `SUBSCRIBE`; resolves when every channel is confirmed. The connection can do nothing else afterwards. */
+  /** Subscribes to `channels`, and resolves when all are confirmed. The connection accepts no other commands afterwards. */
   subscribe(
     channels: readonly string[],
     onMessage: (channel: string, payload: string) => void,
   ): Promise<void>;
-  /** Calls `listener` once, when the connection is gone for whatever reason; at once if it is. */
+  /** Calls `listener` once when the connection closes, or immediately if it is already closed. */
   onClose(listener: (error: Error) => void): void;
   close(): void;
 }
 
-/** How each server of a deployment is reached, for tools that ask more than a resolver does. */
+/** Connects to individual servers of a deployment, for tools that need more than a resolver provides. */
 export interface Servers {
   /** The master's name. */
   readonly name: string;
-  /** The sentinels that the options name. */
+  /** The sentinels listed in the options. */
   readonly sentinels: readonly NodeAddress[];
-  /** The nodes that they name where there is no Sentinel. */
+  /** The nodes listed in the options, for a deployment without Sentinel. */
   readonly nodes: readonly NodeAddress[];
-  /** Dials and authenticates. The address is the announced one, `mapAddress` applies. */
+  /** Connects and authenticates. Pass the announced address: `mapAddress` is applied to it. */
   connect(
     kind: ServerKind,
     address: NodeAddress,
@@ -49,8 +49,8 @@ export interface Servers {
 }
 
 /**
- * Takes the options of `createResolver()` and connects to single servers with them. Nothing is dialled before
- * `connect()`, and nothing is kept.
+ * Connects to individual sentinels and nodes with the options of `createResolver()`. No connection is opened before
+ * `connect()`, and none is pooled.
  *
  * @example
  * const servers = createServers({ name: 'mymaster', sentinels: ['s1', 's2', 's3'] });
@@ -58,16 +58,16 @@ export interface Servers {
  * await sentinel.request('SENTINEL', 'CKQUORUM', servers.name);
  */
 export function createServers(options: Deployment): Servers {
-  const checked = parseResolverOptions(options);
-  const { name, source, node } = checked;
+  const parsed = parseResolverOptions(options);
+  const { name, source, node } = parsed;
   if (isSentinelSet(source)) throw invalid('sentinels', 'addresses or a URL', 'a sentinel set');
   return {
     name,
     sentinels: source.kind === 'sentinel' ? source.addresses : [],
     nodes: source.kind === 'node' ? source.addresses : [],
     async connect(kind, address, { signal = new AbortController().signal } = {}) {
-      const endpoint = endpointAt(address, kind, kind === 'sentinel' ? source.server : node, checked);
-      return serverConnection(await awake(openNode(endpoint, signal)), endpoint);
+      const endpoint = endpointAt(address, kind, kind === 'sentinel' ? source.server : node, parsed);
+      return serverConnection(await keepingAlive(openNode(endpoint, signal)), endpoint);
     },
   };
 }
@@ -78,10 +78,10 @@ function serverConnection(connection: Connection, { kind, address }: Endpoint): 
     kind,
     address,
     certificate: connection.certificate,
-    request: (...command) => awake(connection.request(...command)),
+    request: (...command) => keepingAlive(connection.request(...command)),
     subscribe: async (channels, onMessage) => {
-      const refusal = await awake(connection.subscribe(channels, onMessage));
-      if (refusal) throw connection.rejectionError(refusal, ['SUBSCRIBE']);
+      const rejection = await keepingAlive(connection.subscribe(channels, onMessage));
+      if (rejection) throw connection.rejectionError(rejection, ['SUBSCRIBE']);
     },
     onClose: (listener) => connection.onClose(listener),
     close,
@@ -89,8 +89,8 @@ function serverConnection(connection: Connection, { kind, address }: Endpoint): 
   };
 }
 
-/** Sockets of ours keep no process alive; a call that waits does. */
-async function awake<T>(call: Promise<T>): Promise<T> {
+/** This package's sockets are unref'd, so a pending call must keep the process alive itself. */
+async function keepingAlive<T>(call: Promise<T>): Promise<T> {
   const releaseProcess = keepProcessAlive();
   try {
     return await call;

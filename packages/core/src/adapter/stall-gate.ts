@@ -1,26 +1,28 @@
 import { now } from '../clock.ts';
 import { afterNextPoll, isLagging, mustWait } from '../resolver/event-loop-lag.ts';
 
-/** After a wait for news, a client that need not wait again writes for this long. */
+/** If the event loop is still slow after a wait, the client may write for this long before it waits again. */
 const graceMs = 25;
 
-/** Keeps a client from writing while the process may have news of a failover to read. */
+/**
+ * Keeps a client from writing after an event-loop stall, until the sentinel events that arrived meanwhile have been
+ * read.
+ */
 export class StallGate {
   readonly #resume: () => void;
-  #isReading = false;
-  /** The client has waited for news, and not written since. */
+  #isWaiting = false;
+  /** The client has waited for a poll and has not written since. */
   #hasWaited = false;
-  /** Until then the client need not wait for news again. */
-  #excusedUntil = 0;
+  #graceUntil = 0;
 
   /** `resume` is called when the client may write again. */
   constructor(resume: () => void) {
     this.#resume = resume;
   }
 
-  /** Whether the client has to wait. */
-  get mustBeRead(): boolean {
-    return this.#isReading || this.#mustWait();
+  /** Whether the client must wait. If so, `resume` will be called. */
+  get isBlocked(): boolean {
+    return this.#isWaiting || this.#mustWait();
   }
 
   #mustWait(): boolean {
@@ -29,15 +31,15 @@ export class StallGate {
       return false;
     }
     const at = now();
-    if (at < this.#excusedUntil) return false;
+    if (at < this.#graceUntil) return false;
     if (!mustWait(this.#hasWaited)) {
       this.#hasWaited = false;
-      this.#excusedUntil = at + graceMs;
+      this.#graceUntil = at + graceMs;
       return false;
     }
-    this.#isReading = true;
+    this.#isWaiting = true;
     afterNextPoll(() => {
-      this.#isReading = false;
+      this.#isWaiting = false;
       this.#hasWaited = true;
       this.#resume();
     });

@@ -1,15 +1,17 @@
-/** As much as a socket would buffer. */
+import { nextTick } from '../clock.ts';
+
+/** The size of a socket's write buffer. */
 const fullLength = 16_384;
 
 /**
- * Sends together what is written in one turn of the event loop: a system call for each command would cost more than all
- * the rest. A command that is alone in its turn is sent at once.
+ * Combines the writes of one event-loop iteration, because a system call per command would dominate the cost. A lone
+ * command is sent at once.
  */
 export class WriteCoalescer {
   readonly #send: () => void;
-  /** The writes since the last replies, which begin another turn. */
+  /** The number of writes since the last replies. */
   #writes = 0;
-  /** The turn before had several writes: the first one of this turn waits for others. */
+  /** The previous iteration had several writes, so the first write of this one waits for more. */
   #expectsMore = false;
   #isOpen = false;
   #length = 0;
@@ -18,37 +20,33 @@ export class WriteCoalescer {
     this.#send = send;
   }
 
-  /** To be called after a write of that length. */
+  /** Call this after each write. */
   add(length: number): void {
     this.#writes++;
     if (this.#isOpen) return this.#fill(length);
     if (this.#writes === 1 && !this.#expectsMore) return this.#send();
     this.#isOpen = true;
     this.#length = length;
-    // By then, whoever got an answer in this turn has given the next command.
-    process.nextTick(endBatch, this);
+    // By then, every caller that got a reply in this iteration has sent its next command.
+    nextTick(() => this.#end());
   }
 
-  /** To be called when replies have come. */
-  answered(): void {
+  /** Call this when replies arrive. */
+  received(): void {
     this.#expectsMore = this.#writes > 1;
     this.#writes = 0;
   }
 
-  end(): void {
+  #end(): void {
     this.#isOpen = false;
     this.#send();
   }
 
-  /** A full batch is sent before its turn is over, so that the server works on it meanwhile. */
+  /** A full batch is sent early, so that the server can start on it. */
   #fill(length: number): void {
     this.#length += length;
     if (this.#length < fullLength) return;
     this.#length = 0;
     this.#send();
   }
-}
-
-function endBatch(batch: WriteCoalescer): void {
-  batch.end();
 }

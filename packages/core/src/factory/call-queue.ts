@@ -1,168 +1,230 @@
-import { after, now, sleep, keepProcessAlive } from '../clock.ts';
-import { createCloseController } from '../waiters.ts';
+import { AsyncResource } from 'node:async_hooks';
+import { formatAddress } from '../address.ts';
+import { after, keepProcessAlive, now, sleep } from '../clock.ts';
+import { Queue } from '../engine/queue.ts';
+import { SwitchmasterError } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
-import type { CallFailure, ClientFactory, ClientFactoryOptions, RunOptions } from './types.ts';
-import type { ClientManager, ReadyClient } from './client-manager.ts';
+import { createCloseController, linkSignals } from '../waiters.ts';
 import type { ClientHandle } from './client-handle.ts';
+import type { ClientManager, ReadyHandle } from './client-manager.ts';
+import { retryAfter, type Retry } from './retry-policy.ts';
+import type { CallFailure, ClientFactory, FactorySettings, RunOptions } from './types.ts';
 
 interface Call<Client> {
+  /** The position in the order of `run()` calls. */
+  readonly id: number;
   readonly run: (client: Client) => Promise<unknown>;
   readonly options: RunOptions;
-  /** The end of the call's wait for a client. */
-  readonly until: number;
-  /** How often the call was repeated. */
-  readonly repeats: number;
-}
-
-interface QueuedCall<Client> extends Call<Client> {
-  readonly resolve: (answer: Promise<unknown>) => void;
+  readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
+  /** When the wait for a client times out. */
+  deadline: number;
+  retries: number;
+  /** How many attempts were lost on the master of that generation. */
+  losses?: { readonly generation: number; readonly count: number };
+  /** The caller's async context, captured when the call is first queued. */
+  context?: AsyncResource;
+  /** A retry waits for this, and so do all later calls. */
+  delay?: Promise<void> | undefined;
 }
 
-const defaultMasterTimeoutMs = 10_000;
-
-/** How long a refused call waits before it is given again: the resolver asks the master meanwhile. */
-const refusedMs = 100;
-
-/** A call that crashes its server must not be repeated for ever. */
-const mostRepeats = 16;
+/** A refused call is retried after this delay, during which the resolver checks the master. */
+const refusedRetryMs = 100;
 
 /**
- * Gives calls in order to the client of the current master. Calls wait while there is no client, while traffic is held,
- * and while the client has too many unanswered calls.
+ * Sends calls to the current master's client, in order. Calls are queued while there is no client, traffic is held, or
+ * too many calls are in flight.
  */
 export class CallQueue<Client> {
   readonly #resolver: Resolver;
   readonly #clients: ClientManager<Client>;
   readonly #get: ClientFactory<Client>['get'];
-  readonly #classifyError: NonNullable<ClientFactoryOptions<Client>['classifyError']>;
-  readonly #masterTimeoutMs: number;
-  readonly #waiting = new Set<QueuedCall<Client>>();
+  readonly #settings: FactorySettings<Client>;
+  readonly #queued = new Queue<Call<Client>>();
+  /** Sorted by `id`. They are older than all queued calls, so they go first. */
+  #retries: Call<Client>[] = [];
   readonly #closed = createCloseController();
-  #isGiving = false;
+  #nextId = 0;
+  #isDraining = false;
+  #masterProbe: Promise<void> | undefined;
 
   constructor(
     resolver: Resolver,
     clients: ClientManager<Client>,
     get: ClientFactory<Client>['get'],
-    {
-      classifyError = () => undefined,
-      masterTimeoutMs = defaultMasterTimeoutMs,
-    }: ClientFactoryOptions<Client>,
+    settings: FactorySettings<Client>,
   ) {
     this.#resolver = resolver;
     this.#clients = clients;
     this.#get = get;
-    this.#classifyError = classifyError;
-    this.#masterTimeoutMs = masterTimeoutMs;
+    this.#settings = settings;
   }
 
   run(run: Call<Client>['run'], options: RunOptions = {}): Promise<unknown> {
-    const call = { run, options, until: now() + this.#masterTimeoutMs, repeats: 0 };
-    const made = this.#waiting.size === 0 ? this.#clients.ready : undefined;
-    return made?.hasRoom ? this.#give(call, made) : this.#wait(call);
+    return new Promise((resolve, reject) => {
+      const call = { id: this.#nextId++, run, options, resolve, reject, deadline: Infinity, retries: 0 };
+      const handle = this.#first ? undefined : this.#clients.ready;
+      if (handle?.hasCapacity) return this.#send(call, handle);
+      this.#queued.push(call);
+      this.#startWaiting(call);
+    });
   }
 
   close(reason: Error): void {
     this.#closed.abort(reason);
-    this.#reject(reason);
+    this.#rejectWaiting(reason);
   }
 
-  #wait(call: Call<Client>): Promise<unknown> {
-    const answer = new Promise((resolve, reject) => this.#waiting.add({ ...call, resolve, reject }));
-    if (!this.#isGiving) void this.#giveAll();
-    return answer;
+  get #first(): Call<Client> | undefined {
+    return this.#retries[0] ?? this.#queued.peek();
   }
 
-  async #giveAll(): Promise<void> {
-    this.#isGiving = true;
+  #startWaiting(call: Call<Client>): void {
+    call.context ??= new AsyncResource('switchmaster.call');
+    call.deadline = now() + this.#settings.masterTimeoutMs;
+    if (!this.#isDraining) void this.#drain();
+  }
+
+  async #drain(): Promise<void> {
+    this.#isDraining = true;
     const releaseProcess = keepProcessAlive();
-    for (const call of this.#waiting) {
-      let made = this.#clients.ready;
-      while (!made?.hasRoom && this.#waiting.has(call)) {
-        await (made ? made.room() : this.#client(call.until));
-        made = this.#clients.ready;
+    for (let call = this.#first; call; call = this.#first) {
+      const handle = this.#clients.ready;
+      if (call.delay) {
+        await call.delay;
+        call.delay = undefined;
+      } else if (!handle) await this.#waitForClient(call.deadline);
+      else if (!handle.hasCapacity) await handle.nextChange();
+      else {
+        if (!this.#retries.shift()) this.#queued.shift();
+        const next = call;
+        next.context?.runInAsyncScope(() => this.#send(next, handle));
       }
-      if (made && this.#waiting.delete(call)) call.resolve(this.#give(call, made));
     }
     releaseProcess();
-    this.#isGiving = false;
+    this.#isDraining = false;
   }
 
-  /** Resolves when there may be a client. Rejects the calls that wait in vain. */
-  async #client(until: number): Promise<void> {
-    const late = new AbortController();
-    const cancel = after(until - now(), () =>
-      late.abort(new DOMException('no master in time', 'TimeoutError')),
-    );
+  /** Resolves when there may be a client. Rejects the calls that cannot get one. */
+  async #waitForClient(deadline: number): Promise<void> {
+    const { signal, cancel } = this.#timeout(deadline - now());
     try {
-      await this.#get({ signal: late.signal });
+      await this.#get({ signal });
     } catch (error) {
-      if (late.signal.aborted || now() >= until) this.#reject(error, Math.max(now(), until));
-      else if (this.#classifyError(error)) await sleep(refusedMs, this.#closed.signal);
-      else this.#reject(error);
+      if (signal.aborted || now() >= deadline) this.#rejectWaiting(error, Math.max(now(), deadline));
+      else if (this.#settings.classifyError(error)) await sleep(refusedRetryMs, this.#closed.signal);
+      else this.#rejectWaiting(error);
     } finally {
       cancel();
     }
   }
 
-  /** Rejects the calls whose wait has ended by `at`; by default, all calls. */
-  #reject(error: unknown, at: number = Infinity): void {
-    for (const call of this.#waiting) {
-      if (call.until > at) return;
-      this.#waiting.delete(call);
+  /** Rejects the waiting calls whose deadline is no later than `at`. */
+  #rejectWaiting(error: unknown, at: number = Infinity): void {
+    for (const call of this.#retries) if (call.deadline <= at) call.reject(error);
+    this.#retries = this.#retries.filter((call) => call.deadline > at);
+    for (let call = this.#queued.peek(); call && call.deadline <= at; call = this.#queued.peek()) {
+      this.#queued.shift();
       call.reject(error);
     }
   }
 
-  #give(call: Call<Client>, made: ReadyClient<Client>): Promise<unknown> {
-    const { answers } = made;
+  #send(call: Call<Client>, handle: ReadyHandle<Client>): void {
+    const repliesBefore = handle.replies;
     // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option name.
-    const askedAt = (call.options.blocking ?? call.options.isWaiting) ? undefined : now();
-    made.asked();
-    return call.run(made.ready.client).then(
-      (answer) => {
-        made.settled(true, askedAt);
-        return answer;
-      },
-      (error: unknown) => {
-        const trouble = this.#classifyError(error);
-        made.settled(!trouble, askedAt);
-        if (!trouble) throw error;
-        return this.#giveAgain(call, made, { trouble, error, isSilent: made.answers === answers });
-      },
-    );
+    const sentAt = (call.options.blocking ?? call.options.isWaiting) ? undefined : now();
+    const onResult = (result: unknown): void => {
+      handle.replyReceived(sentAt);
+      handle.results.check((isSafe) => {
+        if (isSafe) call.resolve(result);
+        else this.#retryOrReject(call, handle, 'lost', inDoubt(handle), true);
+      });
+    };
+    const onError = (error: unknown): void => {
+      const failure = this.#settings.classifyError(error);
+      if (failure) return this.#onFailure(call, handle, failure, error, handle.replies === repliesBefore);
+      handle.replyReceived(sentAt);
+      call.reject(error);
+    };
+    handle.callStarted(sentAt === undefined);
+    void invoke(call, handle.ready.client)
+      .then(onResult, onError)
+      .catch(call.reject)
+      .then(() => handle.callEnded(sentAt));
   }
 
-  async #giveAgain(
+  /** `wasSilent`: the client has received no reply since the call was sent. */
+  #onFailure(
     call: Call<Client>,
-    made: ClientHandle<Client>,
-    { trouble, error, isSilent }: Failure,
-  ): Promise<unknown> {
-    const isLeft = made !== this.#clients.current;
-    if (!isLeft) this.#resolver.suspect(made.address, error);
-    if (!isLeft && trouble === 'lost' && isSilent) this.#clients.renew();
-    if (trouble === 'lacks-replicas' && !this.#resolver.topology.lacksReplicas) throw error;
-    if (call.repeats === mostRepeats || !mayRepeat(call.options.repeat, trouble, made.isMoved)) throw error;
-    const { signal } = this.#closed;
-    if (trouble !== 'lost') await sleep(refusedMs, signal);
-    if (signal.aborted) throw error;
-    return await this.#wait({ ...call, until: now() + this.#masterTimeoutMs, repeats: call.repeats + 1 });
+    handle: ClientHandle<Client>,
+    failure: CallFailure,
+    error: unknown,
+    wasSilent: boolean,
+  ): void {
+    if (handle === this.#clients.current) this.#resolver.suspect(handle.address, error);
+    if (handle === this.#clients.current && failure === 'lost' && wasSilent)
+      this.#clients.replaceUnresponsive(handle);
+    if (failure === 'lacks-replicas' && !this.#resolver.topology.lacksReplicas) return call.reject(error);
+    this.#retryOrReject(call, handle, failure, error, handle.generation !== this.#clients.generation);
+  }
+
+  #retryOrReject(
+    call: Call<Client>,
+    { generation }: ClientHandle<Client>,
+    failure: CallFailure,
+    error: unknown,
+    hasMoved: boolean,
+  ): void {
+    const earlierLosses = call.losses?.generation === generation ? call.losses.count : 0;
+    const losses = earlierLosses + (failure === 'lost' ? 1 : 0);
+    const { repeat } = call.options;
+    const retry = retryAfter({ failure, error, repeat, retries: call.retries, losses, hasMoved });
+    if (retry === 'never' || this.#closed.signal.aborted) return call.reject(error);
+    call.retries++;
+    call.losses = { generation, count: losses };
+    call.delay = this.#delay(retry, generation, error).catch((reason: unknown) => {
+      this.#retries = this.#retries.filter((other) => other !== call);
+      call.reject(reason);
+    });
+    this.#retries.splice(this.#retries.findLastIndex(({ id }) => id < call.id) + 1, 0, call);
+    this.#startWaiting(call);
+  }
+
+  /** Resolves when the call may be resent, and rejects if it must not be. */
+  async #delay(retry: Retry, generation: number, error: unknown): Promise<void> {
+    if (retry === 'now') return;
+    if (retry === 'after-delay') return await sleep(refusedRetryMs, this.#closed.signal);
+    await (this.#masterProbe ??= this.#probeMaster().finally(() => (this.#masterProbe = undefined)));
+    if (retry === 'if-moved' && generation === this.#clients.generation) throw error;
+  }
+
+  /** Resolves when a master has confirmed its role on a new connection. */
+  async #probeMaster(): Promise<void> {
+    const { signal, cancel } = this.#timeout(this.#settings.masterTimeoutMs);
+    (await this.#resolver.connect({ signal }).finally(cancel)).destroy();
+  }
+
+  /** A signal that aborts after `delayMs`, or when the queue is closed. */
+  #timeout(delayMs: number): { readonly signal: AbortSignal; readonly cancel: () => void } {
+    const controller = new AbortController();
+    const cancelTimer = after(delayMs, () =>
+      controller.abort(new DOMException('masterTimeoutMs expired.', 'TimeoutError')),
+    );
+    const { signal, unlink } = linkSignals(controller.signal, this.#closed.signal);
+    return { signal, cancel: () => (cancelTimer(), unlink()) };
   }
 }
 
-interface Failure {
-  readonly trouble: CallFailure;
-  readonly error: unknown;
-  /** The master has answered no other call meanwhile. */
-  readonly isSilent: boolean;
+/** Turns a synchronous throw into a rejection. */
+function invoke<Client>({ run }: Call<Client>, client: Client): Promise<unknown> {
+  try {
+    return Promise.resolve(run(client));
+  } catch (error) {
+    return Promise.reject(error);
+  }
 }
 
-function mayRepeat(
-  repeat: RunOptions['repeat'] = 'refused',
-  trouble: CallFailure,
-  isMoved: boolean,
-): boolean {
-  if (repeat === 'never') return false;
-  return trouble !== 'lost' || repeat === 'lost' || (repeat === 'moved' && isMoved);
+function inDoubt({ address }: ClientHandle<unknown>): SwitchmasterError {
+  const message = `Master ${formatAddress(address)} may have been replaced before it ran the call, so whether the call took effect is unknown. Check before you retry it.`;
+  return new SwitchmasterError('IN_DOUBT', message);
 }

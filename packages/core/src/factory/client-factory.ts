@@ -1,28 +1,30 @@
-import { SwitchmasterError } from '../errors.ts';
-import { throwIfAborted, untilAborted } from '../waiters.ts';
+import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
+import { throwIfAborted, untilAborted } from '../waiters.ts';
 import { CallQueue } from './call-queue.ts';
 import { ClientManager } from './client-manager.ts';
-import type { ClientFactory, ClientFactoryOptions, RunOptions } from './types.ts';
+import type { ClientFactory, ClientFactoryOptions, FactorySettings, RunOptions } from './types.ts';
+
+const defaultMasterTimeoutMs = 10_000;
 
 /**
- * Leads clients that know nothing of Sentinel and cannot be moved: a fresh one per master, the old one
- * closed.
+ * Adds failover to a client library that connects to one fixed address. The factory creates a client for each new master
+ * and closes the previous one.
  *
  * @example
  * const clients = createClientFactory(resolver, {
  *   create: ({ host, port }) => AnyClient.connect(host, port),
  *   close: (client) => client.end(),
  * });
- * const client = await clients.get({ signal: AbortSignal.timeout(2000) });
+ * await clients.run((client) => client.set('key', 'value'));
  */
 export function createClientFactory<Client>(
   resolver: Resolver,
-  factoryOptions: ClientFactoryOptions<Client>,
+  options: ClientFactoryOptions<Client>,
 ): ClientFactory<Client> {
-  const options = withCurrentNames(factoryOptions);
-  const clients = new ClientManager(resolver, options);
-  let closed = false;
+  const settings = settingsOf(options);
+  const clients = new ClientManager(resolver, settings);
+  let isClosed = false;
   const unfollow = resolver.follow({
     prepare: (finishWithinMs) => clients.current?.prepare(finishWithinMs),
     hold() {},
@@ -30,43 +32,43 @@ export function createClientFactory<Client>(
     move: (to) => clients.move(to),
   });
   const diagnose = (): SwitchmasterError => {
-    const what = `no client for the master '${resolver.name}' within the deadline`;
-    const why = clients.failure instanceof Error ? `: ${clients.failure.message.trim()}` : '';
-    return new SwitchmasterError('TIMED_OUT', `${what}${why}`);
+    const cause = clients.lastError instanceof Error ? `: ${clients.lastError.message.trim()}` : '';
+    const message = `No client has been created for master '${resolver.name}'${cause}`;
+    return new SwitchmasterError('TIMED_OUT', toSentence(message));
   };
 
-  const wait = async (signal: AbortSignal | undefined): Promise<Client> => {
+  const waitForClient = async (signal: AbortSignal | undefined): Promise<Client> => {
     for (;;) {
-      if (closed) throw wasClosed();
+      if (isClosed) throw closedError();
       throwIfAborted(signal, diagnose);
       const address = await resolver.master({ signal });
-      if (closed) continue;
-      const made = clients.for(address);
-      await untilAborted(Promise.race([made.client, made.left]), signal, () => {}, diagnose);
-      if (clients.current === made && !closed) return made.client;
+      if (isClosed) continue;
+      const handle = clients.for(address);
+      await untilAborted(handle.settled, signal, () => {}, diagnose);
+      if (clients.current === handle && !isClosed) return handle.client;
     }
   };
-  // Callers may ask before each command, and promises would be most of what that costs.
+  // Applications call this before each command, so the common case creates no promise.
   const get: ClientFactory<Client>['get'] = ({ signal } = {}) => {
-    const made = signal?.aborted === true ? undefined : clients.ready;
-    return made?.client ?? wait(signal);
+    const handle = signal?.aborted === true ? undefined : clients.ready;
+    return handle?.client ?? waitForClient(signal);
   };
-  const calls = new CallQueue(resolver, clients, get, options);
+  const calls = new CallQueue(resolver, clients, get, settings);
 
   return {
     get,
-    run<Answer>(call: (client: Client) => Promise<Answer>, how?: RunOptions) {
-      return (closed ? Promise.reject(wasClosed()) : calls.run(call, how)) as Promise<Answer>;
+    run<Result>(call: (client: Client) => Promise<Result>, runOptions?: RunOptions) {
+      return (isClosed ? Promise.reject(closedError()) : calls.run(call, runOptions)) as Promise<Result>;
     },
     renew: () => clients.renew(),
-    async close(reason = wasClosed()) {
-      closed = true;
+    async close(reason = closedError()) {
+      isClosed = true;
       unfollow();
-      // A client that is still being made may never come.
+      // `create` may never finish, so a client that is still being created is not awaited.
       const isReady = clients.current?.ready !== undefined;
-      const ended = clients.retire();
+      const closed = clients.closeAll();
       calls.close(reason);
-      if (isReady) await ended;
+      if (isReady) await closed;
     },
     async [Symbol.asyncDispose]() {
       await this.close();
@@ -74,18 +76,18 @@ export function createClientFactory<Client>(
   };
 }
 
-function withCurrentNames<Client>(options: ClientFactoryOptions<Client>): ClientFactoryOptions<Client> {
+function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySettings<Client> {
   // oxlint-disable-next-line typescript/no-deprecated -- Accepts the earlier option names.
   const { diagnose, mostPending, patienceMs } = options;
   return {
     create: options.create,
     close: (client) => options.close(client),
-    classifyError: options.classifyError ?? diagnose,
-    maxPending: options.maxPending ?? mostPending,
-    masterTimeoutMs: options.masterTimeoutMs ?? patienceMs,
+    classifyError: options.classifyError ?? diagnose ?? (() => undefined),
+    maxPending: options.maxPending ?? mostPending ?? Infinity,
+    masterTimeoutMs: options.masterTimeoutMs ?? patienceMs ?? defaultMasterTimeoutMs,
   };
 }
 
-function wasClosed(): SwitchmasterError {
-  return new SwitchmasterError('CLOSED', 'the client factory was closed');
+function closedError(): SwitchmasterError {
+  return new SwitchmasterError('CLOSED', 'The client factory is closed.');
 }

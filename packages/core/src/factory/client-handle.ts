@@ -1,82 +1,126 @@
+import { maxTimeToPromotionMs } from '../adapter/connection-follower.ts';
+import { LatencyTracker } from '../adapter/latency-tracker.ts';
+import { StallGate } from '../adapter/stall-gate.ts';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { msSinceLastPoll } from '../resolver/event-loop-lag.ts';
-import { LatencyTracker } from '../adapter/latency-tracker.ts';
-import { promotedMs } from '../adapter/following-connection.ts';
-import { StallGate } from '../adapter/stall-gate.ts';
+import type { ResultGate } from './result-gate.ts';
 
-/** A client of one master, from when it is asked for until it is closed, and the calls that it has to answer. */
+export interface HandleOptions {
+  readonly address: NodeAddress;
+  /** How many times the master had changed when the client was created. */
+  readonly generation: number;
+  readonly maxPending: number;
+  readonly results: ResultGate;
+}
+
+/** Which calls to wait for. A blocking call may never end. */
+export type CallSelection = 'all' | 'non-blocking';
+
+/** One client of one master, from its creation until it is closed, and its calls in flight. */
 export class ClientHandle<Client> {
   readonly address: NodeAddress;
+  readonly generation: number;
+  readonly results: ResultGate;
   readonly client: Promise<Client>;
-  /** Resolves when nobody is to wait for this client any more. */
-  readonly left: Promise<void>;
-  /** What {@link client} resolved with. */
+  /** Resolves when the client is created or retired, and rejects if its creation fails. */
+  readonly settled: Promise<unknown>;
+  /** Set once {@link client} has resolved. */
   ready: { readonly client: Client } | undefined;
-  /** How many calls its master has answered. */
-  answers = 0;
-  /** Whether it was left for another master. */
-  isMoved = false;
+  /** How many calls got a reply from the server. */
+  replies = 0;
   readonly #maxPending: number;
-  readonly #news: StallGate = new StallGate(() => this.#wake());
-  readonly #times: LatencyTracker = new LatencyTracker();
-  #pending = 0;
-  #cancelHold: (() => void) | undefined;
-  #leave = (): void => {};
+  readonly #stallGate: StallGate = new StallGate(() => this.#wake());
+  readonly #latency: LatencyTracker = new LatencyTracker();
+  readonly #idleChecks = new Set<() => void>();
+  #inFlight = 0;
+  #blocking = 0;
+  #isPaused = false;
+  #cancelEarlyHold: (() => void) | undefined;
+  #onRetired = (): void => {};
   #wake = (): void => {};
-  #becomeIdle = (): void => {};
 
-  constructor(address: NodeAddress, client: Promise<Client>, maxPending: number) {
+  constructor(client: Promise<Client>, { address, generation, maxPending, results }: HandleOptions) {
     this.address = address;
+    this.generation = generation;
+    this.results = results;
     this.client = client;
     this.#maxPending = maxPending;
-    this.left = new Promise((resolve) => (this.#leave = resolve));
+    this.settled = Promise.race([client, new Promise<void>((resolve) => (this.#onRetired = resolve))]);
+    this.settled.catch(() => {});
   }
 
-  /** Whether it may be given one more call. */
-  get hasRoom(): boolean {
-    return !this.#cancelHold && this.#pending < this.#maxPending && !this.#news.mustBeRead;
+  /** Whether another call may be sent now. */
+  get hasCapacity(): boolean {
+    if (this.#isPaused || this.#cancelEarlyHold) return false;
+    return this.#inFlight < this.#maxPending && !this.#stallGate.isBlocked;
   }
 
-  /** Resolves when there may be room again, or when the client is left. */
-  async room(): Promise<void> {
-    const woken = new Promise<void>((resolve) => (this.#wake = resolve));
-    await Promise.race([woken, this.left]);
+  /** Resolves when there may be capacity again, or when the client is retired. Supports one caller at a time. */
+  nextChange(): Promise<void> {
+    return new Promise((resolve) => (this.#wake = resolve));
   }
 
-  /** Resolves when it has no call to answer. */
-  async idle(): Promise<void> {
-    if (this.#pending > 0) await new Promise<void>((resolve) => (this.#becomeIdle = resolve));
+  /** Resolves when none of the selected calls is in flight, or after `timeoutMs`. */
+  idle(calls: CallSelection, timeoutMs?: number): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        cancelTimeout?.();
+        this.#idleChecks.delete(check);
+        resolve();
+      };
+      const check = (): void => {
+        if (this.#inFlight === (calls === 'all' ? 0 : this.#blocking)) done();
+      };
+      const cancelTimeout = timeoutMs === undefined ? undefined : after(timeoutMs, done);
+      this.#idleChecks.add(check);
+      check();
+    });
   }
 
-  asked(): void {
-    this.#pending++;
-  }
-
-  /** A call has ended, by an answer of the master or without one. `askedAt`: if its answer tells the master's pace. */
-  settled(isAnswered: boolean, askedAt: number | undefined): void {
-    this.#pending--;
-    if (isAnswered) this.answers++;
-    if (isAnswered && askedAt !== undefined) {
-      const at = now();
-      this.#times.note(at - askedAt, at, msSinceLastPoll);
-    }
-    this.#wake();
-    if (this.#pending === 0) this.#becomeIdle();
-  }
-
-  /** See `Follower.prepare`. */
-  prepare(finishWithinMs: number): void {
-    if (this.#times.slowestMs(now()) <= finishWithinMs) return;
-    this.#cancelHold?.();
-    this.#cancelHold = after(promotedMs, () => {
-      this.#cancelHold = undefined;
+  /** Accepts no call until `earlierCalls` resolves, so that none overtakes those of the previous client. */
+  pauseUntil(earlierCalls: Promise<unknown>): void {
+    this.#isPaused = true;
+    void earlierCalls.finally(() => {
+      this.#isPaused = false;
       this.#wake();
     });
   }
 
-  leave(): void {
-    this.#cancelHold?.();
-    this.#leave();
+  callStarted(isBlocking: boolean): void {
+    this.#inFlight++;
+    if (isBlocking) this.#blocking++;
+  }
+
+  /** `sentAt` is `undefined` for a blocking call, whose duration says nothing about the server's latency. */
+  callEnded(sentAt: number | undefined): void {
+    this.#inFlight--;
+    if (sentAt === undefined) this.#blocking--;
+    this.#wake();
+    for (const check of this.#idleChecks) check();
+  }
+
+  replyReceived(sentAt: number | undefined): void {
+    this.replies++;
+    if (sentAt === undefined) return;
+    const at = now();
+    this.#latency.record(at - sentAt, at, msSinceLastPoll);
+  }
+
+  /** Holds calls early if they are too slow to finish before the promotion. See `Follower.prepare`. */
+  prepare(finishWithinMs: number): void {
+    if (this.#latency.slowestMs(now()) <= finishWithinMs) return;
+    this.#cancelEarlyHold?.();
+    this.#cancelEarlyHold = after(maxTimeToPromotionMs, () => {
+      this.#cancelEarlyHold = undefined;
+      this.#wake();
+    });
+  }
+
+  /** The client gets no more calls. */
+  retire(): void {
+    this.#cancelEarlyHold?.();
+    this.#onRetired();
+    this.#wake();
   }
 }

@@ -1,113 +1,156 @@
-import { sameAddress, type NodeAddress } from '../address.ts';
 import { nodeConnectionOptions } from '../adapter/node-options.ts';
+import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, keepProcessAlive } from '../clock.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
-import type { ClientFactoryOptions } from './types.ts';
 import { ClientHandle } from './client-handle.ts';
+import { ResultGate } from './result-gate.ts';
+import type { FactorySettings } from './types.ts';
 
-/** A client that can be had without waiting. */
-export type ReadyClient<Client> = ClientHandle<Client> & { readonly ready: { readonly client: Client } };
+/** A handle whose client has been created. */
+export type ReadyHandle<Client> = ClientHandle<Client> & { readonly ready: { readonly client: Client } };
 
-/** How long the factory waits before it tries again to make a client. */
-const againMs = 50;
+/** The delay before the next attempt to create a client. */
+const createRetryMs = 50;
 
-/** Makes and ends the clients, of which one at a time is in use. */
+/** After a move, the old client's calls get this long to fail, so that they are resent before newer calls. */
+const moveDrainMs = 100;
+
+/** Creates and closes clients. One of them is in use at a time. */
 export class ClientManager<Client> {
+  /** The error of the last failed attempt to create a client. */
+  lastError: unknown;
+  /** How many times the master has changed. */
+  generation = 0;
   readonly #resolver: Resolver;
-  readonly #options: ClientFactoryOptions<Client>;
+  readonly #settings: FactorySettings<Client>;
   readonly #open = new Set<ClientHandle<Client>>();
-  /** Why the last client could not be made. */
-  failure: unknown;
+  readonly #closing = new Set<ClientHandle<Client>>();
   #current: ClientHandle<Client> | undefined;
+  /** Resolves when calls on a new client can no longer overtake those on earlier clients. */
+  #earlierCalls: Promise<unknown> | undefined;
   #cancelRetry: (() => void) | undefined;
 
-  constructor(resolver: Resolver, options: ClientFactoryOptions<Client>) {
+  constructor(resolver: Resolver, settings: FactorySettings<Client>) {
     this.#resolver = resolver;
-    this.#options = options;
+    this.#settings = settings;
   }
 
   get current(): ClientHandle<Client> | undefined {
     return this.#current;
   }
 
-  /** The client that can be had without waiting. */
-  get ready(): ReadyClient<Client> | undefined {
+  /** The current client, if it has been created and traffic is not held. */
+  get ready(): ReadyHandle<Client> | undefined {
     applyDueHolds();
     const current = this.#current;
-    if (!current?.ready || !isOpen(this.#resolver.topology, current.address)) return undefined;
-    return current as ReadyClient<Client>;
+    if (!current?.ready || !isWritable(this.#resolver.topology, current.address)) return undefined;
+    return current as ReadyHandle<Client>;
   }
 
-  /** The client of this master. Clients of other masters are closed. */
+  /** Returns the client for this master, and closes the clients of any other. */
   for(address: NodeAddress): ClientHandle<Client> {
-    if (this.#current && !sameAddress(this.#current.address, address)) void this.retire();
-    return (this.#current ??= this.#make(address));
+    if (this.#current && !sameAddress(this.#current.address, address)) this.move(address);
+    return (this.#current ??= this.#create(address));
   }
 
-  /** Replaces the client by one of another master, if there is a client. */
+  /** Closes all clients. If one was in use, creates one for the new master. */
   move(to: NodeAddress): void {
-    const isWanted = this.#current !== undefined || this.#cancelRetry !== undefined;
-    for (const made of this.#open) made.isMoved = true;
-    void this.retire();
-    if (isWanted) this.#current = this.#make(to);
+    const isInUse = this.#current !== undefined || this.#cancelRetry !== undefined;
+    this.generation++;
+    this.#earlierCalls = this.#current?.idle('non-blocking', moveDrainMs);
+    void this.closeAll();
+    if (isInUse) this.#current = this.#create(to);
   }
 
-  /** Replaces the client by another one of the same master. It is closed when its last call has ended. */
+  /** Replaces the current client with a new one for the same master. The old one is closed after its last call. */
   renew(): void {
     const old = this.#current;
     if (!old) return;
-    old.leave();
-    this.#current = this.#make(old.address);
-    void old.idle().then(() => this.#end(old));
+    this.#replace(old, old.idle('non-blocking', this.#settings.masterTimeoutMs));
+    void old.idle('all').then(() => this.#close(old));
   }
 
-  /** Resolves when all clients are closed. */
-  async retire(): Promise<void> {
+  /**
+   * Replaces a client that has stopped replying. A call that timed out may still be waiting on its connection, so the
+   * new client gets no call until the old one is closed.
+   */
+  replaceUnresponsive(old: ClientHandle<Client>): void {
+    const { masterTimeoutMs } = this.#settings;
+    const closed = old.idle('all', masterTimeoutMs).then(() => atMost(masterTimeoutMs, this.#close(old)));
+    this.#replace(old, closed);
+  }
+
+  /** Resolves when all clients are closed and their last results are delivered. */
+  async closeAll(): Promise<void> {
     this.#current = undefined;
     this.#cancelRetry?.();
-    await Promise.all([...this.#open].map((made) => this.#end(made)));
+    const results = [...this.#closing].map((handle) => handle.results.drained());
+    await Promise.all([...results, ...[...this.#open].map((handle) => this.#close(handle))]);
   }
 
-  async #end(made: ClientHandle<Client>): Promise<void> {
-    if (!this.#open.delete(made)) return;
-    made.leave();
+  #replace(old: ClientHandle<Client>, oldCalls: Promise<void>): void {
+    old.retire();
+    this.#earlierCalls = Promise.resolve(this.#earlierCalls).then(() => oldCalls);
+    this.#current = this.#create(old.address);
+  }
+
+  async #close(handle: ClientHandle<Client>): Promise<void> {
+    if (!this.#open.delete(handle)) return;
+    this.#closing.add(handle);
+    handle.retire();
     try {
-      await this.#options.close(await made.client);
+      await this.#settings.close(await handle.client);
     } catch {
-      // A client that could not be made, or cannot be closed, is gone all the same.
+      // The client is no longer used either way.
     }
+    await handle.results.drained();
+    this.#closing.delete(handle);
   }
 
-  #make(address: NodeAddress): ClientHandle<Client> {
-    const { create, classifyError, maxPending = Infinity } = this.#options;
+  #create(address: NodeAddress): ClientHandle<Client> {
+    const { create, maxPending } = this.#settings;
+    const { generation } = this;
     const resolver = this.#resolver;
-    const client = Promise.resolve(address).then((announced) =>
-      create(resolver.mapAddress(announced), () => nodeConnectionOptions(resolver)),
+    const client = Promise.resolve().then(() =>
+      create(resolver.mapAddress(address), () => nodeConnectionOptions(resolver)),
     );
-    const made = new ClientHandle(address, client, maxPending);
-    this.#open.add(made);
-    const failed = (error: unknown): void => {
-      this.failure = error;
-      this.#open.delete(made);
-      if (this.#current === made) {
-        this.#current = undefined;
-        if (classifyError?.(error)) this.#makeAgain(address);
-      }
-      this.#resolver.suspect(address, error);
-    };
-    client.then((ready) => (made.ready = { client: ready }), failed);
-    return made;
+    const isReplaced = (): boolean => this.generation !== generation || !isMaster(resolver.topology, address);
+    // Attached first, so that `ready` is set before anything that waits for the handle continues.
+    client.then(
+      (created) => (handle.ready = { client: created }),
+      (error: unknown) => this.#onCreateFailed(handle, error),
+    );
+    const results = new ResultGate(resolver, isReplaced);
+    const handle: ClientHandle<Client> = new ClientHandle(client, {
+      address,
+      generation,
+      maxPending,
+      results,
+    });
+    if (this.#earlierCalls) handle.pauseUntil(this.#earlierCalls);
+    this.#open.add(handle);
+    return handle;
   }
 
-  /** A subscriber makes no calls, and needs a client all the same. */
-  #makeAgain(address: NodeAddress): void {
+  #onCreateFailed(handle: ClientHandle<Client>, error: unknown): void {
+    this.lastError = error;
+    this.#open.delete(handle);
+    if (this.#current === handle) {
+      this.#current = undefined;
+      if (this.#settings.classifyError(error)) this.#retryCreate(handle.address);
+    }
+    this.#resolver.suspect(handle.address, error);
+  }
+
+  /** A subscriber needs a client although it makes no call that would trigger another attempt. */
+  #retryCreate(address: NodeAddress): void {
     this.#cancelRetry?.();
     const releaseProcess = keepProcessAlive();
-    const cancel = after(againMs, () => {
+    const cancel = after(createRetryMs, () => {
       this.#cancelRetry?.();
-      this.#current ??= this.#make(address);
+      this.#current ??= this.#create(address);
     });
     this.#cancelRetry = () => {
       cancel();
@@ -117,8 +160,19 @@ export class ClientManager<Client> {
   }
 }
 
-/** Whether the address is the master's, and traffic flows. */
-function isOpen({ phase, master, verified }: TopologySnapshot, address: NodeAddress): boolean {
-  const flows = verified && (phase === 'following' || phase === 'provisional');
-  return flows && master !== undefined && sameAddress(master, address);
+function isMaster({ phase, master }: TopologySnapshot, address: NodeAddress): boolean {
+  return phase !== 'closed' && master !== undefined && sameAddress(master, address);
+}
+
+function isWritable(topology: TopologySnapshot, address: NodeAddress): boolean {
+  const { phase, verified } = topology;
+  return verified && (phase === 'following' || phase === 'provisional') && isMaster(topology, address);
+}
+
+/** Resolves with `work`, or after `timeoutMs`. */
+function atMost(timeoutMs: number, work: Promise<void>): Promise<void> {
+  return new Promise((resolve) => {
+    const cancel = after(timeoutMs, resolve);
+    void work.then(cancel).then(resolve);
+  });
 }

@@ -1,27 +1,27 @@
 import type { NodeAddress } from '../address.ts';
-import type { MasterOptions } from '../resolver/types.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
+import type { MasterOptions } from '../resolver/types.ts';
 
-/** How to make and end a client of a kind that cannot be moved. */
+/** Options of `createClientFactory()`. */
 export interface ClientFactoryOptions<Client> {
   /**
-   * Makes a client for the master at `address`, the one to dial (`mapAddress` applied). `access()` gives the credentials and
-   * the TLS options that the resolver has for nodes.
+   * Creates a client for the master at `address`, to which `mapAddress` has been applied. `connectionOptions()` returns
+   * the resolver's current credentials and TLS options for nodes.
    */
   readonly create: (
     address: NodeAddress,
-    access: () => Promise<NodeConnectionOptions>,
+    connectionOptions: () => Promise<NodeConnectionOptions>,
   ) => Client | Promise<Client>;
-  /** Ends a client whose master was left, or that the factory's own `close()` ends. What it throws is ignored. */
+  /** Closes a client that is no longer used. Errors are ignored. */
   readonly close: (client: Client) => unknown;
   /**
-   * What an error of {@link ClientFactory.run}, or of `create`, says of the master. `undefined`: nothing, since it is an
-   * answer, or will come again. Default: that is so for every error.
+   * Tells the factory whether an error from a call or from `create` points to a problem with the master. Return
+   * `undefined` for ordinary errors such as `WRONGTYPE`, which are never retried. Default: all errors are ordinary.
    */
   readonly classifyError?: ((error: unknown) => CallFailure | undefined) | undefined;
-  /** How many calls of {@link ClientFactory.run} a client takes at a time. Default: any number. */
+  /** The maximum number of {@link ClientFactory.run} calls in flight. Further calls are queued. Default: no limit. */
   readonly maxPending?: number | undefined;
-  /** How long a call of {@link ClientFactory.run} waits for a master, in milliseconds. Default 10,000. */
+  /** How long a {@link ClientFactory.run} call waits for a master, in milliseconds. Default: 10,000. */
   readonly masterTimeoutMs?: number | undefined;
   /** @deprecated Use `classifyError`. */
   readonly diagnose?: ((error: unknown) => CallFailure | undefined) | undefined;
@@ -31,58 +31,69 @@ export interface ClientFactoryOptions<Client> {
   readonly patienceMs?: number | undefined;
 }
 
+/** The options with their defaults applied. */
+export interface FactorySettings<Client> extends Pick<ClientFactoryOptions<Client>, 'create' | 'close'> {
+  readonly classifyError: (error: unknown) => CallFailure | undefined;
+  readonly maxPending: number;
+  readonly masterTimeoutMs: number;
+}
+
 /**
- * - `refused`: the server is no master any more, and has run nothing.
- * - `lacks-replicas`: it has run nothing, since it has too few replicas to write (`NOREPLICAS`).
- * - `lost`: the connection broke, or the answer did not come in time. Nobody knows whether the call was run.
+ * Why a call failed.
+ *
+ * - `refused`: the server is no longer a master (`READONLY`) and did not run the call.
+ * - `lacks-replicas`: the server has too few replicas (`NOREPLICAS`) and did not run the call.
+ * - `lost`: the connection broke or the call timed out. It may or may not have run.
  */
 export type CallFailure = 'refused' | 'lacks-replicas' | 'lost';
 
 /** Options of {@link ClientFactory.run}. */
 export interface RunOptions {
   /**
-   * When the call is given again. Each choice includes those before it:
+   * When the call is retried. Each value includes the ones above it.
    *
-   * - `never`.
-   * - `refused`: the server was no master, or a new one that awaits its replicas, and has not run it. The default.
-   * - `moved`: its client was left for another master before the answer came. For calls that wait there, such as `BLPOP`.
-   * - `lost`: its answer was lost, so that it is run at least once.
+   * - `never`
+   * - `refused` (default): the server did not run it, because it is not a master or is still waiting for its replicas.
+   * - `moved`: the master changed while the call was in flight. Use it for reads and for blocking calls such as `BLPOP`.
+   * - `lost`: the connection broke, so the call runs at least once. After a timeout (an error whose name or message says
+   *   so), the call is retried only if the master is replaced.
    */
   readonly repeat?: 'never' | 'refused' | 'moved' | 'lost' | undefined;
-  /** The call waits at the server by intent, as `BLPOP` does, and says nothing of the server's pace. Default `false`. */
+  /** Set this for blocking calls such as `BLPOP`, so that their duration does not count as latency. Default: `false`. */
   readonly blocking?: boolean | undefined;
   /** @deprecated Use `blocking`. */
   readonly isWaiting?: boolean | undefined;
 }
 
 /**
- * A client per master: made when it is first asked for, closed when followers leave that master. From then on the next
- * one is made at the move, whether anybody asks for it or not. It is not made before, while traffic is held: a sentinel
- * that promotes a replica kills all connections to it, and not every client would come back from that.
+ * Keeps one client for the current master. The first client is created on first use, and each later one as soon as
+ * traffic moves. It cannot be created earlier, because a promotion closes all connections to the promoted replica.
  */
 export interface ClientFactory<Client> extends AsyncDisposable {
   /**
-   * The client of the current master; never one of a master that was left. Waits while there is none or
-   * traffic is held. Ask for it at each use: it is a look-up as long as the master stays.
+   * Returns the current master's client. Waits while there is no master or traffic is held. Call it before each use: it
+   * is cheap while the master stays the same. Unlike {@link run}, it does not protect commands in flight.
    *
-   * @throws SwitchmasterError as {@link Resolver.master}; or what `create` threw.
+   * @throws SwitchmasterError Like {@link Resolver.master}. Also rethrows errors from `create`.
    */
   get(options?: MasterOptions): Promise<Client>;
   /**
-   * Gives a call to the client of the current master, at once if that is possible. Calls wait in their order while there is
-   * no master, or traffic is held. So a planned failover neither loses nor fails any.
+   * Runs `call` with the current master's client. Calls are queued in order while there is no master or traffic is held,
+   * so a planned failover neither loses nor fails any. A result from a master that may already have been replaced, as
+   * after an event-loop stall, is never returned: the call is retried if `repeat` is `moved` or `lost`.
    *
-   * @throws What the call throws, or {@link ClientFactory.get} after `masterTimeoutMs`.
+   * @throws SwitchmasterError `IN_DOUBT` if such a call is not retried, and like {@link get} after `masterTimeoutMs`. Also
+   * rethrows errors from `call`.
    *
    * @example
    * await clients.run((client) => client.set('key', 'value'));
    */
-  run<Answer>(call: (client: Client) => Promise<Answer>, options?: RunOptions): Promise<Answer>;
-  /** Makes a new client for the same master, since its options have changed. The old one is closed when it has answered. */
+  run<Result>(call: (client: Client) => Promise<Result>, options?: RunOptions): Promise<Result>;
+  /** Creates a new client for the same master, such as after a password change. The old one is closed after its last call. */
   renew(): void;
   /**
-   * Closes the current client, or one that is still being made as soon as it comes. The resolver is left open. Calls that
-   * wait fail with `reason`.
+   * Closes the current client, or one that is still being created once it is ready. Queued calls reject with `reason`. The
+   * resolver stays open.
    */
   close(reason?: Error): Promise<void>;
 }

@@ -13,29 +13,29 @@ import {
   monitorEventLoop,
 } from './event-loop-lag.ts';
 
-function standStill(ms: number): void {
+function stall(ms: number): void {
   const end = now() + ms;
   while (now() < end);
 }
 
-/** On a busy machine any turn may be long. Resolves after one that was not. */
-async function untilRead(): Promise<void> {
+/** Resolves after a short event-loop iteration. On a busy machine, any iteration may be slow. */
+async function untilNotLagging(): Promise<void> {
   do await new Promise(setImmediate);
   while (isLagging());
 }
 
-/** Promotions that earlier tests expected are over. */
-async function untilCalm(): Promise<void> {
+/** Waits until no promotion from an earlier test is expected any more. */
+async function untilNoPromotionExpected(): Promise<void> {
   do {
-    await untilRead();
-    standStill(30);
+    await untilNotLagging();
+    stall(30);
   } while (isLagging());
 }
 
-test('a process that stands still until a hold is due begins it before a late writer writes', async () => {
-  const unwatch = monitorEventLoop();
-  await untilRead();
-  const leave = registerDeferredWriter({ pause() {}, resume() {} });
+test('a hold that becomes due during a stall starts before a deferred writer writes', async () => {
+  const stopMonitoring = monitorEventLoop();
+  await untilNotLagging();
+  const unregister = registerDeferredWriter({ pause() {}, resume() {} });
   const order: string[] = [];
   scheduleHold(() => void order.push('held'), now() + 20);
   const written = new Promise<void>((resolve) => {
@@ -44,44 +44,44 @@ test('a process that stands still until a hold is due begins it before a late wr
       resolve();
     });
   });
-  standStill(30);
+  stall(30);
   await written;
-  leave();
-  unwatch();
+  unregister();
+  stopMonitoring();
   expect(order).toEqual(['held', 'written']);
 });
 
-test('a long turn after many short ones is noticed, and so is its end', async () => {
-  const unwatch = monitorEventLoop();
-  for (let turn = 0; turn < 1000; turn++) await untilRead();
-  standStill(90);
+test('detects a stall after many short iterations, and its end', async () => {
+  const stopMonitoring = monitorEventLoop();
+  for (let iteration = 0; iteration < 1000; iteration++) await untilNotLagging();
+  stall(90);
   expect(isLagging()).toBe(true);
   await new Promise<void>((resolve) => afterNextPoll(resolve));
-  await untilRead();
+  await untilNotLagging();
   expect(msSinceLastPoll()).toBeLessThan(90);
-  unwatch();
+  stopMonitoring();
 });
 
-test('a client may write for 90 ms without reading, and for 25 ms when a promotion may follow', async () => {
-  const unwatch = monitorEventLoop();
-  await untilCalm();
-  standStill(90);
+test('reports lag after 90 ms without a poll, or after 25 ms if a promotion is expected', async () => {
+  const stopMonitoring = monitorEventLoop();
+  await untilNoPromotionExpected();
+  stall(90);
   expect(isLagging()).toBe(true);
-  await untilRead();
+  await untilNotLagging();
   expectPromotion();
-  standStill(30);
+  stall(30);
   expect(isLagging()).toBe(true);
-  unwatch();
+  stopMonitoring();
 });
 
-test('who has waited in vain writes, unless a promotion may follow', async () => {
-  const unwatch = monitorEventLoop();
-  await untilCalm();
-  standStill(90);
+test('a client waits for a poll only once, unless a promotion is expected', async () => {
+  const stopMonitoring = monitorEventLoop();
+  await untilNoPromotionExpected();
+  stall(90);
   expect([mustWait(false), mustWait(true)]).toEqual([true, false]);
   expectPromotion();
   expect([mustWait(false), mustWait(true)]).toEqual([true, true]);
-  unwatch();
+  stopMonitoring();
 });
 
 test.each([
@@ -90,41 +90,41 @@ test.each([
   [24, true, false],
   [25, true, true],
 ])(
-  'a turn of %d ms, a promotion may follow: %s. The next read is timed: %s',
-  (turnMs, mayPromote, isTimed) => {
-    expect(needsTimedRead(turnMs, mayPromote)).toBe(isTimed);
+  'after an iteration of %d ms (promotion expected: %s), a timer samples before the next poll: %s',
+  (iterationMs, mayPromote, isTimed) => {
+    expect(needsTimedRead(iterationMs, mayPromote)).toBe(isTimed);
   },
 );
 
-test('a process that has slept has nothing to read', async () => {
-  const unwatch = monitorEventLoop();
+test('idle time does not count as lag', async () => {
+  const stopMonitoring = monitorEventLoop();
   const sleep = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 100));
   await expect.poll(() => sleep().then(isLagging)).toBe(false);
-  unwatch();
+  stopMonitoring();
 });
 
-test('writers of the end of a turn wait for one more where there may be news, and not again before they have written', async () => {
-  const unwatch = monitorEventLoop();
-  await untilCalm();
+test('deferred writers are paused after a stall, and not again before they have written', async () => {
+  const stopMonitoring = monitorEventLoop();
+  await untilNoPromotionExpected();
   const order: string[] = [];
-  const leave = registerDeferredWriter({
+  const unregister = registerDeferredWriter({
     pause: () => void order.push('pause'),
     resume() {
       order.push('resume');
-      // As node-redis does.
+      // node-redis writes in an immediate.
       setImmediate(() => order.push('written'));
     },
   });
-  // This is called in the phase in which the process also reads, so that the news may be as old at the end of the turn.
-  const longTurn = (): Promise<void> =>
+  // Stalls in the poll phase, so that sentinel events may still be unread at the end of the iteration.
+  const stallInPollPhase = (): Promise<void> =>
     new Promise((resolve) => {
       stat('.', () => {
-        standStill(100);
+        stall(100);
         setImmediate(resolve);
       });
     });
-  while (!order.includes('written')) await longTurn();
+  while (!order.includes('written')) await stallInPollPhase();
   expect(order.slice(0, 3)).toEqual(['pause', 'resume', 'written']);
-  leave();
-  unwatch();
+  unregister();
+  stopMonitoring();
 });

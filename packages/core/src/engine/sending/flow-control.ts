@@ -38,9 +38,9 @@ export class FlowControl {
 
   /** How many commands may be sent now. Replies cannot be counted in passthrough mode. */
   capacity({ inFlightBytes }: { readonly inFlightBytes: number }, isPassthrough: boolean): number {
-    if (this.#stallGate.mustBeRead) return 0;
+    if (this.#stallGate.isBlocked) return 0;
     if (isPassthrough) return largeBatch;
-    return inFlightBytes >= maxInFlightBytes ? 0 : this.#window.room;
+    return inFlightBytes >= maxInFlightBytes ? 0 : this.#window.capacity;
   }
 
   /** Whether the replies to a batch may well be read only after a promotion, and offsets are then worth their cost. */
@@ -53,14 +53,14 @@ export class FlowControl {
 
   /** `blocker` is a command that may block. The engine's own `WAIT` counts as latency, since it must end before a promotion. */
   sent(commands: number, at: number, blocker: Exchange | undefined): void {
-    if (!blocker || blocker.onReply) this.#latency.asked(at);
+    if (!blocker || blocker.onReply) this.#latency.sent(at);
     this.#window.sent(commands, at, blocker !== undefined);
   }
 
   /** `first` is the exchange that was next in line before this read. */
   received(answered: number, at: number, first: Exchange | undefined): void {
     if (first && at - first.batch.sentAt > stallMs && !first.sent.command.isBlocking) this.#stalledAt = at;
-    this.#latency.answered(at, msSinceLastPoll);
+    this.#latency.received(at, msSinceLastPoll);
     this.#window.received(answered, at, msSinceLastPoll);
   }
 }

@@ -1,0 +1,59 @@
+import { ReplyGate } from '../adapter/reply-gate.ts';
+import { keepProcessAlive, now } from '../clock.ts';
+import { Queue } from '../engine/queue.ts';
+import type { Resolver } from '../resolver/resolver.ts';
+
+interface PendingResult {
+  readonly readAt: number;
+  readonly decide: (isSafe: boolean) => void;
+}
+
+/** Delays the results from one master, in order, until it is known whether they preceded the promotion of another. */
+export class ResultGate {
+  readonly #resolver: Resolver;
+  readonly #isReplaced: () => boolean;
+  readonly #replies: ReplyGate;
+  readonly #pending = new Queue<PendingResult>();
+  #stopListening: (() => void) | undefined;
+
+  constructor(resolver: Resolver, isReplaced: () => boolean) {
+    this.#resolver = resolver;
+    this.#isReplaced = isReplaced;
+    this.#replies = new ReplyGate(resolver, () => this.#flush());
+  }
+
+  /** Call this when a result arrives. `decide` gets `false` if the next master may lack the call's writes. */
+  check(decide: (isSafe: boolean) => void): void {
+    this.#pending.push({ readAt: now(), decide });
+    this.#flush();
+  }
+
+  /** Resolves when all results that have arrived so far are decided. */
+  async drained(): Promise<void> {
+    if (this.#pending.length === 0) return;
+    await new Promise((decide) => this.#pending.push({ readAt: -Infinity, decide }));
+  }
+
+  #flush(): void {
+    const isReplaced = this.#isReplaced();
+    if (isReplaced) this.#replies.close();
+    for (let next = this.#pending.peek(); next; next = this.#pending.peek()) {
+      const isSafe = this.#replies.passes(next.readAt);
+      if (!isSafe && !isReplaced) return this.#listen();
+      this.#pending.shift();
+      next.decide(isSafe);
+    }
+    this.#stopListening?.();
+    this.#stopListening = undefined;
+  }
+
+  #listen(): void {
+    if (this.#stopListening) return;
+    const releaseProcess = keepProcessAlive();
+    const unsubscribe = this.#resolver.on('topology', () => this.#flush());
+    this.#stopListening = () => {
+      unsubscribe();
+      releaseProcess();
+    };
+  }
+}

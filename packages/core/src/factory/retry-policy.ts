@@ -1,0 +1,42 @@
+import type { CallFailure, RunOptions } from './types.ts';
+
+/** A call that crashes its server must not be retried indefinitely. */
+const maxRetries = 16;
+
+/** A client may report one broken connection twice. A third loss on a healthy master is caused by the call itself. */
+const maxLossesPerMaster = 3;
+
+export interface FailedAttempt {
+  readonly failure: CallFailure;
+  readonly error: unknown;
+  readonly repeat: RunOptions['repeat'];
+  /** How many times the call has been retried before. */
+  readonly retries: number;
+  /** How many attempts were lost on this master, including this one. */
+  readonly losses: number;
+  /** Whether the master has changed since the attempt was sent. */
+  readonly hasMoved: boolean;
+}
+
+/**
+ * - `now`: resend to the new master.
+ * - `after-delay`: the server refused the call, and the resolver needs a moment to find out why.
+ * - `when-reachable`: resend once a master accepts connections.
+ * - `if-moved`: wait for the same, but resend only to a different master. On this one the call was merely slow.
+ */
+export type Retry = 'never' | 'now' | 'after-delay' | 'when-reachable' | 'if-moved';
+
+export function retryAfter(attempt: FailedAttempt): Retry {
+  const { failure, error, repeat = 'refused', retries, losses, hasMoved } = attempt;
+  if (repeat === 'never' || retries >= maxRetries) return 'never';
+  if (failure !== 'lost') return 'after-delay';
+  if (hasMoved) return repeat === 'refused' ? 'never' : 'now';
+  if (repeat !== 'lost') return 'never';
+  return isTimeout(error) || losses >= maxLossesPerMaster ? 'if-moved' : 'when-reachable';
+}
+
+/** Does not match `ETIMEDOUT`, which is a broken connection. */
+function isTimeout(error: unknown): boolean {
+  const { name, message } = Object(error) as Partial<Error>;
+  return /timeout|timed out/i.test(`${name} ${message}`);
+}
