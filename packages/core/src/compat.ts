@@ -1,17 +1,24 @@
 // Names of earlier releases. Nothing in this repository uses them: the linter's `no-deprecated` rule sees to that.
 
 import * as adapter from './adapter/index.ts';
+import { cursorPosition as findCursor } from './adapter/scan-cursors.ts';
 import type { NodeAddress } from './address.ts';
 import type { SwitchmasterError } from './errors.ts';
 import type { CallFailure } from './factory/types.ts';
 import * as internal from './internal.ts';
 import type { ReplicaSelector } from './nodes/replica-selector.ts';
-import type { DurableOptions, ReadReplicasOptions } from './options/client.ts';
+import type {
+  Durability as DurabilitySettings,
+  DurableOptions,
+  ReadReplicasOptions,
+} from './options/client.ts';
 import type { NodeConnectionOptions } from './options/server.ts';
 import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
 import { applyDueHolds } from './resolver/due-holds.ts';
+import { registerDeferredWriter, type DeferredWriter } from './resolver/event-loop-lag.ts';
 import type { Resolver } from './resolver/types.ts';
 import type { HeldCommands } from './topology/follower.ts';
+import { MessageCounter as RespMessageCounter } from './wire/resp/message-counter.ts';
 
 /* oxlint-disable typescript/no-deprecated -- The aliases refer to each other. */
 
@@ -37,7 +44,7 @@ export const holdWhatIsDue: typeof applyDueHolds = applyDueHolds;
 /** @deprecated Use `renameOptionsInError` from `@switchmaster/core/adapter`. */
 export const reworded: typeof adapter.renameOptionsInError = adapter.renameOptionsInError;
 /** @deprecated Use `parseDurable` from `@switchmaster/core/adapter`. */
-export function checkDurable(durable: DurableOptions, role: 'master' | 'replica'): adapter.Durability {
+export function checkDurable(durable: DurableOptions, role: 'master' | 'replica'): Durability {
   const { replicas, timeoutMs } = adapter.parseDurable(durable, role);
   return { replicas: internal.validate.count(replicas, 'durable.replicas', 1), timeoutMs };
 }
@@ -45,52 +52,18 @@ export function checkDurable(durable: DurableOptions, role: 'master' | 'replica'
 export const checkReads: typeof adapter.parseReadReplicas = adapter.parseReadReplicas;
 /** @deprecated Use `parseRole` from `@switchmaster/core/adapter`. */
 export const connectRole: typeof adapter.parseRole = adapter.parseRole;
-/** @deprecated Use `registerDeferredWriter` from `@switchmaster/core/adapter`. */
-export const joinLateWriters: typeof adapter.registerDeferredWriter = adapter.registerDeferredWriter;
 /** @deprecated Use `pushChunk` from `@switchmaster/core/adapter`. */
 export const deliver: typeof adapter.pushChunk = adapter.pushChunk;
-/** @deprecated Use `isBlockingCommand` from `@switchmaster/core/adapter`. */
-export const waitsByIntent: typeof adapter.isBlockingCommand = adapter.isBlockingCommand;
 /** @deprecated Use `withRemainingTimeout` from `@switchmaster/core/adapter`. */
 export const stillWaiting: typeof adapter.withRemainingTimeout = adapter.withRemainingTimeout;
-/** @deprecated Use `isRead` from `@switchmaster/core/adapter`. */
-export const isRead: typeof adapter.isRead = adapter.isRead;
-/** @deprecated Use `isWrite` from `@switchmaster/core/adapter`. */
-export const isWrite: typeof adapter.isWrite = adapter.isWrite;
-/** @deprecated Use `cursorPosition` from `@switchmaster/core/adapter`. */
-export const cursorPosition: typeof adapter.cursorPosition = adapter.cursorPosition;
-/** @deprecated Use `DirectWriter` from `@switchmaster/core/adapter`. */
-export const DirectWriter: typeof adapter.DirectWriter = adapter.DirectWriter;
-/** @deprecated Use `DirectWriter` from `@switchmaster/core/adapter`. */
-export type DirectWriter = adapter.DirectWriter;
-/** @deprecated Use `MessageCounter` from `@switchmaster/core/adapter`. */
-export const MessageCounter: typeof adapter.MessageCounter = adapter.MessageCounter;
-/** @deprecated Use `MessageCounter` from `@switchmaster/core/adapter`. */
-export type MessageCounter = adapter.MessageCounter;
-/** @deprecated Use `HoldableSocketWriter` from `@switchmaster/core/adapter`. */
-export const PacedWrites: typeof adapter.HoldableSocketWriter = adapter.HoldableSocketWriter;
-/** @deprecated Use `HoldableSocketWriter` from `@switchmaster/core/adapter`. */
-export type PacedWrites = adapter.HoldableSocketWriter;
 /** @deprecated Use `ResolverLease` from `@switchmaster/core/adapter`. */
 export const ResolverLease: typeof adapter.ResolverLease = adapter.ResolverLease;
 /** @deprecated Use `ResolverLease` from `@switchmaster/core/adapter`. */
 export type ResolverLease = adapter.ResolverLease;
-/** @deprecated Use `ReadRouter` from `@switchmaster/core/adapter`. */
-export const ReadRoute: typeof adapter.ReadRouter = adapter.ReadRouter;
-/** @deprecated Use `ReadRouter` from `@switchmaster/core/adapter`. */
-export type ReadRoute = adapter.ReadRouter;
 /** @deprecated Use `RecentWrites` from `@switchmaster/core/adapter`. */
 export const OwnWrites: typeof adapter.RecentWrites = adapter.RecentWrites;
 /** @deprecated Use `RecentWrites` from `@switchmaster/core/adapter`. */
 export type OwnWrites = adapter.RecentWrites;
-/** @deprecated Use `Durability` from `@switchmaster/core/adapter`. */
-export type Durability = adapter.Durability;
-/** @deprecated Use `DeferredWriter` from `@switchmaster/core/adapter`. */
-export type LateWriter = adapter.DeferredWriter;
-/** @deprecated Use `DurableClient` from `@switchmaster/core/adapter`. */
-export type DurableClient = adapter.DurableClient;
-/** @deprecated Use `WaitBatch` from `@switchmaster/core/adapter`. */
-export type WritingTurn = adapter.WaitBatch;
 /** @deprecated Use `LeaseOptions` from `@switchmaster/core/adapter`. */
 export type LeaseOptions = adapter.LeaseOptions;
 
@@ -128,25 +101,30 @@ export type EnvironmentKey = internal.EnvironmentKey;
 /** @deprecated Not public API. Moved to `ServerEnvironment` in `@switchmaster/core/internal`. */
 export type ServerEnvironment = internal.ServerEnvironment;
 
-/** @deprecated Use `InFlightLimiter` from `@switchmaster/core/adapter`. */
-export class Outlet extends adapter.InFlightLimiter {
-  static readonly leastPart: number = adapter.InFlightLimiter.minPipelineChunk;
-
-  get room(): number {
-    return this.capacity;
-  }
-
-  get isInTime(): boolean {
-    return this.canFinishPipeline;
-  }
-}
-
-/** @deprecated Use `DurableWrites` from `@switchmaster/core/adapter`, where `given()` is called `track()`. */
-export class DurableWrites extends adapter.DurableWrites {
-  given(name: string, isResent: boolean = false): adapter.WaitBatch | undefined {
-    return this.track(name, isResent);
-  }
-}
+/** @deprecated Use `createFailoverStream()`. */
+export { isRead, isWrite, waitsByIntent } from './compat/commands.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export { DirectWriter } from './compat/direct-writer.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export { DurableWrites, type DurableClient, type WritingTurn } from './compat/durable-writes.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export { Outlet } from './compat/outlet.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export { PacedWrites } from './compat/paced-writes.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export { ReadRoute } from './compat/read-route.ts';
+/** @deprecated Use `createFailoverStream()`. */
+export const joinLateWriters: typeof registerDeferredWriter = registerDeferredWriter;
+/** @deprecated Use `createFailoverStream()`. */
+export type LateWriter = DeferredWriter;
+/** @deprecated Use `createFailoverStream()`. */
+export const cursorPosition: typeof findCursor = findCursor;
+/** @deprecated Use `createFailoverStream()`. */
+export const MessageCounter: typeof RespMessageCounter = RespMessageCounter;
+/** @deprecated Use `createFailoverStream()`. */
+export type MessageCounter = RespMessageCounter;
+/** @deprecated Use `ParsedDurable` from `@switchmaster/core/adapter`. */
+export type Durability = DurabilitySettings;
 
 /** @deprecated Use `ConnectionOwner` from `@switchmaster/core/adapter`. */
 export interface ConnectionOwner extends Omit<adapter.ConnectionOwner, 'onWaiting' | 'reconnect'> {

@@ -345,9 +345,7 @@ describe('the result of a call', () => {
     reply();
     const inDoubt: unknown = expect.objectContaining({ code: 'IN_DOUBT' });
     const isRetried = repeat === 'moved' || repeat === 'lost';
-    expect(await outcome).toEqual(
-      isRetried ? fixture.fakes.replica.port : inDoubt,
-    );
+    expect(await outcome).toEqual(isRetried ? fixture.fakes.replica.port : inDoubt);
   });
 
   it('is returned if the failover is aborted', async () => {

@@ -1,11 +1,14 @@
 import { hasFlag, list } from '@ioredis/commands';
-import { isRead, isWrite } from '@switchmaster/core/adapter';
+import { commandInfo } from '@switchmaster/core/internal';
 import { expect, it } from 'vitest';
 
-/** These may write, and say so in no flag. */
+const isWrite = (name: string): boolean => commandInfo(name).effect === 'write';
+const isRead = (name: string): boolean => commandInfo(name).effect === 'read';
+
+/** These commands can write although they lack the `write` flag. */
 const mayWrite = new Set(['eval', 'evalsha', 'exec', 'fcall', 'function', 'himport', 'xgroup']);
 
-it('core knows which commands write, and which a replica may answer', () => {
+it("core's command table agrees with ioredis' on writes and replica reads", () => {
   const isForReplicas = (name: string): boolean =>
     hasFlag(name, 'readonly') && !hasFlag(name, 'blocking') && !name.endsWith('scan');
   expect(list.filter(isWrite)).toEqual(list.filter((name) => hasFlag(name, 'write') || mayWrite.has(name)));

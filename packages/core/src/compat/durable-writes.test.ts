@@ -1,3 +1,4 @@
+/* oxlint-disable typescript/no-deprecated -- Tests a deprecated export. */
 import { expect, it } from 'vitest';
 import { DurableWrites, type DurableClient } from './durable-writes.ts';
 
@@ -31,7 +32,7 @@ it.each([
   ],
 ])('a write is acknowledged only if replicas have it: %s', async (_, client, expected) => {
   const writes = new DurableWrites(client, durability, () => {});
-  const batch = writes.track('set');
+  const batch = writes.given('set');
   const outcome = batch?.confirmed('set', Promise.resolve('OK')).catch(String);
   await writes.confirm();
   expect(await outcome).toMatch(new RegExp(expected));
@@ -45,7 +46,7 @@ it('the writes of one iteration share a WAIT, which follows EXEC in a transactio
     durability,
     () => started.push('batch'),
   );
-  const batches = commands.map((name) => writes.track(name));
+  const batches = commands.map((name) => writes.given(name));
   expect(batches.map(Boolean)).toEqual([false, true, true, false, false, true]);
   expect([new Set(batches).size, started]).toEqual([2, ['batch']]);
 });

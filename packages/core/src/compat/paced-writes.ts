@@ -1,20 +1,25 @@
+/* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { Socket } from 'node:net';
 import type { HeldCommands } from '../topology/follower.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import { afterNextPoll } from '../resolver/event-loop-lag.ts';
-import { DirectWriter } from '../wire/direct-writer.ts';
+import { DirectWriter } from './direct-writer.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { WriteCoalescer } from './write-coalescer.ts';
-import { InFlightLimiter } from './in-flight-limiter.ts';
-import { endsInBlockingCommand, isBlockingCommand } from './commands.ts';
+import { Outlet } from './outlet.ts';
+import { endsInBlockingCommand, waitsByIntent } from './commands.ts';
 
 /** One write of a client: a command or a pipeline. */
 type Chunk = string | Uint8Array;
 
-/** Takes over a socket's `write()`, and queues commands while traffic is held or too many are in flight. */
-export class HoldableSocketWriter {
+/**
+ * Takes over a socket's `write()`, and queues commands while traffic is held or too many are in flight.
+ *
+ * @deprecated Use `createFailoverStream()`.
+ */
+export class PacedWrites {
   readonly socket: Socket;
-  readonly #limiter: InFlightLimiter;
+  readonly #limiter: Outlet;
   readonly #batch: WriteCoalescer;
   readonly #writer: DirectWriter;
   readonly #queued: Chunk[] = [];
@@ -24,13 +29,13 @@ export class HoldableSocketWriter {
   #isListening = false;
 
   /** Returns the instance that has taken over `socket`, if any. */
-  static of(socket: object): HoldableSocketWriter | undefined {
+  static of(socket: object): PacedWrites | undefined {
     return (socket as Partial<PacedSocket>)[writesOf];
   }
 
   constructor(socket: Socket) {
     const sendMore = (): void => this.#sendMore();
-    this.#limiter = new InFlightLimiter(sendMore);
+    this.#limiter = new Outlet(sendMore);
     this.#batch = new WriteCoalescer(sendMore);
     this.#writer = new DirectWriter(socket);
     this.socket = Object.assign(socket, { [writesOf]: this, write, end });
@@ -74,7 +79,7 @@ export class HoldableSocketWriter {
   /** Stops sending. The rest of a partly sent pipeline is still sent, unless the promotion may be too close. */
   hold(): void {
     this.#isHeld = true;
-    if (this.#isPartlySent && this.#limiter.canFinishPipeline) this.#send(Infinity);
+    if (this.#isPartlySent && this.#limiter.isInTime) this.#send(Infinity);
   }
 
   release(): void {
@@ -92,7 +97,7 @@ export class HoldableSocketWriter {
   sendAll(): void {
     applyDueHolds();
     if (!this.#maySend) return;
-    if (!this.#limiter.canFinishPipeline) this.#deferRepliesUntilPoll();
+    if (!this.#limiter.isInTime) this.#deferRepliesUntilPoll();
     this.#send(Infinity);
   }
 
@@ -116,7 +121,7 @@ export class HoldableSocketWriter {
     if (this.#queued.length === 0) return;
     applyDueHolds();
     while (this.#maySend) {
-      const capacity = this.#limiter.capacity;
+      const capacity = this.#limiter.room;
       // The limiter calls this method again when there is capacity.
       if (capacity === 0) return;
       const only = this.#queued.length === 1 ? this.#queued[0] : undefined;
@@ -147,12 +152,12 @@ export class HoldableSocketWriter {
       if (this.#isHeld && !(this.#isPartlySent && next === 0)) break;
       if (isCommand(chunk)) {
         commands++;
-        isBlocking ||= isBlockingCommand(chunk);
+        isBlocking ||= waitsByIntent(chunk);
       } else {
         isBlocking ||= typeof chunk === 'string' && endsInBlockingCommand(chunk);
         const bytes = toBytes(chunk);
         const counter = new MessageCounter();
-        const until = counter.read(bytes, 0, Math.max(capacity - commands, InFlightLimiter.minPipelineChunk));
+        const until = counter.read(bytes, 0, Math.max(capacity - commands, Outlet.leastPart));
         commands += counter.total;
         queued[next] = bytes.subarray(0, until);
         if (until < bytes.length) rest = bytes.subarray(until);
@@ -170,7 +175,7 @@ export class HoldableSocketWriter {
 const writesOf: unique symbol = Symbol('switchmaster.writes');
 
 interface PacedSocket extends Socket {
-  readonly [writesOf]: HoldableSocketWriter;
+  readonly [writesOf]: PacedWrites;
 }
 
 function write(this: PacedSocket, chunk: Chunk): boolean {

@@ -1,3 +1,4 @@
+/* oxlint-disable typescript/no-deprecated -- Tests a deprecated export. */
 import { once } from 'node:events';
 import { connect, createServer, Socket, type AddressInfo } from 'node:net';
 import type { DuplexOptions } from 'node:stream';
@@ -5,13 +6,13 @@ import { text as textOf } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { encodePipeline } from '../wire/resp/encoder.ts';
-import { HoldableSocketWriter } from './holdable-socket-writer.ts';
+import { PacedWrites } from './paced-writes.ts';
 
 /** A writer on a socket that records what is written to it. */
 class FakeConnection {
   /** One entry per system call. */
   readonly sent: string[] = [];
-  readonly writes: HoldableSocketWriter;
+  readonly writes: PacedWrites;
 
   constructor() {
     const system: DuplexOptions = {
@@ -24,7 +25,7 @@ class FakeConnection {
         done();
       },
     };
-    this.writes = new HoldableSocketWriter(new Socket(system));
+    this.writes = new PacedWrites(new Socket(system));
   }
 
   get socket(): Socket {
@@ -217,7 +218,7 @@ it('bytesWritten counts lone commands and batches', async () => {
   const client = connect((server.address() as AddressInfo).port, '127.0.0.1');
   onTestFinished(() => void client.destroy());
   const [accepted] = await Promise.all([once(server, 'connection'), once(client, 'connect')]);
-  const { socket } = new HoldableSocketWriter(client);
+  const { socket } = new PacedWrites(client);
   const command = '*2\r\n$3\r\nGET\r\n$2\r\nü\r\n';
   for (let i = 0; i < 3; i++) socket.write(command);
   socket.end();

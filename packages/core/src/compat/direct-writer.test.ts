@@ -1,3 +1,4 @@
+/* oxlint-disable typescript/no-deprecated -- Tests a deprecated export. */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { buffer, text } from 'node:stream/consumers';

@@ -1,5 +1,7 @@
+/* oxlint-disable typescript/no-deprecated -- Tests a deprecated export. */
 import { expect, it } from 'vitest';
-import { RecentWrites, ReadRouter } from './read-router.ts';
+import { RecentWrites } from '../adapter/recent-writes.ts';
+import { ReadRoute } from './read-route.ts';
 
 it.each([
   ['get', true],
@@ -13,13 +15,13 @@ it.each([
   ['ping', false],
   ['json.get', false],
 ])('%s may go to a replica: %s', (name, expected) => {
-  expect(new ReadRouter(new RecentWrites(1000)).leadsToReplica(name)).toBe(expected);
+  expect(new ReadRoute(new RecentWrites(1000)).leadsToReplica(name)).toBe(expected);
 });
 
 it('reads go to the master during a write and for afterWriteMs after it', () => {
   let now = 0;
   const writes = new RecentWrites(1000, () => now);
-  const route = new ReadRouter(writes);
+  const route = new ReadRoute(writes);
   const [first, second] = [writes.write(), writes.write()];
   expect(route.leadsToReplica('get')).toBe(false);
   first();
@@ -33,7 +35,7 @@ it('reads go to the master during a write and for afterWriteMs after it', () => 
 });
 
 it('reads go to the master between WATCH and EXEC', () => {
-  const route = new ReadRouter(new RecentWrites(1000));
+  const route = new ReadRoute(new RecentWrites(1000));
   route.leadsToReplica('watch');
   expect(route.leadsToReplica('get')).toBe(false);
   route.leadsToReplica('exec');

@@ -1,10 +1,11 @@
+/* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { deadline, now } from '../clock.ts';
 import { isLagging, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
-import { LatencyTracker } from './latency-tracker.ts';
-import { StallGate } from './stall-gate.ts';
-import { isBlockingCommand } from './commands.ts';
-import { InFlightWindow } from './in-flight-window.ts';
+import { LatencyTracker } from '../adapter/latency-tracker.ts';
+import { StallGate } from '../adapter/stall-gate.ts';
+import { waitsByIntent } from './commands.ts';
+import { InFlightWindow } from '../adapter/in-flight-window.ts';
 
 /** A master that sends no reply for this long is busy, or has replies turned off. */
 const silenceMs = 100;
@@ -12,13 +13,15 @@ const silenceMs = 100;
 /**
  * Limits what is sent on one connection: no more than the master can finish before a promotion, and nothing right after
  * an event-loop stall. The client queues the rest.
+ *
+ * @deprecated Use `createFailoverStream()`.
  */
-export class InFlightLimiter {
+export class Outlet {
   /**
    * A pipeline up to this size is sent whole, because the rest of a partly executed pipeline cannot go to another
    * master.
    */
-  static readonly minPipelineChunk: number = 1000;
+  static readonly leastPart: number = 1000;
   readonly #window = new InFlightWindow();
   readonly #replies = new MessageCounter();
   readonly #latency = new LatencyTracker();
@@ -34,7 +37,7 @@ export class InFlightLimiter {
   }
 
   /** How many commands may be sent now. */
-  get capacity(): number {
+  get room(): number {
     if (this.#stallGate.isBlocked) return 0;
     const { capacity } = this.#window;
     if (capacity === 0 && !this.#cancelSilenceTimer) this.#startSilenceTimer();
@@ -55,7 +58,7 @@ export class InFlightLimiter {
    * Whether the rest of a partly sent pipeline may follow during a hold. After an event-loop stall, the promotion may
    * be too close.
    */
-  get canFinishPipeline(): boolean {
+  get isInTime(): boolean {
     return !isLagging();
   }
 
@@ -73,7 +76,7 @@ export class InFlightLimiter {
 
   /** Records one command. `text` is the start of its RESP encoding. */
   sentCommand(text: string): void {
-    this.sent(1, isBlockingCommand(text));
+    this.sent(1, waitsByIntent(text));
   }
 
   /** Call this before the client parses the chunk, so that the master gets more commands meanwhile. */

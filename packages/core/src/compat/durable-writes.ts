@@ -1,8 +1,13 @@
+/* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { SwitchmasterError } from '../errors.ts';
 import type { Durability } from '../options/client.ts';
 import { isWrite } from './commands.ts';
 
-/** What {@link DurableWrites} needs from a client. */
+/**
+ * What {@link DurableWrites} needs from a client.
+ *
+ * @deprecated Use `createFailoverStream()` with `durable`.
+ */
 export interface DurableClient {
   /** A different value for each connection. */
   readonly connection: unknown;
@@ -13,12 +18,14 @@ export interface DurableClient {
 /**
  * Acknowledges writes only once replicas have them. One `WAIT` follows the writes of each event-loop iteration, and
  * their replies are delayed until it returns.
+ *
+ * @deprecated Use `createFailoverStream()` with `durable`.
  */
 export class DurableWrites {
   readonly #client: DurableClient;
   readonly #durability: Durability;
   readonly #onFirstWrite: () => void;
-  #batch: WaitBatch | undefined;
+  #batch: WritingTurn | undefined;
   /** Between `MULTI` and `EXEC`, a `WAIT` would become part of the transaction. */
   #isInTransaction = false;
 
@@ -38,12 +45,12 @@ export class DurableWrites {
    * Call this for each command in order, with its lowercase name. For a write, it returns the batch to pass the reply
    * to. A resent write already has its batch.
    */
-  track(name: string, isResent: boolean = false): WaitBatch | undefined {
+  given(name: string, isResent: boolean = false): WritingTurn | undefined {
     if (name === 'multi') this.#isInTransaction = true;
     else if (name === 'exec' || name === 'discard') this.#isInTransaction = false;
     if (this.#isInTransaction || isResent || !isWrite(name)) return undefined;
     if (!this.#batch) {
-      this.#batch = new WaitBatch(this.#client, this.#durability);
+      this.#batch = new WritingTurn(this.#client, this.#durability);
       this.#onFirstWrite();
     }
     return this.#batch;
@@ -73,8 +80,12 @@ interface Outcome {
   readonly cause: unknown;
 }
 
-/** The writes of one event-loop iteration. */
-export class WaitBatch {
+/**
+ * The writes of one event-loop iteration.
+ *
+ * @deprecated Use `createFailoverStream()` with `durable`.
+ */
+export class WritingTurn {
   readonly #client: DurableClient;
   readonly #durability: Durability;
   readonly #writes: PendingWrite[] = [];

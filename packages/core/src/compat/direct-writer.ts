@@ -7,9 +7,7 @@ import { TLSSocket } from 'node:tls';
  * Writes directly to a connected socket's file descriptor, which saves about 5% of the time of a short command. Falls
  * back to the stream for bytes that the kernel does not accept at once, for TLS, and on Windows.
  *
- * @example
- * const writer = new DirectWriter(socket);
- * if (!writer.write(command)) await once(socket, 'drain');
+ * @deprecated Use `socket.write()`.
  */
 export class DirectWriter {
   /** The number of bytes written directly. The stream's own `bytesWritten` does not include them. */

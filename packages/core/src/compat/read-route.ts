@@ -1,0 +1,28 @@
+/* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
+import type { RecentWrites } from '../adapter/recent-writes.ts';
+import { isRead } from './commands.ts';
+
+/** Commands between these depend on the state of their connection. */
+const transactionStarts: ReadonlySet<string> = new Set(['watch', 'multi']);
+const transactionEnds: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard']);
+
+/**
+ * Routes reads to a replica, except when that could miss a recent write or break a transaction.
+ *
+ * @deprecated Use `createFailoverStream()` with `readReplicas`.
+ */
+export class ReadRoute {
+  readonly #writes: RecentWrites;
+  #isInTransaction = false;
+
+  constructor(writes: RecentWrites) {
+    this.#writes = writes;
+  }
+
+  /** Call this for each command in order, with its lowercase name. */
+  leadsToReplica(name: string): boolean {
+    if (transactionStarts.has(name)) this.#isInTransaction = true;
+    else if (transactionEnds.has(name)) this.#isInTransaction = false;
+    return !this.#isInTransaction && isRead(name) && !this.#writes.areRecent;
+  }
+}
