@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { MessageCounter, restoreError } from '../../src/adapter/index.ts';
+import { restoreError } from '../../src/adapter/index.ts';
+import { MessageCounter } from '../../src/wire/resp/message-counter.ts';
 import {
   confirmWrite,
   createFailoverStream,
