@@ -42,7 +42,7 @@ export const plainCache: ClientSpec['connect'] = async ({ address: { host, port 
 async function connected(store: Keyv, onClose?: () => unknown): Promise<Client> {
   store.on('error', () => {});
   // Our store reports a miss while it is still loading its client library or connecting.
-  await until(async () => (await store.set('connected', true)) && (await store.get('connected')));
+  await until(async () => (await store.set('connected', true)) && (await store.get<boolean>('connected')));
   return {
     set: (key, value) => store.set(key, value),
     get: (key) => store.get(key),
