@@ -81,6 +81,10 @@ export class Engine {
     return !this.#deferredLoss && (this.#link.ready?.isHeld ?? true);
   }
 
+  get readsFromReplicas(): boolean {
+    return this.#reads !== undefined;
+  }
+
   get master(): Upstream | undefined {
     return this.#link.current;
   }

@@ -3,12 +3,12 @@ import { Duplex } from 'node:stream';
 import type { NodeAddress } from '../address.ts';
 import { nextTick } from '../clock.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Engine } from './engine.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
 import type { Args } from './protocol/request.ts';
+import { WriteBuffer } from './sending/write-buffer.ts';
 
 /**
  * A connection to whichever server is the master: write RESP commands to it, and read the replies. It emits these events
@@ -64,8 +64,6 @@ export function createFailoverStream(resolver: Resolver, options: AdapterStreamO
   return new EngineStream(resolver, options);
 }
 
-/** Writes of one tick are flushed early at this size, so that the server works while the client still writes. */
-const flushLength = 16_384;
 const highWaterMark = 65_536;
 
 type Callback = (error?: Error | null) => void;
@@ -77,15 +75,7 @@ class EngineStream extends Duplex implements FailoverStream {
   encrypted = false;
   lostBy: Error | undefined;
   readonly #engine: Engine;
-  readonly #isDurable: boolean;
-  #chunks: Uint8Array[] = [];
-  #text = '';
-  #length = 0;
-  /** Writes since the last reply, and whether there were several before it. A lone command is sent at once. */
-  #writes = 0;
-  #expectsMore = false;
-  #isFlushScheduled = false;
-  #corks = 0;
+  readonly #writes: WriteBuffer;
   #prefersMaster = false;
   #needsDrain = false;
   #wasHeld: boolean | undefined;
@@ -98,7 +88,8 @@ class EngineStream extends Duplex implements FailoverStream {
   constructor(resolver: Resolver, options: AdapterStreamOptions) {
     super({ autoDestroy: false });
     const parsed = parseStreamOptions(options);
-    this.#isDurable = parsed.durable !== undefined;
+    // Durable writes of one tick share a WAIT.
+    this.#writes = new WriteBuffer(() => this.#flush(), parsed.durable !== undefined);
     this.#engine = new Engine(resolver, parsed, {
       onData: (bytes) => this.#receive(bytes),
       onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
@@ -123,7 +114,7 @@ class EngineStream extends Duplex implements FailoverStream {
   }
 
   get queuedBytes(): number {
-    return this.#engine.requests.bytes + this.#length;
+    return this.#engine.requests.bytes + this.#writes.length;
   }
 
   // @ts-expect-error -- Declared as a property, but Node.js defines a getter.
@@ -144,23 +135,29 @@ class EngineStream extends Duplex implements FailoverStream {
     callback?: Callback,
   ): boolean {
     if (this.writableEnded) return super.write(chunk, encoding as BufferEncoding, callback);
-    if (encoding === undefined) this.#collect(chunk);
-    else this.#collectWith(chunk, encoding, callback);
-    if (this.#corks === 0) this.#flushSoon();
+    const done = typeof encoding === 'function' ? encoding : callback;
+    this.#writes.add(
+      typeof chunk === 'string' && typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk,
+    );
+    if (done) nextTick(done);
     return !this.writableNeedDrain;
   }
 
   override cork(): void {
-    this.#corks++;
+    this.#writes.cork();
   }
 
   override uncork(): void {
-    if (this.#corks > 0 && --this.#corks === 0) this.#flush();
+    this.#writes.uncork();
   }
 
   preferMaster(): void {
+    if (this.#prefersMaster || !this.#engine.readsFromReplicas) return;
     this.#prefersMaster = true;
-    this.#scheduleFlush();
+    nextTick(() => {
+      this.#enqueue();
+      this.#prefersMaster = false;
+    });
   }
 
   ref(): this {
@@ -190,7 +187,7 @@ class EngineStream extends Duplex implements FailoverStream {
   }
 
   override _write(chunk: Buffer, _: BufferEncoding, callback: Callback): void {
-    this.#collect(chunk);
+    this.#writes.add(chunk);
     callback();
   }
 
@@ -205,65 +202,18 @@ class EngineStream extends Duplex implements FailoverStream {
     callback(error);
   }
 
-  #collect(chunk: string | Uint8Array): void {
-    this.#length += chunk.length;
-    if (typeof chunk === 'string') return void (this.#text += chunk);
-    if (this.#text !== '') this.#chunks.push(Buffer.from(this.#text));
-    this.#text = '';
-    this.#chunks.push(chunk);
-  }
-
-  #collectWith(
-    chunk: string | Uint8Array,
-    encoding: BufferEncoding | Callback,
-    callback: Callback | undefined,
-  ): void {
-    const done = typeof encoding === 'function' ? encoding : callback;
-    this.#collect(
-      typeof chunk === 'string' && typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk,
-    );
-    if (done) nextTick(done);
-  }
-
-  #flushSoon(): void {
-    // Durable writes share a WAIT. Before a promotion, a stall in the rest of this tick must not separate write and reply.
-    const isAlone = ++this.#writes === 1 && !this.#expectsMore && !this.#isDurable && !isPromotionExpected();
-    if ((isAlone && !this.#isFlushScheduled) || (this.#length >= flushLength && !this.#isDurable))
-      this.#flush();
-    else this.#scheduleFlush();
-  }
-
-  #scheduleFlush(): void {
-    if (this.#isFlushScheduled) return;
-    this.#isFlushScheduled = true;
-    nextTick(() => {
-      this.#isFlushScheduled = false;
-      this.#flush();
-      this.#prefersMaster = false;
-    });
-  }
-
   #flush(): void {
-    if (this.#length === 0) return;
     this.#enqueue();
     this.#engine.send();
   }
 
   #enqueue(): void {
-    const { requests } = this.#engine;
-    const chunks = this.#chunks;
-    if (this.#text !== '') chunks.push(Buffer.from(this.#text));
-    const [only] = chunks;
-    if (only) requests.append(chunks.length === 1 && Buffer.isBuffer(only) ? only : Buffer.concat(chunks));
-    if (this.#prefersMaster) requests.pinToMaster();
-    this.#chunks = [];
-    this.#text = '';
-    this.#length = 0;
+    const bytes = this.#writes.take();
+    if (bytes) this.#engine.requests.append(bytes, this.#prefersMaster);
   }
 
   #receive(bytes: Buffer): void {
-    this.#expectsMore = this.#writes > 1;
-    this.#writes = 0;
+    this.#writes.startRound();
     this.#reportAuth();
     if (this.destroyed || pushChunk(this, bytes)) return;
     this.#isPaused = true;

@@ -55,8 +55,7 @@ test('requeued commands go first', () => {
 
 test('only the commands that were queued at the time are pinned to the master', () => {
   const queue = new RequestQueue();
-  queue.append(Buffer.from('GET a\r\nGET b\r\n'));
-  queue.pinToMaster();
+  queue.append(Buffer.from('GET a\r\nGET b\r\n'), true);
   queue.append(Buffer.from('GET c\r\n'));
   expect([1, 2, 3].map(() => queue.shift()?.masterOnly)).toEqual([true, true, false]);
 });

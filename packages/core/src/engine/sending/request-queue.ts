@@ -25,15 +25,12 @@ export class RequestQueue {
     return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
   }
 
-  append(chunk: Buffer): void {
+  /** `masterOnly` keeps the chunk, and everything before it, away from replicas. */
+  append(chunk: Buffer, masterOnly: boolean = false): void {
     this.#chunks.push(chunk);
     this.#unparsedBytes += chunk.length;
     this.bytes += chunk.length;
-  }
-
-  /** Keeps everything that is queued now away from replicas. */
-  pinToMaster(): void {
-    this.#masterOnlyBytes = this.#unparsedBytes;
+    if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
   }
 
   /** Puts requests that came back from a connection before all others. */

@@ -1,0 +1,75 @@
+import { nextTick } from '../../clock.ts';
+import { isPromotionExpected } from '../../resolver/event-loop-lag.ts';
+
+/** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
+const flushLength = 16_384;
+
+/** Joins the writes of one tick, because a system call per command costs more than everything else. */
+export class WriteBuffer {
+  length = 0;
+  readonly #flush: () => void;
+  readonly #alwaysWaits: boolean;
+  readonly #chunks: Uint8Array[] = [];
+  #text = '';
+  #corks = 0;
+  #isScheduled = false;
+  #writesSinceReply = 0;
+  /** The last round had several writes, so the first one of this round waits for others. */
+  #expectsMore = false;
+
+  /** `flush` is called when it is time to {@link take} the bytes. With `alwaysWaits`, that is never before the tick ends. */
+  constructor(flush: () => void, alwaysWaits: boolean) {
+    this.#flush = flush;
+    this.#alwaysWaits = alwaysWaits;
+  }
+
+  add(chunk: string | Uint8Array): void {
+    this.length += chunk.length;
+    if (typeof chunk === 'string') this.#text += chunk;
+    else this.#encodeText().push(chunk);
+    if (this.#corks > 0) return;
+    const isAlone = ++this.#writesSinceReply === 1 && !this.#expectsMore && !this.#isScheduled;
+    // Right before a promotion, a stall in the rest of this tick must not come between a write and its reply.
+    const isDue = this.length >= flushLength || (isAlone && !isPromotionExpected());
+    if (isDue && !this.#alwaysWaits) this.#flush();
+    else this.#schedule();
+  }
+
+  cork(): void {
+    this.#corks++;
+  }
+
+  uncork(): void {
+    if (this.#corks > 0 && --this.#corks === 0) this.#flush();
+  }
+
+  /** To be called when replies arrive. */
+  startRound(): void {
+    this.#expectsMore = this.#writesSinceReply > 1;
+    this.#writesSinceReply = 0;
+  }
+
+  take(): Buffer | undefined {
+    if (this.length === 0) return undefined;
+    const chunks = this.#encodeText();
+    this.length = 0;
+    return chunks.length === 1 && Buffer.isBuffer(chunks[0])
+      ? (chunks.pop() as Buffer)
+      : Buffer.concat(chunks.splice(0));
+  }
+
+  #encodeText(): Uint8Array[] {
+    if (this.#text !== '') this.#chunks.push(Buffer.from(this.#text));
+    this.#text = '';
+    return this.#chunks;
+  }
+
+  #schedule(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    nextTick(() => {
+      this.#isScheduled = false;
+      this.#flush();
+    });
+  }
+}
