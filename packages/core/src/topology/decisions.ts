@@ -21,6 +21,7 @@ import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { lossOf } from './loss.ts';
+import { discountStall, nextHeartbeatAt } from './hold-clock.ts';
 import { holdOrRelease, nextHoldAt } from './holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
@@ -227,6 +228,12 @@ function provisionalOn(t: Topology, leader: string, now: number): Provisional {
 
 /** When `step()` must run next even without an observation; `Infinity` if never. */
 export function nextDeadline(t: Topology, now: number): number {
+  const heartbeatAt = nextHeartbeatAt(t);
+  return Math.min(nextTimeout(t, now), heartbeatAt > now ? heartbeatAt : Infinity);
+}
+
+/** When the outcome of a rule can next change without an observation. */
+export function nextTimeout(t: Topology, now: number): number {
   const due = [
     t.master ? Infinity : discoveryDueAt(t, now),
     t.hold?.until ?? Infinity,
@@ -246,5 +253,5 @@ export function nextDeadline(t: Topology, now: number): number {
 export function step(topology: Topology, observation: Observation, now: number): [Topology, Change[]] {
   const changes: Change[] = [];
   const emit = (change: Change): void => void changes.push(change);
-  return [decide(record(topology, observation, now, emit), now, emit), changes];
+  return [decide(record(discountStall(topology, now), observation, now, emit), now, emit), changes];
 }

@@ -229,6 +229,8 @@ export interface Topology {
   readonly hold: (HoldCause & { readonly heldSince: number }) | undefined;
   /** All current causes for a hold, including those whose timeout has expired. */
   readonly holdCauses: readonly HoldCause[];
+  /** When the rules were last applied. */
+  readonly decidedAt: number;
   /** The last aborted failover. The leader's replies to queries sent before it are outdated. */
   readonly abort: { readonly leader: string; readonly at: number } | undefined;
   /** Why the last failover ended without a move. Used as the reason of the release. */
@@ -267,6 +269,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     provisional: undefined,
     hold: undefined,
     holdCauses: [],
+    decidedAt: -Infinity,
     abort: undefined,
     cancelReason: 'confirmed',
     masterChange: undefined,

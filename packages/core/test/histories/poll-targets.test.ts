@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
-import { nextDeadline, step } from '../../src/topology/decisions.ts';
+import { nextTimeout, step } from '../../src/topology/decisions.ts';
 import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/poll-targets.ts';
 import { emptyTopology, type Topology } from '../../src/topology/topology.ts';
@@ -174,7 +174,7 @@ describe('the next deadline', () => {
       1200,
     ],
   ])('%s', (_, history, expected) => {
-    expect(nextDeadline(runHistory(history).end, history.at(-1)?.[0] ?? 0)).toBe(expected);
+    expect(nextTimeout(runHistory(history).end, history.at(-1)?.[0] ?? 0)).toBe(expected);
   });
 });
 
@@ -184,10 +184,10 @@ test('is relative to the start of the discovery', () => {
   const [known] = step(first, reports('s1', A)(began + 30), began + 30);
   const [confirmed] = step(known, isMaster(A)(began + 31), began + 31);
   const [others] = step(emptyTopology(defaults, began), connecting('s2')(began), began);
-  expect(nextDeadline(others, began)).toBe(began + 300);
+  expect(nextTimeout(others, began)).toBe(began + 300);
   expect(confirmed.master).toEqual(A);
   const [alone] = step(first, connecting('s2')(began), began);
   const [named] = step(alone, reports('s1', A)(began + 30), began + 30);
   const [waiting] = step(named, isMaster(A)(began + 31), began + 31);
-  expect(nextDeadline(waiting, began + 31)).toBe(began + 45);
+  expect(nextTimeout(waiting, began + 31)).toBe(began + 45);
 });
