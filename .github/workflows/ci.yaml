@@ -48,6 +48,17 @@ jobs:
           npx --yes pnpm@12 test --all packages/core/test packages/testing conformance packages/cache-manager/test
           packages/cli/test/doctor packages/cli/test/switchover
 
+  runtimes:
+    name: test (Bun and Deno)
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+      - run: npx --yes pnpm@12 matrix --runtime bun,deno
+
   lint:
     runs-on: ubuntu-latest
     timeout-minutes: 10
