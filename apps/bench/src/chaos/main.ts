@@ -17,9 +17,10 @@ const command = new Command('chaos')
   .addHelpText(
     'after',
     `
-An episode injects one to four random faults, restores the cluster, and verifies
-every acknowledged write. A seed reproduces the faults, but not the servers'
-timing. To rerun one episode: --seed 7 --first 31 --episodes 1
+An episode injects one to four random faults, stalls the client process during
+half of them, restores the cluster, and verifies every acknowledged write. A
+seed reproduces the faults, but not the servers' timing. To rerun one episode:
+--seed 7 --first 31 --episodes 1
 
 Exits with 1 if an invariant is violated, and with 2 on an invalid option.`,
   );

@@ -1,4 +1,4 @@
-import type { Stall } from '@switchmaster/testing';
+import { randomStall, type Stall } from '@switchmaster/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { type LossRisk, type Fault, faults } from './faults.ts';
@@ -9,7 +9,7 @@ export interface Step {
   readonly afterMs: number;
   /** Seeded random number for the choices that the fault makes. */
   readonly random: number;
-  /** A stall of the client process that accompanies the fault. */
+  /** Half of the faults come with a stall of the client process. */
   readonly stall?: Stall | undefined;
 }
 
@@ -31,7 +31,8 @@ export function planOf(seed: number, episode: number): Plan {
   const steps = Array.from({ length: randomInt(1, maxSteps) }, (): Step[] => {
     const fault = weightedFaults[randomInt(0, weightedFaults.length - 1)];
     const [afterMs, random] = [randomInt(0, maxDelayMs), randomInt(0, 1_000_000)];
-    return fault ? [{ fault, afterMs, random }] : [];
+    const stall = random < 500_000 ? randomStall(random) : undefined;
+    return fault ? [{ fault, afterMs, random, stall }] : [];
   }).flat();
   return { steps, mayLose: mayLose(steps.map(({ fault }) => fault.risk)) };
 }

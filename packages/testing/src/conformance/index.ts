@@ -6,6 +6,7 @@ import { features } from './features.ts';
 import { leaders } from './leader.ts';
 import { planned } from './planned.ts';
 import { sentinels } from './sentinels.ts';
+import { stalls } from './stalls.ts';
 import { ScenarioRun, type Scenario } from './scenario.ts';
 import type {
   ConformanceHarness,
@@ -72,7 +73,7 @@ export function adapterConformance<
   const credentials = Object.entries(harness.rotations ?? {}).flatMap(([method, connect]) =>
     rotations(method, connect),
   );
-  for (const [group, scenarios] of Object.entries({ ...groups, credentials })) {
+  for (const [group, scenarios] of Object.entries({ ...groups, credentials, stalls: stalls(options.seed) })) {
     if (options.scenarios === 'client' && resolverOnly.has(group)) continue;
     const supported = scenarios.filter(
       ({ needs, brief }) =>

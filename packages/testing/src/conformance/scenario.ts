@@ -23,7 +23,7 @@ export interface Scenario {
   /** Options for the scenario's deployment. */
   readonly cluster?: ClusterOptions | undefined;
   /** The scenario is skipped for clients without this capability. */
-  readonly needs?: 'pubSub' | 'blocking' | 'duplicate' | 'replicas' | undefined;
+  readonly needs?: 'pubSub' | 'blocking' | 'duplicate' | 'replicas' | 'stalls' | undefined;
   /** Whether it also runs with `scenarios: 'brief'`. */
   readonly brief?: true | undefined;
   readonly run: (run: ScenarioRun) => Promise<void>;
@@ -38,15 +38,11 @@ export interface Started {
 /** The most writes that can be in flight when a server fails. No client can know whether they ran. */
 export const maxInFlight = 50;
 
-/** How many writes a process may lose if it stood still. */
-class LostWrites extends Error {
-  readonly count: number;
-
-  constructor(count: number) {
-    super(`${count} acknowledged writes were lost`);
-    this.count = count;
-  }
-}
+/**
+ * Writes were rejected in a planned failover. That is the correct outcome for a write whose reply came during an
+ * event-loop stall, so this is the only failure after which a scenario is retried.
+ */
+class RejectedWrites extends Error {}
 
 /** One run of a scenario. It owns the cluster, and the clients and resolvers to close afterwards. */
 export class ScenarioRun {
@@ -78,11 +74,9 @@ export class ScenarioRun {
     options: ConformanceOptions,
   ): Promise<void> {
     await retryOnStall(() => ScenarioRun.#once(scenario, harness, options), {
-      shouldRetry: (error) => error instanceof LostWrites,
-      onRetry: (error, stoodStillMs) => {
-        const lost = error instanceof LostWrites ? error.count : 0;
-        options.report?.({ harness: harness.name, scenario: scenario.title, lost, stoodStillMs });
-      },
+      shouldRetry: (error) => error instanceof RejectedWrites,
+      onRetry: (_, stoodStillMs) =>
+        options.report?.({ harness: harness.name, scenario: scenario.title, stoodStillMs }),
     });
   }
 
@@ -156,8 +150,8 @@ export class ScenarioRun {
 
   /** While the old master is alive, no write may be lost, fail or hang. */
   assertLossless({ lost, failed, hung, errors }: WriterStats): void {
-    assert.deepEqual({ failed, hung, errors }, { failed: 0, hung: 0, errors: [] });
-    if (lost > 0) throw new LostWrites(lost);
+    assert.deepEqual({ lost, hung }, { lost: 0, hung: 0 });
+    if (failed > 0) throw new RejectedWrites(`${failed} writes failed: ${errors.join('; ')}`);
   }
 
   /** How many in-flight writes may fail when a connection breaks, according to the client's resend policy. */
@@ -170,7 +164,7 @@ export class ScenarioRun {
     assert.equal(hung, 0);
     assert.ok(failed <= this.maxFailures, `${failed} writes failed: ${errors.join('; ')}`);
     // A killed master loses the writes that no replica has yet.
-    if (lost > maxInFlight) throw new LostWrites(lost);
+    assert.ok(lost <= maxInFlight, `${lost} acknowledged writes were lost`);
   }
 
   /** Runs a planned failover. Retries if the leader aborts it while the replicas are still being reconfigured. */

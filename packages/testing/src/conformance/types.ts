@@ -97,6 +97,8 @@ export interface ConformanceCapabilities {
   readonly duplicate?: boolean | undefined;
   /** `role: 'replica'`. Default: true. */
   readonly replicas?: boolean | undefined;
+  /** No acknowledged write is lost when the process stalls. These scenarios stop the test process. Default: true. */
+  readonly stalls?: boolean | undefined;
 }
 
 /** The measurements of a scenario. They are informational: no test asserts a duration. */
@@ -105,7 +107,7 @@ export interface ConformanceStats extends Partial<WriterStats> {
   readonly scenario: string;
   /** From sending the first command to its reply, in milliseconds. */
   readonly firstCommandMs?: number;
-  /** How long this process stood still, if writes were lost and the trial is repeated. */
+  /** The longest event-loop stall in milliseconds, if the scenario is retried because the stall made writes fail. */
   readonly stoodStillMs?: number;
   /** From the promotion of the new master to the first acknowledged write, in milliseconds. */
   readonly resumedAfterMs?: number | undefined;
@@ -125,6 +127,8 @@ export interface ConformanceOptions {
    * Default: `all`.
    */
   readonly scenarios?: 'all' | 'client' | 'brief' | undefined;
+  /** The seed of the random stalls. The default is fixed. */
+  readonly seed?: number | undefined;
   /** Called with the measurements of each scenario that has any. */
   readonly report?: ((stats: ConformanceStats) => void) | undefined;
 }
