@@ -21,13 +21,14 @@ test.runIf(isFullRun)(
         mode: 'moderate',
       });
       const [unprotected, held, durable] = [...(results?.values() ?? [])];
+      // A soft assertion fails the test even if a retry passes. Only the timing assertions may be retried.
+      expect.soft(durable).toMatchObject({ lost: 0, hung: 0 });
       expect(unprotected).toMatchObject({ failed: 0, hung: 0 });
       expect(unprotected?.lost).toBeGreaterThan(held?.lost ?? Infinity);
       expect(held).toMatchObject({ failed: 0, hung: 0 });
       const hold = writers[1]?.events.find((event) => event.kind === 'held' && event.reason === 'minority');
       // Writes in flight when the hold began are acknowledged one round trip later.
       expect(held?.acks.findLast(({ lost }) => lost)?.at).toBeLessThan((hold?.at ?? 0) + 250);
-      expect(durable).toMatchObject({ lost: 0, hung: 0 });
       expect(durable?.failed).toBeGreaterThan(0);
     }),
 );

@@ -50,7 +50,8 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     await screenshot(session.page, 'during');
     await dashboard.verdict();
     await dashboard.node(old, '[data-role=replica]');
-    expect(new Set(await dashboard.ours('lost'))).toEqual(allZero);
+    // A soft assertion fails the test even if a retry passes: a stall may make a write fail, but never lose one.
+    expect.soft(new Set(await dashboard.ours('lost'))).toEqual(allZero);
     expect(new Set(await dashboard.ours('failed'))).toEqual(allZero);
     expect(new Set(await dashboard.ours('hung'))).toEqual(allZero);
     expect(await dashboard.verdict()).toContain('no writes lost');

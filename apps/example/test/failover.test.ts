@@ -24,17 +24,17 @@ beforeAll(async () => {
 
 afterAll(() => running[Symbol.asyncDispose]());
 
-/** An event-loop stall made this process notice the promotion too late. */
+/** A failure that an event-loop stall can cause. A lost write is not one of them, so it is never retried. */
 class StallError extends Error {}
 
-/** Throws if the phases were out of order, or if a switchmaster lane had a lost, failed or hung operation. */
+/** Throws if a switchmaster lane had a lost, hung or failed operation, or if the phases were out of order. */
 function assertLossless(phases: readonly string[], lanes: readonly LaneState[]): void {
+  for (const { name, sinceFault } of lanes)
+    expect({ name, ...sinceFault }).toMatchObject({ name, lost: 0, hung: 0 });
+  const failing = lanes.find(({ sinceFault }) => sinceFault.failed > 0);
+  if (failing) throw new StallError(`${failing.name}: ${failing.sinceFault.failed} operations failed`);
   const order = phases.slice(0, 5).join(', ');
   if (order !== 'elected, hold, promoted, moved, announced') throw new StallError(`the phases were ${order}`);
-  for (const { name, sinceFault } of lanes) {
-    const { lost, failed, hung } = sinceFault;
-    if (lost + failed + hung > 0) throw new StallError(`${name}: ${JSON.stringify({ lost, failed, hung })}`);
-  }
 }
 
 /** Retries, because a slow reply briefly makes the cluster look unsettled. */

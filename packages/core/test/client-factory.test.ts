@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { connectRedis, eventually, startCluster, retryOnStall } from '@switchmaster/testing';
+import { connectRedis, eventually, startCluster } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
 import {
   createClientFactory,
@@ -323,54 +323,52 @@ describe('a client factory', () => {
 });
 
 /** A promotion kills the replica's connections, and a plain socket does not reconnect. */
-it('a client that cannot reconnect survives a real failover', () =>
-  retryOnStall(async () => {
-    await using cluster = await startCluster();
-    await using resolver = resolverOf(cluster);
-    await using clients = createClientFactory(resolver, {
-      create: async (address) => {
-        const socket = connect(address);
-        await once(socket, 'connect');
-        return socket;
-      },
-      close: (socket) => socket.destroy(),
-    });
-    const old = await cluster.master();
-    const before = await clients.get(within(20_000));
-    expect(await sendCommand(before, 'SET before 1')).toBe('+OK');
-    await cluster.failover();
-    await eventually(() => expect(before.destroyed).toBe(true), { timeoutMs: 20_000 });
-    const after = await clients.get(within(20_000));
-    expect(await sendCommand(after, 'SET after 1')).toBe('+OK');
-    expect(after.remotePort).toBe((await cluster.masterAfter(old)).port);
-  }));
+it('a client that cannot reconnect survives a real failover', async () => {
+  await using cluster = await startCluster();
+  await using resolver = resolverOf(cluster);
+  await using clients = createClientFactory(resolver, {
+    create: async (address) => {
+      const socket = connect(address);
+      await once(socket, 'connect');
+      return socket;
+    },
+    close: (socket) => socket.destroy(),
+  });
+  const old = await cluster.master();
+  const before = await clients.get(within(20_000));
+  expect(await sendCommand(before, 'SET before 1')).toBe('+OK');
+  await cluster.failover();
+  await eventually(() => expect(before.destroyed).toBe(true), { timeoutMs: 20_000 });
+  const after = await clients.get(within(20_000));
+  expect(await sendCommand(after, 'SET after 1')).toBe('+OK');
+  expect(after.remotePort).toBe((await cluster.masterAfter(old)).port);
+});
 
-it('run() fails no call and loses no write in a planned failover', () =>
-  retryOnStall(async () => {
-    await using cluster = await startCluster({ replicas: 1 });
-    await using resolver = resolverOf(cluster);
-    await using clients = createClientFactory(resolver, {
-      create: (address) => connectRedis(address),
-      close: (client) => client.close(),
-    });
-    const old = await cluster.settled();
-    let acknowledged = 0;
-    let isWriting = true;
-    const write = async (): Promise<void> => {
-      await clients.run((client) => client.command('INCR', 'counter'));
-      acknowledged++;
-    };
-    const keepWriting = async (): Promise<void> => {
-      for (;;) {
-        await write();
-        if (!isWriting) return;
-      }
-    };
-    await write();
-    const failover = cluster.failover().then(() => cluster.masterAfter(old));
-    const [master] = await Promise.all([
-      failover.finally(() => (isWriting = false)),
-      ...Array.from({ length: 5 }, keepWriting),
-    ]);
-    expect(await master.command('GET', 'counter')).toBe(String(acknowledged));
-  }));
+it('run() fails no call and loses no write in a planned failover', async () => {
+  await using cluster = await startCluster({ replicas: 1 });
+  await using resolver = resolverOf(cluster);
+  await using clients = createClientFactory(resolver, {
+    create: (address) => connectRedis(address),
+    close: (client) => client.close(),
+  });
+  const old = await cluster.settled();
+  let acknowledged = 0;
+  let isWriting = true;
+  const write = async (): Promise<void> => {
+    await clients.run((client) => client.command('INCR', 'counter'));
+    acknowledged++;
+  };
+  const keepWriting = async (): Promise<void> => {
+    for (;;) {
+      await write();
+      if (!isWriting) return;
+    }
+  };
+  await write();
+  const failover = cluster.failover().then(() => cluster.masterAfter(old));
+  const [master] = await Promise.all([
+    failover.finally(() => (isWriting = false)),
+    ...Array.from({ length: 5 }, keepWriting),
+  ]);
+  expect(await master.command('GET', 'counter')).toBe(String(acknowledged));
+});

@@ -87,7 +87,7 @@ describe('a failover', () => {
       await clients.close();
     }));
 
-  it('loses no write when its leader has 40 ms of latency', () =>
+  it('holds traffic before the promotion when its leader has 40 ms of latency', () =>
     retryOnStall(async () => {
       await using cluster = await startCluster({ proxied: true });
       for (const sentinel of cluster.sentinelHandles) cluster.proxy(sentinel).delayMs = 40;

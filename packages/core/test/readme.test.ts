@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
-import { eventually, startCluster, retryOnStall, Writer, type Cluster } from '@switchmaster/testing';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
+import { eventually, startCluster, Writer, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   createResolver,
@@ -64,7 +65,7 @@ describe('the examples', () => {
   });
 
   it('include a custom client that loses and fails no write in a planned failover', () =>
-    retryOnStall(async () => {
+    retryIfRejected(async () => {
       const example = examples.find(({ code }) => code.includes('function send(')) as Example;
       const { exports } = await runExample(example, {
         ...{ from, sentinels: cluster.sentinels },
@@ -91,7 +92,7 @@ describe('the examples', () => {
         await writer.stop();
         const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
           (await master.command('MGET', ...keys)) as (string | null)[];
-        expect(await writer.check(read)).toMatchObject({ lost: 0, failed: 0, hung: 0 });
+        expectLossless(await writer.check(read));
       } finally {
         stream.destroy();
         await resolver.close();

@@ -1,6 +1,7 @@
 import { ResolverLease } from '@switchmaster/core/adapter';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
-import { eventually, expectNoLeaks, snapshotHandles, retryOnStall, Writer } from '@switchmaster/testing';
+import { eventually, expectNoLeaks, snapshotHandles, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { FailoverConnector } from '../src/connector.ts';
@@ -230,7 +231,7 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
     { db: 3 },
   ];
   test('loses and fails nothing, whatever the options', () =>
-    retryOnStall(async () => {
+    retryIfRejected(async () => {
       const nodes = await cluster();
       const resolver = resolverOf(nodes);
       const users = policies.map((policy, i) => {
@@ -248,8 +249,7 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
       await nodes.masterAfter(old);
       await Promise.all(users.map(({ writer }) => writer.more(30).then(() => writer.stop())));
       for (const { policy, redis, writer } of users) {
-        const { lost, failed, hung } = await writer.check((keys) => redis.mget(...keys));
-        expect({ policy, lost, failed, hung }).toEqual({ policy, lost: 0, failed: 0, hung: 0 });
+        expectLossless(await writer.check((keys) => redis.mget(...keys)), JSON.stringify(policy));
         expect(redis.status).toBe('ready');
       }
     }));

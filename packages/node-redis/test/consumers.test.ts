@@ -2,14 +2,7 @@ import assert from 'node:assert/strict';
 import type { EventEmitter } from 'node:events';
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { sentinelConnection } from '@switchmaster/ioredis';
-import {
-  eventually,
-  startCluster,
-  until,
-  retryOnStall,
-  type Cluster,
-  type ClusterNode,
-} from '@switchmaster/testing';
+import { eventually, startCluster, until, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { createAdapter } from '@socket.io/redis-adapter';
 import { Queue, QueueEvents, Worker, type ConnectionOptions } from 'bullmq';
 import { RedisStore } from 'connect-redis';
@@ -74,8 +67,7 @@ describe('BullMQ', () => {
       'no job is lost or stuck in %s',
       async (__, fault) => {
         const { connection, end } = await connect();
-        let tries = 0;
-        const received = await retryOnStall(() => processJobs(`letters-${tries++}`, connection, fault));
+        const received = await processJobs('letters', connection, fault);
         assert.ok(received > 50);
         end();
       },

@@ -1,14 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createResolver, type Credentials, type Resolver } from '@switchmaster/core';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
-import {
-  eventually,
-  startCluster,
-  retryOnStall,
-  Writer,
-  type Cluster,
-  type Reply,
-} from '@switchmaster/testing';
+import { eventually, startCluster, Writer, type Cluster, type Reply } from '@switchmaster/testing';
 import * as redis from 'redis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createTestClient, libraries } from './harness.ts';
@@ -43,48 +36,47 @@ describe.each(clientsForLevel(libraries))('%s: credential rotation', (_, library
   const onNodes = (...command: string[]): Promise<Reply[]> =>
     Promise.all(cluster.nodes.map((node) => node.command(...command)));
 
-  test("each new connection uses the resolver's current credentials, and no write is lost", () =>
-    retryOnStall(async () => {
-      await cluster.settled();
-      const client = createTestClient(library, resolver);
-      const errors: Error[] = [];
-      client.on('error', (error: Error) => errors.push(error));
-      await client.connect();
-      const { password: old = '' } = current;
-      const fresh = `${old}-rotated`;
-      const writer = new Writer({
-        set: (key, value) => client.set(key, value),
-        perSecond: 200,
-        prefix: `${fresh}:`,
-      });
-      writer.start();
-      await writer.more(20);
-      await onNodes('ACL', 'SETUSER', 'app', `>${fresh}`);
-      current = { username: 'app', password: fresh };
-      await onNodes('ACL', 'SETUSER', 'app', `<${old}`);
-      // The open connection stays authenticated.
-      await writer.more(20);
-      const callsBefore = calls;
-      await onNodes('CLIENT', 'KILL', 'USER', 'app');
-      await writer.more(20);
-      expect(calls).toBeGreaterThan(callsBefore);
-      // Commands that were in flight when the connection was killed are rejected.
-      const { failed } = writer;
-      const before = await cluster.master();
-      await cluster.failover();
-      const master = await cluster.masterAfter(before);
-      await eventually(() => expect(resolver.topology.master?.port).toBe(master.port));
-      await writer.more(20);
-      await writer.stop();
-      const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
-        (await master.command('MGET', ...keys)) as (string | null)[];
-      expect(await writer.check(read)).toMatchObject({ lost: 0, failed, hung: 0 });
-      expect(errors.map(({ message }) => message).join()).not.toMatch(
-        /WRONGPASS|NOAUTH|rejected the connection/,
-      );
-      expect(await client.sendCommand(['ACL', 'WHOAMI'])).toBe('app');
-      client.destroy();
-    }));
+  test("each new connection uses the resolver's current credentials, and no write is lost", async () => {
+    await cluster.settled();
+    const client = createTestClient(library, resolver);
+    const errors: Error[] = [];
+    client.on('error', (error: Error) => errors.push(error));
+    await client.connect();
+    const { password: old = '' } = current;
+    const fresh = `${old}-rotated`;
+    const writer = new Writer({
+      set: (key, value) => client.set(key, value),
+      perSecond: 200,
+      prefix: `${fresh}:`,
+    });
+    writer.start();
+    await writer.more(20);
+    await onNodes('ACL', 'SETUSER', 'app', `>${fresh}`);
+    current = { username: 'app', password: fresh };
+    await onNodes('ACL', 'SETUSER', 'app', `<${old}`);
+    // The open connection stays authenticated.
+    await writer.more(20);
+    const callsBefore = calls;
+    await onNodes('CLIENT', 'KILL', 'USER', 'app');
+    await writer.more(20);
+    expect(calls).toBeGreaterThan(callsBefore);
+    // Commands that were in flight when the connection was killed are rejected.
+    const { failed } = writer;
+    const before = await cluster.master();
+    await cluster.failover();
+    const master = await cluster.masterAfter(before);
+    await eventually(() => expect(resolver.topology.master?.port).toBe(master.port));
+    await writer.more(20);
+    await writer.stop();
+    const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
+      (await master.command('MGET', ...keys)) as (string | null)[];
+    expect(await writer.check(read)).toMatchObject({ lost: 0, failed, hung: 0 });
+    expect(errors.map(({ message }) => message).join()).not.toMatch(
+      /WRONGPASS|NOAUTH|rejected the connection/,
+    );
+    expect(await client.sendCommand(['ACL', 'WHOAMI'])).toBe('app');
+    client.destroy();
+  });
 
   test("the client's own provider is asked again when its old password is rejected", async () => {
     let clientCalls = 0;

@@ -10,7 +10,6 @@ import {
   selfSignedCertificate,
   startCluster,
   until,
-  retryOnStall,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createProxy } from '../src/index.ts';
@@ -88,35 +87,34 @@ it('says why there is no master, and what is too much to wait for one', async ()
   expect(proxy.stats).toMatchObject({ refused: 2, heldBytes: 0 });
 });
 
-it('clients authenticate themselves, over TLS on both sides, and stay who they are at another master', () =>
-  retryOnStall(async () => {
-    const { key, cert } = selfSignedCertificate();
-    const nodePassword = 'secret';
-    await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });
-    const tls = { ca: cert, checkServerIdentity: () => undefined };
-    const sentinels = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
-    const source = {
-      sentinels: `redis+sentinel://:${nodePassword}@${sentinels}/${cluster.name}`,
-      sentinel: { tls },
-      node: { tls },
-    };
-    await using proxy = await createProxy(source, { listen: 0, replicas: 0, tls: { key, cert } });
-    await using lending = await createProxy(source, { listen: 0, lendCredentials: true });
-    const address = { ...portOf(proxy.address), ca: cert };
-    using stranger = await connectRedis(address);
-    using friend = await connectRedis(portOf(lending.address));
-    using client = await connectRedis({ ...address, password: nodePassword });
-    await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
-    await friend.command('SET', 'a', 1);
-    await client.command('CLIENT', 'SETNAME', 'me');
+it('clients authenticate themselves, over TLS on both sides, and stay who they are at another master', async () => {
+  const { key, cert } = selfSignedCertificate();
+  const nodePassword = 'secret';
+  await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });
+  const tls = { ca: cert, checkServerIdentity: () => undefined };
+  const sentinels = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
+  const source = {
+    sentinels: `redis+sentinel://:${nodePassword}@${sentinels}/${cluster.name}`,
+    sentinel: { tls },
+    node: { tls },
+  };
+  await using proxy = await createProxy(source, { listen: 0, replicas: 0, tls: { key, cert } });
+  await using lending = await createProxy(source, { listen: 0, lendCredentials: true });
+  const address = { ...portOf(proxy.address), ca: cert };
+  using stranger = await connectRedis(address);
+  using friend = await connectRedis(portOf(lending.address));
+  using client = await connectRedis({ ...address, password: nodePassword });
+  await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
+  await friend.command('SET', 'a', 1);
+  await client.command('CLIENT', 'SETNAME', 'me');
 
-    const old = await cluster.master();
-    await cluster.failover();
-    await cluster.masterAfter(old);
-    await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
-    expect([await friend.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
-    expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
-  }));
+  const old = await cluster.master();
+  await cluster.failover();
+  await cluster.masterAfter(old);
+  await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
+  expect([await friend.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
+  expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
+});
 
 it('a crash closes the connections, and the next ones wait for the new master', async () => {
   await using cluster = await startCluster({ replicas: 1 });

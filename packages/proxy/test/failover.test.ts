@@ -1,9 +1,10 @@
-import { startCluster, retryOnStall } from '@switchmaster/testing';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
+import { startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { connectAll, readFrom, startProxy, write } from './support.ts';
 
 it('a hundred clients keep their connections and their writes through a planned failover', () =>
-  retryOnStall(async () => {
+  retryIfRejected(async () => {
     await using cluster = await startCluster();
     await using proxy = await startProxy(cluster);
     const clients = await connectAll(proxy, 100);
@@ -17,8 +18,7 @@ it('a hundred clients keep their connections and their writes through a planned 
     const master = await cluster.masterAfter(old);
     await writer.more(500);
     await writer.stop();
-    const { lost, failed, hung, errors } = await writer.check(readFrom(master));
-    expect({ lost, failed, hung, errors }).toEqual({ lost: 0, failed: 0, hung: 0, errors: [] });
+    expectLossless(await writer.check(readFrom(master)));
     expect(clients.every(({ open }) => open)).toBe(true);
     expect(proxy.stats.cut).toBe(0);
     for (const client of clients) client.close();

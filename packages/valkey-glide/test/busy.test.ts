@@ -1,8 +1,8 @@
-import assert from 'node:assert/strict';
 import { createResolver } from '@switchmaster/core';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { isFullRun, runsAllOutages } from '@switchmaster/test-support/test-level';
-import { startCluster, retryOnStall, Writer } from '@switchmaster/testing';
-import { test } from 'vitest';
+import { startCluster, Writer } from '@switchmaster/testing';
+import { expect, test } from 'vitest';
 import { createGlideClient } from '../src/index.ts';
 import './quiet.ts';
 
@@ -32,10 +32,11 @@ test.runIf(isFullRun)(
       const { lost, failed, hung, errors, acked, longestGapMs } = figures;
       if (process.env['SWITCHMASTER_FIGURES'])
         process.stdout.write(`${JSON.stringify({ acked, lost, failed, longestGapMs })}\n`);
-      assert.deepEqual({ lost, failed, hung, errors }, { lost: 0, failed: 0, hung: 0, errors: [] });
+      expectLossless({ lost, failed, hung, errors });
       await master.command('FLUSHALL');
     };
-    for (let i = 0; i < failovers; i++) await retryOnStall(failOver);
+    for (let i = 0; i < failovers; i++) await retryIfRejected(failOver);
+    expect(await client.ping()).toBe('PONG');
     client.close();
   },
   runsAllOutages ? 600_000 : 60_000,

@@ -1,6 +1,5 @@
 import type { ConformanceRunner } from '../conformance/types.ts';
-import { retryOnStall } from '../stalls/retry.ts';
-import { runDifferential, type DifferentialOptions, type DifferentialResult } from './run.ts';
+import { runDifferential, type DifferentialOptions } from './run.ts';
 import { formatReport } from './report.ts';
 import type { DifferentialFault, DifferentialHarness } from './types.ts';
 
@@ -9,9 +8,6 @@ export interface DifferentialSuiteOptions extends Pick<DifferentialOptions, 'pro
   /** Each fault becomes one test. Default: only `planned`, which takes a few seconds. */
   readonly faults?: readonly DifferentialFault[] | undefined;
 }
-
-/** A client that hears of a promotion later than this may lose writes. */
-const stillMs = 40;
 
 /** Generous, because shrinking a failing program takes several more failovers. */
 const timeoutMs = 300_000;
@@ -40,9 +36,11 @@ export function differentialSuite(
   const { faults = ['planned'], ...rest } = options;
   runner.describe(`${client.name}: differential tests`, () => {
     for (const fault of faults) {
-      const run = async (): Promise<void> => judge(await runDifferential({ client, fault, ...rest }));
-      const excuses = (error: unknown): boolean => error instanceof WrongReplies && error.isExcused;
-      runner.it(titles[fault], () => retryOnStall(run, { shouldRetry: excuses }), timeoutMs);
+      const run = async (): Promise<void> => {
+        const result = await runDifferential({ client, fault, ...rest });
+        if (result.failures.length > 0) throw new Error(formatReport(result));
+      };
+      runner.it(titles[fault], run, timeoutMs);
     }
   });
 }
@@ -52,17 +50,3 @@ const titles: Readonly<Record<DifferentialFault, string>> = {
   crash: 'in a crash, replies match those of a server that never fails, or are errors',
   hang: 'while the master hangs, replies match those of a server that never fails, or are errors',
 };
-
-class WrongReplies extends Error {
-  /** Whether this process stood still each time. */
-  readonly isExcused: boolean;
-
-  constructor(result: DifferentialResult) {
-    super(formatReport(result));
-    this.isExcused = result.failures.every(({ stalledMs }) => stalledMs >= stillMs);
-  }
-}
-
-function judge(result: DifferentialResult): void {
-  if (result.failures.length > 0) throw new WrongReplies(result);
-}

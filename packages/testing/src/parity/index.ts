@@ -1,6 +1,7 @@
 import { retryOnStall } from '../stalls/retry.ts';
 import type { ConformanceRunner } from '../conformance/types.ts';
 import { compareOptions } from './compare.ts';
+import { losesMore } from './regressions.ts';
 import { scenarios } from './scenarios.ts';
 import type { ParityHarness, OptionSet, ParityScenario } from './types.ts';
 
@@ -27,15 +28,18 @@ export function optionParitySuite<Options>(
 ): void {
   runner.describe(`${harness.name}: options that work with the plain client`, () => {
     for (const scenario of scenarioNames) {
+      // A stall can distort the measured times, but it is no reason to lose a write.
+      let hasLostWrites = false;
       const run = async (): Promise<void> => {
         const all = await compareOptions(harness, sets, scenario);
         const worse = all.filter(({ regressions }) => regressions.length > 0);
         if (worse.length === 0) return;
+        hasLostWrites = worse.some(({ plain, subject }) => losesMore(plain, subject));
         throw new Error(
           worse.map(({ title, regressions }) => `${title}: ${regressions.join('; ')}`).join('\n'),
         );
       };
-      runner.it(scenario, () => retryOnStall(run), 300_000);
+      runner.it(scenario, () => retryOnStall(run, { shouldRetry: () => !hasLostWrites }), 300_000);
     }
   });
 }

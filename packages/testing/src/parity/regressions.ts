@@ -17,7 +17,7 @@ export function findRegressions(plain: RunResult, subject: RunResult): string[] 
       subject.startError !== undefined &&
       `does not start: ${subject.startError}`,
     plain.works && !subject.works && `does not recover: ${subject.firstError ?? 'no error'}`,
-    subject.lost > plain.lost + maxInFlight && `loses ${subject.lost} writes, plain ${plain.lost}`,
+    losesMore(plain, subject) && `loses ${subject.lost} writes, plain ${plain.lost}`,
     plain.works &&
       subject.failed > plain.failed * 1.5 + maxInFlight &&
       `fails ${subject.failed} writes, plain ${plain.failed}: ${subject.firstError ?? ''}`,
@@ -34,6 +34,11 @@ export function findRegressions(plain: RunResult, subject: RunResult): string[] 
       `closes after ${formatMs(subject.closeMs)}, plain after ${formatMs(plain.closeMs)}`,
   ];
   return regressions.filter((one) => one !== false);
+}
+
+/** Whether your client loses more acknowledged writes than the plain one. */
+export function losesMore(plain: RunResult, subject: RunResult): boolean {
+  return subject.lost > plain.lost + maxInFlight;
 }
 
 function isLater(subject: number | undefined, plain: number): boolean {

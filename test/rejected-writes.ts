@@ -1,0 +1,29 @@
+/*
+ * If the process stalls during a promotion, a client may reject the writes in flight, but it must never lose one. On a busy
+ * machine, a test that expects no rejection is therefore retried after one. It is never retried after a loss.
+ */
+import { retryOnStall } from '@switchmaster/testing';
+import { expect } from 'vitest';
+
+class RejectedWrites extends Error {}
+
+interface WriteCounts {
+  readonly lost: number;
+  readonly failed: number;
+  readonly hung?: number;
+  readonly errors?: readonly string[];
+}
+
+/** Asserts that no write was lost, hung or rejected. */
+export function expectLossless(
+  { lost, hung = 0, failed, errors = [] }: WriteCounts,
+  label: string = 'writes',
+): void {
+  expect({ lost, hung }, label).toEqual({ lost: 0, hung: 0 });
+  if (failed > 0) throw new RejectedWrites([`${label}: ${failed} rejected`, ...errors].join('\n'));
+}
+
+/** Runs a test, and retries it if the event loop stalled and `expectLossless()` found rejected writes. */
+export function retryIfRejected(run: () => Promise<void>): Promise<void> {
+  return retryOnStall(run, { shouldRetry: (error) => error instanceof RejectedWrites });
+}
