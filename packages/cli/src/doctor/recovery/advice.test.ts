@@ -131,6 +131,20 @@ describe('recoveryAdvice()', () => {
       /^Switch the sentinels to 10.0.0.2:6379(?!.*REMOVE).*SENTINEL FAILOVER/,
     ],
     [
+      'waits for a sentinel that is reconnecting to the replica',
+      outage([replica('10.0.0.2')], {}, [
+        replicaRow('10.0.0.2', { flags: 'slave,disconnected', 'last-ok-ping-reply': 800 }),
+      ]),
+      /the sentinels are reconnecting/,
+    ],
+    [
+      'promotes by hand if the sentinels cannot reach the replica',
+      outage([replica('10.0.0.2')], {}, [
+        replicaRow('10.0.0.2', { flags: 'slave,disconnected', 'last-ok-ping-reply': 9000 }),
+      ]),
+      /run REPLICAOF NO ONE/,
+    ],
+    [
       'promotes an unlisted replica of a dead replica',
       unlisted([], [aNode('10.0.0.3', { replicates: { host: '10.0.0.2', port: 6379 } })]),
       /run REPLICAOF NO ONE at 10.0.0.3/,

@@ -15,7 +15,13 @@ import {
   type Snapshot,
 } from '../snapshot.ts';
 import { forcedFailover } from './forced-failover.ts';
-import { areNodesLocked, forecast, isFailoverProgressing, msUntilFailover } from './forecast.ts';
+import {
+  areNodesLocked,
+  forecast,
+  isFailoverProgressing,
+  isReconnecting,
+  msUntilFailover,
+} from './forecast.ts';
 import { manualFailover } from './manual-failover.ts';
 import {
   actingMaster,
@@ -46,6 +52,8 @@ export function recoveryAdvice(snapshot: Snapshot): Advice | string {
   // If the master may have newer data, the advice is to start it.
   const note = newer.some((node) => node === masterOf(snapshot)) ? '' : oldMasterNote(snapshot);
   const promotion = promote(snapshot, target, replicas, note);
+  if (!promotion)
+    return `Run the doctor again in a few seconds: the sentinels are reconnecting to ${formatAddress(target.address)}.`;
   const questions = [
     newer.length > 0 && `Is the data of ${list(addressesOf(newer))} lost or unavailable?`,
     ...doubts(snapshot, target, replicas),
@@ -76,14 +84,16 @@ function sentinelsWillSelect(snapshot: Snapshot, target: NodeSnapshot): boolean 
   });
 }
 
+/** Prefers a failover by the sentinels. `undefined` if that will be possible in a moment. */
 function promote(
   snapshot: Snapshot,
   target: NodeSnapshot,
   replicas: readonly NodeSnapshot[],
   note: string,
-): Omit<Advice, 'preconditions'> {
+): Omit<Advice, 'preconditions'> | undefined {
   const canForce = target !== masterOf(snapshot) && !areNodesLocked(snapshot);
   const commands = canForce ? forcedFailover(snapshot, target) : undefined;
+  if (!commands && canForce && isReconnecting(snapshot, target)) return undefined;
   if (!commands) return manualFailover(snapshot, target, replicas);
   const retry = isFailingOver(snapshot) ? ' If the reply is INPROG, try again after 10 s.' : '';
   return { text: `${note}${retry}`, commands, newMaster: target.address };

@@ -37,7 +37,8 @@ type Priorities = ReadonlyMap<ListedReplica, number>;
  */
 export function forcedFailover(snapshot: Snapshot, target: NodeSnapshot): Command[] | undefined {
   const named = masterOf(snapshot)?.address;
-  const isBusy = ({ master }: SentinelSnapshot): number => Number(hasFlag(master, 'failover_in_progress'));
+  const isBusy = ({ master, info }: SentinelSnapshot): number =>
+    Number(hasFlag(master, 'failover_in_progress') || info.get('sentinel_tilt') === '1');
   return monitoringSentinels(snapshot)
     .filter(({ masterAddress }) => named && masterAddress && sameAddress(masterAddress, named))
     .toSorted((a, b) => isBusy(a) - isBusy(b))

@@ -17,8 +17,12 @@ import {
   type NodeSnapshot,
   type SentinelSnapshot,
   type Snapshot,
+  viewsOf,
 } from '../snapshot.ts';
 import { linkDownMs } from './newest-data.ts';
+
+/** Sentinels retry a connection every second. */
+const reconnectMs = 5000;
 
 /** A replica that a sentinel lists. */
 export interface ListedReplica {
@@ -79,6 +83,17 @@ export function isFailoverProgressing(snapshot: Snapshot): boolean {
         !['wait_start', 'select_slave'].includes(sentinel.master.get('failover-state') ?? '') ||
         (canElectLeader(snapshot) && forecast(snapshot, sentinel).selected !== undefined),
     );
+}
+
+/** Whether a sentinel is about to connect to a replica again, after a restart, a failover or `CLIENT KILL`. */
+export function isReconnecting(snapshot: Snapshot, replica: NodeSnapshot): boolean {
+  const uptimeMs = 1000 * (toNumber(replica.info.get('uptime_in_seconds')) ?? Infinity);
+  return viewsOf(snapshot, replica).some((row) => {
+    const { isUp, infoAgeMs } = parseReplicaView(row);
+    const ageOf = (field: string): number => toNumber(row.get(field)) ?? Infinity;
+    if (!isUp) return Math.min(ageOf('last-ok-ping-reply'), uptimeMs) < reconnectMs;
+    return infoAgeMs === Infinity && ageOf('role-reported-time') < reconnectMs;
+  });
 }
 
 /** Whether ACLs or `rename-command` may keep the sentinels from reconfiguring the nodes. */
