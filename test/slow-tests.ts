@@ -22,7 +22,7 @@ export const slowTests: readonly string[] = [
   'packages/ioredis/test/tls.test.ts',
   'packages/node-redis/test/consumers.test.ts',
   'packages/node-redis/test/register.test.ts',
-  'packages/proxy/test/far-sides.test.ts',
+  'packages/proxy/test/third-party-clients.test.ts',
 
   // The same suites with other client versions and options.
   'packages/core/test/tls-cluster.test.ts',

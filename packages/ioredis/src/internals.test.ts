@@ -10,7 +10,7 @@ function spyOnWarnings() {
   return warn;
 }
 
-test('every supported library has the private members, and a Cluster is left alone', () => {
+test('every supported library has the private members, and Cluster is not patched', () => {
   const warn = spyOnWarnings();
   expect([Redis, Redis5, Valkey, Cluster].map(isRedisClass)).toEqual([true, true, true, false]);
   const options = { lazyConnect: true };

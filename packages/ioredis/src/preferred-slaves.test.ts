@@ -18,7 +18,7 @@ it.each<[string, PreferredSlaves, readonly (ReadableReplica | undefined)[]]>([
     [r3, r1],
   ],
   [
-    'several, where none is 1',
+    'several, with `prio` defaulting to 1',
     [
       { ip: 'r1', port, prio: 2 },
       { ip: 'r2', port },
@@ -27,7 +27,7 @@ it.each<[string, PreferredSlaves, readonly (ReadableReplica | undefined)[]]>([
     [r3, r2, r1],
   ],
   [
-    'one that is gone',
+    'one that no longer exists',
     [
       { ip: 'r9', port },
       { ip: 'r2', port, prio: 2 },
@@ -41,7 +41,7 @@ it.each<[string, PreferredSlaves, readonly (ReadableReplica | undefined)[]]>([
   expect(selectorOf(preferred)(replicas)).toEqual(expected);
 });
 
-it('a function gets what it gets from ioredis', () => {
+it('a function receives the same argument as from ioredis', () => {
   const preferred = vi.fn<() => null>(() => null);
   selectorOf(preferred)([r1] as readonly ReadableReplica[]);
   expect(preferred).toHaveBeenCalledWith([{ ip: 'r1', port: '6379', flags: 'slave' }]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { rejectSentinelOptions, resolverOptions, usesTls, type SentinelOptions } from './sentinel-options.ts';
 
-const least: SentinelOptions = { name: 'mymaster', sentinels: [{ host: 's1', port: 26379 }] };
+const required: SentinelOptions = { name: 'mymaster', sentinels: [{ host: 's1', port: 26379 }] };
 
 const aFunction: unknown = expect.any(Function);
 
@@ -35,14 +35,14 @@ describe("ioredis' options for Sentinel", () => {
     [{ family: 6 }, { node: { lookup: aFunction }, sentinel: { lookup: aFunction } }],
     [{ natMap: null }, { mapAddress: undefined }],
   ])('%o', (options, expected) => {
-    expect(resolverOptions({ ...least, ...options })).toMatchObject(expected);
+    expect(resolverOptions({ ...required, ...options })).toMatchObject(expected);
   });
 
   it.each<[string, SentinelOptions['natMap']]>([
     ['a table', { '10.0.0.1:6379': { host: 'localhost', port: 7001 } }],
     ['a function', (key) => (key === '10.0.0.1:6379' ? { host: 'localhost', port: 7001 } : null)],
-  ])('natMap may be %s; what it does not name stays', (_, natMap) => {
-    const { mapAddress } = resolverOptions({ ...least, natMap });
+  ])('natMap may be %s, and leaves other addresses unchanged', (_, natMap) => {
+    const { mapAddress } = resolverOptions({ ...required, natMap });
     expect(mapAddress?.({ host: '10.0.0.1', port: 6379 })).toEqual({ host: 'localhost', port: 7001 });
     expect(mapAddress?.({ host: '10.0.0.2', port: 6379 })).toEqual({ host: '10.0.0.2', port: 6379 });
   });
@@ -57,14 +57,17 @@ describe("ioredis' options for Sentinel", () => {
     ['sentinelRetryStrategy', () => 10, '`backoff`'],
     ['sentinelReconnectStrategy', () => 10, '`backoff`'],
     ['sentinelCommandTimeout', 100, '`commandTimeoutMs`'],
-  ])('where there is a resolver, `%s` is refused with its replacement', (option, value, replacement) => {
-    expect(() => rejectSentinelOptions({ [option]: value })).toThrow(replacement);
-    expect(() => rejectSentinelOptions({ [option]: null })).not.toThrow();
-    expect(() => rejectSentinelOptions({ [option]: value }, { [option]: value })).not.toThrow();
-  });
+  ])(
+    'with a resolver, `%s` is rejected and the error names its replacement',
+    (option, value, replacement) => {
+      expect(() => rejectSentinelOptions({ [option]: value })).toThrow(replacement);
+      expect(() => rejectSentinelOptions({ [option]: null })).not.toThrow();
+      expect(() => rejectSentinelOptions({ [option]: value }, { [option]: value })).not.toThrow();
+    },
+  );
 
-  it('knows that a client without sentinels speaks TLS where it has `tls`', () => {
+  it('`tls` alone enables TLS only for a client without `sentinels`', () => {
     expect(usesTls({ tls: {} })).toBe(true);
-    expect(usesTls({ ...least, tls: {} })).toBe(false);
+    expect(usesTls({ ...required, tls: {} })).toBe(false);
   });
 });

@@ -6,78 +6,83 @@ import { createRedis } from '../src/index.ts';
 import type { RedisClass } from '../src/internals.ts';
 import { patchClass } from '../src/register/patch-class.ts';
 import { libraries } from './harness.ts';
-import { tend } from './support.ts';
+import { track } from './support.ts';
 
 interface Servers {
   readonly sentinel: FakeSentinel;
   readonly master: FakeNode;
 }
 
-interface Situation {
+interface Scenario {
   readonly options: RedisOptions;
-  /** Before the client is made. */
-  readonly begin: (servers: Servers) => unknown;
-  /** Once the client has told an error. */
-  readonly mend?: (servers: Servers) => unknown;
+  /** Runs before the client is created. */
+  readonly setUp: (servers: Servers) => unknown;
+  /** Runs after the first `error` event. */
+  readonly recover?: (servers: Servers) => unknown;
   readonly outcome: string | RegExp;
 }
 
-const late = {
-  begin: ({ sentinel }: Servers) => sentinel.refuse(),
-  mend: ({ sentinel }: Servers) => sentinel.accept(),
+const lateSentinels = {
+  setUp: ({ sentinel }: Servers) => sentinel.refuse(),
+  recover: ({ sentinel }: Servers) => sentinel.accept(),
   outcome: 'OK',
 };
 
-const situations: Record<string, Situation> = {
+const scenarios: Record<string, Scenario> = {
   'the master refuses connections': {
     options: { maxRetriesPerRequest: 3, retryStrategy: () => 5 },
-    begin: ({ master }) => master.close(),
+    setUp: ({ master }) => master.close(),
     outcome: /^Reached the max retries per request limit \(which is 3\)/,
   },
   'the password is wrong': {
     options: { password: 'wrong', maxRetriesPerRequest: null, retryStrategy: () => 60_000 },
-    begin: () => {},
+    setUp: () => {},
     outcome: /^WRONGPASS/,
   },
-  'the sentinels start late, and a lost connection ends the client': {
+  'the sentinels start late, and retryStrategy never retries': {
     options: { retryStrategy: () => null },
-    ...late,
+    ...lateSentinels,
   },
-  'the sentinels start late, and commands have no second try': {
+  'the sentinels start late, and maxRetriesPerRequest is 0': {
     options: { maxRetriesPerRequest: 0 },
-    ...late,
+    ...lateSentinels,
   },
 };
 
-/** The class of a client, as it is used here. */
-type Class = new (options: object) => Redis;
+type ClientClass = new (options: object) => Redis;
 
-/** The class as the flag changes it. */
-function adopted(client: Class): Class {
-  const flagged = class extends client {};
-  patchClass(flagged as unknown as RedisClass, 'ioredis', () => {});
-  return flagged;
+/** Returns a subclass with the patches of the preload hook. */
+function withPreloadHook(client: ClientClass): ClientClass {
+  const patched = class extends client {};
+  patchClass(patched as unknown as RedisClass, 'ioredis', () => {});
+  return patched;
 }
 
-const ways: Record<string, (client: Class, options: RedisOptions) => Redis> = {
-  'ioredis alone': (client, options) => new client(options),
-  'with the flag': (client, options) => new (adopted(client))(options),
+const factories: Record<string, (client: ClientClass, options: RedisOptions) => Redis> = {
+  'plain ioredis': (client, options) => new client(options),
+  'with the preload hook': (client, options) => new (withPreloadHook(client))(options),
   'createRedis()': (client, { sentinels, name, ...own }) =>
     createRedis({ sentinels, name } as ResolverOptions, { ...(own as object), client }),
 };
 
-describe.each(libraries)('%s: an attempt ends when that of a plain client does', (_, client) => {
-  describe.each(Object.entries(situations))('%s', (__, { options, begin, mend, outcome }) => {
-    test.each(Object.keys(ways))('%s', async (way) => {
+describe.each(libraries)('%s: a connection attempt ends as it does for a plain client', (_, client) => {
+  describe.each(Object.entries(scenarios))('%s', (__, { options, setUp, recover, outcome }) => {
+    test.each(Object.keys(factories))('%s', async (factory) => {
       await using master = await startFakeNode({ password: options.password ? 'right' : undefined });
       await using sentinel = await startFakeSentinel({ master });
-      await begin({ master, sentinel });
+      await setUp({ master, sentinel });
       const { host, port } = sentinel;
-      const place = { sentinels: [{ host, port }], name: 'mymaster' };
-      const redis = tend(ways[way]?.(client as Class, { ...place, ...options, lazyConnect: true }) as Redis);
-      if (mend) redis.once('error', () => void mend({ master, sentinel }));
-      const said = await redis.set('key', 'value').catch((error: unknown) => (error as Error).message);
-      expect(said).toMatch(outcome);
+      const deployment = { sentinels: [{ host, port }], name: 'mymaster' };
+      const redis = track(
+        factories[factory]?.(client as ClientClass, {
+          ...deployment,
+          ...options,
+          lazyConnect: true,
+        }) as Redis,
+      );
+      if (recover) redis.once('error', () => void recover({ master, sentinel }));
+      const reply = await redis.set('key', 'value').catch((error: unknown) => (error as Error).message);
+      expect(reply).toMatch(outcome);
     });
   });
 });

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
-import { cluster, resolverOf, tend } from './support.ts';
+import { startTestCluster, resolverOf, track } from './support.ts';
 
 /** With this many commands per client, one event-loop iteration takes longer than Sentinel needs for a promotion. */
 const inFlight = 5000;
 
 test('a planned failover loses and fails nothing with thousands of commands in flight', async () => {
-  const nodes = await cluster();
-  const resolver = resolverOf(nodes);
+  const cluster = await startTestCluster();
+  const resolver = resolverOf(cluster);
   const moved = new AbortController();
   const loads = [true, false].map((autoResendUnfulfilledCommands) => {
-    const redis = tend(createRedis(resolver, { autoResendUnfulfilledCommands }));
+    const redis = track(createRedis(resolver, { autoResendUnfulfilledCommands }));
     const key = `resends:${autoResendUnfulfilledCommands}`;
     const sendBatch = (): Promise<unknown> =>
       Promise.all(Array.from({ length: inFlight }, () => redis.incr(key)));
@@ -24,9 +24,9 @@ test('a planned failover loses and fails nothing with thousands of commands in f
     return { first, all: all() };
   });
   await Promise.all(loads.map(({ first }) => first));
-  const old = await nodes.master();
-  await nodes.failover();
-  const master = await nodes.masterAfter(old);
+  const old = await cluster.master();
+  await cluster.failover();
+  const master = await cluster.masterAfter(old);
   moved.abort();
   for (const { all } of loads) {
     const [key, sent] = await all;

@@ -4,13 +4,13 @@ import { eventually, startCluster, Writer, type Cluster, type Reply } from '@swi
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
-import { tend } from './support.ts';
+import { track } from './support.ts';
 
-describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: rotating credentials', (_, client) => {
   let cluster: Cluster;
   let resolver: Resolver;
   let current: Credentials = { username: 'app', password: 'first' };
-  let asked = 0;
+  let providerCalls = 0;
 
   beforeAll(async () => {
     cluster = await startCluster({
@@ -21,7 +21,7 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, cli
       ...{ name: cluster.name, sentinels: cluster.sentinels },
       node: {
         credentials: () => {
-          asked += 1;
+          providerCalls += 1;
           return current;
         },
       },
@@ -35,27 +35,27 @@ describe.each(clientsForLevel(libraries))('%s: credentials that change', (_, cli
   const onNodes = (...command: string[]): Promise<Reply[]> =>
     Promise.all(cluster.nodes.map((node) => node.command(...command)));
 
-  test('rotate while it writes: each connection has those of its day, and nothing is lost', async () => {
+  test('are used for each new connection, and no write is lost', async () => {
     await cluster.settled();
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     const { password: old = '' } = current;
-    const fresh = `${old}-and-later`;
+    const next = `${old}-and-later`;
     const writer = new Writer({
       set: (key, value) => redis.set(key, value),
       perSecond: 200,
-      prefix: `${fresh}:`,
+      prefix: `${next}:`,
     });
     writer.start();
     await writer.more(20);
-    await onNodes('ACL', 'SETUSER', 'app', `>${fresh}`);
-    current = { username: 'app', password: fresh };
+    await onNodes('ACL', 'SETUSER', 'app', `>${next}`);
+    current = { username: 'app', password: next };
     await onNodes('ACL', 'SETUSER', 'app', `<${old}`);
-    // The connection that was made with the old one lives on; the next one has the new one.
+    // The existing connection stays authenticated. The next one needs the new password.
     await writer.more(20);
-    const askedBefore = asked;
+    const callsBefore = providerCalls;
     await onNodes('CLIENT', 'KILL', 'USER', 'app');
     await writer.more(20);
-    expect(asked).toBeGreaterThan(askedBefore);
+    expect(providerCalls).toBeGreaterThan(callsBefore);
     const before = await cluster.master();
     await cluster.failover();
     const master = await cluster.masterAfter(before);

@@ -10,8 +10,8 @@ type Library = typeof Redis;
 
 const optionsOf = ({ database: db = 0, ...others }: ClientOptions) => ({ db, ...others });
 
-/** A plain client of a library, and one that follows the master. */
-function byCode(name: string, library: Library): DifferentialHarness {
+/** Compares a plain client with one from `createRedis()`. */
+function withCreateRedis(name: string, library: Library): DifferentialHarness {
   return {
     name,
     options: [
@@ -36,8 +36,11 @@ function byCode(name: string, library: Library): DifferentialHarness {
   };
 }
 
-/** The same with the flag, for a class of its own, whose duplicates are of it as well: the library's class stays as it is. */
-function byFlag(name: string, library: Library): DifferentialHarness {
+/**
+ * Compares a plain client with a patched one. The patch applies to a subclass and its duplicates, so the library's own
+ * class is unchanged.
+ */
+function withPreloadHook(name: string, library: Library): DifferentialHarness {
   const Registered = class extends library {
     override duplicate(override?: Partial<RedisOptions>): Redis {
       return new Registered({ ...this.options, ...override } as never);
@@ -45,7 +48,7 @@ function byFlag(name: string, library: Library): DifferentialHarness {
   };
   patchClass(Registered as unknown as RedisClass, name, () => {});
   return {
-    ...byCode(`${name} with the flag`, library),
+    ...withCreateRedis(`${name} with the preload hook`, library),
     options: ['database', 'keyPrefix'],
     subject: (deployment) => ({
       connect: (options) =>
@@ -66,10 +69,10 @@ const libraries = {
   iovalkey: Valkey as unknown as Library,
 };
 
-/** All clients, by the name that `pnpm chaos twins --client` takes. */
+/** All clients, by the name that `pnpm chaos differential --client` takes. */
 export const harnesses: Readonly<Record<string, DifferentialHarness>> = Object.fromEntries(
   Object.entries(libraries).flatMap(([name, library]) => [
-    [name, byCode(name, library)],
-    [`${name}-flag`, byFlag(name, library)],
+    [name, withCreateRedis(name, library)],
+    [`${name}-flag`, withPreloadHook(name, library)],
   ]),
 );

@@ -4,7 +4,7 @@ import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
-import { steer, tend } from './support.ts';
+import { controlFailover, track } from './support.ts';
 
 let master: FakeNode;
 let sentinel: Awaited<ReturnType<typeof startFakeSentinel>>;
@@ -20,26 +20,26 @@ afterEach(async () => {
 
 const received = (): string[] => master.received.map(({ text }) => text.toLowerCase());
 
-describe.each(libraries)('%s: a command that is given while a connection is set up', (_, client) => {
-  /** Gives commands each time when `redis` has a connection, and before it is ready. */
-  const during = async <Answer>(redis: Redis, give: () => Promise<Answer>): Promise<Answer> =>
-    new Promise((resolve) => void redis.once('connect', () => resolve(give())));
+describe.each(libraries)('%s: a command issued during the handshake', (_, client) => {
+  /** Calls `send` when `redis` has connected, before it is ready. */
+  const duringHandshake = async <Result>(redis: Redis, send: () => Promise<Result>): Promise<Result> =>
+    new Promise((resolve) => void redis.once('connect', () => resolve(send())));
 
-  test('is sent when that is done, in its turn', async () => {
+  test('is sent after it, in order', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     master.reply('multi', '+OK\r\n');
     const queued = redis.set('key', 'value');
-    await during(redis, () => redis.multi({ pipeline: false }));
+    await duringHandshake(redis, () => redis.multi({ pipeline: false }));
     await queued;
     const sent = received();
     expect(sent.indexOf('multi')).toBeGreaterThan(sent.lastIndexOf('info'));
     expect(sent.indexOf('multi')).toBeGreaterThan(sent.indexOf('set key value'));
   });
 
-  test('may choose the database, for this connection and all later ones', async () => {
+  test('can select the database for this connection and all later ones', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client, db: 3 }));
+    const redis = track(createRedis(resolver, { client, db: 3 }));
     const databaseOf = async (key: string): Promise<string | undefined> => {
       await redis.set(key, 'value');
       const sent = received();
@@ -48,7 +48,7 @@ describe.each(libraries)('%s: a command that is given while a connection is set 
     expect(await databaseOf('a')).toBe('select 3');
     for (const [key, db] of Object.entries({ b: 1, c: 3, d: 0 })) {
       master.dropConnections();
-      expect(await during(redis, () => redis.select(db))).toBe('OK');
+      expect(await duringHandshake(redis, () => redis.select(db))).toBe('OK');
       expect(await databaseOf(key)).toBe(`select ${db}`);
       master.dropConnections();
       expect(await databaseOf(`${key} again`)).toBe(`select ${db}`);
@@ -57,25 +57,29 @@ describe.each(libraries)('%s: a command that is given while a connection is set 
 
   test('does not change the database of older commands', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client, db: 3 }));
-    await Promise.all([redis.set('key', 'value'), redis.select(1), during(redis, () => redis.select(3))]);
+    const redis = track(createRedis(resolver, { client, db: 3 }));
+    await Promise.all([
+      redis.set('key', 'value'),
+      redis.select(1),
+      duringHandshake(redis, () => redis.select(3)),
+    ]);
     const before = received().slice(0, received().indexOf('set key value'));
     expect(before.findLast((text) => text.startsWith('select'))).toBe('select 3');
   });
 
-  test('is not forgotten if that connection is lost', async () => {
+  test('is not dropped if that connection is lost', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client, maxRetriesPerRequest: null }));
+    const redis = track(createRedis(resolver, { client, maxRetriesPerRequest: null }));
     await redis.ping();
     master.dropConnections();
-    const answers = during(redis, () => {
+    const results = duringHandshake(redis, () => {
       master.hang('info');
       return Promise.allSettled([redis.select(1), redis.select(1), redis.client('ID'), redis.info()]);
     });
     await eventually(() => expect(redis.status).toBe('connect'));
     master.dropConnections();
     master.resume();
-    const settled = (await answers).map(({ status }) => status);
+    const settled = (await results).map(({ status }) => status);
     expect(settled.slice(0, 2)).toEqual(['fulfilled', 'fulfilled']);
   });
 });
@@ -84,17 +88,17 @@ describe.each(libraries)('%s: a subscriber', (name, client) => {
   const subscriptions = (): number => received().filter((text) => text === 'subscribe news').length;
   const sinceSubscription = (): string[] => received().slice(received().lastIndexOf('subscribe news') + 1);
 
-  test('sends nothing of a handshake that a hold has cut short on the next connection', async () => {
+  test('does not continue a handshake that a hold interrupted on the next connection', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const steered = steer(resolver);
-    const redis = tend(createRedis(steered.resolver, { client, db: 3 }));
+    const control = controlFailover(resolver);
+    const redis = track(createRedis(control.resolver, { client, db: 3 }));
     await redis.subscribe('news');
     const select = redis.select.bind(redis);
-    // A hold that is due begins within a write.
+    // A hold that is due starts inside a write.
     redis.select = (db) => {
       redis.select = select;
-      steered.hold();
-      redis.once('reconnecting', () => steered.release());
+      control.hold();
+      redis.once('reconnecting', () => control.release());
       return select(db);
     };
     master.dropConnections();
@@ -103,9 +107,9 @@ describe.each(libraries)('%s: a subscriber', (name, client) => {
     expect(sinceSubscription()).toEqual(['ping']);
   });
 
-  test('that resends nothing subscribes again, if its connection is lost before the answer', async () => {
+  test('resubscribes without autoResendUnfulfilledCommands if its connection is lost before the reply', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client, autoResendUnfulfilledCommands: false }));
+    const redis = track(createRedis(resolver, { client, autoResendUnfulfilledCommands: false }));
     await redis.subscribe('news');
     master.hang('subscribe');
     master.dropConnections();
@@ -116,9 +120,9 @@ describe.each(libraries)('%s: a subscriber', (name, client) => {
     await redis.ping();
   });
 
-  test('that is disconnected in the handshake fares as with the plain client', async () => {
+  test('behaves like a plain client when disconnected during the handshake', async () => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     const outcomes = await new Promise((resolve) => {
       redis.once('connect', () => {
         resolve(Promise.allSettled([redis.subscribe('news')]));
@@ -130,11 +134,11 @@ describe.each(libraries)('%s: a subscriber', (name, client) => {
 });
 
 test.each(libraries)(
-  '%s: `monitor()` survives a line that comes together with its `OK`',
+  '%s: `monitor()` handles a line that arrives in the same chunk as its `OK`',
   async (_, client) => {
     await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
     master.reply('monitor', '+OK\r\n+1.5 [0 127.0.0.1:1] "ROLE"\r\n');
-    const monitor = tend(await tend(createRedis(resolver, { client })).monitor());
+    const monitor = track(await track(createRedis(resolver, { client })).monitor());
     expect(monitor.status).toBe('monitoring');
   },
 );

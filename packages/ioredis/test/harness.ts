@@ -22,8 +22,8 @@ export const libraries: readonly (readonly [name: string, library: Library])[] =
 ];
 
 /**
- * One library's run of the suite. Each library has its own file, since files run side by side. Scenarios in which
- * the resolver alone decides are played only with the first library.
+ * Runs the conformance suite for one library. Each has its own file, so that they run in parallel. Scenarios that test
+ * only the resolver run with the first library only.
  */
 export function conformance(
   name: string,
@@ -32,9 +32,9 @@ export function conformance(
 ): void {
   adapterConformance({ describe, it }, harness(name, library as Library), {
     scenarios,
-    // For those who want to see how long things take: no test depends on it.
-    report: (figures) => {
-      if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(figures)}\n`);
+    // Prints timings on request. No test depends on them.
+    report: (results) => {
+      if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(results)}\n`);
     },
   });
 }

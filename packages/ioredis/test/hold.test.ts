@@ -7,14 +7,14 @@ import { describe, expect, test } from 'vitest';
 import { FailoverConnector } from '../src/connector.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
-import { cluster, resolverOf, steer, tend } from './support.ts';
+import { startTestCluster, resolverOf, controlFailover, track } from './support.ts';
 
-const lone = { replicas: 0, sentinels: 1 };
+const singleNode = { replicas: 0, sentinels: 1 };
 
-/** Makes this turn of the event loop so long that news of a failover may be unread. */
-function standStill(redis: Redis): void {
+/** Blocks the event loop for so long that sentinel events may be unread. */
+function stall(redis: Redis): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 110);
-  // The first command of a turn may leave all the same, if earlier turns were long too. The next commands wait.
+  // The first command may still be sent if earlier iterations were slow too. The following ones wait.
   redis.ping().catch(() => {});
 }
 
@@ -26,13 +26,13 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
     { maxRetriesPerRequest: 0 },
   ];
   test.each(policies)('commands wait, and run when it is released: %o', async (policy) => {
-    const nodes = await cluster(lone);
-    const master = await nodes.master();
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client, ...policy }));
+    const cluster = await startTestCluster(singleNode);
+    const master = await cluster.master();
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, ...policy }));
     await eventually(() => expect(redis.status).toBe('ready'));
 
-    steered.hold();
+    control.hold();
     const held = Promise.all([
       redis.incr('counter'),
       redis.incr('counter'),
@@ -41,97 +41,97 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
     await eventually(async () => expect(await master.command('PING')).toBe('PONG'));
     expect(await master.command('GET', 'counter')).toBeNull();
 
-    steered.release();
+    control.release();
     expect(await held).toEqual([1, 2, [[null, 3]]]);
     expect(await master.command('GET', 'counter')).toBe('3');
     expect(redis.errors).toEqual([]);
   });
 
-  test('a reply that is under way arrives', async () => {
-    const nodes = await cluster(lone);
-    const master = await nodes.master();
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client }));
+  test('the reply to a command in flight is delivered', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const master = await cluster.master();
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
     const popped = redis.blpop('list', 0);
     await eventually(async () => expect(await master.command('CLIENT', 'LIST')).toMatch(/cmd=blpop/));
-    steered.hold();
+    control.hold();
     await master.command('RPUSH', 'list', 'item');
     expect(await popped).toEqual(['list', 'item']);
   });
 
-  test('`commandTimeout` counts', async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const redis = tend(createRedis(steered.resolver, { client, commandTimeout: 1000 }));
+  test('`commandTimeout` applies', async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const redis = track(createRedis(control.resolver, { client, commandTimeout: 1000 }));
     await redis.ping();
-    steered.hold();
+    control.hold();
     await expect(redis.set('key', 'value')).rejects.toThrow('Command timed out');
     expect(redis.status).toBe('ready');
   });
 
-  test('a handshake is given up and done again, and the queue survives it', async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const redis = tend(
-      createRedis(steered.resolver, { client, commandTimeout: 20_000, maxRetriesPerRequest: 0 }),
+  test('a handshake is restarted, and queued commands are kept', async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const redis = track(
+      createRedis(control.resolver, { client, commandTimeout: 20_000, maxRetriesPerRequest: 0 }),
     );
     const queued = redis.set('key', 'value');
     await new Promise<void>((resolve) => redis.once('connect', () => resolve()));
-    steered.hold();
+    control.hold();
     await new Promise<void>((resolve) => redis.once('reconnecting', () => resolve()));
     await eventually(() => expect(redis.status).toBe('connecting'));
-    steered.release();
+    control.release();
     expect(await queued).toBe('OK');
     expect(redis.errors).toEqual([]);
   });
 
-  test('a client that has nothing under way quits at once', async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const redis = tend(createRedis(steered.resolver, { client }));
+  test('an idle client quits at once', async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const redis = track(createRedis(control.resolver, { client }));
     await redis.ping();
-    steered.hold();
+    control.hold();
     expect(await redis.quit()).toBe('OK');
     await eventually(() => expect(redis.status).toBe('end'));
     expect(redis.errors).toEqual([]);
   });
 
-  test.each(['released', 'moved'])('what was given before `quit()` is run when it is %s', async (how) => {
-    const nodes = await cluster(lone);
-    const master = await nodes.master();
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client }));
+  test.each(['released', 'moved'])('commands issued before `quit()` run when traffic is %s', async (how) => {
+    const cluster = await startTestCluster(singleNode);
+    const master = await cluster.master();
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
     await redis.ping();
-    steered.hold();
-    const answers = Promise.all([redis.incr('counter'), redis.quit()]);
-    if (how === 'released') steered.release();
-    else steered.move({ host: 'next', port: 6379 });
-    expect(await answers).toEqual([1, 'OK']);
+    control.hold();
+    const replies = Promise.all([redis.incr('counter'), redis.quit()]);
+    if (how === 'released') control.release();
+    else control.move({ host: 'next', port: 6379 });
+    expect(await replies).toEqual([1, 'OK']);
     await eventually(() => expect(redis.status).toBe('end'));
     expect(await master.command('GET', 'counter')).toBe('1');
   });
 
-  test('`quit()` during a move comes after what was under way', async () => {
-    const nodes = await cluster(lone);
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client }));
+  test('`quit()` during a move runs after the earlier commands', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
     await redis.ping();
-    steered.hold();
+    control.hold();
     const counted = redis.incr('counter');
-    steered.move({ host: 'next', port: 6379 });
+    control.move({ host: 'next', port: 6379 });
     const quits = new Promise(setImmediate).then(() => redis.quit());
     expect(await Promise.all([counted, quits])).toEqual([1, 'OK']);
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
   test.each([true, false])(
-    'commands and `quit()` after a long turn run on the next master; resending: %s',
+    'commands and `quit()` after an event-loop stall run on the next master; resending: %s',
     async (autoResendUnfulfilledCommands) => {
-      const steered = steer(resolverOf(await cluster(lone)));
-      const redis = tend(createRedis(steered.resolver, { client, autoResendUnfulfilledCommands }));
+      const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+      const redis = track(createRedis(control.resolver, { client, autoResendUnfulfilledCommands }));
       await redis.ping();
-      standStill(redis);
-      const answers = Promise.all([redis.set('key', 'value'), redis.quit()]);
-      steered.hold();
-      steered.move({ host: 'next', port: 6379 });
-      expect(await answers).toEqual(['OK', 'OK']);
+      stall(redis);
+      const replies = Promise.all([redis.set('key', 'value'), redis.quit()]);
+      control.hold();
+      control.move({ host: 'next', port: 6379 });
+      expect(await replies).toEqual(['OK', 'OK']);
       await eventually(() => expect(redis.status).toBe('end'));
     },
   );
@@ -139,84 +139,84 @@ describe.each(clientsForLevel(libraries))('%s: while traffic is held', (_, clien
   test.each([
     ['no failover', 'fulfilled'],
     ['a failover', 'rejected'],
-  ])('a write before `disconnect()`, after a long turn with %s, is %s', async (_news, status) => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const redis = tend(createRedis(steered.resolver, { client, disconnectTimeout: 60_000 }));
+  ])('a write before `disconnect()`, after an event-loop stall with %s, is %s', async (_event, status) => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const redis = track(createRedis(control.resolver, { client, disconnectTimeout: 60_000 }));
     await redis.ping();
-    standStill(redis);
+    stall(redis);
     const outcomes = Promise.allSettled([redis.set('key', 'value')]);
     redis.disconnect();
-    if (status === 'rejected') steered.hold();
+    if (status === 'rejected') control.hold();
     expect(await outcomes).toMatchObject([{ status }]);
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
-  test.each(['held', 'given after the move'])(
-    '`quit()` in the turn of a move waits for a command that was %s',
+  test.each(['held', 'issued after the move'])(
+    '`quit()` in the same tick as a move waits for a command that was %s',
     async (when) => {
-      const steered = steer(resolverOf(await cluster(lone)));
-      const redis = tend(createRedis(steered.resolver, { client }));
+      const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+      const redis = track(createRedis(control.resolver, { client }));
       await redis.ping();
-      steered.hold();
+      control.hold();
       const held = when === 'held' ? redis.incr('counter') : undefined;
-      steered.move({ host: 'next', port: 6379 });
+      control.move({ host: 'next', port: 6379 });
       expect(await Promise.all([held ?? redis.incr('counter'), redis.quit()])).toEqual([1, 'OK']);
       await eventually(() => expect(redis.status).toBe('end'));
     },
   );
 
-  test('a client that cannot be mended, and resends nothing, keeps its held commands', async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
+  test('an unpatched client without autoResendUnfulfilledCommands keeps its held commands', async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
     const Connector = FailoverConnector.bind(undefined, {
-      lease: new ResolverLease(steered.resolver),
+      lease: new ResolverLease(control.resolver),
       credentials: [],
     });
-    const redis = tend(new client({ Connector, autoResendUnfulfilledCommands: false } as never));
+    const redis = track(new client({ Connector, autoResendUnfulfilledCommands: false } as never));
     await redis.ping();
-    steered.hold();
+    control.hold();
     const held = redis.incr('counter');
-    steered.move({ host: 'next', port: 6379 });
+    control.move({ host: 'next', port: 6379 });
     expect(await held).toBe(1);
   });
 
-  test('a client that quits ends with its connection, if that is lost', async () => {
-    const nodes = await cluster(lone);
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client, maxRetriesPerRequest: null }));
+  test('a quitting client ends if its connection is lost', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, maxRetriesPerRequest: null }));
     await redis.ping();
-    steered.hold();
+    control.hold();
     const outcomes = Promise.allSettled([redis.incr('counter'), redis.quit()]);
-    await nodes.kill(await nodes.master());
+    await cluster.kill(await cluster.master());
     expect((await outcomes).map(({ status }) => status)).toEqual(['rejected', 'rejected']);
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
-  test('a client that is disconnected gets no answer of the old master after a move', async () => {
-    const nodes = await cluster(lone);
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client, disconnectTimeout: 600_000 }));
+  test('a disconnected client gets no reply from the old master after a move', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, disconnectTimeout: 600_000 }));
     await redis.ping();
-    await nodes.freeze(await nodes.master());
+    await cluster.freeze(await cluster.master());
     const written = redis.set('key', 'value');
     redis.disconnect();
-    steered.move({ host: 'next', port: 6379 });
+    control.move({ host: 'next', port: 6379 });
     await expect(written).rejects.toThrow('Connection is closed.');
   });
 
-  test('a client that is disconnected leaves nothing behind, and runs nothing more', async () => {
-    const nodes = await cluster(lone);
-    const master = await nodes.master();
+  test('a disconnected client leaks nothing and sends no held command', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const master = await cluster.master();
     const before = snapshotHandles();
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client }));
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
     await redis.ping();
-    steered.hold();
+    control.hold();
     const held = redis.set('key', 'value');
     redis.disconnect();
     await expect(held).rejects.toThrow('Connection is closed.');
     await eventually(() => expect(redis.status).toBe('end'));
     await expectNoLeaks(before);
-    expect(steered.followers).toBe(0);
+    expect(control.followers).toBe(0);
     expect(await master.command('GET', 'key')).toBeNull();
   });
 });
@@ -232,10 +232,10 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
   ];
   test('loses and fails nothing, whatever the options', () =>
     retryIfRejected(async () => {
-      const nodes = await cluster();
-      const resolver = resolverOf(nodes);
+      const cluster = await startTestCluster();
+      const resolver = resolverOf(cluster);
       const users = policies.map((policy, i) => {
-        const redis = tend(createRedis(resolver, { client, keyPrefix: `${i}:`, ...policy }));
+        const redis = track(createRedis(resolver, { client, keyPrefix: `${i}:`, ...policy }));
         return {
           policy,
           redis,
@@ -244,9 +244,9 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
       });
       for (const { writer } of users) writer.start();
       await Promise.all(users.map(({ writer }) => writer.more(30)));
-      const old = await nodes.master();
-      await nodes.failover();
-      await nodes.masterAfter(old);
+      const old = await cluster.master();
+      await cluster.failover();
+      await cluster.masterAfter(old);
       await Promise.all(users.map(({ writer }) => writer.more(30).then(() => writer.stop())));
       for (const { policy, redis, writer } of users) {
         expectLossless(await writer.check((keys) => redis.mget(...keys)), JSON.stringify(policy));
@@ -255,18 +255,18 @@ describe.each(clientsForLevel(libraries))('%s: a planned failover', (_, client) 
     }));
 });
 
-test('a master hangs: without `autoResendUnfulfilledCommands`, commands in flight are rejected for good', async () => {
-  const nodes = await cluster();
-  const resolver = resolverOf(nodes);
+test('without `autoResendUnfulfilledCommands`, commands in flight on a frozen master are rejected and not resent', async () => {
+  const cluster = await startTestCluster();
+  const resolver = resolverOf(cluster);
   const clients = libraries.flatMap(([, client]) => {
-    const redis = tend(createRedis(resolver, { client, autoResendUnfulfilledCommands: false }));
-    return [redis, tend(redis.duplicate())];
+    const redis = track(createRedis(resolver, { client, autoResendUnfulfilledCommands: false }));
+    return [redis, track(redis.duplicate())];
   });
   await Promise.all(clients.map((redis) => redis.ping()));
-  const old = await nodes.master();
-  await nodes.freeze(old);
+  const old = await cluster.master();
+  await cluster.freeze(old);
   const outcomes = Promise.all(clients.map((redis) => redis.incr('counter').then(String, String)));
-  await nodes.masterAfter(old);
+  await cluster.masterAfter(old);
   for (const outcome of await outcomes) expect(outcome).toMatch(/whether .* is unknown/);
   for (const redis of clients) expect(await redis.get('counter')).toBeNull();
 });

@@ -12,13 +12,13 @@ import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
 import { createRedis, sentinelConnection } from '../src/index.ts';
 import { libraries } from './harness.ts';
-import { cluster, resolverOf, steer, tend } from './support.ts';
+import { startTestCluster, resolverOf, controlFailover, track } from './support.ts';
 
-const lone = { replicas: 0, sentinels: 1 };
-const nowhere = { name: 'mymaster', sentinels: [{ host: '127.0.0.1', port: 1 }] };
+const singleNode = { replicas: 0, sentinels: 1 };
+const unreachable = { name: 'mymaster', sentinels: [{ host: '127.0.0.1', port: 1 }] };
 
-async function strangers(nodes: Cluster): Promise<string[]> {
-  const members = [...nodes.nodes, ...nodes.sentinelHandles];
+async function clientConnections(cluster: Cluster): Promise<string[]> {
+  const members = [...cluster.nodes, ...cluster.sentinelHandles];
   const lists = await Promise.all(members.map((member) => member.command('CLIENT', 'LIST')));
   return lists
     .flatMap((list) => (typeof list === 'string' ? list.trim().split('\n') : []))
@@ -26,23 +26,23 @@ async function strangers(nodes: Cluster): Promise<string[]> {
 }
 
 describe.each(clientsForLevel(libraries))('%s', (_, client) => {
-  test("the user's own hooks are asked, and are not nested by duplicates", async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const asked: string[] = [];
-    const redis = tend(
-      createRedis(steered.resolver, {
+  test("the user's hooks are called once, also in duplicates of duplicates", async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const calls: string[] = [];
+    const redis = track(
+      createRedis(control.resolver, {
         client,
         retryStrategy: (times) => {
-          asked.push(`retry ${times}`);
+          calls.push(`retry ${times}`);
           return 1;
         },
         reconnectOnError: (error) => {
-          asked.push(error.message);
+          calls.push(error.message);
           return false;
         },
       }),
     );
-    const grandchild = tend(tend(redis.duplicate()).duplicate());
+    const grandchild = track(track(redis.duplicate()).duplicate());
     await grandchild.ping();
     await expect(
       grandchild.call('EVAL', "return redis.error_reply('ODD no such luck')", '0'),
@@ -50,15 +50,15 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     const id = await grandchild.client('ID');
     await redis.client('KILL', 'ID', id);
     await eventually(async () => expect(await grandchild.client('ID')).not.toBe(id));
-    expect(asked).toEqual(['ODD no such luck', 'retry 1']);
+    expect(calls).toEqual(['ODD no such luck', 'retry 1']);
   });
 
   test('a client and its duplicate keep their prefix, database and name on every connection', async () => {
-    const nodes = await cluster(lone);
-    const master = await nodes.master();
+    const cluster = await startTestCluster(singleNode);
+    const master = await cluster.master();
     const options = { keyPrefix: 'app:', db: 3, connectionName: 'mine' };
-    const redis = tend(createRedis(resolverOf(nodes), { client, ...options }));
-    const duplicate = tend(redis.duplicate());
+    const redis = track(createRedis(resolverOf(cluster), { client, ...options }));
+    const duplicate = track(redis.duplicate());
     await Promise.all([redis.ping(), duplicate.ping()]);
     await master.command('CLIENT', 'KILL', 'TYPE', 'normal');
     expect(await redis.set('key', 'value')).toBe('OK');
@@ -71,90 +71,92 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     ]);
   });
 
-  test("the database of the resolver's URL is the client's, unless it has one of its own", async () => {
-    const nodes = await cluster(lone);
-    const at = nodes.sentinels.map(({ host, port }) => `${host}:${port}`).join();
-    const resolver = resolverOf(nodes, { sentinels: `redis+sentinel://${at}/${nodes.name}/3` });
-    await tend(createRedis(resolver, { client })).set('key', 'three');
-    await tend(new client({ ...sentinelConnection(resolver) })).set('other', 'three');
-    await tend(createRedis(resolver, { client, db: 0 })).set('key', 'none');
-    expect(await (await nodes.master()).command('INFO', 'keyspace')).toMatch(/db0:keys=1,.*db3:keys=2,/s);
+  test("the client uses the database of the resolver's URL unless it sets `db`", async () => {
+    const cluster = await startTestCluster(singleNode);
+    const at = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join();
+    const resolver = resolverOf(cluster, { sentinels: `redis+sentinel://${at}/${cluster.name}/3` });
+    await track(createRedis(resolver, { client })).set('key', 'three');
+    await track(new client({ ...sentinelConnection(resolver) })).set('other', 'three');
+    await track(createRedis(resolver, { client, db: 0 })).set('key', 'none');
+    expect(await (await cluster.master()).command('INFO', 'keyspace')).toMatch(/db0:keys=1,.*db3:keys=2,/s);
   });
 
-  test('a command that is refused by a true master is rejected, and the client goes on', async () => {
-    const steered = steer(resolverOf(await cluster(lone)));
-    const redis = tend(createRedis(steered.resolver, { client }));
+  test('READONLY from the real master is passed on, and the client keeps working', async () => {
+    const control = controlFailover(resolverOf(await startTestCluster(singleNode)));
+    const redis = track(createRedis(control.resolver, { client }));
     const refused = redis.call('EVAL', "return redis.error_reply('READONLY by choice')", '0');
     await expect(refused).rejects.toThrow('READONLY by choice');
-    expect(steered.suspicions).not.toEqual([]);
+    expect(control.suspected).not.toEqual([]);
     expect(await redis.set('key', 'value')).toBe('OK');
   });
 
-  test('a client of replicas is told that it may not write', async () => {
-    const nodes = await cluster({ replicas: 1, sentinels: 1 });
-    const resolver = resolverOf(nodes);
+  test('a replica client gets READONLY for a write, and keeps its connection', async () => {
+    const cluster = await startTestCluster({ replicas: 1, sentinels: 1 });
+    const resolver = resolverOf(cluster);
     await eventually(() => expect(resolver.replicas()).toHaveLength(1));
-    const redis = tend(createRedis(resolver, { client, role: 'replica' }));
+    const redis = track(createRedis(resolver, { client, role: 'replica' }));
     const id = await redis.client('ID');
     await expect(redis.set('key', 'value')).rejects.toThrow('READONLY');
     expect(await redis.client('ID')).toBe(id);
-    const child = tend(redis.duplicate());
+    const child = track(redis.duplicate());
     expect(await child.call('ROLE')).toContain('slave');
-    expect(await tend(redis.duplicate({ role: 'master' })).set('key', 'value')).toBe('OK');
+    expect(await track(redis.duplicate({ role: 'master' })).set('key', 'value')).toBe('OK');
   });
 
   test('with `lazyConnect` it connects at the first command', async () => {
-    const nodes = await cluster(lone);
-    const steered = steer(resolverOf(nodes));
-    const redis = tend(createRedis(steered.resolver, { client, lazyConnect: true }));
-    expect(steered.followers).toBe(0);
+    const cluster = await startTestCluster(singleNode);
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, lazyConnect: true }));
+    expect(control.followers).toBe(0);
     expect(redis.status).toBe('wait');
     expect(await redis.ping()).toBe('PONG');
-    expect(steered.followers).toBe(1);
+    expect(control.followers).toBe(1);
   });
 
-  test('without a sentinel, an error says why, commands wait, and the client quits when it is told to', async () => {
-    const impatient = { connectTimeout: 1, maxRetriesPerRequest: 0, retryStrategy: () => null };
-    const redis = tend(createRedis(nowhere, { client, ...impatient }));
+  test('without a sentinel, the client emits the reason and can still quit', async () => {
+    const noRetries = { connectTimeout: 1, maxRetriesPerRequest: 0, retryStrategy: () => null };
+    const redis = track(createRedis(unreachable, { client, ...noRetries }));
     await eventually(() => expect(redis.errors[0]).toMatchObject({ code: 'SENTINELS_UNREACHABLE' }));
     expect(await redis.quit()).toBe('OK');
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
-  test('without a master, errors say why, commands fail in time, and the client never ends', async () => {
-    const nodes = await cluster(lone);
-    await nodes.kill(await nodes.master());
-    const redis = tend(createRedis(resolverOf(nodes), { client, maxRetriesPerRequest: 1 }));
+  test('without a master, the client emits the reason, fails commands and keeps retrying', async () => {
+    const cluster = await startTestCluster(singleNode);
+    await cluster.kill(await cluster.master());
+    const redis = track(createRedis(resolverOf(cluster), { client, maxRetriesPerRequest: 1 }));
     await expect(redis.get('key')).rejects.toThrow(/max retries per request/);
     expect(redis.errors[0]).toMatchObject({ code: 'MASTER_UNREACHABLE' });
     expect(redis.status).not.toBe('end');
   });
 
-  test('the news of a master ends the delay of a retry, the first one as well', async () => {
-    const nodes = await cluster(lone);
-    await nodes.stopSentinel(0);
-    const redis = tend(createRedis(resolverOf(nodes), { client, retryStrategy: () => 600_000 }));
+  test('the discovery of the first master cuts a retry delay short', async () => {
+    const cluster = await startTestCluster(singleNode);
+    await cluster.stopSentinel(0);
+    const redis = track(createRedis(resolverOf(cluster), { client, retryStrategy: () => 600_000 }));
     const queued = redis.ping();
     await eventually(() => expect(redis.errors).not.toEqual([]));
-    await nodes.startSentinel(0);
+    await cluster.startSentinel(0);
     expect(await queued).toBe('PONG');
   });
 
-  test('so does the return of the same one, after an outage of all servers', async () => {
-    const nodes = await cluster({ replicas: 0, sentinels: 1 });
-    const servers = [...nodes.nodes, ...nodes.sentinels];
+  test('the return of the same master after a full outage cuts a retry delay short', async () => {
+    const cluster = await startTestCluster({ replicas: 0, sentinels: 1 });
+    const servers = [...cluster.nodes, ...cluster.sentinels];
     const retryStrategy = (): number => 600_000;
-    const redis = tend(createRedis(resolverOf(nodes), { client, retryStrategy, maxRetriesPerRequest: null }));
+    const redis = track(
+      createRedis(resolverOf(cluster), { client, retryStrategy, maxRetriesPerRequest: null }),
+    );
     await redis.ping();
-    await Promise.all(servers.map((server) => nodes.kill(server)));
+    await Promise.all(servers.map((server) => cluster.kill(server)));
     await eventually(() => expect(redis.status).toBe('connecting'));
-    for (const server of servers) await nodes.restart(server);
+    for (const server of servers) await cluster.restart(server);
     expect(await redis.ping()).toBe('PONG');
   });
 
-  test('a client that is disconnected between two connections ends', async () => {
-    const nodes = await cluster(lone);
-    const redis = tend(createRedis(resolverOf(nodes), { client, retryStrategy: () => 60_000 }));
+  test('a client that is disconnected while reconnecting ends', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const redis = track(createRedis(resolverOf(cluster), { client, retryStrategy: () => 60_000 }));
     await redis.ping();
     // That status lasts for a millisecond.
     const queued = new Promise((resolve, reject) => {
@@ -164,7 +166,7 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
         redis.disconnect();
       });
     });
-    const master = await nodes.master();
+    const master = await cluster.master();
     await Promise.all([
       expect(queued).rejects.toThrow('Connection is closed.'),
       master.command('CLIENT', 'KILL', 'TYPE', 'normal'),
@@ -172,93 +174,93 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
-  test('a client whose resolver was closed tries again at its own pace', async () => {
-    const nodes = await cluster(lone);
-    const resolver = resolverOf(nodes);
+  test('a client whose resolver was closed retries by its retryStrategy', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const resolver = resolverOf(cluster);
     let retries = 0;
     const retryStrategy = (): number => (++retries === 1 ? 0 : 60_000);
-    const redis = tend(createRedis(resolver, { client, retryStrategy }));
+    const redis = track(createRedis(resolver, { client, retryStrategy }));
     await redis.ping();
     await resolver.close();
-    await (await nodes.master()).command('CLIENT', 'KILL', 'TYPE', 'normal');
+    await (await cluster.master()).command('CLIENT', 'KILL', 'TYPE', 'normal');
     await eventually(() => expect(redis.errors).toContainEqual(expect.objectContaining({ code: 'CLOSED' })));
     await eventually(() => expect(retries).toBe(2));
     expect(redis.status).not.toBe('end');
   });
 
-  test('credentials: those of the resolver do, and the client may have its own', async () => {
-    const nodes = await cluster({
-      ...lone,
+  test('the credentials of either the resolver or the client are enough', async () => {
+    const cluster = await startTestCluster({
+      ...singleNode,
       nodePassword: 'secret',
       nodeUsers: ['user app on >own ~* &* +@all'],
     });
-    const resolver = resolverOf(nodes, { node: { username: 'app', password: 'own' } });
-    expect(await tend(createRedis(resolver, { client })).call('ACL', 'WHOAMI')).toBe('app');
+    const resolver = resolverOf(cluster, { node: { username: 'app', password: 'own' } });
+    expect(await track(createRedis(resolver, { client })).call('ACL', 'WHOAMI')).toBe('app');
     const own = { username: 'app', password: 'own' };
-    const { name, sentinels } = nodes;
-    expect(await tend(createRedis({ name, sentinels }, { client, ...own })).call('ACL', 'WHOAMI')).toBe(
+    const { name, sentinels } = cluster;
+    expect(await track(createRedis({ name, sentinels }, { client, ...own })).call('ACL', 'WHOAMI')).toBe(
       'app',
     );
   });
 
-  test('TLS: the resolver connects with it, and `tls` of the client cannot be overlooked', async () => {
+  test("TLS comes from the resolver or the client, and the client's `tls` is never silently ignored", async () => {
     const tls = selfSignedCertificate();
-    const nodes = await cluster({ ...lone, tls });
-    const { name, sentinels } = nodes;
+    const cluster = await startTestCluster({ ...singleNode, tls });
+    const { name, sentinels } = cluster;
     const sentinel = { tls: { ca: tls.ca } };
-    const resolver = resolverOf(nodes, { sentinel, node: { tls: { ca: tls.ca } } });
-    expect(await tend(createRedis(resolver, { client })).set('key', 'value')).toBe('OK');
-    const derived = tend(createRedis({ name, sentinels, sentinel }, { client, tls: { ca: tls.ca } }));
+    const resolver = resolverOf(cluster, { sentinel, node: { tls: { ca: tls.ca } } });
+    expect(await track(createRedis(resolver, { client })).set('key', 'value')).toBe('OK');
+    const derived = track(createRedis({ name, sentinels, sentinel }, { client, tls: { ca: tls.ca } }));
     expect(await derived.get('key')).toBe('value');
 
-    const plain = await cluster(lone);
-    const deceived = tend(createRedis(resolverOf(plain), { client, tls: {} }));
-    await eventually(() => expect(deceived.errors[0]?.message).toMatch(/Set its `node.tls`/));
+    const plain = await startTestCluster(singleNode);
+    const withoutTls = track(createRedis(resolverOf(plain), { client, tls: {} }));
+    await eventually(() => expect(withoutTls.errors[0]?.message).toMatch(/Set its `node.tls`/));
   });
 });
 
-describe.each(clientsForLevel(libraries))('%s: a resolver made from options', (_, client) => {
+describe.each(clientsForLevel(libraries))('%s: a resolver created from options', (_, client) => {
   test('is closed with the client and its duplicates', async () => {
-    const nodes = await cluster(lone);
-    const { name, sentinels } = nodes;
+    const cluster = await startTestCluster(singleNode);
+    const { name, sentinels } = cluster;
     const before = snapshotHandles();
-    const redis = tend(createRedis({ name, sentinels }, { client }));
-    const duplicate = tend(redis.duplicate());
+    const redis = track(createRedis({ name, sentinels }, { client }));
+    const duplicate = track(redis.duplicate());
     await Promise.all([redis.ping(), duplicate.ping()]);
     await redis.quit();
     expect(await duplicate.ping()).toBe('PONG');
-    expect(await strangers(nodes)).not.toEqual([]);
+    expect(await clientConnections(cluster)).not.toEqual([]);
     await duplicate.quit();
-    await eventually(async () => expect(await strangers(nodes)).toEqual([]));
+    await eventually(async () => expect(await clientConnections(cluster)).toEqual([]));
     await expectNoLeaks(before);
   });
 
   test('connects with its first client, not before', async () => {
-    const nodes = await cluster(lone);
-    const { name, sentinels } = nodes;
-    const redis = tend(createRedis({ name, sentinels }, { client, lazyConnect: true }));
-    expect(await strangers(nodes)).toEqual([]);
+    const cluster = await startTestCluster(singleNode);
+    const { name, sentinels } = cluster;
+    const redis = track(createRedis({ name, sentinels }, { client, lazyConnect: true }));
+    expect(await clientConnections(cluster)).toEqual([]);
     await redis.ping();
-    expect(await strangers(nodes)).not.toEqual([]);
+    expect(await clientConnections(cluster)).not.toEqual([]);
     redis.disconnect();
-    await eventually(async () => expect(await strangers(nodes)).toEqual([]));
+    await eventually(async () => expect(await clientConnections(cluster)).toEqual([]));
   });
 
-  test('is closed with the last client of sentinelConnection(), and made anew for the next', async () => {
-    const nodes = await cluster(lone);
-    const { name, sentinels } = nodes;
+  test('is closed with the last client of sentinelConnection(), and created again for the next', async () => {
+    const cluster = await startTestCluster(singleNode);
+    const { name, sentinels } = cluster;
     const options = sentinelConnection({ name, sentinels });
-    const build = (): Redis => tend(new client({ ...options, maxRetriesPerRequest: null }));
+    const build = (): Redis => track(new client({ ...options, maxRetriesPerRequest: null }));
     const [one, two] = [build(), build()];
     await Promise.all([one.ping(), two.ping()]);
     one.disconnect();
     expect(await two.ping()).toBe('PONG');
     await two.quit();
-    await eventually(async () => expect(await strangers(nodes)).toEqual([]));
+    await eventually(async () => expect(await clientConnections(cluster)).toEqual([]));
     expect(await build().ping()).toBe('PONG');
   });
 
-  test('bad options are told at once', () => {
+  test('throws synchronously for invalid options', () => {
     expect(() => createRedis({ name: '', sentinels: [] }, { client })).toThrow(
       expect.objectContaining({ code: 'INVALID_OPTION' }),
     );
@@ -266,23 +268,23 @@ describe.each(clientsForLevel(libraries))('%s: a resolver made from options', (_
 });
 
 describe.each(libraries.slice(0, 2))('%s: tracing', (_, client) => {
-  test('tells the resolved address', async () => {
-    const nodes = await cluster({ replicas: 1 });
+  test('reports the resolved address', async () => {
+    const cluster = await startTestCluster({ replicas: 1 });
     const seen: unknown[] = [];
-    const note = (message: unknown): void => {
+    const record = (message: unknown): void => {
       const { command, serverPort } = message as { command?: string; serverPort: number };
       seen.push([command ?? 'connect', serverPort]);
     };
     const channels = ['tracing:ioredis:connect:start', 'tracing:ioredis:command:start'];
-    for (const channel of channels) diagnostics.subscribe(channel, note);
+    for (const channel of channels) diagnostics.subscribe(channel, record);
     try {
-      const resolver = resolverOf(nodes);
+      const resolver = resolverOf(cluster);
       const first = await resolver.master();
-      const redis = tend(createRedis(resolver, { client, disableClientInfo: true }));
+      const redis = track(createRedis(resolver, { client, disableClientInfo: true }));
       await redis.get('key');
-      const old = await nodes.master();
-      await nodes.failover();
-      const second = await nodes.masterAfter(old);
+      const old = await cluster.master();
+      await cluster.failover();
+      const second = await cluster.masterAfter(old);
       await redis.get('key');
       expect(seen).toEqual(
         expect.arrayContaining([
@@ -292,13 +294,13 @@ describe.each(libraries.slice(0, 2))('%s: tracing', (_, client) => {
       );
       expect(seen).toContainEqual(['get', second.port]);
     } finally {
-      for (const channel of channels) diagnostics.unsubscribe(channel, note);
+      for (const channel of channels) diagnostics.unsubscribe(channel, record);
     }
   });
 });
 
-test('without a class, ioredis is loaded', async () => {
-  const nodes = await cluster(lone);
-  await using resolver = createResolver({ name: nodes.name, sentinels: nodes.sentinels });
-  expect(await tend(createRedis(resolver)).ping()).toBe('PONG');
+test('ioredis is loaded if the option `client` is not set', async () => {
+  const cluster = await startTestCluster(singleNode);
+  await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  expect(await track(createRedis(resolver)).ping()).toBe('PONG');
 });

@@ -18,7 +18,7 @@ afterAll(() => cluster.stop());
 const read = (page: string): Promise<string> =>
   readFile(new URL(`../../../docs/${page}.md`, import.meta.url), 'utf8');
 
-/** Runs the examples of a page, and returns the promised lines that they did not print. */
+/** Runs the examples of a page, and returns the expected lines that they did not print. */
 async function missingOutput(page: string, sentinels: readonly Address[]): Promise<string[]> {
   const missing: string[] = [];
   const examples = parseExamples(page);
@@ -39,7 +39,7 @@ test("the example of the proxy's README runs, on a free port", async () => {
   expect(await missingOutput(page, cluster.sentinels)).toEqual([]);
 });
 
-test('the `mapAddress` of kubernetes.md leads to the published port', async () => {
+test('the `mapAddress` of kubernetes.md maps to the published port', async () => {
   await using node = await startFakeNode({ role: 'master' });
   await using sentinel = await startFakeSentinel({ master: { host: 'redis-1', port: node.port - 2 } });
   const page = (await read('kubernetes')).replace('localhost:26381', 's1:26379');

@@ -7,7 +7,7 @@ import { patchClass } from '../src/register/patch-class.ts';
 
 type Library = typeof Redis;
 
-/** What applications set, each on its own. */
+/** Options that applications commonly set, one at a time. */
 export const optionSets: readonly OptionSet<RedisOptions>[] = [
   { title: 'defaults', options: {} },
   {
@@ -15,7 +15,7 @@ export const optionSets: readonly OptionSet<RedisOptions>[] = [
     options: { maxRetriesPerRequest: 1 },
     differs: {
       'no master':
-        'traffic is held while the sentinels try a failover, so that commands with few tries survive a crash',
+        'traffic is held while the sentinels attempt a failover, so that commands with few retries survive a crash',
     },
   },
   { title: 'maxRetriesPerRequest: null', options: { maxRetriesPerRequest: null } },
@@ -26,7 +26,7 @@ export const optionSets: readonly OptionSet<RedisOptions>[] = [
     options: { sentinelRetryStrategy: () => null },
     differs: {
       'no master':
-        'ioredis 5 and iovalkey would end for good in a crash as well; ours go on, as ioredis 6 does',
+        'ioredis 5 and iovalkey would also end permanently after a crash; patched clients keep retrying, like ioredis 6',
     },
   },
   { title: 'lazyConnect', options: { lazyConnect: true } },
@@ -39,8 +39,8 @@ export const optionSets: readonly OptionSet<RedisOptions>[] = [
   { title: 'enableAutoPipelining', options: { enableAutoPipelining: true } },
 ];
 
-/** The same options with and without the flag. */
-function byFlag(name: string, library: Library): ParityHarness<RedisOptions> {
+/** Compares the same options with and without the preload hook. */
+function withPreloadHook(name: string, library: Library): ParityHarness<RedisOptions> {
   const Registered = class extends library {};
   patchClass(Registered as unknown as RedisClass, name, () => {});
   const make =
@@ -60,7 +60,7 @@ function byFlag(name: string, library: Library): ParityHarness<RedisOptions> {
 }
 
 export const harnesses: Readonly<Record<string, ParityHarness<RedisOptions>>> = {
-  ioredis6: byFlag('ioredis 6 with the flag', Redis),
-  ioredis5: byFlag('ioredis 5 with the flag', Redis5 as unknown as Library),
-  iovalkey: byFlag('iovalkey with the flag', Valkey as unknown as Library),
+  ioredis6: withPreloadHook('ioredis 6 with the preload hook', Redis),
+  ioredis5: withPreloadHook('ioredis 5 with the preload hook', Redis5 as unknown as Library),
+  iovalkey: withPreloadHook('iovalkey with the preload hook', Valkey as unknown as Library),
 };

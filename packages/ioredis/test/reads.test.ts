@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createRedis } from '../src/index.ts';
-import { resolverOf, tend } from './support.ts';
+import { resolverOf, track } from './support.ts';
 
 let cluster: Cluster;
 let replica: ClusterNode;
@@ -13,15 +13,15 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-/** How many `GET` a node has answered. */
+/** The number of `GET` commands that a node has run. */
 async function reads(node: ClusterNode): Promise<number> {
   const stats = (await node.command('INFO', 'commandstats')) as string;
   return Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
 }
 
 describe('with `readReplicas`', () => {
-  it('a client reads from a replica, and what it has just written from the master', async () => {
-    const redis = tend(createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 60_000 } }));
+  it('reads go to a replica, and to the master after a write', async () => {
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 60_000 } }));
     const master = await cluster.master();
     await redis.get('a');
     expect([await reads(master), await reads(replica)]).toEqual([0, 1]);
@@ -32,8 +32,8 @@ describe('with `readReplicas`', () => {
     expect([await reads(master), await reads(replica)]).toEqual([2, 1]);
   });
 
-  it('it returns to the replica, in the database that it has chosen', async () => {
-    const redis = tend(
+  it('reads return to the replica, in the selected database', async () => {
+    const redis = track(
       createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 1 }, keyPrefix: 'app:' }),
     );
     await redis.select(3);
@@ -45,8 +45,8 @@ describe('with `readReplicas`', () => {
     });
   });
 
-  it('pipelines, transactions and duplicates give what they always give', async () => {
-    const redis = tend(createRedis(resolverOf(cluster), { readReplicas: true }));
+  it('pipelines, transactions and duplicates return their usual replies', async () => {
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas: true }));
     expect(await redis.pipeline().get('none').set('c', 1).get('c').exec()).toEqual([
       [null, null],
       [null, 'OK'],
@@ -55,13 +55,33 @@ describe('with `readReplicas`', () => {
     await redis.watch('c');
     expect(await redis.get('c')).toBe('1');
     expect(await redis.multi().get('c').exec()).toEqual([[null, '1']]);
-    const twin = tend(redis.duplicate());
-    await twin.set('d', 1);
-    expect(await twin.get('d')).toBe('1');
+    const duplicate = track(redis.duplicate());
+    await duplicate.set('d', 1);
+    expect(await duplicate.get('d')).toBe('1');
   });
 
-  it('a client that was ended reads again once it is connected again', async () => {
-    const redis = tend(createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 1 } }));
+  it('a duplicate reads from its own database', async () => {
+    const master = await cluster.master();
+    const writer = track(createRedis(resolverOf(cluster), { db: 2, durable: { timeoutMs: 10_000 } }));
+    await master.command('SET', 'owner', 'database 0');
+    await writer.set('owner', 'database 2');
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas: true }));
+    const before = await reads(replica);
+    expect(await track(redis.duplicate({ db: 2 })).get('owner')).toBe('database 2');
+    expect(await reads(replica)).toBe(before + 1);
+  });
+
+  it('a write does not overtake an earlier read', async () => {
+    const master = await cluster.master();
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas: true }));
+    await redis.ping();
+    await master.command('SET', 'token', 'valid');
+    await master.command('WAIT', 1, 0);
+    expect(await Promise.all([redis.get('token'), redis.del('token')])).toEqual(['valid', 1]);
+  });
+
+  it('a client uses the replica again after disconnect() and connect()', async () => {
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas: { afterWriteMs: 1 } }));
     await redis.get('a');
     const ended = once(redis, 'end');
     redis.disconnect();
@@ -77,9 +97,9 @@ describe('with `readReplicas`', () => {
     });
   });
 
-  it('without an offline queue, the master answers until a replica can', async () => {
+  it('without an offline queue, reads go to the master until a replica is connected', async () => {
     const readReplicas = { afterWriteMs: 1 };
-    const redis = tend(createRedis(resolverOf(cluster), { readReplicas, enableOfflineQueue: false }));
+    const redis = track(createRedis(resolverOf(cluster), { readReplicas, enableOfflineQueue: false }));
     await once(redis, 'ready');
     expect(await redis.get('f')).toBe(null);
     await redis.select(5);
@@ -91,18 +111,18 @@ describe('with `readReplicas`', () => {
     });
   });
 
-  it('it says what keeps it from reading', async () => {
+  it('the client emits the reason why it cannot read', async () => {
     const resolver = resolverOf(cluster);
-    const redis = tend(createRedis(resolver, { readReplicas: true, lazyConnect: true }));
-    const refused = redis.get('a').catch((error: unknown) => error);
+    const redis = track(createRedis(resolver, { readReplicas: true, lazyConnect: true }));
+    const outcome = redis.get('a').catch((error: unknown) => error);
     await resolver.close();
     await eventually(() => expect(redis.errors).toMatchObject([{ code: 'CLOSED' }]));
     redis.disconnect();
-    await refused;
+    await outcome;
   });
 });
 
-it('refuses what makes no sense', () => {
+it('rejects invalid options', () => {
   const resolver = resolverOf(cluster);
   expect(() => createRedis(resolver, { readReplicas: true, role: 'replica' })).toThrow(
     'cannot be combined with `role',

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
 import { register } from '../src/register/index.ts';
 
-/** The part of ioredis' class that counts here. */
-const copy = () =>
+/** The members of ioredis' class that `register()` needs. */
+const createClass = () =>
   class {
     options = {};
     parseOptions(): void {}
@@ -10,16 +10,16 @@ const copy = () =>
     flushQueue(): void {}
   };
 
-test('a class of which no client is made is told of, as in a bundle with several copies of ioredis', () => {
+test('warns about a patched class that is never instantiated, as in a bundle with several copies of ioredis', () => {
   vi.useFakeTimers();
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
-    const used = copy();
+    const used = createClass();
     register(used);
     new used().parseOptions();
     vi.advanceTimersByTime(10_000);
     expect(write).not.toHaveBeenCalled();
-    register(copy());
+    register(createClass());
     vi.advanceTimersByTime(10_000);
     expect(write).toHaveBeenCalledExactlyOnceWith(
       expect.stringMatching(/^switchmaster: no client was created .* a second copy of ioredis/),

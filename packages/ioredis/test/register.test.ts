@@ -16,7 +16,7 @@ afterAll(() => cluster.stop());
 
 const sentinels = (): object[] => cluster.sentinels.map(({ host, port }) => ({ host, port }));
 
-function play(
+function startProgram(
   file: string,
   flags: readonly string[],
   env: NodeJS.ProcessEnv = {},
@@ -27,18 +27,18 @@ function play(
   return new ChildApp(program, options, flags, { LIBRARY: 'ioredis', ...env });
 }
 
-describe('a program that is not changed follows with one flag', () => {
-  const ways = [
+describe('the preload hook', () => {
+  const variants = [
     ['writer-once.mjs', 'ioredis', ['--import', register]],
     ['writer.cjs', 'ioredis', ['--import', register]],
     ['writer.cjs', 'ioredis5', ['--require', register]],
     ['writer-once.mjs', 'ioredis5', ['--import', 'ioredis5', '--import', register]],
     ['writer-once.mjs', 'iovalkey', ['--import', register, '--import', register]],
   ] as const;
-  test.each(ways.filter(([, library]) => isFullRun || library === 'ioredis'))(
-    '%s with %s, way %#',
+  test.each(variants.filter(([, library]) => isFullRun || library === 'ioredis'))(
+    'patches %s with %s (variant %#)',
     async (file, LIBRARY, flags) => {
-      const program = play(file, flags, { LIBRARY });
+      const program = startProgram(file, flags, { LIBRARY });
       expect(await program.nextMessage()).toBe('OK');
       const lines = (await program.end()).trim().split('\n');
       expect(lines).toEqual([
@@ -47,24 +47,24 @@ describe('a program that is not changed follows with one flag', () => {
     },
   );
 
-  test('and keeps its own support where an option cannot be translated, or it is told to', async () => {
+  test('leaves the built-in Sentinel support on if an option cannot be translated, or SWITCHMASTER_REGISTER is off', async () => {
     const flags = ['--import', register];
-    const other = play('writer.cjs', flags, {}, { sentinels: [...sentinels(), { host: 'no host' }] });
+    const other = startProgram('writer.cjs', flags, {}, { sentinels: [...sentinels(), { host: 'no host' }] });
     expect(await other.nextMessage()).toBe('OK');
     expect(await other.end()).toMatch(
       /^switchmaster: ioredis \S+ keeps its own Sentinel support .* `sentinels\[3\].host`.*\n$/,
     );
-    const off = play('writer.cjs', flags, { SWITCHMASTER_REGISTER: 'off' });
+    const off = startProgram('writer.cjs', flags, { SWITCHMASTER_REGISTER: 'off' });
     expect(await off.nextMessage()).toBe('OK');
     expect(await off.end()).toBe('');
   });
 });
 
-/** With `SWITCHMASTER_TESTS=outages`, all servers are gone for longer than most clients try. */
+/** With `SWITCHMASTER_TESTS=outages`, the outage lasts longer than most clients retry. */
 const outageMs = runsAllOutages ? 12_000 : 0;
 
-/** `SWITCHMASTER_REGISTER=off` plays the same without us, and `SWITCHMASTER_FIGURES=1` prints what it cost. */
-test('programs for ioredis, node-redis and BullMQ go on after a planned failover, a crash and an outage', async () => {
+/** `SWITCHMASTER_REGISTER=off` runs the same test with plain clients, and `SWITCHMASTER_FIGURES=1` prints the timings. */
+test('programs for ioredis, node-redis and BullMQ keep working after a planned failover, a crash and an outage', async () => {
   await (await cluster.master()).command('FLUSHALL');
   const flags = ['--import', register];
   const byNodeRedis = new ChildApp(
@@ -72,55 +72,55 @@ test('programs for ioredis, node-redis and BullMQ go on after a planned failover
     { name: cluster.name, sentinelRootNodes: sentinels() },
     ['--import', registerNodeRedis],
   );
-  const writers = { ioredis: play('writer.mjs', flags), 'node-redis': byNodeRedis };
-  const worker = play('worker.cjs', flags, {}, { db: 1 });
+  const writers = { ioredis: startProgram('writer.mjs', flags), 'node-redis': byNodeRedis };
+  const worker = startProgram('worker.cjs', flags, {}, { db: 1 });
   expect(await worker.nextMessage()).toBe('ready');
 
-  /** Each has to get an answer from the master. */
-  const work = async (when: string): Promise<Record<string, unknown>> => {
-    const begin = performance.now();
-    const answers: Record<string, unknown> = {};
-    const ask = async (name: string, program: ChildApp, question: string): Promise<void> => {
-      answers[name] = await program.request(question);
-      report({ when, name, answer: answers[name], ms: Math.round(performance.now() - begin) });
+  /** Waits until every program has had a reply from the master. */
+  const expectProgress = async (when: string): Promise<Record<string, unknown>> => {
+    const start = performance.now();
+    const replies: Record<string, unknown> = {};
+    const request = async (name: string, program: ChildApp, message: string): Promise<void> => {
+      replies[name] = await program.request(message);
+      report({ when, name, reply: replies[name], ms: Math.round(performance.now() - start) });
     };
     await Promise.all([
-      ask('bullmq', worker, when),
-      ...Object.entries(writers).map(([name, writer]) => ask(name, writer, 'count')),
+      request('bullmq', worker, when),
+      ...Object.entries(writers).map(([name, writer]) => request(name, writer, 'count')),
     ]);
-    return answers;
+    return replies;
   };
-  const goOn = (): void => Object.values(writers).forEach((writer) => writer.send('go on'));
+  const resumeWriters = (): void => Object.values(writers).forEach((writer) => writer.send('continue'));
 
-  await work('before');
-  goOn();
+  await expectProgress('before');
+  resumeWriters();
   const first = await cluster.master();
   await cluster.failover();
   const second = await cluster.masterAfter(first);
   await cluster.settled();
-  const acknowledged = await work('after a planned failover');
+  const acknowledged = await expectProgress('after a planned failover');
   for (const name of Object.keys(writers)) {
     const kept = ((await second.command('KEYS', `${name}:*`)) as unknown[]).length;
     report({ name, lost: Number(acknowledged[name]) - kept });
     expect.soft(kept).toBe(acknowledged[name]);
   }
 
-  goOn();
+  resumeWriters();
   await cluster.kill(second);
-  await work('after a crash');
+  await expectProgress('after a crash');
 
-  goOn();
+  resumeWriters();
   const servers = [...cluster.nodes, ...cluster.sentinels];
   await Promise.all(servers.map((server) => cluster.kill(server)));
   await sleep(outageMs);
   await Promise.all(servers.map((server) => cluster.restart(server)));
-  await work('after an outage');
+  await expectProgress('after an outage');
 
   const programs = [worker, ...Object.values(writers)];
   for (const program of programs) program.send('stop');
   await Promise.all(programs.map((program) => program.end()));
 }, 120_000);
 
-function report(figures: object): void {
-  if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(figures)}\n`);
+function report(results: object): void {
+  if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(results)}\n`);
 }

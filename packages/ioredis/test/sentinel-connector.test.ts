@@ -4,18 +4,18 @@ import { expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { SentinelConnector } from '../src/register/sentinel-connector.ts';
 
-const from = ({ host, port }: FakeNode) => ({
+const preferring = ({ host, port }: FakeNode) => ({
   preferredSlaves: [{ ip: host, port: String(port), prio: 1 }],
   enableReadyCheck: false,
   lazyConnect: true,
 });
 
-test.each<[string, (sentinel: FakeSentinel, near: FakeNode) => Redis]>([
+test.each<[string, (sentinel: FakeSentinel, preferred: FakeNode) => Redis]>([
   [
     "a client with ioredis' own options",
-    ({ host, port }, near) =>
+    ({ host, port }, preferred) =>
       new Redis({
-        ...from(near),
+        ...preferring(preferred),
         name: 'mymaster',
         sentinels: [{ host, port }],
         role: 'slave',
@@ -24,33 +24,33 @@ test.each<[string, (sentinel: FakeSentinel, near: FakeNode) => Redis]>([
   ],
   [
     'a client of `createRedis()`',
-    (sentinel, near) =>
-      createRedis({ name: 'mymaster', sentinels: [sentinel] }, { ...from(near), role: 'replica' }),
+    (sentinel, preferred) =>
+      createRedis({ name: 'mymaster', sentinels: [sentinel] }, { ...preferring(preferred), role: 'replica' }),
   ],
 ])('%s reads from the replica that `preferredSlaves` names', async (_, create) => {
   await using master = await startFakeNode();
   await using one = await startFakeNode({ role: 'replica', master });
-  await using near = await startFakeNode({ role: 'replica', master });
+  await using preferred = await startFakeNode({ role: 'replica', master });
   await using other = await startFakeNode({ role: 'replica', master });
-  await using sentinel = await startFakeSentinel({ master, replicas: [one, near, other] });
+  await using sentinel = await startFakeSentinel({ master, replicas: [one, preferred, other] });
   const ports = new Set<number | undefined>();
   for (let times = 0; times < 8; times++) {
-    const redis = create(sentinel, near);
+    const redis = create(sentinel, preferred);
     await redis.connect();
     ports.add(redis.options.port);
     redis.disconnect();
   }
-  expect([...ports]).toEqual([near.port]);
+  expect([...ports]).toEqual([preferred.port]);
 });
 
-test('a client ends where `sentinelRetryStrategy` gives no delay, and no sentinel answers', async () => {
+test('a client ends when no sentinel replies and `sentinelRetryStrategy` returns no delay', async () => {
   const sentinel = await startFakeSentinel();
   await sentinel[Symbol.asyncDispose]();
-  const asked: number[] = [];
+  const attempts: number[] = [];
   const redis = new Redis({
     name: 'mymaster',
     sentinels: [{ host: sentinel.host, port: sentinel.port }],
-    sentinelRetryStrategy: (times) => (asked.push(times) < 3 ? 10 : null),
+    sentinelRetryStrategy: (times) => (attempts.push(times) < 3 ? 10 : null),
     retryStrategy: () => 10,
     Connector: SentinelConnector as never,
     lazyConnect: true,
@@ -59,7 +59,7 @@ test('a client ends where `sentinelRetryStrategy` gives no delay, and no sentine
   const ended = new Promise<void>((resolve) => void redis.once('end', resolve));
   redis.connect().catch(() => {});
   await ended;
-  expect(asked).toEqual([1, 2, 3]);
+  expect(attempts).toEqual([1, 2, 3]);
 });
 
 test("an error names ioredis' own options", async () => {
@@ -67,8 +67,8 @@ test("an error names ioredis' own options", async () => {
   const { host, port } = sentinel;
   const options = { name: 'mymaster', sentinels: [{ host, port }], connectTimeout: 300, lazyConnect: true };
   const redis = new Redis({ ...options, Connector: SentinelConnector as never });
-  const told = new Promise<Error>((resolve) => void redis.once('error', resolve));
+  const emitted = new Promise<Error>((resolve) => void redis.once('error', resolve));
   redis.connect().catch(() => {});
-  expect((await told).message).toMatch(/\(containers, NAT\), set `natMap`/);
+  expect((await emitted).message).toMatch(/\(containers, NAT\), set `natMap`/);
   redis.disconnect();
 });

@@ -9,8 +9,8 @@ import { startCluster, type Cluster, type ClusterOptions } from '@switchmaster/t
 import type { Redis } from 'ioredis';
 import { onTestFinished } from 'vitest';
 
-/** A small cluster for one test. */
-export async function cluster(options: ClusterOptions = {}): Promise<Cluster> {
+/** Starts a cluster that is stopped after the current test. */
+export async function startTestCluster(options: ClusterOptions = {}): Promise<Cluster> {
   const started = await startCluster(options);
   onTestFinished(() => started.stop());
   return started;
@@ -22,40 +22,40 @@ export function resolverOf({ name, sentinels }: Cluster, options: Partial<Resolv
   return resolver;
 }
 
-/** Sees to it that a client is ended after the test, and that its errors are kept. */
-export function tend<Client extends Redis>(client: Client): Client & { readonly errors: Error[] } {
+/** Disconnects the client after the current test, and collects its errors. */
+export function track<Client extends Redis>(client: Client): Client & { readonly errors: Error[] } {
   const errors: Error[] = [];
   client.on('error', (error: Error) => errors.push(error));
   onTestFinished(() => client.disconnect());
   return Object.assign(client, { errors });
 }
 
-/** A resolver whose followers do what the test says, when it says so. */
-export interface Steered {
+/** A resolver whose followers are held, released and moved by the test. */
+export interface FailoverControl {
   readonly resolver: Resolver;
-  readonly suspicions: readonly NodeAddress[];
+  readonly suspected: readonly NodeAddress[];
   readonly followers: number;
   hold(): void;
   release(): void;
   move(to: NodeAddress): void;
 }
 
-export function steer(real: Resolver): Steered {
+export function controlFailover(real: Resolver): FailoverControl {
   const followers = new Set<Follower>();
-  const suspicions: NodeAddress[] = [];
-  let gate: Promise<void> = Promise.resolve();
-  let open = (): void => {};
+  const suspected: NodeAddress[] = [];
+  let holdEnded: Promise<void> = Promise.resolve();
+  let endHold = (): void => {};
   const overrides: Partial<Resolver> = {
     follow: (follower) => {
       followers.add(follower);
       return () => followers.delete(follower);
     },
     connect: async (options) => {
-      await gate;
+      await holdEnded;
       return real.connect(options);
     },
     suspect: (address, error) => {
-      suspicions.push(address);
+      suspected.push(address);
       real.suspect(address, error);
     },
   };
@@ -65,26 +65,26 @@ export function steer(real: Resolver): Steered {
       return typeof value === 'function' ? (value.bind(target) as unknown) : value;
     },
   });
-  const tell = (what: (follower: Follower) => void): void => [...followers].forEach(what);
+  const notify = (call: (follower: Follower) => void): void => [...followers].forEach(call);
   return {
     resolver,
-    suspicions,
+    suspected,
     get followers() {
       return followers.size;
     },
     hold: () => {
-      gate = new Promise((resolve) => {
-        open = resolve;
+      holdEnded = new Promise((resolve) => {
+        endHold = resolve;
       });
-      tell((follower) => follower.hold('failover'));
+      notify((follower) => follower.hold('failover'));
     },
     release: () => {
-      open();
-      tell((follower) => follower.release('aborted'));
+      endHold();
+      notify((follower) => follower.release('aborted'));
     },
     move: (to) => {
-      open();
-      tell((follower) => follower.move(to, 'promotion'));
+      endHold();
+      notify((follower) => follower.move(to, 'promotion'));
     },
   };
 }

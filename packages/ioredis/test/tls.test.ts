@@ -16,14 +16,14 @@ const [example] = parseExamples(page);
 test('the certificates, configurations and client of tls.md work together, and fail over', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'switchmaster-tls-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  execFileSync('sh', ['-ec', onThisHost(certificates)], { cwd: folder, stdio: 'pipe' });
+  execFileSync('sh', ['-ec', onLocalhost(certificates)], { cwd: folder, stdio: 'pipe' });
 
   const ports = await freePorts(6);
   const [first = 0, , , ...sentinels] = ports;
   const configs = [replica.replace(/^replicaof .*/m, ''), replica, replica, sentinel, sentinel, sentinel];
   for (const [index, config] of configs.entries()) {
     const port = ports[index];
-    const text = onThisHost(config)
+    const text = onLocalhost(config)
       .replaceAll('/etc/redis/tls', folder)
       .replace(/^tls-port .*/m, `tls-port ${port}`)
       .replace('localhost 6379', `localhost ${first}`);
@@ -36,9 +36,9 @@ test('the certificates, configurations and client of tls.md work together, and f
   const connect = async (port = 0, password?: string): Promise<RedisClient> =>
     await eventually(() => connectRedis({ host: 'localhost', port, ca, password }));
   using one = await connect(sentinels[0]);
-  const ask = async (question: string): Promise<unknown> =>
-    await one.command('SENTINEL', question, 'mymaster');
-  await eventually(async () => expect(await ask('CKQUORUM')).toMatch(/^OK 3/));
+  const query = async (subcommand: string): Promise<unknown> =>
+    await one.command('SENTINEL', subcommand, 'mymaster');
+  await eventually(async () => expect(await query('CKQUORUM')).toMatch(/^OK 3/));
 
   const { output } = await runExample(
     { heading: '', expectedOutput: [], code: (example?.code ?? '').replace('/etc/redis/tls', folder) },
@@ -46,17 +46,17 @@ test('the certificates, configurations and client of tls.md work together, and f
   );
   expect(output).toEqual(example?.expectedOutput);
 
-  await eventually(async () => expect(await ask('FAILOVER')).toBe('OK'));
+  await eventually(async () => expect(await query('FAILOVER')).toBe('OK'));
   const next = await until(async () => {
-    const [, port] = (await ask('GET-MASTER-ADDR-BY-NAME')) as string[];
+    const [, port] = (await query('GET-MASTER-ADDR-BY-NAME')) as string[];
     return Number(port) === first ? undefined : Number(port);
   });
   using promoted = await connect(next, 'secret');
   await eventually(async () => expect(await promoted.command('INFO')).toMatch(/^connected_slaves:[12]/m));
 });
 
-/** The hosts of the page are a single one here. */
-function onThisHost(text: string): string {
+/** Replaces the page's hosts with localhost. */
+function onLocalhost(text: string): string {
   return text.replaceAll(/\bs[123]\b/g, 'localhost').replace('bind * -::*', 'bind 127.0.0.1 -::1');
 }
 

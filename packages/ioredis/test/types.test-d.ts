@@ -7,7 +7,7 @@ import { createRedis, sentinelConnection, type FollowingOptions } from '../src/i
 
 declare const resolver: Resolver;
 
-test('createRedis() returns the client of the library at hand', () => {
+test('createRedis() returns the client type of the chosen library', () => {
   expectTypeOf(createRedis(resolver)).toEqualTypeOf<Redis>();
   expectTypeOf(createRedis(resolver, { keyPrefix: 'app:', role: 'replica' })).toEqualTypeOf<Redis>();
   expectTypeOf(createRedis(resolver, { client: Redis })).toEqualTypeOf<Redis>();
@@ -21,7 +21,7 @@ test('createRedis() takes resolver options in place of a resolver', () => {
   expectTypeOf(createRedis({ name: 'mymaster', sentinels: ['s1:26379'] }, { db: 1 })).toEqualTypeOf<Redis>();
 });
 
-test('options that say where to connect are refused', () => {
+test('address options are rejected', () => {
   expectTypeOf<FollowingOptions>().not.toHaveProperty('host');
   expectTypeOf<FollowingOptions>().not.toHaveProperty('sentinels');
   expectTypeOf<FollowingOptions['role']>().toEqualTypeOf<'master' | 'replica' | undefined>();

@@ -1,13 +1,13 @@
 import type { ConformanceClient } from '@switchmaster/testing/conformance';
 import type { Redis } from 'ioredis';
 
-/** An ioredis client, as the conformance suite uses it. */
+/** Adapts an ioredis client to the conformance suite. */
 export function wrap(redis: Redis): ConformanceClient {
   redis.on('error', () => {});
   return {
     command: (name = '', ...args) => redis.call(name, ...args),
-    pipeline: async (commands) => values(await redis.pipeline(commands.map(batched)).exec()),
-    multi: async (commands) => values(await redis.multi(commands.map(batched)).exec()),
+    pipeline: async (commands) => values(await redis.pipeline(commands.map(toBatchCommand)).exec()),
+    multi: async (commands) => values(await redis.multi(commands.map(toBatchCommand)).exec()),
     subscribe: async (channel, onMessage) => {
       redis.on('message', (_, message) => onMessage(message));
       await redis.subscribe(channel);
@@ -19,8 +19,8 @@ export function wrap(redis: Redis): ConformanceClient {
   };
 }
 
-/** In a batch, ioredis takes the names of its methods. */
-function batched([name = '', ...args]: readonly string[]): string[] {
+/** In a batch, ioredis expects its lowercase method names. */
+function toBatchCommand([name = '', ...args]: readonly string[]): string[] {
   return [name.toLowerCase(), ...args];
 }
 

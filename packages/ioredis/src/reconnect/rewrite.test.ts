@@ -2,27 +2,27 @@ import { describe, expect, test } from 'vitest';
 import type { Command } from '../internals.ts';
 import { attachRewriter, timeoutRewriter } from './rewrite.ts';
 
-/** A connection to a server of its own. */
+/** Each connection leads to a different server. */
 let ports = 6379;
 const connect = (): object => ({ remoteAddress: '10.0.0.1', remotePort: ports++ });
 
-interface Given extends Command {
-  /** What is written to a connection, without the protocol. */
+interface FakeCommand extends Command {
+  /** Returns what is written to the connection, without the RESP framing. */
   on(connection: object): string;
 }
 
-/** A client that gives its commands as ioredis does: before each one is written, the first time and again. */
-function clientOf(): (line: string, inTransaction?: boolean) => Given {
+/** Like ioredis, attaches the rewriter before each write of a command, including resends. */
+function createFakeClient(): (line: string, inTransaction?: boolean) => FakeCommand {
   const client = {};
   return (line, inTransaction = false) => {
     const [name = '', ...args] = line.split(' ');
     const settled: Partial<Command> = {};
     const promise = new Promise((resolve, reject) => Object.assign(settled, { resolve, reject }));
-    const command: Given = Object.create({
+    const command: FakeCommand = Object.create({
       toWritable(this: Command): string {
         return [this.name, ...this.args].join(' ');
       },
-    }) as Given;
+    }) as FakeCommand;
     Object.assign(command, { name, args, inTransaction, promise, ...settled });
     command.on = (connection) => {
       attachRewriter(client, command);
@@ -33,17 +33,17 @@ function clientOf(): (line: string, inTransaction?: boolean) => Given {
   };
 }
 
-describe('a transaction that is sent command by command', () => {
-  test.each(['multi', 'MULTI'])('%s: ends on the connection on which it began', async (multi) => {
-    const give = clientOf();
+describe('an unpipelined transaction', () => {
+  test.each(['multi', 'MULTI'])('%s: is aborted when its connection changes', async (multi) => {
+    const issue = createFakeClient();
     const [old, next] = [connect(), connect()];
-    expect(give(multi).on(old)).toBe(multi);
-    expect(give('decr a').on(old)).toBe('decr a');
-    const rest = ['incr b', 'exec'].map((line) => give(line));
+    expect(issue(multi).on(old)).toBe(multi);
+    expect(issue('decr a').on(old)).toBe('decr a');
+    const rest = ['incr b', 'exec'].map((line) => issue(line));
     expect(rest.map((command) => command.on(next))).toEqual(['ping', 'ping']);
     for (const command of rest) command.resolve('PONG');
     for (const { promise } of rest) await expect(promise).rejects.toThrow(/^EXECABORT/);
-    expect(['incr b', 'multi', 'incr b', 'exec'].map((line) => give(line).on(next))).toEqual([
+    expect(['incr b', 'multi', 'incr b', 'exec'].map((line) => issue(line).on(next))).toEqual([
       'incr b',
       'multi',
       'incr b',
@@ -51,31 +51,31 @@ describe('a transaction that is sent command by command', () => {
     ]);
   });
 
-  test('goes to the next server whole if nothing of it was answered', () => {
-    const give = clientOf();
+  test('is resent whole if none of its commands had a reply', () => {
+    const issue = createFakeClient();
     const lines = ['multi', 'incr a', 'exec'];
-    const commands = lines.map((line) => give(line));
+    const commands = lines.map((line) => issue(line));
     for (const connection of [connect(), connect()])
       expect(commands.map((command) => command.on(connection))).toEqual(lines);
   });
 
-  test('is none if the server refuses MULTI', async () => {
-    const give = clientOf();
-    const multi = give('multi');
+  test('does not start if the server rejects MULTI', async () => {
+    const issue = createFakeClient();
+    const multi = issue('multi');
     multi.on(connect());
     multi.reject(new Error('NOPERM'));
     await expect(multi.promise).rejects.toThrow('NOPERM');
-    expect(give('incr a').on(connect())).toBe('incr a');
+    expect(issue('incr a').on(connect())).toBe('incr a');
   });
 
-  test('does not bind a pipeline with a transaction of its own', () => {
-    const give = clientOf();
-    give('multi', true).on(connect());
-    expect(give('incr a', true).on(connect())).toBe('incr a');
+  test('does not affect a pipelined transaction', () => {
+    const issue = createFakeClient();
+    issue('multi', true).on(connect());
+    expect(issue('incr a', true).on(connect())).toBe('incr a');
   });
 });
 
-describe('a command that waits', () => {
+describe('a blocking command', () => {
   test.each([
     ['bzpopmin key 5', 'bzpopmin key 3.5'],
     ['blpop key other 5', 'blpop key other 3.5'],
@@ -84,14 +84,14 @@ describe('a command that waits', () => {
     ['bzpopmin key 1', 'bzpopmin key 0.001'],
     ['bzpopmin key 0', 'bzpopmin key 0'],
     ['xread STREAMS s 0', 'xread STREAMS s 0'],
-  ])('%s is given again as %s after 1.5 s', (line, later) => {
+  ])('%s is resent as %s after 1.5 s', (line, later) => {
     const [name = '', ...args] = line.split(' ');
     let now = 0;
-    const rule = timeoutRewriter({ name, args } as unknown as Command, () => now);
-    rule({});
+    const rewrite = timeoutRewriter({ name, args } as unknown as Command, () => now);
+    rewrite({});
     expect([name, ...args].join(' ')).toBe(line);
     now = 1500;
-    rule({});
+    rewrite({});
     expect([name, ...args].join(' ')).toBe(later);
   });
 });

@@ -1,4 +1,4 @@
-// A program for BullMQ and plain ioredis: it adds a job whenever it is asked to, and reports each one that is done.
+// A BullMQ program on plain ioredis that adds a job for each message, and reports each completed job.
 const { Queue, Worker } = require('bullmq');
 
 const connection = JSON.parse(process.env.REDIS_OPTIONS);

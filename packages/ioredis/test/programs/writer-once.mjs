@@ -1,4 +1,4 @@
-// The same as an ES module.
+// A plain ioredis program as an ES module that writes one key and exits.
 const { Redis } = await import(process.env.LIBRARY);
 
 const redis = new Redis(JSON.parse(process.env.REDIS_OPTIONS));

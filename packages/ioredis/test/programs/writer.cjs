@@ -1,4 +1,4 @@
-// A program for plain ioredis, as CommonJS: it writes one key and ends.
+// A plain ioredis program in CommonJS that writes one key and exits.
 const { Redis } = require(process.env.LIBRARY);
 
 const redis = new Redis(JSON.parse(process.env.REDIS_OPTIONS));

@@ -1,20 +1,20 @@
-// A program for plain ioredis: it writes one key after the other. When asked, it says how many were acknowledged, and
-// waits to be told to go on.
+// A plain ioredis program that writes keys in a loop. On the message `count`, it reports how many writes were
+// acknowledged and waits for the next message.
 import { once } from 'node:events';
 import { Redis } from 'ioredis';
 
 const redis = new Redis(JSON.parse(process.env.REDIS_OPTIONS));
 redis.on('error', () => {});
 let acknowledged = 0;
-const questions = [];
-process.on('message', (message) => message === 'count' && questions.push(message));
-for (let told = 'go on'; told !== 'stop'; [told] = await once(process, 'message')) {
+const requests = [];
+process.on('message', (message) => message === 'count' && requests.push(message));
+for (let command = 'continue'; command !== 'stop'; [command] = await once(process, 'message')) {
   let isWritten = false;
-  while (!isWritten || questions.length === 0) {
+  while (!isWritten || requests.length === 0) {
     isWritten = await redis.set(`ioredis:${acknowledged}`, '').then(Boolean, () => false);
     if (isWritten) acknowledged += 1;
   }
-  questions.shift();
+  requests.shift();
   process.send(acknowledged);
 }
 await redis.quit();

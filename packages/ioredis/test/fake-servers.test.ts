@@ -3,7 +3,7 @@ import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@sw
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createRedis, sentinelConnection } from '../src/index.ts';
 import { libraries } from './harness.ts';
-import { steer, tend } from './support.ts';
+import { controlFailover, track } from './support.ts';
 
 let master: FakeNode;
 let sentinel: Awaited<ReturnType<typeof startFakeSentinel>>;
@@ -20,29 +20,29 @@ afterEach(async () => {
 });
 
 describe.each(libraries)('%s', (_, client) => {
-  test('a resolver made from options is closed with a client that is disconnected while it reconnects', async () => {
-    const redis = tend(new client({ ...sentinelConnection(options), retryStrategy: () => 60_000 }));
+  test('a resolver created from options is closed with a client that is disconnected while it reconnects', async () => {
+    const redis = track(new client({ ...sentinelConnection(options), retryStrategy: () => 60_000 }));
     await redis.ping();
     redis.once('reconnecting', () => redis.disconnect());
     master.dropConnections();
     await eventually(() => expect([sentinel.connections, master.connections]).toEqual([0, 0]));
   });
 
-  test('a server is sent no command that it refuses, unless the user asks for it', async () => {
+  test('maintenance notifications are requested only if the user enables them', async () => {
     await using resolver = createResolver(options);
-    await tend(createRedis(resolver, { client })).ping();
-    await tend(new client(sentinelConnection(resolver))).ping();
-    const asksForNews = (): boolean => master.received.some(({ text }) => /MAINT_NOTIFICATIONS/i.test(text));
-    expect(asksForNews()).toBe(false);
-    await tend(createRedis(resolver, { client, maintNotifications: 'auto' })).ping();
-    expect(asksForNews()).toBe(client === libraries[0]?.[1]);
+    await track(createRedis(resolver, { client })).ping();
+    await track(new client(sentinelConnection(resolver))).ping();
+    const hasRequested = (): boolean => master.received.some(({ text }) => /MAINT_NOTIFICATIONS/i.test(text));
+    expect(hasRequested()).toBe(false);
+    await track(createRedis(resolver, { client, maintNotifications: 'auto' })).ping();
+    expect(hasRequested()).toBe(client === libraries[0]?.[1]);
   });
 
-  test('a write that a new master refuses for want of replicas is given again; another refusal is for good', async () => {
+  test('NOREPLICAS is retried on a new master, and passed on otherwise', async () => {
     await using next = await startFakeNode({ role: 'replica', master });
     sentinel.replicas = [next];
     await using resolver = createResolver(options);
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     for (const node of [master, next])
       node.reply('set', '-NOREPLICAS Not enough good replicas to write.\r\n');
     await expect(redis.set('key', 'value')).rejects.toThrow('NOREPLICAS');
@@ -57,14 +57,14 @@ describe.each(libraries)('%s', (_, client) => {
     expect(await written).toBe('OK');
   });
 
-  test('without an offline queue, commands wait during a move, and are refused after a loss', async () => {
+  test('without an offline queue, commands wait during a move, and are rejected after a lost connection', async () => {
     await using resolver = createResolver(options);
-    const steered = steer(resolver);
-    const redis = tend(createRedis(steered.resolver, { client, enableOfflineQueue: false }));
+    const control = controlFailover(resolver);
+    const redis = track(createRedis(control.resolver, { client, enableOfflineQueue: false }));
     const pingAt = (event: 'close' | 'ready'): Promise<string> =>
       new Promise((resolve) => void redis.once(event, () => resolve(redis.ping())));
     await eventually(() => expect(redis.status).toBe('ready'));
-    steered.move({ host: 'next', port: 6379 });
+    control.move({ host: 'next', port: 6379 });
     expect(await Promise.all([redis.ping(), pingAt('ready')])).toEqual(['PONG', 'PONG']);
     master.dropConnections();
     await expect(pingAt('close')).rejects.toThrow("Stream isn't writeable");
@@ -74,10 +74,10 @@ describe.each(libraries)('%s', (_, client) => {
     ['createRedis()', (resolver: Resolver) => createRedis(resolver, { client })],
     ['sentinelConnection()', (resolver: Resolver) => new client(sentinelConnection(resolver))],
   ])(
-    '%s: a transaction fails whose WATCH was sent on an earlier connection, the next succeeds',
+    '%s: a transaction is aborted if its WATCH was sent on an earlier connection, and the next one succeeds',
     async (__, make) => {
       await using resolver = createResolver(options);
-      const redis = tend(make(resolver));
+      const redis = track(make(resolver));
       for (const command of ['watch', 'multi', 'discard']) master.reply(command, '+OK\r\n');
       master.reply('incr', '+QUEUED\r\n');
       master.reply('exec', '*1\r\n:1\r\n');
@@ -96,9 +96,9 @@ describe.each(libraries)('%s', (_, client) => {
     },
   );
 
-  test('a transaction that is sent command by command fails whole if it has to go on elsewhere', async () => {
+  test('an unpipelined transaction is aborted if its connection is lost', async () => {
     await using resolver = createResolver(options);
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     master.reply('multi', '+OK\r\n');
     master.reply('decr', '+QUEUED\r\n');
     await redis.multi({ pipeline: false });
@@ -112,18 +112,18 @@ describe.each(libraries)('%s', (_, client) => {
     expect(await redis.set('key', 'value')).toBe('OK');
   });
 
-  test('a duplicate that is given an address goes there, and its own duplicates too', async () => {
+  test('a duplicate with its own address connects to it, and so do its duplicates', async () => {
     await using other = await startFakeNode({ role: 'replica', master });
     await using resolver = createResolver(options);
-    const redis = tend(createRedis(resolver, { client }));
+    const redis = track(createRedis(resolver, { client }));
     await redis.ping();
     const { host, port } = other;
-    const there = tend(redis.duplicate({ host, port }));
-    expect(await there.call('ROLE')).toContain('slave');
-    expect(await tend(there.duplicate()).call('ROLE')).toContain('slave');
-    expect(await tend(redis.duplicate({ ...redis.options, db: 1 })).call('ROLE')).toContain('master');
+    const duplicate = track(redis.duplicate({ host, port }));
+    expect(await duplicate.call('ROLE')).toContain('slave');
+    expect(await track(duplicate.duplicate()).call('ROLE')).toContain('slave');
+    expect(await track(redis.duplicate({ ...redis.options, db: 1 })).call('ROLE')).toContain('master');
     other.dropConnections();
-    expect(await there.call('ROLE')).toContain('slave');
+    expect(await duplicate.call('ROLE')).toContain('slave');
   });
 
   test.each(['host', 'sentinels'])(
@@ -133,32 +133,32 @@ describe.each(libraries)('%s', (_, client) => {
       await using theirs = await startFakeSentinel({ master: other });
       await using resolver = createResolver(options);
       const { host, port } = other;
-      const place = key === 'host' ? { host, port } : { name: 'mymaster', sentinels: [theirs] };
+      const target = key === 'host' ? { host, port } : { name: 'mymaster', sentinels: [theirs] };
       for (const own of [{}, { readReplicas: true }, { durable: { replicas: 1 } }]) {
-        const there = tend(tend(createRedis(resolver, { client, ...own })).duplicate(place));
-        expect(await there.set('key', 'there')).toBe('OK');
-        expect(await there.get('key')).toBe('there');
+        const duplicate = track(track(createRedis(resolver, { client, ...own })).duplicate(target));
+        expect(await duplicate.set('key', 'there')).toBe('OK');
+        expect(await duplicate.get('key')).toBe('there');
         other.data.clear();
       }
       expect(master.data.size).toBe(0);
     },
   );
 
-  test("a role may have ioredis' name, and a misspelt one is refused", async () => {
+  test("accepts ioredis' role 'slave', and rejects a misspelled role", async () => {
     await using replica = await startFakeNode({ role: 'replica', master });
     sentinel.replicas = [replica];
     await using resolver = createResolver(options);
     const role = 'slave' as 'replica';
     expect(sentinelConnection(resolver, { role }).role).toBe('slave');
-    const redis = tend(createRedis(resolver, { client, role }));
+    const redis = track(createRedis(resolver, { client, role }));
     expect(await redis.call('ROLE')).toContain('slave');
-    const refusal: unknown = expect.objectContaining({
+    const invalidOption: unknown = expect.objectContaining({
       code: 'INVALID_OPTION',
       message: "`role`: expected 'master' or 'replica', got 'Replica'",
     });
     const wrong = { role: 'Replica' as 'replica' };
-    expect(() => createRedis(resolver, { client, ...wrong })).toThrow(refusal);
-    expect(() => sentinelConnection(resolver, wrong)).toThrow(refusal);
-    expect(() => redis.duplicate(wrong as object)).toThrow(refusal);
+    expect(() => createRedis(resolver, { client, ...wrong })).toThrow(invalidOption);
+    expect(() => sentinelConnection(resolver, wrong)).toThrow(invalidOption);
+    expect(() => redis.duplicate(wrong as object)).toThrow(invalidOption);
   });
 });
