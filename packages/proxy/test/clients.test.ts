@@ -15,14 +15,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createProxy } from '../src/index.ts';
 import { connectAll, portOf, startProxy } from './support.ts';
 
-describe('a server', () => {
+describe('the proxy', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({ replicas: 1, sentinels: 1 });
   });
   afterAll(() => cluster.stop());
 
-  it('gets huge values as they were sent, and so does the client', async () => {
+  it('passes large values unchanged in both directions', async () => {
     await using proxy = await startProxy(cluster);
     const [client] = await connectAll(proxy, 1);
     const value = 'x\r\n$5\r\n'.repeat(400_000);
@@ -32,7 +32,7 @@ describe('a server', () => {
     client?.close();
   });
 
-  it('is reached through a unix socket, one that was left behind too', async () => {
+  it('listens on a Unix socket, unless another server is using it', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'switchmaster-'));
     const path = join(folder, 'redis.sock');
     const before = createServer().listen(path);
@@ -40,23 +40,23 @@ describe('a server', () => {
     await expect(startProxy(cluster, { listen: path })).rejects.toThrow('EADDRINUSE');
     before.close();
     await using proxy = await startProxy(cluster, { listen: path });
-    expect([proxy.address, await say(connect(path), 'PING\r\n')]).toEqual([{ path }, '+PONG\r\n']);
+    expect([proxy.address, await exchange(connect(path), 'PING\r\n')]).toEqual([{ path }, '+PONG\r\n']);
     await rm(folder, { recursive: true });
   });
 
-  it('answers what was asked before the client or the proxy ends', async () => {
+  it('delivers pending replies when the client or the proxy closes', async () => {
     const proxy = await startProxy(cluster);
     const socket = connect(portOf(proxy.address));
-    expect(await say(socket.end('SET a 1\r\nGET a\r\n'), '')).toBe('+OK\r\n$1\r\n1\r\n');
+    expect(await exchange(socket.end('SET a 1\r\nGET a\r\n'), '')).toBe('+OK\r\n$1\r\n1\r\n');
     const [client, idle] = await connectAll(proxy, 2);
     await client?.command('DEL', 'list');
     const slow = client?.command('EVAL', "for i = 1, 3000000 do end return 'done'", 0);
-    await until(() => proxy.stats.commands >= 4, { what: 'the command to leave' });
+    await until(() => proxy.stats.commands >= 4, { what: 'the command to be sent' });
     await proxy.close();
     expect([await slow, idle?.open]).toEqual(['done', false]);
   });
 
-  it('tells of its health and figures', async () => {
+  it('serves health checks and metrics', async () => {
     await using proxy = await startProxy(cluster, { status: 0 });
     await proxy.resolver.master();
     const get = async (path: string): Promise<string> => {
@@ -68,26 +68,26 @@ describe('a server', () => {
     expect(await get('/')).toMatch(/^404/);
   });
 
-  it('has no more clients than it may', async () => {
+  it('rejects clients beyond maxClients', async () => {
     await using proxy = await startProxy(cluster, { maxClients: 1 });
     const [client] = await connectAll(proxy, 1);
-    expect(await say(connect(portOf(proxy.address)), '')).toBe(
+    expect(await exchange(connect(portOf(proxy.address)), '')).toBe(
       '-ERR switchmaster: max number of clients reached\r\n',
     );
     client?.close();
   });
 });
 
-it('says why there is no master, and what is too much to wait for one', async () => {
-  const nowhere = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
-  await using proxy = await createProxy(nowhere, { listen: 0, waitMs: 50, maxHeldBytes: 1000 });
+it('without a master, the error names the reason, or maxHeldBytes if that is exceeded', async () => {
+  const unreachable = { name: 'mymaster', sentinels: ['127.0.0.1:1'] };
+  await using proxy = await createProxy(unreachable, { listen: 0, waitMs: 50, maxHeldBytes: 1000 });
   const address = portOf(proxy.address);
-  expect(await say(connect(address), 'PING\r\n')).toMatch(/^-ERR switchmaster: .*127\.0\.0\.1:1/);
-  expect(await say(connect(address), `SET a ${'x'.repeat(1000)}\r\n`)).toContain('(maxHeldBytes)');
+  expect(await exchange(connect(address), 'PING\r\n')).toMatch(/^-ERR switchmaster: .*127\.0\.0\.1:1/);
+  expect(await exchange(connect(address), `SET a ${'x'.repeat(1000)}\r\n`)).toContain('(maxHeldBytes)');
   expect(proxy.stats).toMatchObject({ refused: 2, heldBytes: 0 });
 });
 
-it('clients authenticate themselves, over TLS on both sides, and stay who they are at another master', async () => {
+it('clients authenticate themselves, with TLS on both sides, and keep their identity after a failover', async () => {
   const { key, cert } = selfSignedCertificate();
   const nodePassword = 'secret';
   await using cluster = await startCluster({ nodePassword, tls: { key, cert, ca: cert } });
@@ -101,28 +101,28 @@ it('clients authenticate themselves, over TLS on both sides, and stay who they a
   await using proxy = await createProxy(source, { listen: 0, replicas: 0, tls: { key, cert } });
   await using lending = await createProxy(source, { listen: 0, lendCredentials: true });
   const address = { ...portOf(proxy.address), ca: cert };
-  using stranger = await connectRedis(address);
-  using friend = await connectRedis(portOf(lending.address));
+  using anonymous = await connectRedis(address);
+  using trusted = await connectRedis(portOf(lending.address));
   using client = await connectRedis({ ...address, password: nodePassword });
-  await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
-  await friend.command('SET', 'a', 1);
+  await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
+  await trusted.command('SET', 'a', 1);
   await client.command('CLIENT', 'SETNAME', 'me');
 
   const old = await cluster.master();
   await cluster.failover();
   await cluster.masterAfter(old);
-  await expect(stranger.command('GET', 'a')).rejects.toThrow('NOAUTH');
-  expect([await friend.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
+  await expect(anonymous.command('GET', 'a')).rejects.toThrow('NOAUTH');
+  expect([await trusted.command('GET', 'a'), await client.command('GET', 'a')]).toEqual(['1', '1']);
   expect(await client.command('CLIENT', 'GETNAME')).toBe('me');
 });
 
-it('a crash closes the connections, and the next ones wait for the new master', async () => {
+it('a crash closes the connections, and new ones wait for the new master', async () => {
   await using cluster = await startCluster({ replicas: 1 });
   await using proxy = await startProxy(cluster);
   const [idle, busy] = (await connectAll(proxy, 2)) as [RedisClient, RedisClient];
   await idle.command('SET', 'a', 1);
   const lost = busy.command('BLPOP', 'list', 0).catch(String);
-  await until(() => proxy.stats.commands === 2, { what: 'the command to leave' });
+  await until(() => proxy.stats.commands === 2, { what: 'the command to be sent' });
   await cluster.kill(await cluster.master());
   expect(await lost).toContain('closed the connection');
   await until(() => !idle.open, { what: 'the other client to be closed' });
@@ -131,14 +131,14 @@ it('a crash closes the connections, and the next ones wait for the new master', 
   next?.close();
 });
 
-/** What comes until the other side closes, or as much as there is of the first answer. */
-async function say(socket: ReturnType<typeof connect>, text: string): Promise<string> {
+/** Sends `text`. Returns the first chunk of a successful reply, or else everything until the proxy closes the socket. */
+async function exchange(socket: ReturnType<typeof connect>, text: string): Promise<string> {
   if (text) socket.write(text);
-  let heard = '';
+  let received = '';
   socket.on('data', (chunk: Buffer) => {
-    heard += chunk.toString();
-    if (text && !heard.startsWith('-')) socket.destroy();
+    received += chunk.toString();
+    if (text && !received.startsWith('-')) socket.destroy();
   });
   await once(socket, 'close');
-  return heard;
+  return received;
 }

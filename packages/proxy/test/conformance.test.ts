@@ -7,7 +7,7 @@ import { wrap } from '../../ioredis/test/wrap.ts';
 import { createProxy } from '../src/index.ts';
 import { portOf } from './support.ts';
 
-/** An ordinary client that knows one address, and a proxy of its own there. */
+/** A plain ioredis client without Sentinel options, behind a proxy of its own. */
 const harness: ConformanceHarness<Resolver, SentinelSet> = {
   name: 'ioredis behind the proxy',
   createResolver,

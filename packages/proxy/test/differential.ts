@@ -15,7 +15,7 @@ type Connect = (
   options: ClientOptions,
 ) => Promise<DifferentialClient>;
 
-/** The same client on both sides. It knows one address: the master's, or that of a proxy with the drawn options. */
+/** Compares a client on the master with the same client on a proxy that has the randomly chosen options. */
 function throughProxy(
   name: string,
   clientOptions: readonly (keyof ClientOptions)[],

@@ -1,17 +1,21 @@
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
 import { startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
-import { connectAll, readFrom, startProxy, write } from './support.ts';
+import { connectAll, readFrom, startProxy, startWriter } from './support.ts';
 
 it('a hundred clients keep their connections and their writes through a planned failover', () =>
   retryIfRejected(async () => {
     await using cluster = await startCluster();
     await using proxy = await startProxy(cluster);
     const clients = await connectAll(proxy, 100);
-    let turn = 0;
+    let next = 0;
     const set = async (key: string, value: string): Promise<unknown> =>
-      await clients[turn++ % clients.length]?.command('SET', key, value);
-    const writer = write(set, { maxPending: 100 });
+      await clients[next++ % clients.length]?.command('SET', key, value);
+    // A server that lacks one of these commands replies with an error, which must not affect the session either.
+    const recentCommands = ['MSETEX 1 b 1 EX 100', 'VSIM v VALUES 2 1 0', 'DELIFEQ lock token', 'JSON.GET a'];
+    for (const [index, command] of recentCommands.entries())
+      await clients[index]?.command(...command.split(' ')).catch(() => {});
+    const writer = startWriter(set, { maxPending: 100 });
     await writer.more(500);
     const old = await cluster.master();
     await cluster.failover();

@@ -44,11 +44,11 @@ test('it is a GlideClient, with all methods', async () => {
   expect(await client.exec(new Batch(false).get('key').strlen('key'), true)).toEqual(['value', 5]);
   expect(client.getStatistics()).toHaveProperty('total_clients');
   await expect(client.lpush('key', ['one'])).rejects.toThrow('WRONGTYPE');
-  // A module's methods take a client. This server has no such module.
+  // Module helpers take the client as an argument. This server does not have the module.
   await expect(GlideJson.get(client, 'key')).rejects.toThrow(/unknown command/i);
 });
 
-test('with `readFrom`, replicas answer reads, and scans leave nothing out', async () => {
+test('with `readFrom`, reads go to replicas, and scans miss no member', async () => {
   const client = connect({ readFrom: 'preferReplica' });
   await cluster.settled();
   await client.sadd(
@@ -67,13 +67,13 @@ test('with `readFrom`, replicas answer reads, and scans leave nothing out', asyn
   expect(found.size).toBe(2000);
 });
 
-describe('what a connection knows is there on the next master', () => {
-  test('subscriptions and the database, and scans begin again', async () => {
-    const heard: unknown[] = [];
+describe('after a failover', () => {
+  test('subscriptions and the database are restored, and scans restart', async () => {
+    const messages: unknown[] = [];
     const listener = connect({
       pubsubSubscriptions: {
         channelsAndPatterns: { 0: new Set(['first', 'ended']) },
-        callback: ({ message }) => heard.push(message),
+        callback: ({ message }) => messages.push(message),
       },
     });
     const reader = connect();
@@ -98,17 +98,17 @@ describe('what a connection knows is there on the next master', () => {
     }
     expect(found.size).toBe(2000);
     await eventually(async () => {
-      await client.publish('unheard', 'ended');
+      await client.publish('dropped', 'ended');
       await client.publish('one', 'first');
-      expect(heard).toContain('one');
+      expect(messages).toContain('one');
     });
-    expect(heard).not.toContain('unheard');
+    expect(messages).not.toContain('dropped');
     await client.publish('two', 'second');
     expect(await reader.getPubSubMessage()).toEqual({ message: 'two', channel: 'second', pattern: 'sec*' });
     expect(reader.tryGetPubSubMessage()).toBeNull();
   });
 
-  test('a watched transaction is not run, as nobody watches its keys', async () => {
+  test('a transaction whose WATCH was sent before it is aborted', async () => {
     const client = connect();
     const write = new Batch(true).set('watched', 'by the transaction');
     await client.watch(['watched']);
@@ -117,7 +117,7 @@ describe('what a connection knows is there on the next master', () => {
     await failOver();
     expect(await client.exec(write, true)).toBeNull();
     expect(await client.exec(write, true)).toEqual(['OK']);
-    // GLIDE connects again by itself, to the same master.
+    // The same applies when the connection is lost and the master stays.
     await client.watch(['watched']);
     await (await cluster.master()).command('CLIENT', 'KILL', 'TYPE', 'normal');
     await eventually(() => client.ping());
@@ -125,7 +125,7 @@ describe('what a connection knows is there on the next master', () => {
   });
 });
 
-test('what is called after close() fails at once, as does what has no answer', async () => {
+test('close() rejects pending and later calls at once', async () => {
   const client = connect();
   await client.ping();
   const blocked = client.blpop(['nothing'], 0);
@@ -136,28 +136,28 @@ test('what is called after close() fails at once, as does what has no answer', a
   await expect(client.get('key')).rejects.toThrow('the client is closed');
   expect(() => client.tryGetPubSubMessage()).toThrow('the client is closed');
   client.close();
-  // GLIDE alone leaves the command at the server, which gives it the next item.
+  // Plain GLIDE leaves the command blocked on the server, where it would take the next item.
   const master = await cluster.master();
   await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toContain('cmd=blpop'));
 });
 
 describe('without a resolver', () => {
-  test('options of one make one, which ends with the client', async () => {
+  test('resolver options are accepted in its place', async () => {
     const { name, sentinels } = cluster;
     const client = connect({}, { name, sentinels });
     expect(await client.ping()).toBe('PONG');
   });
 
-  test('a URL leads to a plain server and its database', async () => {
+  test('a URL selects a standalone server and its database', async () => {
     const { host, port } = await cluster.master();
     const client = connect({}, `redis://${host}:${port}/2`);
     expect(await client.customCommand(['CLIENT', 'INFO'])).toContain(' db=2 ');
   });
 });
 
-test('wrong options are refused at once', () => {
-  const refuse = (options: object): void => void createGlideClient(resolver, options);
-  expect(() => refuse({ addresses: [{ host: 'localhost' }] })).toThrow('leave out `addresses`');
-  expect(() => refuse({ masterTimeoutMs: -1 })).toThrow('`masterTimeoutMs`: expected a duration');
-  expect(() => refuse({ repeat: 'yes' })).toThrow('`repeat`: expected true or false');
+test('invalid options throw synchronously', () => {
+  const create = (options: object): void => void createGlideClient(resolver, options);
+  expect(() => create({ addresses: [{ host: 'localhost' }] })).toThrow('leave out `addresses`');
+  expect(() => create({ masterTimeoutMs: -1 })).toThrow('`masterTimeoutMs`: expected a duration');
+  expect(() => create({ repeat: 'yes' })).toThrow('`repeat`: expected true or false');
 });

@@ -6,6 +6,6 @@ import { harness } from './harness.ts';
 adapterConformance({ describe, it }, harness, {
   scenarios: isFullRun ? 'all' : 'brief',
   capabilities: { inFlight: 'rejected', duplicate: false },
-  report: (figures) =>
-    process.env['SWITCHMASTER_FIGURES'] && process.stdout.write(`${JSON.stringify(figures)}\n`),
+  report: (results) =>
+    process.env['SWITCHMASTER_FIGURES'] && process.stdout.write(`${JSON.stringify(results)}\n`),
 });

@@ -7,7 +7,7 @@ import {
   type DifferentialHarness,
 } from '@switchmaster/testing/differential';
 import * as library from '@valkey/valkey-glide';
-import { follow } from './harness.ts';
+import { connectGlide } from './harness.ts';
 
 /** GLIDE's own default timeout of 250 ms is too short for a busy machine. */
 const requestTimeout = 10_000;
@@ -20,7 +20,7 @@ export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
     plain: (deployment) => ({ connect: (options) => plain(deployment, options) }),
     subject: ({ name, sentinels }) => ({
       connect: async ({ durable, readReplicas, repeat, ...options }) =>
-        follow({ name, sentinels }, { ...glideOptions(options), durable, readReplicas, repeat }),
+        connectGlide({ name, sentinels }, { ...glideOptions(options), durable, readReplicas, repeat }),
     }),
   },
 };

@@ -5,10 +5,10 @@ import * as library from '@valkey/valkey-glide';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
 import './quiet.ts';
 
-/** An outage lasts as long as the sentinels need, and on a busy machine that is more than 10 s. */
+/** On a busy machine, the sentinels can take longer than the default of 10 s to end an outage. */
 const masterTimeoutMs = 60_000;
 
-export function follow(
+export function connectGlide(
   source: Parameters<typeof createGlideClient>[0],
   options: GlideOptions = {},
 ): DifferentialClient {
@@ -20,7 +20,7 @@ export const harness: ConformanceHarness<Resolver, SentinelSet> = {
   createResolver,
   createSentinelSet,
   connect: async (resolver, { role }) =>
-    wrap(follow(resolver, { readFrom: role === 'replica' ? 'preferReplica' : 'primary' })),
+    wrap(connectGlide(resolver, { readFrom: role === 'replica' ? 'preferReplica' : 'primary' })),
   rotations: {
     'updateConnectionPassword()': async (deployment, credentials) => {
       const client = createGlideClient(deployment, { masterTimeoutMs, credentials });
@@ -34,7 +34,7 @@ export const harness: ConformanceHarness<Resolver, SentinelSet> = {
 
 function wrap(client: DifferentialClient): ConformanceClient {
   let isEnded = false;
-  const ending =
+  const markingEnded =
     <Result>(end: () => Result) =>
     (): Result => {
       isEnded = true;
@@ -45,7 +45,7 @@ function wrap(client: DifferentialClient): ConformanceClient {
     duplicate: undefined,
     multi: async (commands) => (await client.multi(commands)) ?? [],
     isEnded: () => isEnded,
-    close: ending(() => client.close()),
-    destroy: ending(() => client.destroy()),
+    close: markingEnded(() => client.close()),
+    destroy: markingEnded(() => client.destroy()),
   };
 }

@@ -1,4 +1,4 @@
 import { Logger } from '@valkey/valkey-glide';
 
-// GLIDE prints each connection that is lost.
+// GLIDE logs every lost connection by default.
 Logger.init('off');

@@ -5,14 +5,14 @@ import { createGlideClient, type GlideOptions } from '../src/index.ts';
 
 declare const resolver: Resolver;
 
-test('createGlideClient() returns a client of GLIDE, with its types', () => {
+test('createGlideClient() returns a GlideClient', () => {
   expectTypeOf(createGlideClient(resolver)).toEqualTypeOf<GlideClient>();
   expectTypeOf(createGlideClient(resolver).get('key')).toEqualTypeOf<Promise<GlideString | null>>();
   expectTypeOf(createGlideClient({ name: 'mymaster', sentinels: ['s1:26379'] })).toEqualTypeOf<GlideClient>();
   expectTypeOf(createGlideClient('redis://localhost:6379')).toEqualTypeOf<GlideClient>();
 });
 
-test('it takes the options of GLIDE, but those that say where to connect', () => {
+test('it takes the options of GLIDE, except address options', () => {
   createGlideClient(resolver, { requestTimeout: 500, readFrom: 'preferReplica', repeat: true });
   expectTypeOf<GlideOptions>().not.toHaveProperty('addresses');
   // @ts-expect-error the resolver knows the addresses

@@ -8,12 +8,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Proxy } from '../src/index.ts';
 import { portOf, startProxy } from './support.ts';
 
-/** Debian's interpreter has Debian's packages, whatever is first on the path. */
+/** Debian's Python packages are installed for this interpreter, which may not be the first in PATH. */
 const python = '/usr/bin/python3';
-const writer = fileURLToPath(new URL('programs/writer.py', import.meta.url));
-const ordinary = fileURLToPath(new URL('programs/ordinary.php', import.meta.url));
+const pythonWriter = fileURLToPath(new URL('programs/writer.py', import.meta.url));
+const phpWriter = fileURLToPath(new URL('programs/writer.php', import.meta.url));
 
-describe('programs that know one address go through a planned failover on the connections that they have', () => {
+describe('clients without Sentinel support keep their connections through a planned failover', () => {
   let cluster: Cluster;
   let proxy: Proxy;
   beforeAll(async () => {
@@ -27,9 +27,9 @@ describe('programs that know one address go through a planned failover on the co
 
   it.skipIf(isMissing('redis-cli'))('redis-cli', async () => {
     await using cli = start('redis-cli', ['-p', port(), '-3', '-n', '1']);
-    expect([await cli.ask('CLIENT SETNAME cli'), await cli.ask('SET cli 1')]).toEqual(['OK', 'OK']);
+    expect([await cli.request('CLIENT SETNAME cli'), await cli.request('SET cli 1')]).toEqual(['OK', 'OK']);
     await failOver();
-    expect([await cli.ask('CLIENT GETNAME'), await cli.ask('GET cli')]).toEqual(['cli', '1']);
+    expect([await cli.request('CLIENT GETNAME'), await cli.request('GET cli')]).toEqual(['cli', '1']);
   });
 
   it.skipIf(isMissing('redis-benchmark'))('redis-benchmark', async () => {
@@ -43,18 +43,18 @@ describe('programs that know one address go through a planned failover on the co
   });
 
   it.skipIf(isMissing(python, ['-c', 'import redis']))("Python's redis", async () => {
-    await using program = start(python, [writer, port()]);
+    await using program = start(python, [pythonWriter, port()]);
     expect(await program.line()).toBe('ready');
     await failOver();
-    const figures: unknown = JSON.parse(await program.ask('enough'));
-    expect(figures).toEqual({ name: 'python', lost: 0, popped: 'item', heard: 'after' });
+    const results: unknown = JSON.parse(await program.request('stop'));
+    expect(results).toEqual({ name: 'python', lost: 0, popped: 'item', message: 'after' });
   });
 
   it.skipIf(isMissing('php', ['-r', 'exit(class_exists("Redis") ? 0 : 1);']))("PHP's redis", async () => {
-    await using program = start('php', [ordinary, port()]);
+    await using program = start('php', [phpWriter, port()]);
     expect(await program.line()).toBe('ready');
     await failOver();
-    expect(JSON.parse(await program.ask('enough'))).toEqual({ lost: 0, popped: ['item'] });
+    expect(JSON.parse(await program.request('stop'))).toEqual({ lost: 0, popped: ['item'] });
   });
 
   it('node-redis', async () => {
@@ -62,15 +62,15 @@ describe('programs that know one address go through a planned failover on the co
     const client = createClient({ socket, database: 3, name: 'node', RESP: 3 });
     client.on('error', () => {});
     await client.connect();
-    let counted = 0;
-    const enough = new AbortController();
+    let count = 0;
+    const stop = new AbortController();
     const counting = (async () => {
-      while (!enough.signal.aborted) counted = await client.incr('node');
+      while (!stop.signal.aborted) count = await client.incr('node');
     })();
     await failOver();
-    enough.abort();
+    stop.abort();
     await counting;
-    expect([await client.clientGetName(), await client.get('node')]).toEqual(['node', String(counted)]);
+    expect([await client.clientGetName(), await client.get('node')]).toEqual(['node', String(count)]);
     await client.close();
   });
 
@@ -87,7 +87,7 @@ describe('programs that know one address go through a planned failover on the co
 interface Program extends AsyncDisposable {
   readonly child: ChildProcess;
   line(): Promise<string>;
-  ask(line: string): Promise<string>;
+  request(line: string): Promise<string>;
 }
 
 function start(command: string, args: readonly string[]): Program {
@@ -97,7 +97,7 @@ function start(command: string, args: readonly string[]): Program {
   return {
     child,
     line,
-    ask: (text) => {
+    request: (text) => {
       child.stdin.write(`${text}\n`);
       return line();
     },

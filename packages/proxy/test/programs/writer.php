@@ -1,5 +1,5 @@
 <?php
-/** Uses transactions, scripts and lists, one after the other, until a line comes in. Nothing is tried again. */
+/** Runs transactions, scripts and list commands in a loop until stdin has a line. Never retries. */
 $client = new Redis();
 $client->connect('127.0.0.1', (int) $argv[1], 60);
 $client->setOption(Redis::OPT_MAX_RETRIES, 0);
@@ -8,13 +8,13 @@ $script = "return redis.call('INCR', KEYS[1])";
 
 echo "ready\n";
 stream_set_blocking(STDIN, false);
-$counted = 0;
+$count = 0;
 $popped = [];
 while (fgets(STDIN) === false) {
     $client->multi()->incr('php')->get('php')->exec();
-    // A script that the server lacks is sent as a whole, as libraries do.
-    $counted = $client->evalSha(sha1($script), ['php'], 1) ?: $client->eval($script, ['php'], 1);
+    // Falls back to EVAL if the server does not know the script, as libraries do.
+    $count = $client->evalSha(sha1($script), ['php'], 1) ?: $client->eval($script, ['php'], 1);
     $client->rPush('php:list', 'item');
     $popped[] = $client->blPop(['php:list'], 10)[1] ?? 'nothing';
 }
-echo json_encode(['lost' => $counted - (int) $client->get('php'), 'popped' => array_values(array_unique($popped))]), "\n";
+echo json_encode(['lost' => $count - (int) $client->get('php'), 'popped' => array_values(array_unique($popped))]), "\n";

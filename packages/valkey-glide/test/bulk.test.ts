@@ -13,7 +13,7 @@ test.runIf(isFullRun)(
   async () => {
     await using cluster = await startCluster({ replicas: 1 });
     await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
-    // GLIDE's own deadline of 250 ms is short for a busy machine.
+    // GLIDE's default timeout of 250 ms is too short for a busy machine.
     const client = createGlideClient(resolver, { requestTimeout: 10_000 });
     let count = 0;
     const failOver = async (): Promise<void> => {
@@ -28,8 +28,8 @@ test.runIf(isFullRun)(
       const master = await cluster.masterAfter(old);
       await writer.more(1000);
       await writer.stop();
-      const figures = await writer.check(async (keys) => (await master.command('MGET', ...keys)) as string[]);
-      const { lost, failed, hung, errors, acked, longestGapMs } = figures;
+      const stats = await writer.check(async (keys) => (await master.command('MGET', ...keys)) as string[]);
+      const { lost, failed, hung, errors, acked, longestGapMs } = stats;
       if (process.env['SWITCHMASTER_FIGURES'])
         process.stdout.write(`${JSON.stringify({ acked, lost, failed, longestGapMs })}\n`);
       expectLossless({ lost, failed, hung, errors });

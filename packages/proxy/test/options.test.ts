@@ -1,0 +1,103 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import {
+  connectRedis,
+  eventually,
+  startCluster,
+  type Cluster,
+  type ClusterNode,
+} from '@switchmaster/testing';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import type { Proxy, ProxyOptions } from '../src/index.ts';
+import { portOf, startProxy } from './support.ts';
+
+let cluster: Cluster;
+let master: ClusterNode;
+let replica: ClusterNode;
+
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
+  master = await cluster.settled();
+  [replica] = (await cluster.replicas()) as [ClusterNode];
+});
+afterAll(() => cluster.stop());
+
+async function startTestProxy(options: Partial<ProxyOptions>): Promise<Proxy> {
+  const proxy = await startProxy(cluster, options);
+  onTestFinished(() => proxy.close({ graceMs: 0 }));
+  await proxy.resolver.master();
+  return proxy;
+}
+
+/** Returns a socket whose PING has been answered. */
+async function connectSocket(proxy: Proxy): Promise<Socket> {
+  const socket = connect(portOf(proxy.address)).on('error', () => {});
+  onTestFinished(() => void socket.destroy());
+  socket.write('PING\r\n');
+  await once(socket, 'data');
+  return socket;
+}
+
+async function getCount(node: ClusterNode): Promise<number> {
+  const stats = (await node.command('INFO', 'commandstats')) as string;
+  return Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
+}
+
+describe('with `durable`', () => {
+  it('a write is acknowledged once the replica has it', async () => {
+    const proxy = await startTestProxy({ durable: { replicas: 'all', timeoutMs: 10_000 } });
+    using client = await connectRedis(portOf(proxy.address));
+    expect(await client.command('SET', 'confirmed', 1)).toBe('OK');
+    expect(await replica.command('GET', 'confirmed')).toBe('1');
+  });
+
+  it('a write that no replica confirms gets IN_DOUBT, and the connection stays usable', async () => {
+    const proxy = await startTestProxy({ durable: { timeoutMs: 50 } });
+    using client = await connectRedis(portOf(proxy.address));
+    await cluster.freeze(replica);
+    onTestFinished(() => cluster.thaw(replica));
+    await expect(client.command('SET', 'unconfirmed', 1)).rejects.toThrow(/^IN_DOUBT/);
+    expect(await client.command('GET', 'unconfirmed')).toBe('1');
+  });
+});
+
+it("with `readReplicas`, reads go to a replica, and to the master after the client's own write", async () => {
+  const proxy = await startTestProxy({ readReplicas: { afterWriteMs: 60_000 } });
+  using client = await connectRedis(portOf(proxy.address));
+  await eventually(async () => {
+    const before = await getCount(replica);
+    await client.command('GET', 'key');
+    expect(await getCount(replica)).toBe(before + 1);
+  });
+  const before = await getCount(master);
+  await client.command('SET', 'key', 'mine');
+  expect(await client.command('GET', 'key')).toBe('mine');
+  expect(await getCount(master)).toBe(before + 1);
+});
+
+describe('`maxHeldBytes`', () => {
+  const maxHeldBytes = 1024 * 1024;
+
+  it('limits the incomplete commands of all clients together', async () => {
+    const proxy = await startTestProxy({ maxHeldBytes });
+    const sockets = await Promise.all(Array.from({ length: 20 }, () => connectSocket(proxy)));
+    const incomplete = `*3\r\n$3\r\nSET\r\n$1\r\na\r\n$600000\r\n${'x'.repeat(500_000)}`;
+    for (const socket of sockets) socket.write(incomplete);
+    await eventually(() => expect(proxy.stats.refused).toBeGreaterThanOrEqual(17));
+    expect(proxy.stats.heldBytes).toBeLessThanOrEqual(maxHeldBytes + incomplete.length);
+  });
+
+  it('closes a client that keeps sending scripts without reading the replies', async () => {
+    const proxy = await startTestProxy({ maxHeldBytes });
+    const sha = (await master.command('SCRIPT', 'LOAD', "return string.rep('x', 10000)")) as string;
+    const socket = (await connectSocket(proxy)).pause();
+    const batch = Buffer.from(
+      `*4\r\n$7\r\nEVALSHA\r\n$40\r\n${sha}\r\n$1\r\n0\r\n$10000\r\n${'y'.repeat(10_000)}\r\n`.repeat(100),
+    );
+    for (let sent = 0; sent < 64 && proxy.stats.refused === 0; sent++)
+      await new Promise((resolve) => void socket.write(batch, resolve));
+    await eventually(() => expect(proxy.stats).toMatchObject({ refused: 1, heldBytes: 0 }));
+    using other = await connectRedis(portOf(proxy.address));
+    expect(await other.command('PING')).toBe('PONG');
+  });
+});

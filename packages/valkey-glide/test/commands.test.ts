@@ -1,0 +1,126 @@
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { Batch, Decoder, Script, TimeoutError } from '@valkey/valkey-glide';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { connect, resolverOf } from './support.ts';
+
+let cluster: Cluster;
+let master: ClusterNode;
+let replica: ClusterNode;
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    ...{ replicas: 1, sentinels: 1, downAfterMs: 60_000 },
+    nodeUsers: ['user app on >secret ~* +@read +@write +role +ping +info'],
+  });
+  master = await cluster.settled();
+  [replica] = (await cluster.replicas()) as [ClusterNode];
+});
+afterAll(() => cluster.stop());
+
+async function getCount(node: ClusterNode): Promise<number> {
+  const stats = (await node.command('INFO', 'commandstats')) as string;
+  return Number(/cmdstat_get:calls=(\d+)/.exec(stats)?.[1] ?? 0);
+}
+
+async function untilBlocked(): Promise<void> {
+  await eventually(async () => expect(await master.command('INFO', 'clients')).toMatch(/blocked_clients:1/));
+}
+
+test('a user without the CLIENT permission works, and close() leaves no connection', async () => {
+  const { name, sentinels } = cluster;
+  const client = connect({ name, sentinels }, { credentials: { username: 'app', password: 'secret' } });
+  for (let i = 0; i < 3; i++) expect(await client.set('key', 'value')).toBe('OK');
+  client.close();
+  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toContain('user=app'));
+});
+
+test('a binary Pub/Sub message is delivered as bytes', async () => {
+  const client = connect(resolverOf(cluster));
+  const message = Buffer.from('08fffe80', 'hex');
+  await client.subscribe(['events'], 10_000);
+  await client.publish(message, 'events');
+  await eventually(() => expect(client.tryGetPubSubMessage(Decoder.Bytes)?.message).toEqual(message));
+});
+
+test('close() right after a blocking command leaves no connection', async () => {
+  const client = connect(resolverOf(cluster), { clientName: 'worker' });
+  await master.command('RPUSH', 'queue', 'a', 'b');
+  await client.blpop(['queue'], 5);
+  const popped = Promise.allSettled([client.blpop(['queue'], 5)]);
+  process.nextTick(() => client.close());
+  await popped;
+  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toContain('name=worker'));
+});
+
+describe('after `requestTimeout`', () => {
+  test('a slow script is not run again, even with `repeat`', async () => {
+    const script = new Script(`
+      local function ms() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end
+      local start = ms()
+      while ms() - start < 1000 do end
+      return redis.call('INCR', KEYS[1])`);
+    const client = connect(resolverOf(cluster), { repeat: true, requestTimeout: 100 });
+    await expect(client.invokeScript(script, { keys: ['runs'] })).rejects.toThrow(TimeoutError);
+    await eventually(async () => expect(await client.get('runs')).toBe('1'));
+  });
+
+  test('later writes do not overtake the one that timed out', async () => {
+    const client = connect(resolverOf(cluster), { requestTimeout: 100 });
+    const blocked = client.blpop(['gate'], 0);
+    await untilBlocked();
+    for (const value of ['old', 'new'])
+      await expect(client.rpush('order', [value])).rejects.toThrow(TimeoutError);
+    await master.command('RPUSH', 'gate', 'open');
+    await blocked;
+    await eventually(async () =>
+      expect(await master.command('LRANGE', 'order', 0, -1)).toEqual(['old', 'new']),
+    );
+  });
+});
+
+describe('with `readFrom`', () => {
+  test('a watched transaction runs if its keys are unchanged', async () => {
+    const client = connect(resolverOf(cluster), { readFrom: 'preferReplica' });
+    for (let count = 1; count <= 5; count++) {
+      await client.watch(['stock']);
+      expect(await client.exec(new Batch(true).incr('stock'), true)).toEqual([count]);
+    }
+  });
+
+  test('a scan does not end a WATCH', async () => {
+    const client = connect(resolverOf(cluster), { readFrom: 'preferReplica' });
+    await client.watch(['account']);
+    await client.hscan('account', '0');
+    await master.command('HSET', 'account', 'balance', 'theirs');
+    expect(await client.exec(new Batch(true).hset('account', { balance: 'stale' }), true)).toBeNull();
+  });
+});
+
+test("with `readReplicas`, reads go to a replica, and to the master after the client's own write", async () => {
+  const client = connect(resolverOf(cluster), { readReplicas: { afterWriteMs: 60_000 } });
+  await eventually(async () => {
+    const before = await getCount(replica);
+    await client.get('key');
+    expect(await getCount(replica)).toBe(before + 1);
+  });
+  const before = await getCount(master);
+  await client.set('key', 'mine');
+  expect(await client.get('key')).toBe('mine');
+  expect(await getCount(master)).toBe(before + 1);
+});
+
+describe('with `durable`', () => {
+  test('a write is acknowledged once the replica has it', async () => {
+    const client = connect(resolverOf(cluster), { durable: { timeoutMs: 10_000 } });
+    expect(await client.set('confirmed', '1')).toBe('OK');
+    expect(await replica.command('GET', 'confirmed')).toBe('1');
+  });
+
+  test('a write that no replica confirms is rejected with IN_DOUBT', async () => {
+    const client = connect(resolverOf(cluster), { durable: { timeoutMs: 50 } });
+    await cluster.freeze(replica);
+    onTestFinished(() => cluster.thaw(replica));
+    await expect(client.set('unconfirmed', '1')).rejects.toMatchObject({ code: 'IN_DOUBT' });
+    expect(await client.get('unconfirmed')).toBe('1');
+  });
+});

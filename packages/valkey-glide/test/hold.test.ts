@@ -1,0 +1,60 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { createResolver } from '@switchmaster/core';
+import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import type { GlideOptions } from '../src/index.ts';
+import { connect } from './support.ts';
+
+/** Connects a client to fake servers, and starts a failover that holds traffic until the test aborts it. */
+async function startHold(options: GlideOptions) {
+  const master = await startFakeNode();
+  const replica = await startFakeNode({ role: 'replica', master });
+  const sentinel = await startFakeSentinel({ master, replicas: [replica] });
+  const resolver = createResolver({ name: 'mymaster', sentinels: [sentinel], hold: { timeoutMs: 60_000 } });
+  onTestFinished(async () => {
+    await resolver.close();
+    await Promise.all([master, replica, sentinel].map((server) => server.close()));
+  });
+  master.reply('info', '$13\r\nrole:master\r\n\r\n');
+  const client = connect(resolver, { protocol: ProtocolVersion.RESP2, ...options });
+  await eventually(() => client.ping());
+  const group = sentinel.group('mymaster');
+  group.fields = { flags: 'master,failover_in_progress', 'failover-state': 'send_slaveof_noone' };
+  sentinel.publishReplica('+selected-slave', replica);
+  await eventually(() => expect(resolver.topology.phase).toBe('holding'));
+  const abort = (): void => {
+    group.fields = {};
+    sentinel.publish('-failover-abort-slave-timeout', `master mymaster ${master.host} ${master.port}`);
+  };
+  return { client, master, abort };
+}
+
+test('`requestTimeout` does not count the time that a command is held', async () => {
+  const { client, master, abort } = await startHold({ requestTimeout: 400 });
+  const written = client.set('key', 'value');
+  const timedOutBy = performance.now() + 800;
+  await eventually(() => expect(performance.now()).toBeGreaterThan(timedOutBy));
+  expect(master.data.size).toBe(0);
+  abort();
+  expect(await written).toBe('OK');
+});
+
+test('`masterTimeoutMs` rejects a held command with the reason, and the command is never sent', async () => {
+  const { client, master, abort } = await startHold({ masterTimeoutMs: 200 });
+  await expect(client.set('key', 'value')).rejects.toThrow('traffic is held (failover)');
+  abort();
+  await eventually(() => client.ping());
+  expect(master.data.size).toBe(0);
+});
+
+test('a held command reaches GLIDE in its own AsyncLocalStorage context', async () => {
+  const { client, abort } = await startHold({});
+  const storage = new AsyncLocalStorage<string>();
+  const set = vi.spyOn(GlideClient.prototype, 'set');
+  onTestFinished(() => set.mockRestore());
+  set.mockImplementation(async () => storage.getStore() ?? null);
+  const stores = Promise.all(['a', 'b'].map((store) => storage.run(store, () => client.set('key', 'value'))));
+  abort();
+  expect(await stores).toEqual(['a', 'b']);
+});
