@@ -345,36 +345,42 @@ it('a client that cannot reconnect survives a real failover', async () => {
   expect(after.remotePort).toBe((await cluster.masterAfter(old)).port);
 });
 
-it('run() fails no call and loses no write in a planned failover', () => retryIfRejected(async () => {
-  await using cluster = await startCluster({ replicas: 1 });
-  await using resolver = resolverOf(cluster);
-  await using clients = createClientFactory(resolver, {
-    create: (address) => connectRedis(address),
-    close: (client) => client.close(),
-  });
-  const old = await cluster.settled();
-  let acknowledged = 0;
-  const errors: string[] = [];
-  let isWriting = true;
-  const write = async (): Promise<void> => {
-    await clients.run((client) => client.command('INCR', 'counter')).then(() => acknowledged++, (error: unknown) => errors.push(String(error)));
-  };
-  const keepWriting = async (): Promise<void> => {
-    for (;;) {
-      await write();
-      if (!isWriting) return;
-    }
-  };
-  await write();
-  const failover = cluster.failover().then(() => cluster.masterAfter(old));
-  const [master] = await Promise.all([
-    failover.finally(() => (isWriting = false)),
-    ...Array.from({ length: 5 }, keepWriting),
-  ]);
-  const stored = Number(await master.command('GET', 'counter'));
-  expectLossless({ lost: Math.max(0, acknowledged - stored), failed: errors.length, errors });
-  expect(stored).toBe(acknowledged);
-}));
+it('run() fails no call and loses no write in a planned failover', () =>
+  retryIfRejected(async () => {
+    await using cluster = await startCluster({ replicas: 1 });
+    await using resolver = resolverOf(cluster);
+    await using clients = createClientFactory(resolver, {
+      create: (address) => connectRedis(address),
+      close: (client) => client.close(),
+    });
+    const old = await cluster.settled();
+    let acknowledged = 0;
+    const errors: string[] = [];
+    let isWriting = true;
+    const write = async (): Promise<void> => {
+      await clients
+        .run((client) => client.command('INCR', 'counter'))
+        .then(
+          () => acknowledged++,
+          (error: unknown) => errors.push(String(error)),
+        );
+    };
+    const keepWriting = async (): Promise<void> => {
+      for (;;) {
+        await write();
+        if (!isWriting) return;
+      }
+    };
+    await write();
+    const failover = cluster.failover().then(() => cluster.masterAfter(old));
+    const [master] = await Promise.all([
+      failover.finally(() => (isWriting = false)),
+      ...Array.from({ length: 5 }, keepWriting),
+    ]);
+    const stored = Number(await master.command('GET', 'counter'));
+    expectLossless({ lost: Math.max(0, acknowledged - stored), failed: errors.length, errors });
+    expect(stored).toBe(acknowledged);
+  }));
 
 it('run() never acknowledges a write that a replaced master ran during an event-loop stall', async () => {
   await using cluster = await startCluster({ replicas: 1 });
