@@ -46,6 +46,11 @@ export interface Pool extends EventEmitter {
   readonly destroy: (this: Pool) => void;
 }
 
+/** The default of `commandOptions.timeout`. Version 6, which is the first to export `RedisSentinel`, has one. */
+export function defaultCommandTimeoutMs(library: Library): number | undefined {
+  return 'RedisSentinel' in library ? 5000 : undefined;
+}
+
 /** Calls a method whose name is known only at run time. */
 export function invoke(target: object, method: string, args: readonly unknown[]): unknown {
   return Reflect.apply(Reflect.get(target, method) as () => unknown, target, args);

@@ -55,6 +55,7 @@ export interface ClientOptions extends OwnOptions, CredentialOptions {
   readonly url?: string | undefined;
   readonly socket?: (SocketOptions & Partial<Record<'host' | 'port' | 'path' | 'tls', unknown>>) | undefined;
   readonly database?: number | undefined;
+  readonly commandOptions?: { readonly timeout?: number | undefined } | undefined;
   readonly disableOfflineQueue?: boolean | undefined;
   readonly clientSideCache?: unknown;
   readonly emitInvalidate?: boolean | undefined;
@@ -64,6 +65,7 @@ export interface ClientOptions extends OwnOptions, CredentialOptions {
 export interface ClientConfig {
   readonly own: OwnOptions;
   readonly socket: SocketOptions;
+  readonly commandOptions: ClientOptions['commandOptions'];
   readonly stream: AdapterStreamOptions;
   /** The options for node-redis, except for `socket`. */
   readonly library: ClientOptions;
@@ -109,6 +111,7 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
   return {
     own: { role, repeat, prefer, masterTimeoutMs, durable, readReplicas },
     socket,
+    commandOptions: options.commandOptions ?? parent?.commandOptions,
     library,
     stream: {
       role: parsedRole,

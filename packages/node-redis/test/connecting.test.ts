@@ -140,6 +140,24 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
     expect([...node.data.keys()]).toEqual(['key']);
   });
 
+  test('the timeout also limits a command that node-redis had already written', async () => {
+    await using node = await startFakeNode();
+    await using sentinel = await startFakeSentinel({ master: node });
+    await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+    const options = { socket, repeat: true, commandOptions: { timeout: 300 } };
+    const client = await createTestClient(library, resolver, options).duplicate().connect();
+    onTestFinished(() => client.destroy());
+    node.hang('SET');
+    const outcome = client
+      .withCommandOptions({ timeout: 0 })
+      .set('key', 'value')
+      .catch((error: unknown) => error);
+    await new Promise(setImmediate);
+    await node.refuse();
+    node.dropConnections();
+    expect(await outcome).toMatchObject({ code: 'MASTER_UNREACHABLE' });
+  });
+
   test('disableOfflineQueue rejects commands until the master is back', async () => {
     const { client, node } = await startOutage({ disableOfflineQueue: true });
     await expect(client.get('key')).rejects.toThrow('The client is offline');

@@ -41,15 +41,15 @@ export const optionSets: readonly OptionSet<Options>[] = [
 const apiSets: readonly OptionSet<Options>[] = [
   {
     title: 'use()',
-    options: { write: (sentinel, key, value) => sentinel.use((lease) => lease.set(key, value)) },
+    options: { write: sometimes((sentinel, key, value) => sentinel.use((lease) => lease.set(key, value))) },
   },
   {
     title: 'acquire()',
     options: {
-      write: async (sentinel, key, value) => {
+      write: sometimes(async (sentinel, key, value) => {
         const lease = await sentinel.acquire();
         await lease.set(key, value).finally(() => void lease.release());
-      },
+      }),
     },
   },
   {
@@ -118,6 +118,11 @@ function clientsOf(create: Create): ParityHarness<Options>['plain'] {
       destroy: () => void sentinel.destroy().catch(() => {}),
     };
   };
+}
+
+/** For every tenth write and the last one. Plain node-redis builds a class for each lease, which takes 30 ms. */
+function sometimes(write: Write): Write {
+  return (sentinel, key, value) => (/[1-9]$/.test(key) ? set : write)(sentinel, key, value);
 }
 
 function set(sentinel: Sentinel, key: string, value: string): Promise<unknown> {

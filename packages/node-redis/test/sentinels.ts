@@ -1,4 +1,5 @@
 import * as redis from 'redis';
+import { isExecuteReplaced, newSentinelLike } from '../src/internals.ts';
 import type { Library } from '../src/library.ts';
 import { createFailoverSentinel } from '../src/sentinel/create-sentinel.ts';
 import { patchSentinel } from '../src/sentinel/patch.ts';
@@ -12,7 +13,11 @@ export type Create = (options: object) => Sentinel;
 
 /** The three ways in which an application gets a sentinel object. */
 export function creators(library: Library): Record<'plain' | 'import' | 'preload hook', Create> {
-  const plain = (options: object): Sentinel => library.createSentinel(options as never) as Sentinel;
+  const plain = (options: object): Sentinel => {
+    const created = library.createSentinel(options as never) as Sentinel;
+    // An earlier test file in this worker may have loaded the preload hook.
+    return isExecuteReplaced(created) ? newSentinelLike(created, options) : created;
+  };
   return {
     plain,
     import: (options) => createFailoverSentinel(library, options as never) as Sentinel,

@@ -6,7 +6,7 @@ import { createFailoverStream, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import type { ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
-import type { Client, Library } from '../library.ts';
+import { defaultCommandTimeoutMs, type Client, type Library } from '../library.ts';
 import type { ClientConfig } from '../options.ts';
 import { SocketBridge } from './bridge.ts';
 import { ClientLink } from './client-link.ts';
@@ -122,12 +122,20 @@ export class SocketManager {
     return address ?? current?.topology.master ?? { host: `sentinel:${name}` };
   }
 
+  /** node-redis stops a command's timer when it writes the command, so the stream limits the wait of those that it has. */
+  get #masterTimeoutMs(): number | undefined {
+    const { stream, commandOptions } = this.#config;
+    const { timeout } = { timeout: defaultCommandTimeoutMs(this.#context.library), ...commandOptions };
+    return stream.masterTimeoutMs ?? (timeout || undefined);
+  }
+
   #open(socket: Socket): void {
     if (this.#isDestroyed || !this.#makeRoom()) return this.#abandon(socket);
     if (this.#brokenSockets > 0) return this.#failOnce(socket);
     const { lease, identity } = this.#context;
     const stream = createFailoverStream(lease.acquire(socket), {
       ...this.#config.stream,
+      masterTimeoutMs: this.#masterTimeoutMs,
       credentials: () => identity.current(),
       waiting: () => (bridge.listener as ClientLink | undefined)?.queued,
     });
