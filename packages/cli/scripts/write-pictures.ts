@@ -17,8 +17,9 @@ const failover = startProgram('watch', 140);
 await until(() => failover.output.includes(cluster.nodes[0]?.address ?? ''));
 await cluster.failover();
 await until(() => failover.output.includes('demoted'), { timeoutMs: 30_000 });
+const screen = failover.redraw();
 await failover.end();
-await draw('watch', failover.output);
+await draw('watch', screen);
 
 await injectFaults(cluster);
 const report = startProgram('doctor', 101);
@@ -43,20 +44,32 @@ interface Running {
   output: string;
   done: Promise<unknown>;
   end(): Promise<unknown>;
+  /** The whole screen. Normally only the lines that changed are written. */
+  redraw(): string;
 }
 
 /** Runs one command on a fake terminal. */
 function startProgram(command: string, columns: number): Running {
   const abort = new AbortController();
-  const running: Running = { output: '', done: Promise.resolve(), end: () => (abort.abort(), running.done) };
+  const running: Running = {
+    output: '',
+    done: Promise.resolve(),
+    end: () => (abort.abort(), running.done),
+    redraw: () => {
+      running.output = '';
+      stdout.emit('resize');
+      return running.output;
+    },
+  };
   const write = (chunk: Buffer, _: unknown, done: () => void): void => {
     running.output += chunk.toString();
     done();
   };
+  const stdout = Object.assign(new Writable({ write }), { isTTY: true, columns, rows: 31 });
   const { host, port } = cluster.sentinels[0] ?? { host: '', port: 0 };
   running.done = run([command, '--sentinel', `${host}:${port}`, '--name', cluster.name], {
     stdin: Readable.from([]),
-    stdout: Object.assign(new Writable({ write }), { isTTY: true, columns, rows: 31 }),
+    stdout,
     stderr: process.stderr,
     env: { TERM: 'xterm-256color' },
     signal: abort.signal,
@@ -77,11 +90,9 @@ function exampleAddresses({ nodes, sentinels }: Cluster): Map<string, string> {
 }
 
 async function draw(command: string, output: string): Promise<void> {
-  // Each redrawn picture begins with the name. Only the last picture stays on a terminal.
-  const shown = output.slice(output.lastIndexOf(`\u001B[1m${cluster.name}`));
   await writeFile(
     new URL(`${command}.svg`, folder),
-    drawTerminal(`switchmaster ${command}`, withExampleAddresses(shown)),
+    drawTerminal(`switchmaster ${command}`, withExampleAddresses(output)),
   );
 }
 
@@ -95,7 +106,8 @@ function withExampleAddresses(text: string): string {
       .replaceAll(new RegExp(`${pattern}( {2,})?`, 'g'), (_, gap?: string) =>
         gap ? example.padEnd(address.length + gap.length - spare) : example,
       )
-      .replaceAll(new RegExp(`${both}\\b`, 'g'), example.replace(':', ' '));
+      .replaceAll(new RegExp(`${both}\\b`, 'g'), example.replace(':', ' '))
+      .replaceAll(`-h ${address.replace(':', ' -p ')}`, `-h ${example.replace(':', ' -p ')}`);
   }
   return result;
 }

@@ -40,7 +40,7 @@ describe('watch', () => {
     await cluster.kill(master);
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
     expect(exitCode).toBe(1);
-    expect(stdout).toContain(`mymaster: Writes are unavailable. Master ${master.address} is down`);
+    expect(stdout).toContain(`mymaster: No writes are possible. Master ${master.address} is down`);
     expect(stdout).toMatch(/replica .*\n(.*\n)*.*sentinel /);
     await cluster.masterAfter(master);
     await cluster.restart(master);

@@ -40,7 +40,7 @@ it.each<[string, Partial<Snapshot>, boolean | undefined, RegExp]>([
     'an outage during a pause',
     { ...paused, ...master({ failure: unreachable }) },
     false,
-    /^[^.]*paused.* Writes are unavailable\./,
+    /^[^.]*paused.* No writes are possible\./,
   ],
 ])('%s', (_, change, writable, text) => {
   const headline = headlineOf(healthySnapshot(change));

@@ -36,7 +36,7 @@ function writeStatus(snapshot: Snapshot): Headline {
     ({ severity, about }) => severity === 'problem' && about.includes(address),
   );
   if (outage) {
-    const impact = state === 'full' ? 'New clients cannot write.' : 'Writes are unavailable.';
+    const impact = state === 'full' ? 'New clients cannot write.' : 'No writes are possible.';
     return { text: `${impact} ${outage.what} ${firstSentence(outage.todo)}`, writable: false, outage };
   }
   if (state !== 'healthy' || master.info.size === 0) return unknown(whyUnknown(master));
