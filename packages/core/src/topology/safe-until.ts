@@ -1,9 +1,6 @@
 import { addressKey } from '../address.ts';
-import { oneWayLatencyMs, promotionDueAt } from './selectors.ts';
+import { minTickMs, oneWayLatencyMs, promotionDueAt } from './selectors.ts';
 import type { Topology } from './topology.ts';
-
-/** The shortest time from the leader's choice of a replica to its promotion. */
-const minTickMs = 52;
 
 /** For the error of the measured tick, and the replication of the last write. */
 const marginMs = 3;
