@@ -10,7 +10,7 @@ export interface BlockingTimeout {
 
 type Position = readonly [index: number, unitMs: 1 | 1000];
 
-/** `COMMAND` does not report which argument is the timeout. -1 is the last one. */
+/** The position of the timeout argument, which `COMMAND` does not report. Index -1 is the last argument. */
 const positions: ReadonlyMap<string, Position> = new Map<string, Position>([
   ...['BLPOP', 'BRPOP', 'BZPOPMIN', 'BZPOPMAX', 'BRPOPLPUSH', 'BLMOVE'].map((name): [string, Position] => [
     name,
@@ -54,7 +54,7 @@ function positionIn(command: readonly Argument[]): Position | undefined {
   const name = textOf(command[0]).toUpperCase();
   if (name !== 'XREAD' && name !== 'XREADGROUP') return positions.get(name);
   const args = command.slice(0, 10).map((arg) => textOf(arg).toUpperCase());
-  // The group and the consumer may be called BLOCK.
+  // Skip the group and consumer names of XREADGROUP, because either could be the string "BLOCK".
   const block = args.indexOf('BLOCK', name === 'XREADGROUP' ? 4 : 1);
   const isOption = block > 0 && !args.slice(0, block).includes('STREAMS');
   return isOption ? [block + 1, 1] : undefined;

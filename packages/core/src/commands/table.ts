@@ -3,7 +3,7 @@ import { blocking, idempotent, others, reads, writes } from './server-commands.t
 /**
  * - `read`: changes nothing, and a replica may answer it.
  * - `write`: may change data.
- * - `none`: changes no data and is safe to resend, but stays on the master.
+ * - `none`: changes no data and is safe to resend, but is never routed to a replica.
  * - `other`: changes no data, but must not run twice, such as `PUBLISH`.
  */
 export type Effect = 'read' | 'write' | 'none' | 'other';
@@ -27,7 +27,7 @@ const stateful = {
   unwatch: 'unwatch',
 } as const;
 
-/** `invalid` stands for bytes that are not a command. */
+/** The kind `invalid` marks input that is not valid RESP. */
 export type CommandKind = keyof typeof stateful | 'data' | 'invalid';
 
 export interface CommandInfo {
@@ -35,13 +35,13 @@ export interface CommandInfo {
   readonly name: string;
   readonly effect: Effect;
   readonly kind: CommandKind;
-  /** Whether the server may delay its reply until something happens. */
+  /** Whether the command can block, like `BLPOP`. */
   readonly isBlocking: boolean;
-  /** `false` for a command that the table lacks. It counts as a write until a server describes it. */
+  /** `false` if the command is not in the table. It is treated as a write until `COMMAND INFO` has described it. */
   readonly isKnown: boolean;
 }
 
-/** Where the server's flags do not tell how a command behaves in a failover. */
+/** Overrides for commands whose `COMMAND` flags do not reflect how they must be handled in a failover. */
 const corrections: Readonly<Record<string, Effect>> = {
   exec: 'write',
   monitor: 'none',
@@ -57,7 +57,7 @@ const kinds = new Map(
 );
 const blockingNames = new Set(split(blocking));
 
-/** Has each name in both cases, so that the usual spellings need no conversion. */
+/** Contains each name in lowercase and uppercase, so that most lookups need no case conversion. */
 const table = new Map<string, CommandInfo>();
 const lists = { read: reads, write: writes, none: idempotent, other: others } satisfies Record<
   Effect,
@@ -74,12 +74,12 @@ export function commandInfo(name: string): CommandInfo {
   return table.get(name) ?? table.get(name.toLowerCase()) ?? unknown(name.toLowerCase());
 }
 
-/** Adds a command that the table lacks, such as one of a module, from the raw reply to `COMMAND INFO name`. */
+/** Adds an unknown command, such as a module command, to the table. `reply` is the raw reply to `COMMAND INFO name`. */
 export function learnCommand(name: string, reply: string): void {
   if (!/^\*1\r\n\*\d/.test(reply) || table.has(name) || table.size >= maxTableSize) return;
   const has = (flag: string): boolean => reply.includes(`\r\n+${flag}\r\n`);
   const isRead = has('readonly') && !has('write');
-  // Modules have cursors of their own, and their reads may block.
+  // Module reads that block or use a server-specific cursor must not be routed to a replica.
   const staysOnMaster = has('blocking') || /scan|cursor|aggregate/.test(name);
   add(name, isRead ? (staysOnMaster ? 'other' : 'read') : 'write', has('blocking'));
 }

@@ -15,7 +15,7 @@ export class ByteRanges {
     this.#to = to;
   }
 
-  /** Removes and returns everything. */
+  /** Removes the collected ranges and returns them as one buffer. */
   take(): Buffer | undefined {
     const range = this.#takeRange();
     if (this.#parts.length === 0) return range;

@@ -7,7 +7,7 @@ import type { Session } from './session/session.ts';
 import { Upstream, type UpstreamOwner } from './upstream.ts';
 
 export interface DialerOwner extends UpstreamOwner {
-  /** An attempt has failed. If it `isFinal`, no further attempt follows. */
+  /** Called when a connection attempt fails. If `isFinal` is true, there will be no retry. */
   readonly onDialError: (error: Error, isFinal: boolean) => void;
 }
 
@@ -34,8 +34,8 @@ export class Dialer {
   }
 
   /**
-   * Resolves to an open connection, or to `undefined` after a final error. `mayFail: false` waits for a master even with
-   * `failFast`.
+   * Resolves to an open connection, or to `undefined` after an error that is not retried. If `mayFail` is false, the
+   * `failFast` option is ignored and the attempt waits for a master.
    */
   async dial(mayFail: boolean): Promise<Upstream | undefined> {
     const { scheduleDial = (dial) => dial() } = this.#options;
@@ -50,7 +50,7 @@ export class Dialer {
     return undefined;
   }
 
-  /** Restores the session on the dialed connection, or on a later one if that ends meanwhile. */
+  /** Replays the session on the dialed connection. If that connection closes during the replay, dials again. */
   async restore(dialed: Upstream | undefined): Promise<Upstream | undefined> {
     for (let upstream = dialed; upstream; upstream = await this.dial(true)) {
       try {
@@ -60,7 +60,8 @@ export class Dialer {
         this.#hasConnected = true;
         return upstream;
       } catch (error) {
-        // The library starts over with its own handshake if the server refuses the old one.
+        // If the server rejected the replay, close the stream. The client library then reconnects with its own
+        // handshake.
         if (upstream.hasEnded) await this.delay();
         else this.#report(error as Error, true);
       }
@@ -68,7 +69,10 @@ export class Dialer {
     return undefined;
   }
 
-  /** Ends the current attempt, whose error then says why there is no server. Returns whether there was one. */
+  /**
+   * Aborts the current attempt, which then fails with the reason why no server is available. Returns `false` if no
+   * attempt was in progress.
+   */
   giveUp(): boolean {
     if (!this.#pending || this.#pending.socket) return false;
     this.#hasGivenUp = true;
@@ -111,8 +115,8 @@ export class Dialer {
   async #fail(error: Error): Promise<void> {
     const { reconnect = false, connectTimeoutMs } = this.#options;
     const isResolverClosed = isSwitchmasterError(error) && error.code === 'CLOSED';
-    const isLimited = !this.#hasConnected && connectTimeoutMs !== undefined;
-    this.#report(error, isResolverClosed || (!this.#hasGivenUp && (isLimited || !reconnect)));
+    const hasConnectTimeout = !this.#hasConnected && connectTimeoutMs !== undefined;
+    this.#report(error, isResolverClosed || (!this.#hasGivenUp && (hasConnectTimeout || !reconnect)));
     await this.delay();
   }
 

@@ -15,30 +15,36 @@ import { processScripts } from './session/scripts.ts';
 import { Session } from './session/session.ts';
 import type { Upstream } from './upstream.ts';
 
-/** What the engine tells its client. */
+/** The callbacks through which the engine reports to its stream. */
 export interface EngineClient {
   onData(bytes: Buffer): void;
   onConnect(address: NodeAddress | undefined, hasMoved: boolean): void;
-  /** The connection is lost, and the stream stays open. */
+  /** Called when the server connection is lost but the stream stays open. */
   onDisconnect(error: Error): void;
-  /** Called last after every change. */
+  /** Called at the end of each processing step. */
   onAdvanced(): void;
-  /** `isLoss`: the error describes a lost connection, and not a failure to make one. */
+  /** `isLoss` is true if an established connection was lost, and false if connecting failed. */
   onClose(error: Error | undefined, isLoss: boolean): void;
 }
 
-/** A client that has closed its side may be gone, so its commands must not run much later. */
+/**
+ * How long queued commands wait for a server after the client has half-closed the stream. The client may have exited,
+ * so its commands must not run much later.
+ */
 const halfCloseTimeoutMs = 500;
 
 const ok = Buffer.from('+OK\r\n');
-/** Tells a client with client-side caching to drop its cache: the new server does not track what it has read. */
+/**
+ * A push message that flushes a client-side cache. Needed because the new server does not track the keys that the
+ * client has cached.
+ */
 const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
 
-/** Carries the commands of one client to whichever server is the right one, and the replies back. */
+/** Forwards the commands of one client to the current master (or a replica), and returns the replies in order. */
 export class Engine {
   readonly session: Session;
   readonly requests: RequestQueue = new RequestQueue();
-  /** After the close: how many unanswered commands may have had an effect. They precede the unsent ones in `requests`. */
+  /** Set on close: the number of commands at the front of `requests` that were sent and may have run. */
   inDoubt = 0;
   readonly #resolver: Resolver;
   readonly #options: EngineOptions;
@@ -50,7 +56,10 @@ export class Engine {
   #state: 'open' | 'ending' | 'closed' = 'open';
   #advancing: 'no' | 'yes' | 'again' = 'no';
   #hasConnected = false;
-  /** With `readReplicas`, reads go on after a crash. The stream closes with this error once it needs the master. */
+  /**
+   * With `readReplicas`, reads continue after the master has crashed. The stream closes with this error when a command
+   * needs the master.
+   */
   #deferredLoss: Error | undefined;
   #cancelTimeout: (() => void) | undefined;
 
@@ -106,7 +115,10 @@ export class Engine {
     );
   }
 
-  /** Does whatever can be done now. Every change leads here. */
+  /**
+   * Delivers replies, checks the connection and sends queued commands. Called after every state change. A reentrant
+   * call schedules another pass.
+   */
   readonly advance = (): void => {
     if (this.#advancing !== 'no') return void (this.#advancing = 'again');
     try {
@@ -131,7 +143,7 @@ export class Engine {
     }
   }
 
-  /** The client sends nothing more. The engine closes after the last reply, without waiting for a failover. */
+  /** Handles a half-close by the client. The engine closes after the last reply, without waiting for a failover. */
   end(): void {
     if (this.#state !== 'open') return;
     this.#state = 'ending';
@@ -179,7 +191,7 @@ export class Engine {
     return this.master?.isIdle !== false && this.#replies.length === 0 && !this.#reads?.isBusy;
   }
 
-  /** Reads that a replica has left unanswered go to the master. */
+  /** If the replica connection has ended, requeues its in-flight reads for the master. */
   #checkReplica(reads: ReplicaReads): void {
     reads.endWrite();
     const lost = reads.takeLost();
@@ -191,7 +203,7 @@ export class Engine {
   #finish(): void {
     const { master } = this;
     const hasQueued = this.requests.peek() !== undefined;
-    // The server drops a blocked command when the connection ends, and sends the replies before it.
+    // Half-close the socket: the server then cancels the blocked command and still sends all earlier replies.
     if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.socket?.end();
     else if (this.#isDrained && (!hasQueued || (this.#hasConnected && this.isHeld))) this.close();
   }
@@ -219,13 +231,13 @@ export class Engine {
   #timeOut(timeoutMs: number): void {
     this.#cancelTimeout = undefined;
     if (this.#state === 'ending') return this.close();
-    // The failed attempt knows best why there is no server.
+    // If a connection attempt is in progress, abort it and report its error, which is more specific than a timeout.
     if (this.#link.dialer.giveUp()) return;
     const reason =
       this.#resolver.diagnose() ??
       new SwitchmasterError('TIMED_OUT', `No server accepted commands within ${timeoutMs} ms.`);
     this.#rejectQueued(reason);
-    // The held connection has not seen the rejected commands, such as a MULTI.
+    // Replace the connection: its state no longer matches the session if a rejected command was, for example, MULTI.
     this.#link.abandon();
   }
 

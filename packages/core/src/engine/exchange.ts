@@ -6,7 +6,7 @@ import type { Request } from './protocol/request.ts';
 export interface Batch {
   readonly server: string;
   readonly isReplica: boolean;
-  /** Taken before the write. */
+  /** The time immediately before the socket write. */
   readonly sentAt: number;
   /** The master's replication offset before and after the batch, if it was queried. */
   before: History | undefined;
@@ -21,10 +21,10 @@ export type Confirmation =
 /** A request on one connection, from its write until its reply. */
 export interface Exchange {
   readonly request: Request;
-  /** What the server gets: the request itself, or a rewritten one. */
+  /** The request as sent to the server, which may be a rewritten form of `request`. */
   readonly sent: Request;
   readonly batch: Batch;
-  /** Computes what the client gets in place of the complete reply. */
+  /** If set, transforms the complete reply before the client receives it. */
   rewriteReply: ((reply: Reply) => Buffer) | undefined;
   /** Set for the engine's own commands, whose replies the client does not see. */
   onReply: ((text: string) => void) | undefined;
@@ -49,16 +49,16 @@ export function internalExchange(request: Request, batch: Batch, onReply: (text:
   return { ...createExchange(request, batch), onReply };
 }
 
-/** One message of a server: the reply to a command, or a push. Usually a range of one chunk. */
+/** One message from a server: a command reply or a push message. Usually a byte range within a single chunk. */
 export class Reply {
   /** `undefined` for a push. */
   readonly exchange: Exchange | undefined;
   readonly header: Header;
   readonly readAt: number;
   isComplete = false;
-  /** Whether the client has received its beginning. */
+  /** Whether the first part of the message has already been forwarded to the client. */
   isStreaming = false;
-  /** The bytes in earlier chunks. */
+  /** The parts of the message that arrived before `chunk`. */
   earlier: Buffer[] | undefined;
   chunk: Buffer;
   from: number;
@@ -72,7 +72,7 @@ export class Reply {
     this.from = this.to = from;
   }
 
-  /** A complete message that no command is waiting for. */
+  /** Creates a complete message that is not associated with a command. */
   static of(bytes: Buffer, readAt: number): Reply {
     const reply = new Reply(undefined, other, readAt, bytes, 0);
     reply.to = bytes.length;

@@ -15,7 +15,8 @@ import { WriteBuffer } from './sending/write-buffer.ts';
  * besides those of a `Duplex`:
  *
  * - `connect`: the first server was reached. Commands may be written before that.
- * - `hold` and `release`: commands begin and cease to wait for a server.
+ * - `hold`: new commands are queued until a server is available.
+ * - `release`: the hold has ended, and queued commands are sent.
  * - `move` (address): the session continues on another connection.
  * - `disconnect` (error): with `reconnect`, the connection was lost. `move` follows.
  * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
@@ -31,11 +32,14 @@ export interface FailoverStream extends Duplex {
   readonly encrypted: boolean;
   /** How many commands have no reply yet. */
   readonly pending: number;
-  /** How many of the last commands written have certainly had no effect. They can go to another stream after `close`. */
+  /**
+   * How many of the most recently written commands are known not to have run. After `close`, they can safely be resent
+   * on another stream.
+   */
   readonly unsent: number;
   /** The size of the commands that no server has received. */
   readonly queuedBytes: number;
-  /** Set if the stream has closed because its connection was lost. */
+  /** The connection error, if the stream closed because its server connection was lost. */
   readonly lostBy: Error | undefined;
   /** With `readReplicas`: sends the commands that are written in this tick to the master. */
   preferMaster(): void;
@@ -88,13 +92,13 @@ class EngineStream extends Duplex implements FailoverStream {
   constructor(resolver: Resolver, options: AdapterStreamOptions) {
     super({ autoDestroy: false });
     const parsed = parseStreamOptions(options);
-    // Durable writes of one tick share a WAIT.
+    // With `durable`, always buffer until the end of the tick, so that the writes of one tick share a single WAIT.
     this.#writes = new WriteBuffer(() => this.#flush(), parsed.durable !== undefined);
     this.#engine = new Engine(resolver, parsed, {
       onData: (bytes) => this.#receive(bytes),
       onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
       onDisconnect: (error) => this.emit('disconnect', error),
-      onAdvanced: () => this.#report(),
+      onAdvanced: () => this.#emitStateChanges(),
       onClose: (error, isLoss) => this.#closed(error, isLoss),
     });
   }
@@ -122,13 +126,15 @@ class EngineStream extends Duplex implements FailoverStream {
     return (this.#needsDrain ||= this.#isFull);
   }
 
-  /** An incomplete command needs more bytes, however large it is. */
+  /**
+   * The queue is not full while it contains only an incomplete command, which needs more input regardless of its size.
+   */
   get #isFull(): boolean {
     const { requests } = this.#engine;
     return requests.bytes >= highWaterMark && requests.peek() !== undefined;
   }
 
-  /** Bypasses the buffer of `Writable`, which costs more than the rest of a short command. */
+  /** Bypasses the buffering in `Writable`, which would dominate the cost of a short command. */
   override write(
     chunk: string | Uint8Array,
     encoding?: BufferEncoding | Callback,
@@ -162,17 +168,17 @@ class EngineStream extends Duplex implements FailoverStream {
 
   ref(): this {
     this.#isRef = true;
-    return this.#configure();
+    return this.#applySocketOptions();
   }
 
   unref(): this {
     this.#isRef = false;
-    return this.#configure();
+    return this.#applySocketOptions();
   }
 
   setKeepAlive(...args: Parameters<Socket['setKeepAlive']>): this {
     this.#keepAlive = args;
-    return this.#configure();
+    return this.#applySocketOptions();
   }
 
   setNoDelay(): this {
@@ -218,7 +224,7 @@ class EngineStream extends Duplex implements FailoverStream {
     if (this.destroyed || pushChunk(this, bytes)) return;
     this.#isPaused = true;
     const { master, replica } = this.#engine;
-    // A replaced master is read to its end, so that its last replies are not taken for silence.
+    // Never pause the socket of a replaced master: recovery would conclude that the master had stopped replying.
     if (!master?.isReplaced) master?.socket?.pause();
     replica?.socket?.pause();
   }
@@ -244,10 +250,11 @@ class EngineStream extends Duplex implements FailoverStream {
     this.emit(hasMoved ? 'move' : 'connect', address);
   }
 
-  #report(): void {
+  #emitStateChanges(): void {
     const { isHeld, master, replica } = this.#engine;
     if (this.destroyed || !this.writable) return;
-    if (master?.socket !== this.#configured[0] || replica?.socket !== this.#configured[1]) this.#configure();
+    if (master?.socket !== this.#configured[0] || replica?.socket !== this.#configured[1])
+      this.#applySocketOptions();
     if (this.#wasHeld === !isHeld) {
       this.#wasHeld = isHeld;
       this.emit(isHeld ? 'hold' : 'release');
@@ -258,7 +265,7 @@ class EngineStream extends Duplex implements FailoverStream {
     }
   }
 
-  #configure(): this {
+  #applySocketOptions(): this {
     this.#configured = [this.#engine.master?.socket, this.#engine.replica?.socket];
     for (const socket of this.#configured) {
       socket?.[this.#isRef ? 'ref' : 'unref']();

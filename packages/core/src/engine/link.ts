@@ -14,22 +14,23 @@ type Shared = Pick<
 >;
 
 export interface LinkOwner extends DialerOwner, Shared {
-  /** A connection takes commands. `hasMoved`: it is not the first. */
+  /** Called when a connection is ready for commands. `hasMoved` is false for the first connection of the stream. */
   readonly onReady: (upstream: Upstream, hasMoved: boolean) => void;
   readonly onSettled: () => void;
   readonly onClose: (error: Error | undefined, inDoubt: number) => void;
 }
 
 /**
- * - `connecting`: there is no connection with commands of the client.
- * - `ready`: the connection takes commands, unless traffic is held.
- * - `recovering`: the connection takes no more commands, and the fate of those in flight is being decided.
+ * - `connecting`: a connection is being opened, and no client commands are in flight.
+ * - `ready`: commands are sent on the connection, unless traffic is held.
+ * - `recovering`: nothing more is sent on the connection. Each in-flight command is being completed, requeued or
+ *   rejected.
  */
 type State =
   | { readonly kind: 'connecting' | 'closed'; readonly upstream?: undefined; readonly refusals?: undefined }
   | { readonly kind: 'ready' | 'recovering'; readonly upstream: Upstream; readonly refusals: Refusals };
 
-/** The successive main connections of one stream. */
+/** Manages the main server connection of one stream, and replaces it after a failover or a disconnect. */
 export class Link implements ReplyChecks {
   readonly dialer: Dialer;
   readonly isDurable: boolean;
@@ -48,12 +49,12 @@ export class Link implements ReplyChecks {
     lastFailover(resolver);
   }
 
-  /** The connection that takes commands. */
+  /** The connection on which commands can be sent, if any. */
   get ready(): Upstream | undefined {
     return this.#state.kind === 'ready' ? this.#state.upstream : undefined;
   }
 
-  /** The connection whose replies the client gets. */
+  /** The connection from which replies are read. Unlike `ready`, it is also set during a recovery. */
   get current(): Upstream | undefined {
     return this.#state.upstream;
   }
@@ -82,7 +83,7 @@ export class Link implements ReplyChecks {
     this.#wake = undefined;
   }
 
-  /** Leaves the current connection for a new one. */
+  /** Stops sending on the current connection, and starts the recovery that replaces it. */
   abandon(): void {
     if (this.#state.kind !== 'ready') return;
     this.#state = { ...this.#state, kind: 'recovering' };

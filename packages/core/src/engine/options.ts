@@ -24,14 +24,14 @@ export interface FailoverStreamOptions {
    *
    * - `'reject'`: it gets an `IN_DOUBT` error reply, and runs at most once.
    * - `'resend'`: it is sent again, and runs at least once.
-   * - `'close'`: the stream closes. It also closes after any failover that the client could notice otherwise.
+   * - `'close'`: the stream closes. It also closes after a failover that may have lost data or connection state.
    */
   readonly inFlight?: 'reject' | 'resend' | 'close' | undefined;
   /** Whether the stream also stays open when its connection is lost, as in a crash. Default: `false`. */
   readonly reconnect?: boolean | undefined;
   /** How long commands wait for a server before they get an error reply, in milliseconds. Default: no limit. */
   readonly masterTimeoutMs?: number | undefined;
-  /** Passes the reply to a write on only when replicas have confirmed the write. */
+  /** Delays the reply to each write until replicas have acknowledged the write. */
   readonly durable?: DurableOptions | undefined;
   /** Sends reads to a replica, except shortly after the client's own writes. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
@@ -43,21 +43,29 @@ export interface FailoverStreamOptions {
 export interface AdapterStreamOptions extends FailoverStreamOptions {
   /** How long the first connection may take, in milliseconds. Default: no limit. */
   readonly connectTimeoutMs?: number | undefined;
-  /** Fails a connection attempt when a plain client's would fail, for libraries that count their attempts. */
+  /**
+   * Reports a failed connection attempt instead of waiting for a master. For libraries that count retries themselves.
+   */
   readonly failFast?: boolean | undefined;
-  /** With `failFast`: called with the reason while no sentinel names a server. */
+  /** With `failFast`: called with the reason while no sentinel reports a usable server. */
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
-  /** With `readReplicas`: lets several streams, such as those of a pool, read each other's writes. */
+  /**
+   * With `readReplicas`: share one instance between streams, such as those of a pool, for read-your-writes consistency
+   * across them.
+   */
   readonly recentWrites?: RecentWrites | undefined;
   /** With `readReplicas`: further commands that go to the replica, in lowercase. */
   readonly replicaCommands?: readonly string[] | undefined;
-  /** `false`: the client does not get the permissions of the resolver's user, and authenticates itself. Default: `true`. */
+  /**
+   * If `false`, the connection is not authenticated as the resolver's user, and the client must authenticate itself.
+   * Default: `true`.
+   */
   readonly shareCredentials?: boolean | undefined;
-  /** Returns the commands that wait in the library, for the resolver's `resume` event. */
+  /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
   /** Called with the number of commands that were just sent. */
   readonly onSent?: ((commands: number) => void) | undefined;
-  /** Runs each dial, so that many streams can take turns. */
+  /** Wraps each connection attempt, so that the caller can limit how many streams connect at once. */
   readonly scheduleDial?: ((dial: () => Promise<void>, isSubscriber: boolean) => Promise<void>) | undefined;
 }
 

@@ -23,14 +23,14 @@ import type { Session } from './session/session.ts';
 
 export interface UpstreamOwner {
   readonly held?: () => HeldCommands;
-  /** A message for the client begins. */
+  /** Called when the header of a message for the client has been read. */
   readonly onMessage: (reply: Reply) => void;
-  /** Something has changed: replies, capacity, a hold, or the end of the connection. */
+  /** Called when replies arrive, capacity changes, a hold starts or ends, or the connection ends. */
   readonly onChange: () => void;
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
 }
 
-/** After a chunk of this size, the runtime may read again without polling. */
+/** After a chunk of this size, Node.js may read from the socket again without polling the other sockets. */
 const fullChunkBytes = 16_384;
 
 /** One connection to one server, from the dial until it is lost or another server replaces it. */
@@ -83,7 +83,7 @@ export class Upstream implements ConnectionOwner {
     return this.reader.inFlight.length === 0;
   }
 
-  /** Whether the server is at a blocking command of the client. */
+  /** Whether the oldest command in flight is a blocking command of the client that has no reply yet. */
   get isBlocked(): boolean {
     const next = this.reader.inFlight.peek();
     return next !== undefined && next.sent.command.isBlocking && !next.onReply && !next.reply;
@@ -112,7 +112,10 @@ export class Upstream implements ConnectionOwner {
     return this.socket && !this.isReplaced ? this.#owner.held?.() : undefined;
   }
 
-  /** Whether a reply that was read at `readAt` precedes any promotion. A replica acknowledges no write. */
+  /**
+   * Whether no replica can have been promoted before `readAt`. Always true on a replica connection, which carries no
+   * writes.
+   */
   isSafe(readAt: number): boolean {
     return this.#isReplica || this.#gate.passes(readAt);
   }
@@ -124,10 +127,10 @@ export class Upstream implements ConnectionOwner {
     this.socket = socket;
     this.#server = `${socket.remoteAddress} ${socket.remotePort}`;
     socket.on('data', (chunk: Buffer) => this.#receive(chunk)).resume();
-    socket.on('drain', this.#owner.onChange).on('close', () => this.#lose());
+    socket.on('drain', this.#owner.onChange).on('close', () => this.#onSocketClose());
   }
 
-  /** Ends the wait of {@link open}, which then fails with the reason why there is no server. */
+  /** Aborts {@link open}, which then rejects with the reason why no server is available. */
   giveUp(): void {
     this.#connection.cancel(new DOMException('no server within the timeout', 'TimeoutError'));
   }
@@ -147,7 +150,7 @@ export class Upstream implements ConnectionOwner {
     );
   }
 
-  /** Resolves to the error, if the server refuses `MULTI`. */
+  /** Resends the open transaction. Resolves to the error text if the server rejects `MULTI`. */
   async reopenTransaction(): Promise<string | undefined> {
     const [reply] = await this.#call((batch, onReply) =>
       this.#batchBuilder.reopenTransaction(batch, onReply),
@@ -246,7 +249,7 @@ export class Upstream implements ConnectionOwner {
     this.#owner.onChange();
   }
 
-  #lose(): void {
+  #onSocketClose(): void {
     if (this.isClosed) return;
     this.#markClosed();
     this.#owner.onChange();

@@ -7,8 +7,9 @@ export function errorReply(code: SwitchmasterErrorCode, message: string): Buffer
 }
 
 /**
- * A failover stream reports its own errors as error replies. This turns the error that a client library made of such a
- * reply into a {@link SwitchmasterError}, in place, and returns whether it did.
+ * A failover stream reports its own errors as RESP error replies, which the client library wraps in its own error
+ * class. This function converts such an error into a {@link SwitchmasterError} in place. Returns `false` for any other
+ * error.
  *
  * @example
  * client.set('key', 'value').catch((error) => restoreError(error) && console.log(error.code)); // IN_DOUBT

@@ -1,7 +1,10 @@
 const LF = 0x0a;
 const marker = { error: 0x2d, array: 0x2a, push: 0x3e, null: 0x5f, simple: 0x2b, bulk: 0x24 } as const;
 
-/** What the first bytes of a server message reveal. `text` is the error, or the first element of an array or push. */
+/**
+ * The type of a server message, parsed from its first bytes. `text` is the error message, or the first element of an
+ * array or push.
+ */
 export interface Header {
   readonly type: 'error' | 'null' | 'array' | 'push' | 'monitor' | 'other';
   readonly text: string;
@@ -12,10 +15,13 @@ const nil: Header = { type: 'null', text: '' };
 const array: Header = { type: 'array', text: '' };
 const monitor: Header = { type: 'monitor', text: '' };
 
-/** `punsubscribe` is the longest first element that matters. */
+/** The length of `punsubscribe`, the longest Pub/Sub message type. */
 const maxElementLength = 12;
 
-/** Reads the first element of an array only if it `isSubscriber`. Returns `undefined` if more bytes are needed. */
+/**
+ * Parses the header at `from`, or returns `undefined` if more bytes are needed. The first element of an array is read
+ * only if `isSubscriber` is true.
+ */
 export function parseHeader(bytes: Buffer, from: number, isSubscriber: boolean): Header | undefined {
   const type = bytes[from];
   const next = bytes[from + 1];

@@ -1,6 +1,6 @@
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
 
-/** Command arguments, one character per byte. */
+/** Command arguments, decoded as Latin-1 so that binary data is preserved. */
 export type Args = readonly string[];
 
 /** One command, as a range of the bytes that the client wrote. */
@@ -9,19 +9,22 @@ export interface Request {
   readonly source: Buffer;
   readonly from: number;
   readonly to: number;
-  /** Whether a replica must not answer it. */
+  /** Whether the request must be sent to the master even if it is a read. */
   masterOnly: boolean;
-  /** Set once the request has come back from a connection. */
+  /** Set when the request was requeued because the connection on which it was sent has ended. */
   retry: Retry | undefined;
 }
 
 export interface Retry {
   readonly firstSentAt: number;
-  /** How often it was resent with an unknown outcome. */
+  /** How many times the request was resent although it may already have run. */
   readonly attempts?: number | undefined;
-  /** The server that refused it as a replica. The same refusal a second time goes to the client. */
+  /**
+   * The server that last rejected the request, for example with `READONLY`. If the same server rejects it again, the
+   * client receives the error.
+   */
   readonly refusedBy?: string | undefined;
-  /** The request is not run. The client gets this reply in its turn. */
+  /** If set, the request is not resent. The client receives this reply after the replies to all earlier requests. */
   readonly reply?: Buffer | undefined;
 }
 
@@ -37,7 +40,7 @@ const star = 0x2a;
 const dollar = 0x24;
 const zero = 0x30;
 
-/** The limits of a server. */
+/** The protocol limits of Redis. */
 const maxArgs = 2 ** 31 - 1;
 const maxArgLength = 512 * 1024 * 1024;
 const maxLineLength = 64 * 1024;
@@ -48,17 +51,17 @@ const truncated = -1;
 const malformed = -2;
 const invalid: CommandInfo = { name: '', effect: 'other', kind: 'invalid', isBlocking: false, isKnown: true };
 
-/** Parses the command at `from` by the rules of a server. A blank line or empty array has the name `''`. */
+/** Parses the RESP or inline command at offset `from`, as Redis does. A blank line or empty array has the name `''`. */
 export function parseRequest(source: Buffer, from: number): Request | Incomplete {
   if (source[from] !== star) return parseInline(source, from);
   const count = numberAt(source, from + 1, maxArgs);
-  if (count < 0) return failure(count, source, from);
+  if (count < 0) return invalidOrIncomplete(count, source, from);
   let at = lineEnd(source, from);
   let name = '';
   for (let index = 0; index < count; index++) {
     if (at >= source.length) return { minLength: at - from + (count - index) * shortestArg };
     const length = source[at] === dollar ? numberAt(source, at + 1, maxArgLength) : malformed;
-    if (length < 0) return failure(length, source, from);
+    if (length < 0) return invalidOrIncomplete(length, source, from);
     at = lineEnd(source, at);
     if (index === 0) name = source.toString('latin1', at, at + Math.min(length, maxNameLength));
     at += length + 2;
@@ -66,7 +69,7 @@ export function parseRequest(source: Buffer, from: number): Request | Incomplete
   return at > source.length ? { minLength: at - from } : requestAt(commandInfo(name), source, from, at);
 }
 
-/** Wraps the rest of `source`, which follows a protocol error. */
+/** Returns the rest of `source` as one invalid request. Used after a protocol error. */
 export function invalidRequest(source: Buffer, from: number): Request {
   return requestAt(invalid, source, from, source.length);
 }
@@ -109,16 +112,19 @@ function requestAt(command: CommandInfo, source: Buffer, from: number, to: numbe
 
 function parseInline(source: Buffer, from: number): Request | Incomplete {
   const end = source.indexOf(LF, from);
-  if (end === -1) return failure(source.length - from > maxLineLength ? malformed : truncated, source, from);
+  if (end === -1)
+    return invalidOrIncomplete(source.length - from > maxLineLength ? malformed : truncated, source, from);
   const name = /^\s*(\S*)/.exec(source.toString('latin1', from, end))?.[1] ?? '';
   return requestAt(commandInfo(name), source, from, end + 1);
 }
 
-function failure(code: number, source: Buffer, from: number): Request | Incomplete {
+function invalidOrIncomplete(code: number, source: Buffer, from: number): Request | Incomplete {
   return code === malformed ? invalidRequest(source, from) : { minLength: source.length - from + 1 };
 }
 
-/** The number that ends at the next CRLF, or `truncated`, or `malformed`. */
+/**
+ * Parses the decimal number before the next CRLF. Returns the negative constant `truncated` or `malformed` on failure.
+ */
 function numberAt(source: Buffer, from: number, max: number): number {
   let number = 0;
   for (let at = from; at < source.length; at++) {

@@ -9,16 +9,19 @@ import type { Session } from '../session/session.ts';
 const maxBufferedChunks = 16;
 
 export interface ReplyChecks {
-  /** Whether a reply that was read then precedes any promotion. */
+  /** Whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
   isSafe(readAt: number): boolean;
-  /** Whether the command is sent again, so that the client must not see this error. */
+  /** Whether the command will be resent, in which case the client must not receive this error. */
   willResend(exchange: Exchange, error: string): boolean;
   readonly isDurable: boolean;
-  /** Whether messages without a command may acknowledge writes. */
+  /** Whether replies are no longer matched to commands. Any message may then be the acknowledgement of a write. */
   readonly isPassthrough: boolean;
 }
 
-/** Passes messages to the client in order. A reply to a write waits until the write is known to be safe. */
+/**
+ * Delivers server messages to the client in order. The reply to a write is held back while a failover could lose the
+ * write.
+ */
 export class ReplyQueue {
   readonly #replies = new Queue<Reply>();
   readonly #output = new ByteRanges();
@@ -34,20 +37,23 @@ export class ReplyQueue {
 
   readonly add = (reply: Reply): void => this.#replies.push(reply);
 
-  /** Releases the messages at the front that pass the checks. */
+  /** Moves messages to the output, up to the first one that must be held back. */
   release(checks: ReplyChecks): void {
     for (
       let reply = this.#replies.peek();
-      reply && this.#mayPass(reply, checks);
+      reply && this.#canDeliver(reply, checks);
       reply = this.#replies.peek()
     ) {
-      if (!reply.isComplete) return this.#stream(reply, checks);
+      if (!reply.isComplete) return this.#forwardPartial(reply, checks);
       this.#replies.shift();
       this.deliver(reply, checks.isDurable);
     }
   }
 
-  /** Releases a complete message without any check. An unconfirmed durable write becomes an error. */
+  /**
+   * Moves a complete message to the output unconditionally. If replicas have not acknowledged a durable write, outputs
+   * an error instead.
+   */
   deliver(reply: Reply, isDurable: boolean): void {
     const { exchange } = reply;
     const failure = exchange && isDurable && this.#durabilityFailure(exchange, reply);
@@ -65,13 +71,13 @@ export class ReplyQueue {
       );
   }
 
-  /** Answers a request without a server. No earlier request may be unanswered. */
+  /** Outputs a locally generated reply. Call it only when all earlier requests have been answered. */
   reject(request: Request, reply: Buffer): void {
     this.#output.add(reply);
     this.#session.rejected(request);
   }
 
-  /** Releases bytes that answer no request. */
+  /** Outputs bytes that are not the reply to a request, such as a push message. */
   inject(bytes: Buffer): void {
     this.#output.add(bytes);
   }
@@ -80,17 +86,17 @@ export class ReplyQueue {
     return this.#replies.toArray();
   }
 
-  /** Removes and returns the messages that have not been released. */
+  /** Removes and returns the messages that are still held back. */
   takeAll(): Reply[] {
     return this.#replies.takeAll();
   }
 
-  /** Removes and returns the released bytes. */
+  /** Removes and returns the output for the client. */
   takeOutput(): Buffer | undefined {
     return this.#output.take();
   }
 
-  #mayPass(reply: Reply, checks: ReplyChecks): boolean {
+  #canDeliver(reply: Reply, checks: ReplyChecks): boolean {
     const { exchange, header, readAt } = reply;
     if (!exchange) return !checks.isPassthrough || checks.isSafe(readAt);
     if (header.type === 'error') return !checks.willResend(exchange, header.text);
@@ -105,14 +111,15 @@ export class ReplyQueue {
   #durabilityFailure(exchange: Exchange, reply: Reply): string | undefined {
     if (!this.#acknowledgesWrite(exchange, reply)) return undefined;
     const confirmation = exchange.durable?.confirmation;
-    if (confirmation === undefined) return 'the server refused the MULTI before it';
+    if (confirmation === undefined)
+      return 'the preceding MULTI failed, so the write ran outside the transaction and without WAIT';
     if (confirmation.status === 'failed') return confirmation.reason;
     return confirmation.status === 'pending'
       ? 'the connection ended before replicas confirmed it'
       : undefined;
   }
 
-  #stream(reply: Reply, { isDurable }: ReplyChecks): void {
+  #forwardPartial(reply: Reply, { isDurable }: ReplyChecks): void {
     const { exchange, earlier = [] } = reply;
     if (exchange?.rewriteReply || (isDurable && exchange?.sent.command.effect === 'write')) return;
     if (!reply.isStreaming && earlier.length < maxBufferedChunks) return;
@@ -128,7 +135,9 @@ export class ReplyQueue {
   }
 }
 
-/** Whether a reply tells the client that data may have changed. A null from `EXEC` or a blocking command does not. */
+/**
+ * Whether a reply acknowledges a write. A null reply to `EXEC` or to a blocking command means that nothing was written.
+ */
 export function acknowledgesWrite(
   { sent: { command } }: Exchange,
   { header }: Reply,

@@ -14,12 +14,12 @@ export class ReplyReader {
   inFlightBytes = 0;
   /** How many exchanges have been answered. */
   answered = 0;
-  /** From here on, all bytes are passed on unparsed. */
+  /** Once set, all further bytes are forwarded without parsing. */
   #isPassthrough = false;
   #expectsPassthrough = false;
   readonly #onMessage: (reply: Reply) => void;
   readonly #counter = new MessageCounter();
-  /** The server's view, which may be ahead of the session's. */
+  /** The subscriptions that the server has confirmed. The session records them only when the replies are delivered. */
   #subscriptions: Subscriptions | undefined;
   #isResp2Subscriber = false;
   #isMonitoring = false;
@@ -28,7 +28,9 @@ export class ReplyReader {
   #remainingMessages = 0;
   #partialHeader: Buffer | undefined;
 
-  /** `onMessage` is called at the beginning of each message for the client. */
+  /**
+   * `onMessage` is called as soon as the header of a message has been read, except for replies to internal commands.
+   */
   constructor(onMessage: (reply: Reply) => void) {
     this.#onMessage = onMessage;
   }
@@ -60,7 +62,7 @@ export class ReplyReader {
   #begin(bytes: Buffer, at: number, readAt: number): Reply | undefined {
     const next = this.inFlight.peek();
     const kind = next?.sent.command.kind;
-    if (this.#isPassthrough || kind === 'invalid') return this.#passOn(bytes.subarray(at), readAt);
+    if (this.#isPassthrough || kind === 'invalid') return this.#forwardUnparsed(bytes.subarray(at), readAt);
     const header = parseHeader(bytes, at, this.#isResp2Subscriber || kind === 'subscription');
     if (!header) return void (this.#partialHeader = bytes.subarray(at));
     const exchange = this.#isPush(header, kind === 'subscription') ? undefined : next;
@@ -77,7 +79,7 @@ export class ReplyReader {
     return type === 'monitor' ? this.#isMonitoring : type === 'array' && messageTypes.has(text);
   }
 
-  /** Returns the number of confirmations. */
+  /** Applies a subscribe or unsubscribe command, and returns how many confirmation messages to expect. */
   #subscribe({ sent }: Exchange, { type }: Header): number {
     const args = argsOf(sent);
     const subscriptions = (this.#subscriptions ??= new Subscriptions());
@@ -104,7 +106,7 @@ export class ReplyReader {
     exchange.onReply?.(reply.toBuffer().toString('latin1'));
   }
 
-  #passOn(bytes: Buffer, readAt: number): undefined {
+  #forwardUnparsed(bytes: Buffer, readAt: number): undefined {
     this.#isPassthrough = true;
     this.inFlight.takeAll();
     this.inFlightBytes = 0;

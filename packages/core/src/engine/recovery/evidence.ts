@@ -6,17 +6,18 @@ import type { FailoverPhases } from '../../topology/topology.ts';
 import type { Upstream } from '../upstream.ts';
 
 /**
- * A master writes its replies and its replication stream in the same event-loop iteration. So a command that it has not
- * answered this long after the promotion was not replicated before it. A blocked command has been silent for longer already.
+ * How long to wait for a reply from the old master after a promotion. Redis writes replies and the replication stream
+ * in the same event-loop iteration, so a command without a reply after this time was not replicated before the
+ * promotion. The wait is shorter for a blocking command, which has already been waiting.
  */
 const silenceMs = { usual: 100, blocked: 25 } as const;
 
-/** How long a decision may wait for the new master's offset. */
+/** How long recovery waits for the replication offset of the new master. */
 const offsetTimeoutMs = 2000;
 
 const lastFailovers = new WeakMap<Resolver, { phases: FailoverPhases }>();
 
-/** The phases of the resolver's latest failover, from the first call on. */
+/** Returns the phases of the resolver's latest failover. Tracking starts with the first call for a resolver. */
 export function lastFailover(resolver: Resolver): { readonly phases: FailoverPhases } {
   const known = lastFailovers.get(resolver);
   if (known) return known;
@@ -26,32 +27,38 @@ export function lastFailover(resolver: Resolver): { readonly phases: FailoverPha
   return last;
 }
 
-/** Whether the old master was up, and the leader's events let the resolver hold traffic. */
+/**
+ * Whether the failover was planned: the old master was up, and traffic was held when the leader sentinel selected a
+ * replica.
+ */
 export function wasPlanned({ downAt, heldAt, selectedAt }: FailoverPhases): boolean {
   return downAt === undefined && heldAt !== undefined && selectedAt !== undefined;
 }
 
 /**
- * Waits for the last replies on a connection that gets no more commands. Resolves to `true` if the server falls silent
- * first. `nextChange` resolves when something has happened on the connection.
+ * Waits for the remaining replies on a connection that is being replaced. Resolves to `true` if the server stops
+ * replying while commands are still in flight. `nextChange` resolves at the next activity on the connection.
  */
 export async function drain(old: Upstream, nextChange: () => Promise<void>): Promise<boolean> {
   const { reader } = old;
   const progress = (): string => `${reader.answered} ${reader.inFlight.peek()?.reply && old.lastReadAt}`;
   while (!old.isIdle && !old.isClosed) {
     const before = progress();
-    const isStill = (): boolean => progress() === before && !old.isClosed;
+    const hasNoProgress = (): boolean => progress() === before && !old.isClosed;
     const silence = (old.isBlocked ? silenceMs.blocked : silenceMs.usual) + 2 * old.slowestMs;
     const timer = timeout(silence);
-    while (isStill() && !timer.hasExpired) await Promise.race([nextChange(), timer.expired]);
+    while (hasNoProgress() && !timer.hasExpired) await Promise.race([nextChange(), timer.expired]);
     timer.cancel();
-    if (isStill()) await fullPoll();
-    if (isStill()) return true;
+    if (hasNoProgress()) await fullPoll();
+    if (hasNoProgress()) return true;
   }
   return false;
 }
 
-/** How much of the old master's replication stream the new master had at its promotion, if the user may run `INFO`. */
+/**
+ * Queries the offset in the old master's replication stream at which the new master was promoted. Resolves to
+ * `undefined` on a timeout, or without permission to run `INFO`.
+ */
 export async function promotionOffset(next: Promise<Upstream | undefined>): Promise<History | undefined> {
   const timer = timeout(offsetTimeoutMs);
   const info = next.then((upstream) => upstream?.request([['INFO', 'replication']])).catch(() => undefined);

@@ -5,13 +5,16 @@ import { acknowledgesWrite } from '../receiving/reply-queue.ts';
 
 /** What is known about a connection that has ended. */
 export interface Evidence {
-  /** Whether a reply that was read then precedes any promotion. */
+  /** Whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
   isSafe(readAt: number): boolean;
-  /** Whether the server's refusal of this command is a reason to resend it. */
+  /** Whether this error reply means that the command should be resent. */
   willResend(exchange: Exchange, error: string): boolean;
-  /** The old master stayed alive and silent well after the promotion. It has replicated no unanswered command. */
+  /**
+   * The old master stayed connected after the promotion but sent no more replies, so the commands without a reply were
+   * not replicated.
+   */
   readonly wasSilent: boolean;
-  /** How much of the old master's replication stream the new master had at its promotion. */
+  /** The offset in the old master's replication stream at which the new master was promoted. */
   readonly promotedAt: History | undefined;
   /** The old master's offset after all answered commands. */
   readonly finalOffset: History | undefined;
@@ -19,9 +22,9 @@ export interface Evidence {
 
 /**
  * - `deliver`: the client gets the reply.
- * - `resend`: the command has had no effect that the next server knows of.
- * - `in-doubt`: it may or may not have taken effect. The client's policy decides.
- * - `reject`: the same, but resending it could give a wrong answer.
+ * - `resend`: the command has had no effect on the next server, so it is safe to send again.
+ * - `in-doubt`: the command may or may not have taken effect. The `inFlight` option decides whether it is resent.
+ * - `reject`: the outcome is unknown, and a resend could return a wrong result. The client gets an `IN_DOUBT` error.
  */
 export type Action = 'deliver' | 'resend' | 'in-doubt' | 'reject';
 
@@ -30,7 +33,7 @@ interface TransactionState {
   readonly isWatching: boolean;
 }
 
-/** Decides what becomes of each exchange whose reply the client has not received, in order. */
+/** Returns one action for each exchange whose reply the client has not yet received. */
 export function planRecovery(
   exchanges: readonly Exchange[],
   start: TransactionState,
@@ -50,9 +53,9 @@ export function planRecovery(
     const isRefused = error !== undefined && index > lastWrite && evidence.willResend(exchange, error);
     wasDemoted ||= isRefused && classifyServerError(error ?? '') === 'not-master';
     let action = isRefused ? 'resend' : actionFor(exchange, state, evidence, wasDemoted);
-    // Later commands may depend on a resent one. Those with side effects cannot run again.
+    // A later command may depend on a resent command, so resend it too, unless it has already had a side effect.
     if (action === 'deliver' && isResending && !hasSideEffect(exchange, state)) action = 'resend';
-    // Without its WATCH, a resent EXEC would report that nothing has run.
+    // The WATCH is lost with the connection, so a resent EXEC would return null although the first EXEC may have run.
     if (action === 'in-doubt' && exchange.sent.command.kind === 'exec' && state.isWatching) action = 'reject';
     isResending ||= action === 'resend' || action === 'in-doubt';
     return action;
@@ -70,12 +73,12 @@ function actionFor(
     const isWrite = sent.command.effect === 'write';
     const wasNotRun =
       (!reply && (evidence.wasSilent || (wasDemoted && isWrite))) ||
-      (isWrite && cameTooLate(batch, evidence));
+      (isWrite && ranAfterPromotion(batch, evidence));
     return wasNotRun || !mayHaveSideEffect(exchange, state) ? 'resend' : 'in-doubt';
   }
   if (!acknowledgesWrite(exchange, reply, state.inTransaction)) return 'deliver';
   if (evidence.isSafe(reply.readAt) || wasReplicated(batch, evidence)) return 'deliver';
-  if (cameTooLate(batch, evidence)) return 'resend';
+  if (ranAfterPromotion(batch, evidence)) return 'resend';
   return exchange.durable ? 'reject' : 'in-doubt';
 }
 
@@ -84,7 +87,7 @@ function wasReplicated({ after }: Batch, { promotedAt, finalOffset }: Evidence):
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
 }
 
-function cameTooLate({ before }: Batch, { promotedAt }: Evidence): boolean {
+function ranAfterPromotion({ before }: Batch, { promotedAt }: Evidence): boolean {
   return before !== undefined && before.id === promotedAt?.id && before.offset >= promotedAt.offset;
 }
 
@@ -101,7 +104,7 @@ function hasSideEffect(exchange: Exchange, state: TransactionState): boolean {
   return mayHaveSideEffect(exchange, state) && !(type === 'null' && (isBlocking || kind === 'exec'));
 }
 
-/** The state in which each command runs. */
+/** Returns the transaction state before each command. */
 function transactionStates(exchanges: readonly Exchange[], start: TransactionState): TransactionState[] {
   let state: TransactionState = { inTransaction: start.inTransaction, isWatching: start.isWatching };
   return exchanges.map(({ sent: { command }, reply }) => {

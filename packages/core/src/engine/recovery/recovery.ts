@@ -31,28 +31,32 @@ export interface RecoveryContext {
   readonly mayOutliveLoss: () => boolean;
   readonly willResend: Evidence['willResend'];
   readonly nextChange: () => Promise<void>;
-  /** The connection is lost, and the stream stays open. */
+  /** Called when the server connection is lost but the stream stays open. */
   readonly onDisconnect: (error: Error) => void;
-  /** The old connection's commands are settled. */
+  /** Called when every command of the old connection has been answered, rejected or requeued. */
   readonly onSettled: () => void;
 }
 
 export type Outcome =
   | { readonly type: 'continue'; readonly next: Upstream | undefined }
-  /** `inDoubt`: how many of the requeued requests, from the first, may have had an effect. */
+  /** `inDoubt` is the number of requests at the front of the queue that may have run. */
   | { readonly type: 'close'; readonly error: Error | undefined; readonly inDoubt: number };
 
 /**
  * - `moved`: another server has taken over.
  * - `lost`: the connection broke.
- * - `abandoned`: the engine left it, because the server refused a write or traffic was held for too long.
+ * - `abandoned`: the engine stopped using the connection, because the server rejected a write or traffic was held for
+ *   too long.
  */
 type Cause = 'moved' | 'lost' | 'abandoned';
 
-/** Keeps a server that refuses again and again from being dialed in a tight loop. */
+/** The delay before reconnecting, which prevents a tight loop if the server keeps rejecting writes. */
 const refusalDelayMs = 20;
 
-/** Takes a stream from a connection that has ended to the next one, or decides that the stream closes. */
+/**
+ * Resolves the in-flight commands of a connection that has ended. Then continues on a new connection, or reports that
+ * the stream must close.
+ */
 export async function recover(old: Upstream, context: RecoveryContext): Promise<Outcome> {
   const { options, session, requests, replies, dialer } = context;
   const cause = await causeOf(old, context);
@@ -64,12 +68,12 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
   const next = mayContinue ? dialNext(cause, dialer) : Promise.resolve(undefined);
   const evidence = await gatherEvidence(old, cause, next, context);
   old.close();
-  const { exchanges, isTorn } = takeUnsettled(old, replies);
+  const { exchanges, hasPartialReply } = takeUnsettled(old, replies);
   const actions = planRecovery(exchanges, session, evidence);
   const isStrict = options.inFlight === 'close';
-  const isNoticeable = isStrict && (actions.includes('in-doubt') || exchanges.some(readsEndOfStream));
-  const continues = mayContinue && !isTorn && !isNoticeable;
-  const settled = settle(isTorn ? [] : exchanges, actions, replies, {
+  const cannotResendSafely = isStrict && (actions.includes('in-doubt') || exchanges.some(readsEndOfStream));
+  const continues = mayContinue && !hasPartialReply && !cannotResendSafely;
+  const settled = settle(hasPartialReply ? [] : exchanges, actions, replies, {
     policy: continues && options.inFlight !== 'close' ? options.inFlight : 'keep',
     isDurable: options.durable !== undefined,
     reason: cause === 'moved' ? 'The master changed' : 'The connection was lost',
@@ -85,17 +89,19 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
 }
 
 async function causeOf(old: Upstream, { resolver, options, nextChange }: RecoveryContext): Promise<Cause> {
-  // The resolver's `switch` event follows its call of the followers.
+  // Wait for the resolver's `switch` event, which is emitted just after the connections are told to reconnect.
   await new Promise<void>(microtask);
   if (!old.isClosed) return old.isReplaced ? 'moved' : 'abandoned';
-  // The events that explain a closed connection may be in the same poll.
+  // Process pending I/O first: unread sentinel events may show that a failover closed the connection.
   await fullPoll();
   if (options.role === 'replica') return old.isReplaced || wasPromoted(old, resolver) ? 'moved' : 'lost';
   while (!old.isReplaced && old.isHeld && safeUntil(resolver) !== Infinity) await nextChange();
   return old.isReplaced ? 'moved' : 'lost';
 }
 
-/** A promotion closes all connections to the replica. */
+/**
+ * Whether the connection's replica is being promoted. Sentinel closes all client connections of the promoted replica.
+ */
 function wasPromoted({ address }: Upstream, { topology: { candidate } }: Resolver): boolean {
   return address !== undefined && candidate !== undefined && sameAddress(address, candidate);
 }
@@ -144,20 +150,29 @@ function unsettled(
   return [...answered, ...old.reader.inFlight.toArray().filter(({ onReply }) => !onReply)];
 }
 
-/** Passes the remaining pushes on. `isTorn`: the client has received only the beginning of a message. */
-function takeUnsettled(old: Upstream, queue: ReplyQueue): { exchanges: Exchange[]; isTorn: boolean } {
+/**
+ * Delivers the remaining push messages, and returns the unfinished exchanges. `hasPartialReply` is true if the client
+ * has received only part of a message.
+ */
+function takeUnsettled(
+  old: Upstream,
+  queue: ReplyQueue,
+): { exchanges: Exchange[]; hasPartialReply: boolean } {
   const replies = queue.takeAll();
-  const isTorn = replies.some(({ isStreaming }) => isStreaming);
+  const hasPartialReply = replies.some(({ isStreaming }) => isStreaming);
   // A push that follows a subscription must not overtake its confirmation.
   const end = replies.findIndex(({ exchange }) => exchange && exchange.sent.command.kind !== 'data');
   const pushes = replies
     .slice(0, end === -1 ? undefined : end)
     .filter(({ exchange, isComplete }) => !exchange && isComplete);
-  if (!isTorn && !old.isPassthrough) for (const push of pushes) queue.deliver(push, false);
-  return { exchanges: unsettled(old, replies), isTorn };
+  if (!hasPartialReply && !old.isPassthrough) for (const push of pushes) queue.deliver(push, false);
+  return { exchanges: unsettled(old, replies), hasPartialReply };
 }
 
-/** `$` and `+` mean the end of the stream, which may have moved by the time of a resend. */
+/**
+ * Whether the command is an unanswered `XREAD` with the ID `$` or `+`. A resend could skip entries that were added in
+ * the meantime.
+ */
 function readsEndOfStream({ request, reply }: Exchange): boolean {
   return (
     !reply && request.command.name === 'xread' && argsOf(request).some((arg) => arg === '$' || arg === '+')

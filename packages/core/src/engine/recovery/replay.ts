@@ -10,7 +10,7 @@ export type CurrentCredentials = () => Credentials | undefined | Promise<Credent
 /**
  * Restores a session on a new connection.
  *
- * @throws SwitchmasterError If the server refuses a part without which the client would see other data or permissions.
+ * @throws SwitchmasterError If the server rejects a required command, such as `AUTH` or `SELECT`.
  */
 export async function replaySession(
   upstream: Upstream,
@@ -38,12 +38,18 @@ async function replay(upstream: Upstream, session: Session): Promise<ReplayRefus
   return name === undefined ? undefined : { name, error: replies[index]?.slice(1).trim() ?? '' };
 }
 
-/** An older server may lack `CLIENT SETINFO` and the like. */
+/**
+ * Whether the replay fails if this command fails. Commands that older servers lack, such as `CLIENT SETINFO`, are
+ * optional.
+ */
 function isRequired([name = '', subcommand = '']: Args): boolean {
   return /^client$/i.test(name) ? /^tracking$/i.test(subcommand) : !/^himport$/i.test(name);
 }
 
-/** The password may have been rotated since the client authenticated. The user must stay the same. */
+/**
+ * Updates the session's password, which may have been rotated. Returns `false` if there is no password or the username
+ * has changed.
+ */
 async function renewPassword(
   { settings }: Session,
   credentials: CurrentCredentials | undefined,
@@ -62,13 +68,14 @@ function asBytes(text: string): string {
 
 function replayError({ name, error }: ReplayRefusal): SwitchmasterError {
   if (name === 'RESET') {
-    const message = 'The server refused RESET, which keeps the permissions of the proxy from its clients.';
+    const message =
+      'The server refused RESET, which the proxy needs so that clients do not inherit its permissions.';
     return new SwitchmasterError(
       'AUTH_REFUSED',
       `${message} Use Redis 6.2 or later, or set \`lendCredentials\`.`,
     );
   }
-  // Only the code is quoted: an error about an unknown command repeats its arguments.
+  // Include only the error code: an "unknown command" error echoes the arguments, which may contain a password.
   const message = `Could not restore the connection on the new server: ${name} failed with ${error.split(' ')[0]}.`;
   return new SwitchmasterError(
     /^(?:WRONGPASS|NOAUTH|NOPERM)/.test(error) ? 'AUTH_REFUSED' : 'PROTOCOL_ERROR',

@@ -10,19 +10,25 @@ const maxAttempts = 16;
 export interface Settlement {
   /** The requests for the next connection, in order. */
   readonly requests: Request[];
-  /** How many of the last ones certainly had no effect. */
+  /** How many requests at the end of `requests` are known not to have run. */
   readonly notRun: number;
 }
 
 export interface SettleOptions {
-  /** What to do with a command in doubt. `keep` leaves it unanswered, for a stream that closes. */
+  /**
+   * What to do with a command whose outcome is unknown. `keep` requeues it without a reply, for a stream that is about
+   * to close.
+   */
   readonly policy: 'resend' | 'reject' | 'keep';
   readonly isDurable: boolean;
-  /** Begins the error message, such as "The master changed". */
+  /** The first words of the error message, such as "The master changed". */
   readonly reason: string;
 }
 
-/** Carries out a recovery plan. Replies go to the client up to the first resent command. The rest waits its turn. */
+/**
+ * Applies a recovery plan. Replies are delivered up to the first command that must be resent. That command and all
+ * later ones are requeued, which preserves the order of replies.
+ */
 export function settle(
   exchanges: readonly Exchange[],
   actions: readonly Action[],
@@ -47,7 +53,7 @@ export function settle(
         reply: isRejected
           ? inDoubt(request, reason)
           : action === 'deliver'
-            ? keptReply(exchange, reason)
+            ? storedReply(exchange, reason)
             : request.retry?.reply,
       };
       requests.push(request);
@@ -57,7 +63,7 @@ export function settle(
   return { requests, notRun };
 }
 
-function keptReply({ request, reply, durable }: Exchange, reason: string): Buffer {
+function storedReply({ request, reply, durable }: Exchange, reason: string): Buffer {
   const isConfirmed = durable === undefined || durable.confirmation.status === 'confirmed';
   return reply && isConfirmed ? reply.toBuffer() : inDoubt(request, reason);
 }

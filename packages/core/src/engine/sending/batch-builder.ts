@@ -8,18 +8,24 @@ import { advanceWaitOffset, withWaits, type WaitSettings } from './durable.ts';
 import { Rewriter } from './rewriter.ts';
 
 const infoReplication = createRequest(['INFO', 'replication']);
-/** Does not match on a replica, which reports the offset of its new master. */
+/** Matches only on a master. A demoted server would report the offset of the new master. */
 const masterOffset = /role:master\r\n[^]*master_replid:(\w+)[^]*master_repl_offset:(\d+)/;
 const maxLookups = 100;
 
 export interface BatchOptions {
   /** Set for durable writes. */
   readonly wait: WaitSettings | undefined;
-  /** Whether to record the replication offset around writes, which later proves whether a new master has them. */
+  /**
+   * Whether to query the replication offset before and after writes. After a failover, the offsets show whether the
+   * writes were replicated.
+   */
   readonly recordsOffsets: boolean;
 }
 
-/** Turns the client's requests into what one connection sends: rewritten, and with the engine's own commands added. */
+/**
+ * Builds the commands to send on one connection: rewrites the client's requests and adds internal commands such as
+ * `INFO` and `WAIT`.
+ */
 export class BatchBuilder {
   /** Replies can no longer be matched to commands, for example after `CLIENT REPLY OFF`. */
   isPassthrough = false;
@@ -48,7 +54,10 @@ export class BatchBuilder {
     return exchanges;
   }
 
-  /** Resends the open transaction. The client has had these replies. */
+  /**
+   * Resends `MULTI` and the queued commands of the open transaction. The replies go to `onReply`, because the client
+   * has already received them once.
+   */
   reopenTransaction(batch: Batch, onReply: (text: string) => void): Exchange[] {
     return this.#session.transaction.map((request) => ({
       ...this.#rewriter.rewrite(request, batch),
@@ -56,7 +65,9 @@ export class BatchBuilder {
     }));
   }
 
-  /** Queries the replication offset, if the connection can run a command of ours now. */
+  /**
+   * Builds a query for the replication offset. Returns `undefined` if the connection cannot run internal commands now.
+   */
   probe(batch: Batch, onOffset: (history: History | undefined) => void): Exchange | undefined {
     if (!this.#mayRunInfo || !this.#acceptsInternal) return undefined;
     return internalExchange(infoReplication, batch, (text) => {
@@ -72,7 +83,7 @@ export class BatchBuilder {
 
   #add(exchanges: Exchange[], request: Request, batch: Batch, isDurable: boolean): void {
     const { kind, isKnown, name } = request.command;
-    if (kind !== 'data' && endsMatching(request, this.#rewriter.inTransaction)) {
+    if (kind !== 'data' && startsPassthrough(request, this.#rewriter.inTransaction)) {
       if (isDurable && kind !== 'invalid') request.retry = { firstSentAt: 0, reply: unsupported(name) };
       else this.isPassthrough = true;
     }
@@ -97,7 +108,7 @@ export class BatchBuilder {
 }
 
 /** Whether the server's messages cannot be matched to commands after this request. */
-function endsMatching(request: Request, inTransaction: boolean): boolean {
+function startsPassthrough(request: Request, inTransaction: boolean): boolean {
   const { kind } = request.command;
   if (kind === 'subscription') return inTransaction || argsOf(request, 1).length === 0;
   if (kind === 'client') return /^reply,(?:off|skip)$/i.test(argsOf(request, 3).slice(1).join());

@@ -7,8 +7,8 @@ export interface WaitSettings {
 }
 
 /**
- * `WAIT` counts the last command that this connection added to the replication stream. It misses a write that had blocked,
- * and the writes of an earlier connection. `PUBLISH` is replicated and changes no data.
+ * `WAIT` covers only the replication offset of this connection's last write. That excludes a write that had blocked,
+ * and writes on an earlier connection. `PUBLISH` advances the offset without changing data.
  */
 const replicatedNoOp = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
 
@@ -20,8 +20,8 @@ export function advanceWaitOffset(batch: Batch, onFailure: (reason: string) => v
 }
 
 /**
- * Adds `WAIT` after the writes of a batch, as rarely as possible. `inTransaction` tells whether a transaction is open at the
- * beginning of the batch.
+ * Inserts the fewest `WAIT` commands that cover all writes of a batch. `inTransaction` is whether a transaction is open
+ * at the start of the batch.
  */
 export function withWaits(
   exchanges: readonly Exchange[],

@@ -8,17 +8,20 @@ import type { Exchange } from '../exchange.ts';
 /** Commands in flight are kept for a resend, so their size is limited too. */
 const maxInFlightBytes = 8 * 1024 * 1024;
 
-/** Two more commands are negligible in a batch of this size. */
+/** From this batch size on, the cost of two extra `INFO` commands is negligible. */
 const largeBatch = 200;
 
-/** A reply that was read this late suggests a process that stalls. It is remembered for `stallMemoryMs`. */
+/** A reply that takes longer than this suggests an event-loop stall. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
 const stallMemoryMs = 10_000;
 
-/** Outside a failover, small batches get offsets at most this often. */
+/** Outside a failover, the minimum interval between offset queries for small batches. */
 const recordIntervalMs = 20;
 
-/** Limits the commands in flight on one connection to what the master answers before a replica can be promoted. */
+/**
+ * Limits the commands in flight on one connection, so that the master can answer all of them before a replica is
+ * promoted.
+ */
 export class FlowControl {
   readonly #window = new InFlightWindow();
   readonly #latency = new LatencyTracker();
@@ -43,7 +46,10 @@ export class FlowControl {
     return inFlightBytes >= maxInFlightBytes ? 0 : this.#window.capacity;
   }
 
-  /** Whether the replies to a batch may well be read only after a promotion, and offsets are then worth their cost. */
+  /**
+   * Whether to query replication offsets around a batch. This is worth the cost only if the replies might be read after
+   * a promotion.
+   */
   shouldRecordOffsets(commands: number, at: number): boolean {
     if (commands >= largeBatch || isPromotionExpected()) return true;
     if (at - this.#stalledAt >= stallMemoryMs || at - this.#recordedAt < recordIntervalMs) return false;
@@ -51,13 +57,16 @@ export class FlowControl {
     return true;
   }
 
-  /** `blocker` is a command that may block. The engine's own `WAIT` counts as latency, since it must end before a promotion. */
+  /**
+   * Records a sent batch. `blocker` is a blocking command in the batch, if any. A client's blocking command is excluded
+   * from the latency, but an internal `WAIT` counts, because it must finish before a promotion.
+   */
   sent(commands: number, at: number, blocker: Exchange | undefined): void {
     if (!blocker || blocker.onReply) this.#latency.sent(at);
     this.#window.sent(commands, at, blocker !== undefined);
   }
 
-  /** `first` is the exchange that was next in line before this read. */
+  /** Records received replies. `first` is the exchange that was the oldest in flight before this socket read. */
   received(answered: number, at: number, first: Exchange | undefined): void {
     if (first && at - first.batch.sentAt > stallMs && !first.sent.command.isBlocking) this.#stalledAt = at;
     this.#latency.received(at, msSinceLastPoll);

@@ -11,7 +11,9 @@ import { Upstream, type UpstreamOwner } from '../upstream.ts';
 /** After a failed attempt to reach a replica, the master answers reads for this long. */
 const retryMs = 1000;
 
-/** The second connection of a client with `readReplicas`, and the rule for what goes there. */
+/**
+ * Manages the replica connection of a client with `readReplicas`, and decides which commands are sent to the replica.
+ */
 export class ReplicaReads {
   upstream: Upstream | undefined;
   readonly #resolver: Resolver;
@@ -20,7 +22,7 @@ export class ReplicaReads {
   readonly #owner: UpstreamOwner;
   readonly #writes: RecentWrites;
   #pendingWrite: { last: Exchange; readonly done: () => void } | undefined;
-  /** The version of the settings that the connection has. */
+  /** The version of the session's settings that was last replayed on the replica connection. */
   #settingsVersion = -1;
   #isPreparing = false;
   #retryAt = -Infinity;
@@ -46,7 +48,10 @@ export class ReplicaReads {
     return !this.#writes.areRecent && now() >= this.#retryAt;
   }
 
-  /** The connection, if it can take reads now. Otherwise prepares it, and the owner is called when that has ended. */
+  /**
+   * Returns the replica connection if it is ready. Otherwise starts to connect or to replay the settings, and calls
+   * `onChange` when done.
+   */
   acquire(): Upstream | undefined {
     if (this.#isPreparing) return undefined;
     if (this.upstream && this.#settingsVersion === this.#session.settings.version) return this.upstream;
@@ -54,20 +59,23 @@ export class ReplicaReads {
     return undefined;
   }
 
-  /** Records a batch with writes, of which `last` is answered last. */
+  /** Records that writes are in flight. `last` is the last write of the batch. */
   beginWrite(last: Exchange): void {
     if (this.#pendingWrite) this.#pendingWrite.last = last;
     else this.#pendingWrite = { last, done: this.#writes.write() };
   }
 
-  /** Starts `afterWriteMs` once the writes are answered, or with `force` when they never will be. */
+  /**
+   * Starts the `afterWriteMs` period if all writes have been answered. With `force`, starts it without waiting for the
+   * replies.
+   */
   endWrite(force: boolean = false): void {
     if (!force && !this.#pendingWrite?.last.reply?.isComplete) return;
     this.#pendingWrite?.done();
     this.#pendingWrite = undefined;
   }
 
-  /** If the connection has ended, forgets it and returns its unanswered exchanges. */
+  /** If the replica connection has ended, discards it and returns its in-flight exchanges. */
   takeLost(): Exchange[] | undefined {
     const { upstream } = this;
     if (!upstream?.hasEnded || this.#isPreparing) return undefined;

@@ -4,7 +4,7 @@ import { Queue } from '../queue.ts';
 
 const empty = Buffer.alloc(0);
 
-/** The commands that no server has received. They stay bytes until it is their turn, and only complete ones leave. */
+/** The commands that have not been sent. Input is parsed lazily, and only complete commands are dequeued. */
 export class RequestQueue {
   /** Bytes in the queue, including an incomplete command. */
   bytes = 0;
@@ -13,7 +13,7 @@ export class RequestQueue {
   #source: Buffer = empty;
   #at = 0;
   #unparsedBytes = 0;
-  /** The first unparsed command is incomplete below this many bytes. */
+  /** The number of bytes needed before the next command is worth parsing again. */
   #minLength = 1;
   #masterOnlyBytes = 0;
   /** After a protocol error, everything goes to the server as it is. The server reports the error. */
@@ -25,7 +25,7 @@ export class RequestQueue {
     return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
   }
 
-  /** `masterOnly` keeps the chunk, and everything before it, away from replicas. */
+  /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */
   append(chunk: Buffer, masterOnly: boolean = false): void {
     this.#chunks.push(chunk);
     this.#unparsedBytes += chunk.length;
@@ -33,7 +33,7 @@ export class RequestQueue {
     if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
   }
 
-  /** Puts requests that came back from a connection before all others. */
+  /** Puts requests that must be resent at the front of the queue. */
   requeue(requests: readonly Request[]): void {
     this.#parsed.prepend(requests);
     for (const { from, to } of requests) this.bytes += to - from;

@@ -9,18 +9,24 @@ import type { Session } from '../session/session.ts';
 const ping = createRequest(['PING']);
 const discard = createRequest(['DISCARD']);
 
-/** A resent blocking command that is overdue by more than this is not run: its client may have given up on it. */
+/**
+ * A blocking command is not resent if its timeout expired more than this long ago, because the client may no longer be
+ * waiting.
+ */
 const overdueMs = 400;
 
-/** Adapts requests to one connection, whose server may not know the client's cursors, scripts or watched keys. */
+/**
+ * Rewrites requests for one connection. After a failover, the new server lacks the client's scan cursors, scripts and
+ * watched keys.
+ */
 export class Rewriter {
-  /** Whether `MULTI` has been sent, and nothing that ends the transaction. */
+  /** Whether `MULTI` has been sent without a later `EXEC`, `DISCARD` or `RESET`. */
   inTransaction = false;
   readonly #session: Session;
   readonly #cursors: ScanCursors;
   /** The digests of the scripts that were sent in full. */
   readonly #loaded = new Set<string>();
-  /** Keys were watched on an earlier connection, so nobody knows whether they have changed. */
+  /** Whether `WATCH` ran on an earlier connection. Changes to the keys are then undetectable, so `EXEC` must abort. */
   #isWatchLost: boolean;
 
   constructor(session: Session, peer: ConstructorParameters<typeof ScanCursors>[0]) {
@@ -39,12 +45,12 @@ export class Rewriter {
 
   #exchangeFor(request: Request, batch: Batch): Exchange {
     const { command, retry } = request;
-    if (retry?.reply) return this.#answer(request, batch, retry.reply);
+    if (retry?.reply) return this.#substitute(request, batch, retry.reply);
     if (command.kind === 'script')
       return createExchange(request, batch, this.#withScriptText(request, batch));
     if (this.inTransaction) {
       const mustAbort = command.kind === 'exec' && this.#isWatchLost;
-      return mustAbort ? this.#answer(request, batch, this.#nullReply) : createExchange(request, batch);
+      return mustAbort ? this.#substitute(request, batch, this.#nullReply) : createExchange(request, batch);
     }
     if (command.kind === 'scan') return this.#scan(request, batch);
     if (retry && command.isBlocking) return this.#resume(request, batch, batch.sentAt - retry.firstSentAt);
@@ -57,8 +63,11 @@ export class Rewriter {
     if (ends || kind === 'multi') this.inTransaction = !ends;
   }
 
-  /** Sends a harmless command in place of the request, so that `reply` reaches the client in its turn. */
-  #answer(request: Request, batch: Batch, reply: Buffer): Exchange {
+  /**
+   * Sends `PING` (or `DISCARD` for `EXEC`) instead of the request and replaces its reply with `reply`, which preserves
+   * the order of replies.
+   */
+  #substitute(request: Request, batch: Batch, reply: Buffer): Exchange {
     const substitute = request.command.kind === 'exec' ? discard : ping;
     return { ...createExchange(request, batch, substitute), rewriteReply: () => reply };
   }
@@ -72,7 +81,7 @@ export class Rewriter {
     const timeoutMs = blockingTimeout(args)?.timeoutMs;
     if (!timeoutMs) return createExchange(request, batch);
     if (elapsedMs > timeoutMs + overdueMs && request.command.kind !== 'wait')
-      return this.#answer(request, batch, this.#nullReply);
+      return this.#substitute(request, batch, this.#nullReply);
     return createExchange(
       request,
       batch,
@@ -94,22 +103,23 @@ export class Rewriter {
   #scan(request: Request, batch: Batch): Exchange {
     const args = argsOf(request);
     const index = 1 + (cursorPosition(request.command.name) ?? 0);
-    const given = args[index];
-    if (given === undefined) return createExchange(request, batch);
+    const clientCursor = args[index];
+    if (clientCursor === undefined) return createExchange(request, batch);
     try {
-      const sent = createRequest(args.with(index, this.#cursors.toServer(given)));
-      const rewriteReply: Exchange['rewriteReply'] = (reply) => this.#markCursor(reply.toBuffer(), given);
+      const sent = createRequest(args.with(index, this.#cursors.toServer(clientCursor)));
+      const rewriteReply: Exchange['rewriteReply'] = (reply) =>
+        this.#markCursor(reply.toBuffer(), clientCursor);
       return { ...createExchange(request, batch, sent), rewriteReply };
     } catch (error) {
       const { code, message } = error as SwitchmasterError;
-      return this.#answer(request, batch, errorReply(code, message));
+      return this.#substitute(request, batch, errorReply(code, message));
     }
   }
 
-  #markCursor(reply: Buffer, given: string): Buffer {
+  #markCursor(reply: Buffer, clientCursor: string): Buffer {
     const [head, cursor] = /^\*2\r\n\$\d+\r\n(\d+)\r\n/.exec(reply.toString('latin1', 0, 48)) ?? [];
     if (head === undefined || cursor === undefined) return reply;
-    const marked = this.#cursors.toClient(cursor, given);
+    const marked = this.#cursors.toClient(cursor, clientCursor);
     return Buffer.concat([
       Buffer.from(`*2\r\n$${marked.length}\r\n${marked}\r\n`),
       reply.subarray(head.length),

@@ -6,10 +6,10 @@ import type { WaitSettings } from './durable.ts';
 import type { ReplicaReads } from './replica-reads.ts';
 import type { RequestQueue } from './request-queue.ts';
 
-/** Keeps a batch of large values from exceeding the limit on bytes in flight by much. */
+/** Caps the size of a batch, so that one batch cannot greatly exceed the limit on bytes in flight. */
 const maxBatchBytes = 1024 * 1024;
 
-/** Takes queued requests to the master or the replica, as far as their connections have capacity. */
+/** Sends queued requests to the master or the replica, up to the capacity of each connection. */
 export class Sender {
   readonly #resolver: Resolver;
   readonly #options: EngineOptions;
@@ -30,8 +30,8 @@ export class Sender {
   }
 
   /**
-   * `isMasterDrained`: the client has all replies of the master. Only one connection has commands in flight at a time, so
-   * no command overtakes another.
+   * Sends as many requests as possible. `isMasterDrained` is whether the client has received all replies from the
+   * master. To preserve command order, only one connection has commands in flight at a time.
    */
   send(master: Upstream | undefined, isMasterDrained: boolean): void {
     const reads = this.#reads;
@@ -48,7 +48,10 @@ export class Sender {
     }
   }
 
-  /** A master runs nothing behind a `WAIT`. Commands that wait here instead share the next one. */
+  /**
+   * Whether a `WAIT` is in flight. Later commands would block behind it anyway, so they stay queued and share the next
+   * `WAIT`.
+   */
   #awaitsConfirmation(master: Upstream): boolean {
     return this.#lastDurable?.confirmation.status === 'pending' && !master.isIdle;
   }

@@ -4,7 +4,7 @@ import { isPromotionExpected } from '../../resolver/event-loop-lag.ts';
 /** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
 const flushLength = 16_384;
 
-/** Joins the writes of one tick, because a system call per command costs more than everything else. */
+/** Combines the writes of one tick, because one system call per command would dominate the cost. */
 export class WriteBuffer {
   length = 0;
   readonly #flush: () => void;
@@ -14,10 +14,16 @@ export class WriteBuffer {
   #corks = 0;
   #isScheduled = false;
   #writesSinceReply = 0;
-  /** The last round had several writes, so the first one of this round waits for others. */
+  /**
+   * Whether the client wrote several times between the last two replies. If so, the next write is buffered, because
+   * more are likely to follow.
+   */
   #expectsMore = false;
 
-  /** `flush` is called when it is time to {@link take} the bytes. With `alwaysWaits`, that is never before the tick ends. */
+  /**
+   * `flush` is called when the bytes should be sent, and must call {@link take}. With `alwaysWaits`, writes are
+   * buffered until the end of the tick.
+   */
   constructor(flush: () => void, alwaysWaits: boolean) {
     this.#flush = flush;
     this.#alwaysWaits = alwaysWaits;
@@ -29,7 +35,8 @@ export class WriteBuffer {
     else this.#encodeText().push(chunk);
     if (this.#corks > 0) return;
     const isAlone = ++this.#writesSinceReply === 1 && !this.#expectsMore && !this.#isScheduled;
-    // Right before a promotion, a stall in the rest of this tick must not come between a write and its reply.
+    // When a promotion is imminent, wait for the end of the tick. Otherwise an event-loop stall later in this tick
+    // could delay reading the reply until after the promotion.
     const isDue = this.length >= flushLength || (isAlone && !isPromotionExpected());
     if (isDue && !this.#alwaysWaits) this.#flush();
     else this.#schedule();

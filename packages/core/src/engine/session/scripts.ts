@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 export interface Script {
   readonly text: string;
   readonly digest: string;
-  /** The server that accepted it last. */
+  /** The server on which the script was last loaded or run. */
   server: string;
 }
 
@@ -14,7 +14,7 @@ const maxBytes = 16 * 1024 * 1024;
 export class Scripts {
   /** Least recently used first. */
   readonly #byDigest = new Map<string, Script>();
-  /** Saves hashing the text of every `EVAL`. */
+  /** Avoids computing the SHA-1 digest for every `EVAL`. */
   readonly #byText = new Map<string, Script>();
   #bytes = 0;
 
@@ -49,5 +49,5 @@ export class Scripts {
   }
 }
 
-/** Any client of the process may call a script that another one has loaded. */
+/** Shared by all clients in the process, because one client may call a script that another client loaded. */
 export const processScripts: Scripts = new Scripts();

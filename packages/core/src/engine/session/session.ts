@@ -3,14 +3,16 @@ import type { Scripts } from './scripts.ts';
 import { Settings } from './settings.ts';
 import { Subscriptions } from './subscriptions.ts';
 
-/** A strict session with more state than this cannot move. */
+/** With `inFlight: 'close'` (strict mode), a session that exceeds these limits is not restored on another server. */
 const limits = { transactionBytes: 1024 * 1024, subscriptionBytes: 4 * 1024 * 1024, settings: 1000 } as const;
 
 const multi = createRequest(['MULTI']);
-/** A server refuses this for its missing argument, and then aborts the transaction at `EXEC`. */
-const refused = createRequest(['GET']);
+/**
+ * A deliberately invalid command (`GET` without a key). Queuing it makes the server abort the transaction at `EXEC`.
+ */
+const invalidCommand = createRequest(['GET']);
 
-/** The state of a connection as the client knows it: what its delivered replies have confirmed. */
+/** The connection state to restore after a failover. It is updated only when a reply is delivered to the client. */
 export class Session {
   readonly settings: Settings = new Settings();
   readonly subscriptions: Subscriptions = new Subscriptions();
@@ -25,11 +27,14 @@ export class Session {
   /** `MULTI` and the commands that the server has queued. */
   #transaction: Request[] | undefined;
   #transactionBytes = 0;
-  #isPinned = false;
+  #isTiedToServer = false;
   /** `CLIENT CACHING` applies to the next command or transaction only. */
   #caching: Args | undefined;
 
-  /** `isStrict`: the client is not told of a move, so it must not depend on anything that another server lacks. */
+  /**
+   * With `isStrict`, the client is not notified of a failover, so the session moves only if all of its state can be
+   * restored.
+   */
   constructor(options: { scripts: Scripts; sharesCredentials: boolean; isStrict: boolean }) {
     this.scripts = options.scripts;
     this.sharesCredentials = options.sharesCredentials;
@@ -51,10 +56,12 @@ export class Session {
       this.#transactionBytes > limits.transactionBytes ||
       this.subscriptions.bytes > limits.subscriptionBytes ||
       this.settings.size > limits.settings;
-    return !this.#isPinned && !isTooLarge;
+    return !this.#isTiedToServer && !isTooLarge;
   }
 
-  /** Whether a read depends on nothing but the settings, so that a replica may answer it. */
+  /**
+   * Whether there is no transaction, `WATCH`, subscription, `MONITOR` or tracking. Only then may a replica serve reads.
+   */
   get isPlain(): boolean {
     return !this.inTransaction && !this.isWatching && !this.receivesPushes;
   }
@@ -81,13 +88,16 @@ export class Session {
   failed({ command: { kind } }: Request): void {
     if (!this.#transaction || kind === 'multi' || kind === 'watch') return;
     if (kind === 'exec') this.#endTransaction(false, '');
-    else this.#queue(refused);
+    else this.#queue(invalidCommand);
   }
 
-  /** Applies a request that was rejected without a server. The rest of its transaction must not run either. */
+  /**
+   * Applies a request that the engine rejected without sending it. The transaction that contains the request must then
+   * abort.
+   */
   rejected(request: Request): void {
     const { kind } = request.command;
-    if (kind === 'multi') this.#transaction ??= [multi, refused];
+    if (kind === 'multi') this.#transaction ??= [multi, invalidCommand];
     else if (kind === 'discard') this.#endTransaction(false, '');
     else this.failed(request);
   }
@@ -129,25 +139,25 @@ export class Session {
 
   #applyClient(request: Request): void {
     const subcommand = argsOf(request, 2)[1]?.toLowerCase() ?? '';
-    // The client may pass its ID on, and the ID is another client's on the next server.
-    this.#isPinned ||= ['id', 'info', 'tracking'].includes(subcommand);
+    // These subcommands expose or use the client ID, which would identify a different client on another server.
+    this.#isTiedToServer ||= ['id', 'info', 'tracking'].includes(subcommand);
     if (subcommand === 'caching') this.#caching = argsOf(request);
     this.#set(request);
   }
 
   #set(request: Request): void {
     const args = argsOf(request);
-    this.#isPinned ||= args.length === 0;
+    this.#isTiedToServer ||= args.length === 0;
     if (this.canMove || this.settings.size <= limits.settings) this.settings.apply(args);
   }
 
   #queue(request: Request): void {
-    // The cursor in the reply to EXEC is not marked with its server.
-    this.#isPinned ||= request.command.kind === 'scan';
+    // A cursor inside an EXEC reply is not tagged with its server, so its use on another server could not be detected.
+    this.#isTiedToServer ||= request.command.kind === 'scan';
     this.#transactionBytes += request.to - request.from;
     if (!this.#isStrict) this.#transaction?.push(request);
     else if (this.canMove) this.#transaction?.push(detach(request));
-    else if (request.command.kind !== 'data') this.#isPinned = true;
+    else if (request.command.kind !== 'data') this.#isTiedToServer = true;
   }
 
   #endTransaction(hasRun: boolean, server: string): void {
@@ -173,7 +183,7 @@ export class Session {
     if (name.startsWith('evalsha')) {
       const script = this.scripts.get(first);
       if (script) this.scripts.touch(Object.assign(script, { server }));
-      else this.#isPinned = true;
+      else this.#isTiedToServer = true;
     } else if (name !== 'script') this.scripts.add(first, server);
     else if (second !== undefined && first.toLowerCase() === 'load') this.scripts.add(second, server);
   }

@@ -7,7 +7,7 @@ const clientSettings = new Set(['setname', 'tracking', 'no-evict', 'no-touch', '
 
 /** The user, protocol, database, name and modes of a connection, each as the command that sets it. */
 export class Settings {
-  /** Changes with every setting. */
+  /** Incremented whenever a setting changes. */
   version = 0;
   /** Whether the client uses client-side caching. */
   isTracking = false;
@@ -41,7 +41,7 @@ export class Settings {
     this.version++;
   }
 
-  /** The commands that restore them. */
+  /** The commands that restore the settings on a new connection. */
   toCommands(): Args[] {
     const keys = [...first, ...[...this.#commands.keys()].filter((key) => !first.includes(key))];
     const commands = keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
@@ -71,7 +71,7 @@ function settingsOf(args: Args): [key: string, command: Args][] {
   }
 }
 
-/** `HELLO 3 AUTH user password SETNAME name` sets three things. */
+/** Splits `HELLO 3 AUTH user password SETNAME name` into separate `HELLO`, `AUTH` and `CLIENT SETNAME` commands. */
 function splitHello([, protocol = '', ...options]: Args): [string, Args][] {
   const settings: [string, Args][] = [['hello', ['HELLO', protocol]]];
   for (let at = 0; at < options.length;) {

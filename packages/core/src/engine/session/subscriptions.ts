@@ -2,10 +2,10 @@ import type { Args } from '../protocol/request.ts';
 
 /** The channels, patterns and shard channels of a connection. */
 export class Subscriptions {
-  /** The total length of their names. */
+  /** The total length of all channel names and patterns. */
   bytes = 0;
   #size = 0;
-  /** By the command that subscribes. */
+  /** Keyed by `SUBSCRIBE`, `PSUBSCRIBE` or `SSUBSCRIBE`. */
   readonly #names = new Map<string, Set<string>>();
 
   get isEmpty(): boolean {
@@ -35,7 +35,7 @@ export class Subscriptions {
     this.bytes = this.#size = 0;
   }
 
-  /** The commands that restore them. */
+  /** The commands that restore the subscriptions on a new connection. */
   toCommands(): Args[] {
     return [...this.#names].filter(([, { size }]) => size > 0).map(([command, names]) => [command, ...names]);
   }
