@@ -37,7 +37,8 @@ export class Registry implements AsyncDisposable {
     );
     const listen = `127.0.0.1:${await freePort()}`;
     const args = ['--yes', 'verdaccio@6.5', '--config', config, '--listen', listen];
-    // Own process group, so that it can be stopped as a whole: npx does not forward signals.
+    // Start a new process group, so that all its processes can be stopped together: npx does not forward
+    // signals.
     const child = spawn('npx', args, { cwd: folder, stdio: 'ignore', detached: true });
     const stop = async (): Promise<void> => {
       if (child.pid === undefined || child.exitCode !== null) return;

@@ -7,7 +7,10 @@ import type { Client, Library, Pool } from './library.ts';
 import { assertNoCache, hasAddress, parseOptions, type ClientConfig, type ClientOptions } from './options.ts';
 import { SocketManager, type Context } from './socket/socket-manager.ts';
 
-/** A resolver that a client has created outlives the last connection by this long, for a client that is about to retry. */
+/**
+ * A resolver that the client created stays open this long after the last connection closes, so a retry can
+ * reuse it.
+ */
 const graceMs = 1000;
 
 export function createFailoverClient(
@@ -42,7 +45,7 @@ function createContext(library: Library, source: Resolver | Deployment, options:
   return { library, lease, identity };
 }
 
-/** The database in the resolver's URL is the default. */
+/** If `options.database` is not set, uses the database number from the resolver's URL. */
 function withDatabase({ lease }: Context, options: ClientOptions): ClientOptions {
   const { database = lease.database } = options;
   return database === undefined ? options : { ...options, database };
@@ -59,7 +62,8 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
     duplicate(this: Client, overrides: ClientOptions = {}): Client {
       const duplicate = (options: object): Client => original.duplicate.call(this, options);
       if (hasAddress(overrides)) return duplicate({ socket: undefined, ...overrides });
-      // node-redis adds the other options itself, and takes `commandOptions` from the view.
+      // node-redis copies the parent's other options itself. It takes `commandOptions` from `this`, which may
+      // be the result of `withCommandOptions()`.
       const parent = { ...config, library: inheritedByConfig(config.library) };
       return createClient(context, parseOptions(overrides, parent), duplicate);
     },
@@ -74,8 +78,9 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
 }
 
 /**
- * `RESET` switches to the `default` user, and node-redis authenticates again only if it has a provider. It reads that option
- * synchronously, so the resolver's credentials are lent for the duration of the call.
+ * `RESET` switches the connection to the `default` user, and node-redis authenticates again only if the
+ * option `credentialsProvider` is set. `reset()` reads the option synchronously, so this function sets a
+ * provider of the resolver's credentials just for that call.
  */
 function resetKeepingUser(
   { options }: Client,
@@ -92,14 +97,14 @@ function resetKeepingUser(
   }
 }
 
-/** The node-redis options that `parseOptions()` reads. */
+/** The parent's node-redis options that `parseOptions()` needs in order to validate and configure a duplicate. */
 function inheritedByConfig(options: ClientOptions): ClientOptions {
   const { disableOfflineQueue, clientSideCache, emitInvalidate } = options;
   return { disableOfflineQueue, clientSideCache, emitInvalidate };
 }
 
 function lifecycleMethods(original: Client, sockets: SocketManager): object {
-  /** node-redis' `QUIT` would wait forever for a master. */
+  /** Calls `close()`, because node-redis' own `quit()` would wait forever while there is no master. */
   async function quit(this: Client): Promise<string> {
     await this.close();
     return 'OK';
@@ -107,7 +112,8 @@ function lifecycleMethods(original: Client, sockets: SocketManager): object {
   return {
     async connect(this: Client): Promise<Client> {
       const connect = (): Promise<Client> => original.connect.call(this);
-      // For an open client, node-redis rejects.
+      // If the client is already open, call the original `connect()` directly so that it rejects with its
+      // usual error.
       await (this.isOpen ? connect() : sockets.connect(selfOf(this), connect));
       return this;
     },
@@ -118,7 +124,7 @@ function lifecycleMethods(original: Client, sockets: SocketManager): object {
       try {
         original.destroy.call(this);
       } catch {
-        // After `close()`, version 5 rejects the pending commands and then throws.
+        // If `close()` was called first, node-redis 5 rejects the pending commands and then throws.
         sockets.destroy();
       }
     },
@@ -142,11 +148,11 @@ function createPool(context: Context, config: ClientConfig, poolOptions: object)
     sockets.libraryOptions as never,
     poolOptions as never,
   ) as Pool;
-  // With this listener, an error that the application does not listen for cannot end the process.
+  // Prevents an unhandled `error` event from crashing the process.
   pool.on('error', () => {});
   const { connect, execute, close, destroy } = pool;
   const destroyAndThrow = async (error: unknown): Promise<never> => {
-    // Version 5 stays open if two of its clients fail in the same tick.
+    // A node-redis 5 pool stays open if two of its clients fail to connect in the same tick.
     await setImmediate();
     if (pool.isOpen) pool.destroy();
     throw error;
@@ -157,7 +163,8 @@ function createPool(context: Context, config: ClientConfig, poolOptions: object)
       await sockets.connect(pool, () => connect.call(pool).catch(destroyAndThrow));
       return pool;
     },
-    // Only `execute()` reveals the pool's clients, and no command is sent without it.
+    // The pool exposes its clients only through `execute()`. Every command goes through that method, so each
+    // client is attached before its first command.
     execute: (run: (client: Client) => unknown) =>
       execute.call(pool, (client) => {
         sockets.attach(client);

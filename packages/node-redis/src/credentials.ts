@@ -16,12 +16,15 @@ interface StreamingProvider {
   subscribe(listener: { onNext(): void; onError(): void }): Promise<[Credentials, { dispose(): void }]>;
 }
 
-/** A client's current credentials, for its resolver and for reconnecting. */
+/** Tracks a client's current credentials, which its resolver and its reconnect attempts use. */
 export class ClientIdentity {
-  /** Read at each connection, because an application may change `client.options.password`. */
+  /** Read again for every new connection, because an application may change `client.options.password`. */
   options: CredentialOptions;
   readonly #provider: TrackedProvider | undefined;
-  /** The password of a later `AUTH`, and the value of `options.password` that it replaces. */
+  /**
+   * Set when the application sends `AUTH`: `to` is the new password, and `from` was `options.password` at
+   * that time. The new password is used until `options.password` changes.
+   */
   #rotated: { readonly from: string | undefined; readonly to: string | undefined } | undefined;
 
   constructor(options: CredentialOptions) {
@@ -34,7 +37,10 @@ export class ClientIdentity {
     return (this.#provider?.pendingCalls ?? 0) > 0;
   }
 
-  /** The resolver option `node.credentials` or `sentinel.credentials`. `prefix` starts the option names in errors. */
+  /**
+   * Returns a value for the resolver option `node.credentials` or `sentinel.credentials`. Error messages
+   * prepend `prefix` (such as `nodeClientOptions.`) to option names.
+   */
   forResolver(prefix = ''): CredentialsProvider {
     if (this.#provider) return providerCredentials(this.#provider, `${prefix}credentialsProvider`);
     const names = { username: `${prefix}username`, password: `${prefix}password` };
@@ -46,7 +52,10 @@ export class ClientIdentity {
     return credentials.username || credentials.password ? credentials : undefined;
   }
 
-  /** An `AUTH` as another user is ignored: duplicates share the resolver, and must not get that user's permissions. */
+  /**
+   * Records the password of an `AUTH` command. An `AUTH` for a different user is ignored, because the
+   * client's duplicates share these credentials and must not gain that user's permissions.
+   */
   onAuth({ username, password }: Credentials): void {
     if ((username || 'default') !== (this.options.username || 'default')) return;
     this.#rotated = { from: this.options.password, to: password };
@@ -63,7 +72,7 @@ export function isStreaming(provider: AsyncProvider | StreamingProvider): provid
   return !('credentials' in provider);
 }
 
-/** Gives both kinds of provider one interface. */
+/** Wraps an async or a streaming provider in the async interface, and counts the calls that are pending. */
 class TrackedProvider implements AsyncProvider {
   pendingCalls = 0;
   readonly #provider: AsyncProvider | StreamingProvider;
@@ -86,7 +95,10 @@ class TrackedProvider implements AsyncProvider {
   }
 }
 
-/** Resolvers share their monitoring connections only if they have the same provider object. */
+/**
+ * One wrapper per provider, because resolvers share monitoring connections only if they have the same
+ * provider object.
+ */
 const tracked = new WeakMap<object, TrackedProvider>();
 
 function track(provider: AsyncProvider | StreamingProvider): TrackedProvider {

@@ -31,7 +31,7 @@ export type {
  * Creates a client of the package `redis` that follows the master through failovers. It has node-redis' own API and
  * options, except for those that set an address. Call `connect()` as usual.
  *
- * Pass a resolver, or resolver options or a URL. In the latter cases the client creates its own resolver and closes it.
+ * Pass a resolver, or resolver options or a URL. With options or a URL, the client creates and closes its own resolver.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  *

@@ -5,7 +5,11 @@ import type { Client } from './library.ts';
  * Every private member of node-redis that this package uses. The `assert…` functions check them when an object is created.
  */
 
-/** Clients, pools and sentinel objects are views of `_self`, so a method that is set there applies to all their views. */
+/**
+ * node-redis returns clients, pools and sentinel objects as "views": objects that inherit from a shared
+ * `_self`. Methods such as `withTypeMapping()` create more views. A method that is set on `_self` applies to
+ * all of them.
+ */
 export function selfOf<T extends object>(view: T): T {
   return (view as { readonly _self: T })['_self'];
 }
@@ -16,7 +20,7 @@ export function originalOf<T extends object>(view: T): T {
 }
 
 interface ClientInternals {
-  /** Since version 5.9, for node-redis' own maintenance handover. */
+  /** Added in node-redis 5.9, which uses them to switch sockets during server maintenance. */
   _pause?(): void;
   _unpause?(): void;
   _getQueue?(): { readonly pendingCount?: number; flushAll(error: Error): void };
@@ -42,7 +46,7 @@ export function rejectQueued(client: Client, error: Error): void {
 
 export type Batch = readonly { readonly args: readonly unknown[] }[];
 
-/** Transactions and pipelines do not go through `sendCommand()`. */
+/** Intercepts transactions and pipelines, which do not go through `sendCommand()`. */
 export function wrapBatches(
   client: Client,
   wrapper: (kind: 'multi' | 'pipeline', commands: Batch, send: () => Promise<unknown>) => Promise<unknown>,
@@ -76,7 +80,7 @@ export type Command<T> = (client: Client) => Promise<T>;
 
 type Execute = <T>(isReadOnly: boolean | undefined, command: Command<T>) => Promise<T>;
 
-/** A sentinel object or a lease runs each of its commands through `_execute()`. */
+/** Runs a command through `_execute()`, as node-redis does on a sentinel object or a leased client. */
 export function execute<T>(target: object, isReadOnly: boolean | undefined, command: Command<T>): Promise<T> {
   return (target as { _execute: Execute })['_execute'](isReadOnly, command);
 }
@@ -89,7 +93,10 @@ export function isExecuteReplaced(sentinel: object): boolean {
   return Object.hasOwn(selfOf(sentinel), '_execute');
 }
 
-/** What a `RedisSentinelClient` calls on the first argument of its constructor. */
+/**
+ * The interface that node-redis' `RedisSentinelClient` (a leased client) expects of its first constructor
+ * argument.
+ */
 export interface LeaseBackend<Handle> {
   readonly isOpen: boolean;
   readonly isReady: boolean;
@@ -104,7 +111,10 @@ export type LeaseClass = new <Handle>(
   commandOptions: object | undefined,
 ) => object;
 
-/** Version 5 does not export the class. The original `use()` creates an instance without connecting. */
+/**
+ * Returns the class `RedisSentinelClient`, which node-redis 5 does not export. The original `use()` creates
+ * an instance without connecting, so the class is taken from that instance.
+ */
 export function leaseClassOf(sentinel: object): Promise<LeaseClass> {
   const original = originalOf(sentinel) as {
     readonly use: (this: object, run: (lease: object) => unknown) => Promise<LeaseClass>;
@@ -127,7 +137,7 @@ export function isSentinelClass(value: unknown): value is SentinelClass {
   return typeof value === 'function' && typeof Reflect.get(value, 'factory') === 'function';
 }
 
-/** The file of `@redis/client` whose default export is that class. */
+/** The file of `@redis/client` whose default export is `RedisSentinel`. */
 export const sentinelFile: RegExp = /[\\/]lib[\\/]sentinel[\\/]index\.js$/;
 
 /** @throws SwitchmasterError `INVALID_OPTION`. */

@@ -34,7 +34,7 @@ export interface Client extends EventEmitter {
   multi(): object;
   watch(keys: unknown): Promise<unknown>;
   scan(cursor: unknown, options?: object): Promise<{ cursor: string | Buffer; keys: unknown }>;
-  /** Sends `RESET` if the client has a `WATCH`, a subscription or another database. */
+  /** Sends `RESET` if the client is watching keys, has subscriptions or has selected another database. */
   resetIfDirty(): Promise<unknown> | undefined;
 }
 
@@ -46,7 +46,10 @@ export interface Pool extends EventEmitter {
   readonly destroy: (this: Pool) => void;
 }
 
-/** The default of `commandOptions.timeout`. Version 6, which is the first to export `RedisSentinel`, has one. */
+/**
+ * The default of `commandOptions.timeout`: 5 s in node-redis 6, none in 5. Only version 6 exports
+ * `RedisSentinel`.
+ */
 export function defaultCommandTimeoutMs(library: Library): number | undefined {
   return 'RedisSentinel' in library ? 5000 : undefined;
 }

@@ -9,7 +9,10 @@ import type { CredentialOptions } from './credentials.ts';
 
 /** The options that switchmaster adds to `createClient()`, `createClientPool()` and `createSentinel()`. */
 export interface SwitchmasterClientOptions {
-  /** Acknowledges a write only when replicas have it, so that it survives a crash of the master. Otherwise it is rejected. */
+  /**
+   * Resolves a write only after replicas confirm it, so that it survives a master crash. Rejects unconfirmed
+   * writes.
+   */
   readonly durable?: DurableOptions | undefined;
   /** Sends reads to a replica, except for a short time after the client's own writes. Default: `false`. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
@@ -21,7 +24,10 @@ export interface SocketOptions {
   readonly connectTimeout?: number | undefined;
   /** Closes a connection that has been idle for this many milliseconds. Default: never. */
   readonly socketTimeout?: number | undefined;
-  /** Called when a connection is lost or an attempt fails, but not in a planned failover. Default: never give up. */
+  /**
+   * Called when a connection is lost or an attempt fails, but not in a planned failover. Default: retry
+   * forever.
+   */
   readonly reconnectStrategy?: false | number | ReconnectStrategy | undefined;
 }
 
@@ -41,13 +47,19 @@ export type FollowingOptions<Own> = Omit<Own, Extract<keyof Own, 'url' | 'socket
     readonly repeat?: boolean | undefined;
   };
 
-/** The options that this package reads and node-redis never sees. The last three are set only for sentinel objects. */
+/**
+ * The options that this package handles and does not pass to node-redis. `prefer`, `masterTimeoutMs` and
+ * `sharesWrites` are set only for the clients of a sentinel object.
+ */
 interface OwnOptions extends SwitchmasterClientOptions {
   readonly role?: 'master' | 'replica' | undefined;
   readonly repeat?: boolean | undefined;
   readonly prefer?: AdapterStreamOptions['prefer'];
   readonly masterTimeoutMs?: number | undefined;
-  /** A duplicate and its original read each other's writes. */
+  /**
+   * With `readReplicas`: after a write by the duplicate or by its parent, both read from the master for a
+   * short time.
+   */
   readonly sharesWrites?: boolean | undefined;
 }
 
@@ -76,7 +88,8 @@ export function hasAddress({ url, socket }: ClientOptions): boolean {
 }
 
 /**
- * `parent` is the client whose `duplicate()` or `createPool()` was called.
+ * Validates and splits the options. `parent` is the config of the client whose `duplicate()` or
+ * `createPool()` was called.
  *
  * @throws SwitchmasterError `INVALID_OPTION`.
  */

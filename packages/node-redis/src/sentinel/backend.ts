@@ -7,7 +7,7 @@ import { Connections, type NodeType } from './connections.ts';
 import type { NodeConnection } from './node-connection.ts';
 import { optionNames, parseSentinelOptions, type SentinelConfig, type SentinelOptions } from './options.ts';
 
-/** The sentinel object that a backend works for. */
+/** The node-redis sentinel object that owns a backend and emits its events. */
 export interface BackendOwner extends EventEmitter {
   readonly clientSideCache?: { onPoolClose(): void } | undefined;
 }
@@ -40,7 +40,10 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     this.keyPrefix = this.#config.keyPrefix;
   }
 
-  /** Before `connect()` and after `close()` their clients are closed, and reject commands as node-redis' do. */
+  /**
+   * Created on first access. Before `connect()` and after `close()`, the clients are closed and reject all
+   * commands.
+   */
   get connections(): Connections {
     return (this.#connections ??= this.#createConnections());
   }
@@ -79,7 +82,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
       await connections.connect();
     } catch (cause) {
       const error = renameOptionsInError(cause as Error, optionNames);
-      // After `destroy()` and another `connect()`, the current connections belong to that call.
+      // If `destroy()` and `connect()` were called in the meantime, leave the newer connections alone.
       if (this.#connections === connections) this.#detach()?.destroy(error);
       throw error;
     }
@@ -92,7 +95,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     await connections.close().finally(() => this.#closing.delete(connections));
   }
 
-  /** Also ends a `close()` that still waits for replies. */
+  /** Also destroys connections that `close()` is still draining. */
   destroy(): void {
     for (const connections of [this.#detach(), ...this.#closing]) connections?.destroy();
   }
@@ -148,7 +151,10 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return connections;
   }
 
-  /** `error` always reports that there is no master. It reports a lost connection only with `passthroughClientErrorEvents`. */
+  /**
+   * Always emits `client-error`. Emits `error` if no master can be found; for other errors, such as a lost
+   * connection, only if `passthroughClientErrorEvents` is set.
+   */
   #emitError(type: NodeType, cause: Error, isLoss: boolean): void {
     const error = renameOptionsInError(cause, optionNames);
     this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });

@@ -5,13 +5,16 @@ import type { Backend } from './backend.ts';
 import { isSentinelOnlyOption } from './options.ts';
 import type { Extension, Sentinel } from './patch.ts';
 
-/** A sentinel object, a lease, or a view of either. */
+/**
+ * A sentinel object, a leased client, or an object derived from either by a method such as
+ * `withCommandOptions()`.
+ */
 interface View {
   readonly commandOptions: object | undefined;
   withCommandOptions(options: object): View;
 }
 
-/** Gives the result of our `createSentinel()`, and its leases, all methods of an ordinary client as well. */
+/** Adds all methods of an ordinary client to the result of our `createSentinel()` and to its leased clients. */
 export const clientMethods: Extension = {
   sentinel(self, backend) {
     Object.assign(self, lifecycleMethods(backend), {
@@ -51,7 +54,10 @@ const sharedOptions = new Set([
   'readReplicas',
 ]);
 
-/** With options that only a client has, such as `database` or the connection's `name`, the duplicate is an ordinary client. */
+/**
+ * Builds `duplicate()`. It returns an ordinary client instead of a sentinel object if the overrides are
+ * client options, such as `database` or the connection's `name`.
+ */
 function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrides?: object) => unknown {
   const { duplicate } = self as Sentinel & { readonly duplicate: (overrides: object) => unknown };
   return function (overrides = {}) {
@@ -70,11 +76,17 @@ function addClientMethods(self: object, client: () => Client): void {
   for (const name of missing) Object.defineProperty(self, name, forwardMember(name, client));
 }
 
-/** By class, because a client has more than a thousand members and each `use()` creates a lease. */
+/**
+ * Cached per class, because a client has more than a thousand members and every `use()` creates a new leased
+ * client.
+ */
 const missingMembers = new WeakMap<object, readonly string[]>();
 
 const commandMethods = {
-  /** In version 5, the original ignores the options and `withTypeMapping()` changes all views. */
+  /**
+   * In node-redis 5, the original method ignores `options`, and `withTypeMapping()` also affects the parent
+   * object.
+   */
   withCommandOptions(this: View, options: object): View {
     return Object.create(this, { commandOptions: { value: { ...this.commandOptions, ...options } } }) as View;
   },
@@ -94,7 +106,10 @@ const commandMethods = {
   },
 };
 
-/** A client's transaction, which also takes a sentinel's `addCommand(isReadonly, args)` and waits for a master. */
+/**
+ * Builds `multi()`. It returns an ordinary client's transaction, extended to accept the sentinel object's
+ * `addCommand(isReadonly, args)` and to wait for a master in `exec()`.
+ */
 function multiMethod(client: () => Client): (this: View) => object {
   return function () {
     const multi = viewOf(client(), this).multi() as Record<string, (...args: unknown[]) => Promise<unknown>>;
@@ -115,7 +130,10 @@ function withoutReadOnlyFlag(args: unknown[]): unknown[] {
   return Array.isArray(args[0]) ? args : args.slice(1);
 }
 
-/** Any other method is a command, which keeps its place in the order while there is no master. */
+/**
+ * Whether a method is called immediately. All other methods are commands, which are queued in order during an
+ * outage.
+ */
 function isSynchronous(name: string): boolean {
   const others = /^(?:createPool|duplicate|destroy|legacy|ref|unref|setDirtyWatch|getPubSubListeners)$/;
   return name in EventEmitter.prototype || name.endsWith('Iterator') || others.test(name);

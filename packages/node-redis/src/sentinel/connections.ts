@@ -105,7 +105,10 @@ export class Connections {
     }
   }
 
-  /** Without the cache: a value that is read under `WATCH` must come from the server. */
+  /**
+   * Opens a connection without the client-side cache, because a value read under `WATCH` must come from the
+   * server.
+   */
   #openToMaster(): NodeConnection {
     return this.#openDuplicate('MASTER', { clientSideCache: undefined, sharesWrites: true });
   }

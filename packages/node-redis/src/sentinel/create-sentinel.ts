@@ -10,7 +10,7 @@ import { patchSentinel, type Sentinel } from './patch.ts';
 export interface SentinelMethods<Client> {
   /** Calls `run` with an exclusive connection from a pool of `masterPoolSize`. */
   use<T>(run: (client: Client & SentinelCommands) => Promise<T>): Promise<T>;
-  /** Takes an exclusive connection from that pool. Call `release()` to return it. */
+  /** Takes an exclusive connection from the same pool as `use()`. Call `release()` to return it. */
   acquire(): Promise<Client & SentinelCommands & { release(): Promise<void> | undefined }>;
   /** The address of the master, or `undefined` while there is no connection to it. */
   getMasterNode(): NodeAddress | undefined;
@@ -42,7 +42,8 @@ export type SentinelClient<Client> = {
 
 export function createFailoverSentinel(library: Library, options: SentinelOptions): Sentinel {
   const created = library.createSentinel(options as never) as Sentinel;
-  // The preload hook has patched it, without the methods of a client.
+  // If the preload hook has already patched the object, it lacks the client methods, so start from an
+  // unpatched copy.
   const sentinel = isExecuteReplaced(created) ? newSentinelLike(created, options) : created;
   try {
     return patchSentinel(sentinel, library, options, clientMethods);

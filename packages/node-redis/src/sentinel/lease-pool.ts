@@ -1,6 +1,6 @@
 import type { NodeConnection } from './node-connection.ts';
 
-/** The connections that `use()` and `acquire()` lend for exclusive use. They are opened on demand. */
+/** The pool of exclusive connections for `use()` and `acquire()`. Connections are opened on demand. */
 export class LeasePool {
   readonly #open: () => NodeConnection;
   readonly #discard: (connection: NodeConnection) => void;

@@ -6,7 +6,7 @@ export interface NodeConnectionOptions {
   readonly masterTimeoutMs: number;
   /** Returns the reason why there is no master, or `undefined` if there is one. */
   readonly diagnose: () => Error | undefined;
-  /** `isLoss`: the error ended a working connection. Otherwise an attempt to connect has failed. */
+  /** `isLoss` is true if the error closed a working connection, and false if a connection attempt failed. */
   readonly onError: (error: Error, isLoss: boolean) => void;
 }
 

@@ -46,7 +46,10 @@ export const optionNames: Readonly<Record<string, string>> = {
   'sentinel.tls': 'sentinelClientOptions.socket.tls',
 };
 
-/** The options that a sentinel object has and a client has not, except for `name`. */
+/**
+ * The options that exist only for a sentinel object. `name` is not listed, because a client has an option
+ * `name` too.
+ */
 const sentinelOnlyOptions = new Set([
   'sentinelRootNodes',
   'nodeClientOptions',
@@ -67,10 +70,13 @@ export function isSentinelOnlyOption(name: string): boolean {
 /** node-redis retries discovery once a second. */
 export const discoveryIntervalMs = 1000;
 
-/** Socket options that the clients keep. */
+/** Socket options that are passed on to the clients. */
 const keptSocketOptions = new Set(['connectTimeout', 'socketTimeout', 'keepAlive', 'noDelay']);
 
-/** `reconnectStrategy` is among them because a sentinel object goes on to the next master whatever it returns. */
+/**
+ * Socket options that have no effect. node-redis' sentinel object connects to the next master regardless of
+ * what `reconnectStrategy` returns, so that option is ignored too.
+ */
 const ignoredSocketOptions = new Set([
   'host',
   'port',

@@ -11,7 +11,10 @@ import { invoke, type Library } from '../library.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
 
-/** The result of node-redis' `createSentinel()`, or a view of it such as `withTypeMapping()`. */
+/**
+ * The result of node-redis' `createSentinel()`, or an object derived from it by a method such as
+ * `withTypeMapping()`.
+ */
 export interface Sentinel extends BackendOwner {
   readonly commandOptions: object | undefined;
 }
@@ -104,12 +107,18 @@ function leaseMethods(backend: Backend, extension: Extension | undefined): objec
   };
 }
 
-/** The original adds `keyPrefix`, and our clients would add it a second time. */
+/**
+ * Replaces node-redis' `watch()`, which adds `keyPrefix`. The underlying client would add the prefix a second
+ * time.
+ */
 function watch(this: object, keys: unknown): Promise<unknown> {
   return execute(this, false, (client) => client.watch(keys));
 }
 
-/** The original throws at a failover. Here the scan restarts on the new master. */
+/**
+ * Replaces node-redis' `scanIterator()`, which throws on a failover. This version restarts the scan on the
+ * new master.
+ */
 async function* scanIterator(this: Sentinel, options?: { readonly cursor?: unknown }): AsyncGenerator {
   const { commandOptions = {} } = this;
   let cursor = options?.cursor ?? '0';

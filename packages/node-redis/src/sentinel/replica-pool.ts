@@ -1,7 +1,10 @@
 import { addressKey, sameAddress, type NodeAddress, type Replica } from '@switchmaster/core';
 import type { NodeConnection } from './node-connection.ts';
 
-/** The connections of `replicaPoolSize`: the same number for each replica, as replicas come and go. */
+/**
+ * Keeps `replicaPoolSize` connections open to each replica, and updates them when replicas are added or
+ * removed.
+ */
 export class ReplicaPool {
   readonly #size: number;
   readonly #open: (replica: NodeAddress) => NodeConnection;

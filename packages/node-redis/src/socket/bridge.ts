@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { FailoverStream } from '@switchmaster/core';
 import { pushChunk } from '@switchmaster/core/adapter';
 
-/** What the client of a socket learns about it. */
+/** Receives the state changes of a bridged socket on behalf of its client. */
 export interface BridgeListener {
   /** {@link SocketBridge.mustPause} may have changed. */
   onFlowChange(): void;
@@ -21,19 +21,25 @@ const discard = '*1\r\n$7\r\nDISCARD\r\n';
 
 let lastReferenced: SocketBridge | undefined;
 
-/** Connects a `net.Socket` that node-redis has created, and that never dials, to a failover stream. */
+/**
+ * Forwards data between a failover stream and a `net.Socket` created by node-redis. The socket itself never
+ * connects.
+ */
 export class SocketBridge {
   readonly socket: Socket;
   readonly stream: FailoverStream;
-  /** A client of a pool listens only after its first use. */
+  /** For a client of a pool, this is `undefined` until the client is first used. */
   listener: BridgeListener | undefined;
   state: 'connecting' | 'online' | 'offline' | 'closed' = 'connecting';
   readonly #idleTimeoutMs: number | undefined;
   #hasReplied = false;
   #isInTransaction = false;
-  #owesDrain = false;
+  #mustEmitDrain = false;
 
-  /** Finds a client's bridge. node-redis keeps its socket private, but `ref()` and `unref()` are passed on to it. */
+  /**
+   * Finds a client's bridge. node-redis keeps its socket private, but forwards `ref()` and `unref()` to the
+   * socket, and our versions of those methods record their bridge in `lastReferenced`.
+   */
   static referencedBy(refOrUnref: () => void): SocketBridge | undefined {
     lastReferenced = undefined;
     refOrUnref();
@@ -46,7 +52,8 @@ export class SocketBridge {
     this.socket = socket;
     this.stream = stream;
     this.#idleTimeoutMs = idleTimeoutMs;
-    // The stream's own connect timeout says why there is no connection.
+    // Disable node-redis' connect timeout: the stream has its own, whose error explains why there is no
+    // connection.
     socket.setTimeout(0);
     Object.defineProperties(socket, Object.getOwnPropertyDescriptors(socketMembers(this)));
     stream.on('connect', () => {
@@ -74,10 +81,14 @@ export class SocketBridge {
     return this.state !== 'online' || this.stream.isHeld || this.stream.writableNeedDrain;
   }
 
-  /** node-redis checks this after each command. It does not resume a handshake, and version 5 lets `asap()` split a transaction. */
+  /**
+   * Whether node-redis should stop writing until `drain`; it checks this after each command. Always false
+   * during the handshake, which node-redis would not resume, and inside a transaction, where node-redis 5
+   * could insert an `asap()` command.
+   */
   get mustEndBatch(): boolean {
     if (!this.#hasReplied || this.#isInTransaction || !this.stream.writableNeedDrain) return false;
-    return (this.#owesDrain = true);
+    return (this.#mustEmitDrain = true);
   }
 
   beginBatch(): void {
@@ -114,12 +125,12 @@ export class SocketBridge {
 
   #onFlowChange(): void {
     this.listener?.onFlowChange();
-    if (!this.#owesDrain || this.mustPause) return;
-    this.#owesDrain = false;
+    if (!this.#mustEmitDrain || this.mustPause) return;
+    this.#mustEmitDrain = false;
     this.socket.emit('drain');
   }
 
-  /** `socketTimeout` does not count an outage. */
+  /** The idle timer (`socketTimeout`) is stopped during an outage. */
   #resetIdleTimer(): void {
     if (this.#idleTimeoutMs) this.socket.setTimeout(this.state === 'online' ? this.#idleTimeoutMs : 0);
   }

@@ -13,8 +13,9 @@ import type { Client } from '../library.ts';
 import { SocketBridge, type BridgeListener } from './bridge.ts';
 
 /**
- * Keeps a client in line with its current socket. The socket stays open through failovers, so this class pauses the client's
- * queue, and reports outages and moves through `isReady` and the client's usual events.
+ * Keeps a client's state in sync with its current socket. The socket stays open across failovers, so this
+ * class pauses the client's queue, and reports outages and master changes through `isReady` and the client's
+ * usual events.
  */
 export class ClientLink implements BridgeListener {
   readonly #client: Client;
@@ -31,7 +32,7 @@ export class ClientLink implements BridgeListener {
     this.#client = selfOf(client);
     this.#original = originalOf(client);
     this.#isRef = isRef;
-    // With this listener, an error that the application does not listen for cannot end the process.
+    // Prevents an unhandled `error` event from crashing the process.
     client.on('error', () => {});
     client.on('connect', () => this.#attach());
     client.on('ready', () => this.onFlowChange());
@@ -42,7 +43,10 @@ export class ClientLink implements BridgeListener {
     if (client.isOpen) this.#attach();
   }
 
-  /** The commands that wait in node-redis' queue. It does not report their size, so that is estimated from a sample. */
+  /**
+   * The commands in node-redis' queue. node-redis does not report their size in bytes, so the size is
+   * estimated from the commands enqueued during the current pause.
+   */
   get queued(): HeldCommands | undefined {
     const pending = pendingCountOf(this.#client);
     if (pending === undefined) return undefined;
@@ -51,7 +55,10 @@ export class ClientLink implements BridgeListener {
     return { commands, bytes: Math.round((sample.bytes * commands) / (sample.commands || 1)) };
   }
 
-  /** A client without a socket is paused too: version 5 would write to the dead socket, and mismatch the later replies. */
+  /**
+   * Pauses or resumes the client's queue. A client whose socket has closed is paused too: node-redis 5 would
+   * write to the closed socket, and then match later replies to the wrong commands.
+   */
   onFlowChange(): void {
     const bridge = this.#bridge;
     const isClosed = !bridge || bridge.state === 'closed';
@@ -73,13 +80,19 @@ export class ClientLink implements BridgeListener {
     if (this.#client.isOpen) this.#client.emit('reconnecting');
   }
 
-  /** Applications repeat their setup on `ready`, for example to load scripts. */
+  /**
+   * Emits the events of a reconnect, because applications repeat their setup on `ready`, for example to load
+   * scripts.
+   */
   onMove(wasOffline: boolean): void {
     const events = wasOffline ? ['connect', 'ready'] : ['reconnecting', 'connect', 'ready'];
     for (const event of events) if (this.#client.isOpen && this.#isSocketReady) this.#client.emit(event);
   }
 
-  /** The next socket will not know the watched keys, so no transaction that relies on them may be sent there. */
+  /**
+   * `WATCH` state is lost with the socket, so transactions that depend on `WATCH` must not be sent on the
+   * next socket.
+   */
   onClose(): void {
     this.onFlowChange();
     const client = this.#client;
@@ -136,7 +149,10 @@ export class ClientLink implements BridgeListener {
   }
 }
 
-/** The stream sends its own errors as RESP error replies. */
+/**
+ * The stream encodes its own errors as RESP error replies. This restores the original error's details and
+ * rethrows.
+ */
 function rethrow(error: unknown): never {
   restoreError(error);
   throw error;

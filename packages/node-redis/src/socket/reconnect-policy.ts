@@ -8,7 +8,10 @@ export class ReconnectPolicy {
   readonly #strategy: ReconnectStrategy;
   readonly #isWaitingForCredentials: () => boolean;
   readonly #decided = new WeakMap<Error, Decision>();
-  /** The client or pool whose `connect()` is pending, and the error that ended it because nobody listens for errors. */
+  /**
+   * The client or pool whose `connect()` is pending. `failure` is the error that aborted the `connect()`
+   * because the application has no `error` listener.
+   */
   #connecting: { readonly owner: EventEmitter; failure?: Error } | undefined;
 
   constructor(
@@ -32,19 +35,19 @@ export class ReconnectPolicy {
     }
   }
 
-  /** Sets the decision for an error with which we are about to destroy a socket. */
+  /** Presets what `next()` returns for `error`. Call it before destroying a socket with that error. */
   decide(error: Error, decision: Decision): Error {
     this.#decided.set(error, decision);
     return error;
   }
 
-  /** The `reconnectStrategy` that node-redis gets. */
+  /** The `reconnectStrategy` that is passed to node-redis. */
   next(retries: number, cause: Error): Decision {
     const decided = this.#decided.get(cause);
     if (decided !== undefined) return decided;
     const decision = this.#strategy(retries, cause);
     const connecting = this.#connecting;
-    // One of the listeners is ours.
+    // This package adds one `error` listener, so the application has its own only if there are at least two.
     const isHandled = !connecting || connecting.owner.listenerCount('error') > 1;
     if (isHandled || typeof decision !== 'number' || this.#isWaitingForCredentials()) return decision;
     connecting.failure ??= cause;

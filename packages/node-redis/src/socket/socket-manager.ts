@@ -19,7 +19,10 @@ export interface Context {
   readonly identity: ClientIdentity;
 }
 
-/** `close()` gives up after a second without a connection, or two seconds of a hold. */
+/**
+ * `close()` stops waiting for replies after one second without a connection, or after commands have been held
+ * for two seconds. Each poll adds two strikes in the first case and one in the second.
+ */
 const closePollMs = 500;
 const maxCloseStrikes = 4;
 
@@ -36,7 +39,7 @@ export class SocketManager {
   #isDestroyed = false;
   #abortConnect: ((error: Error) => void) | undefined;
   #canPause = true;
-  /** Sockets that broke under a client that cannot be paused. */
+  /** The number of sockets that failed while their client could not be paused. See `#failOnce()`. */
   #brokenSockets = 0;
 
   constructor(context: Context, config: ClientConfig, kind: 'client' | 'pool') {
@@ -51,19 +54,21 @@ export class SocketManager {
     const socket = {
       ...this.#config.socket,
       reconnectStrategy: (retries: number, cause: Error) => this.#policy.next(retries, cause),
-      // It never calls back, so the socket itself connects to nothing.
+      // This DNS lookup never calls back, so the socket itself never connects.
       lookup() {},
       ...streamOptions(
         (created) => this.#open(created),
         (destroyed, error) => this.#onDestroyed(destroyed, error),
       ),
     };
-    // For node-redis' tracing. They are not enumerable, so that `net` does not get them.
+    // node-redis reads `host` and `port` for tracing. They are not enumerable, so they are not passed on to
+    // `net`.
     Object.defineProperties(socket, {
       host: { get: () => this.#server.host },
       port: { get: () => this.#server.port },
     });
-    // Maintenance notifications would look up the host, and move the client on their own.
+    // node-redis' maintenance notifications would resolve the host name and reconnect the client without the
+    // resolver.
     return { ...this.#config.library, maintNotifications: 'disabled', socket };
   }
 
@@ -77,7 +82,8 @@ export class SocketManager {
     this.#owner = owner;
     this.#isDestroyed = false;
     if (this.#isPool) return this.#policy.connect(owner, connect);
-    // A retry loop from before `destroy()` may be the one that connects, so `connect()` itself may never settle.
+    // A retry loop that started before `destroy()` may establish the connection. The original `connect()`
+    // then never settles, so also wait for `ready`.
     return this.#policy.connect(owner, async () => {
       let onReady = (): void => {};
       await new Promise<unknown>((resolve, reject) => {
@@ -103,14 +109,17 @@ export class SocketManager {
     return await Promise.race([closing.then(() => true), watch()]).finally(() => done.abort());
   }
 
-  /** node-redis does not close sockets that are still connecting. */
+  /** Destroys all sockets, including those that are still connecting, which node-redis would leave open. */
   destroy(): void {
     this.#isDestroyed = true;
     this.#abortConnect?.(new this.#context.library.ClientClosedError());
     for (const socket of this.#bridges.keys()) this.#abandon(socket);
   }
 
-  /** A client's attempt ends without an error, which would also close the client if `connect()` was called again. */
+  /**
+   * Destroys a socket that is no longer needed. For a single client no error is passed, because the error
+   * would close the client even if `connect()` has been called again since.
+   */
   #abandon(socket: Duplex): void {
     const error = new this.#context.library.ClientClosedError();
     socket.destroy(this.#isPool ? this.#policy.decide(error, false) : undefined);
@@ -122,7 +131,10 @@ export class SocketManager {
     return address ?? current?.topology.master ?? { host: `sentinel:${name}` };
   }
 
-  /** node-redis stops a command's timer when it writes the command, so the stream limits the wait of those that it has. */
+  /**
+   * How long commands in the stream wait for a master. node-redis stops a command's timer when it writes the
+   * command to the socket, so from then on the stream must enforce the timeout.
+   */
   get #masterTimeoutMs(): number | undefined {
     const { stream, commandOptions } = this.#config;
     const { timeout } = { timeout: defaultCommandTimeoutMs(this.#context.library), ...commandOptions };
@@ -130,7 +142,7 @@ export class SocketManager {
   }
 
   #open(socket: Socket): void {
-    if (this.#isDestroyed || !this.#makeRoom()) return this.#abandon(socket);
+    if (this.#isDestroyed || !this.#abortOlderAttempts()) return this.#abandon(socket);
     if (this.#brokenSockets > 0) return this.#failOnce(socket);
     const { lease, identity } = this.#context;
     const stream = createFailoverStream(lease.acquire(socket), {
@@ -146,8 +158,11 @@ export class SocketManager {
     stream.on('disconnect', (cause: Error) => void this.#reportOutage(bridge, cause));
   }
 
-  /** After `destroy()` and `connect()`, node-redis may run two retry loops. A client keeps one socket, the newest attempt. */
-  #makeRoom(): boolean {
+  /**
+   * After `destroy()` and `connect()`, node-redis may run two retry loops, but a client must have only one
+   * socket. Aborts older connection attempts, and returns `false` if a socket is already connected.
+   */
+  #abortOlderAttempts(): boolean {
     if (this.#isPool) return true;
     for (const [socket, { state }] of this.#bridges) {
       if (state !== 'connecting') return false;
@@ -183,8 +198,9 @@ export class SocketManager {
   }
 
   /**
-   * Before version 5.9, node-redis writes commands to a broken socket and takes the next socket's replies for theirs. It rejects
-   * them when an attempt fails, so one attempt fails on purpose, after node-redis has written.
+   * Before version 5.9, node-redis writes commands to a broken socket and then matches them with replies from
+   * the next socket. It rejects those commands only when a connection attempt fails, so this fails one
+   * attempt on purpose, after node-redis has written the commands.
    */
   #failOnce(socket: Socket): void {
     this.#brokenSockets--;
@@ -205,7 +221,7 @@ function streamOptions(
     read() {},
     destroy(error, done) {
       onDestroyed(this, error);
-      // It is still a `net.Socket`, with a timer and a handle.
+      // Run the original `_destroy()` too, to release the socket's timer and handle.
       Socket.prototype['_destroy'].call(this as Socket, error, done);
     },
   };

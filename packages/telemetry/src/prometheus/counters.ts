@@ -36,7 +36,8 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
 const initializedKey: unique symbol = Symbol.for('switchmaster.begun') as never;
 
 /**
- * Exports a series before its first observation. Only once: `zero()` would erase another resolver's counts.
+ * Initializes a histogram series, so that it is exported before its first observation. Each series is
+ * initialized only once, because `zero()` would erase the counts of another resolver.
  */
 function initSeries(
   metric: Histogram & { [initializedKey]?: Set<string> },

@@ -12,8 +12,8 @@ export interface FailoverStats {
 const statsKey: unique symbol = Symbol.for('switchmaster.failover-stats') as never;
 
 /**
- * The statistics belong to the master name, not to a resolver: one that is registered after a failover must not
- * replace the result of that failover with its initial zeros.
+ * Returns the statistics for a master name. All resolvers of that name share them, so that a resolver
+ * registered after a failover does not reset the failover's results to zero.
  */
 export function failoverStatsOf(
   registry: Registry & { [statsKey]?: Map<string, FailoverStats> },
