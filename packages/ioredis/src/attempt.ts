@@ -9,10 +9,10 @@ import {
 
 /**
  * - `lost`: the connection broke, or could not be made.
- * - `left`: the client disconnected.
+ * - `disconnected`: the application called `disconnect()`.
  * - `interrupted`: a failover began during the handshake.
  */
-export type End = 'lost' | 'left' | 'interrupted';
+export type End = 'lost' | 'disconnected' | 'interrupted';
 
 /** A connection that was ready for this long counts as stable. */
 const stableMs = 1000;
@@ -21,7 +21,10 @@ const stableMs = 1000;
 export class Attempt {
   /** The first reason why the attempt has ended. */
   end: End | undefined;
-  /** Whether it was stable before it ended. A node that drops every connection at once is dialed ever more slowly. */
+  /**
+   * Whether the connection was stable before it ended. If not, the retry delay applies, so that reconnects to a failing
+   * node back off.
+   */
   wasStable = false;
   readonly #resolver: Resolver;
   #stream: FailoverStream | undefined;
@@ -47,20 +50,21 @@ export class Attempt {
       );
     }
     this.#isConnected = true;
-    // A held handshake would run into `commandTimeout`, which rejects every queued command. The hold may begin while ioredis
-    // writes the handshake, and with a destroyed stream it would queue the rest for the next connection.
+    // If traffic is held during the handshake, close the stream and reconnect. Otherwise the handshake would hit
+    // `commandTimeout`, which rejects every queued command. The close is deferred because ioredis may still be writing
+    // the handshake, and would queue the remaining handshake commands for the next connection.
     return stream.on('hold', () => this.#readyAt ?? setImmediate(() => this.#interrupt(stream)));
   }
 
-  /** ioredis has finished its handshake. */
+  /** Records that ioredis has finished its handshake. */
   markReady(): void {
     this.#readyAt = performance.now();
   }
 
   /** Ends the stream as ioredis ends a socket: commands in flight have `timeoutMs` to get their replies. */
-  leave(timeoutMs: number): void {
+  disconnect(timeoutMs: number): void {
     const stream = this.#stream;
-    this.finish('left');
+    this.finish('disconnected');
     this.#delay?.abort();
     if (!this.#isConnected || !stream?.writable) return void stream?.destroy();
     const timer = setTimeout(() => stream.destroy(), timeoutMs);

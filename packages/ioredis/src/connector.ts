@@ -29,22 +29,24 @@ export interface ResolverSource {
   readonly credentials: readonly [node?: SharedCredentials, sentinel?: SharedCredentials];
 }
 
-/** How long a lease outlasts its last connection. ioredis asks for the next one right away. */
+/** How long a resolver stays open after its last connection has closed, so that an immediate reconnect can reuse it. */
 export const graceMs = 100;
 
 /**
- * - `idle`: there is no stream, and ioredis has not asked for one.
+ * - `idle`: there is no stream, and ioredis has not called `connect()`.
  * - `active`: there is a stream, or one is being opened.
- * - `retrying`: ioredis is about to ask for the next stream.
- * - `refusing`: the client was disconnected while retrying. It ends when its next attempt fails.
+ * - `retrying`: ioredis is about to call `connect()` again.
+ * - `cancelled`: `disconnect()` was called while retrying. The next `connect()` fails, which ends the client.
  */
 type State =
   | { readonly kind: 'idle'; readonly last: Attempt | undefined }
   | { readonly kind: 'active'; readonly attempt: Attempt }
   | { readonly kind: 'retrying'; readonly delayMs: number }
-  | { readonly kind: 'refusing' };
+  | { readonly kind: 'cancelled' };
 
-/** The `Connector` option of ioredis. It answers each connection attempt with a failover stream. */
+/**
+ * Implements the `Connector` option of ioredis. Each connection attempt returns a failover stream instead of a socket.
+ */
 export class FailoverConnector implements RetryPolicy {
   /** ioredis reports this error if it gets a destroyed stream. */
   firstError: Error | undefined;
@@ -54,7 +56,7 @@ export class FailoverConnector implements RetryPolicy {
   #state: State = { kind: 'idle', last: undefined };
   /** The credential options as they were at the last attempt. */
   #lastOptions: CredentialOptions;
-  /** What the application has sent with `AUTH` or `HELLO` since those options last changed. */
+  /** The credentials that the application has sent with `AUTH` or `HELLO` since the credential options last changed. */
   #identity: Credentials | undefined;
 
   constructor(source: ResolverSource, options: ClientOptions) {
@@ -63,14 +65,14 @@ export class FailoverConnector implements RetryPolicy {
     this.#options = options;
     this.#isMaster = roleOf(options.role) === 'master';
     this.#lastOptions = credentialOptionsOf(options);
-    this.#showAddress(lease.current?.topology.master ?? { host: lease.name, port: 0 });
+    this.#setReportedAddress(lease.current?.topology.master ?? { host: lease.name, port: 0 });
     wrapRetryHooks(options, this);
   }
 
   /** Never rejects, because that would end the client. A destroyed stream makes ioredis retry. */
   async connect(emit: Emit = () => {}): Promise<Duplex> {
     const state = this.#state;
-    if (state.kind === 'refusing') return this.#refuse(undefined);
+    if (state.kind === 'cancelled') return this.#failAttempt(undefined);
     this.#updateCredentials();
     const attempt = new Attempt(this.#source.lease.acquire(this));
     const options = {
@@ -87,11 +89,13 @@ export class FailoverConnector implements RetryPolicy {
       return this.#adopt(stream, attempt, emit);
     } catch (error) {
       this.#ended(attempt);
-      return this.#refuse(attempt.end === 'lost' ? (error as Error) : undefined);
+      return this.#failAttempt(attempt.end === 'lost' ? (error as Error) : undefined);
     }
   }
 
-  /** No sentinel names a node. As with plain ioredis, the attempt continues until one does. */
+  /**
+   * Called while no sentinel reports a usable node. Emits the error, and the attempt continues, as with plain ioredis.
+   */
   protected onWaiting(reason: Error, emit: Emit): void {
     // The client may still be in its constructor, without listeners.
     process.nextTick(emit, 'error', reason);
@@ -104,21 +108,28 @@ export class FailoverConnector implements RetryPolicy {
   }
 
   disconnect(): void {
-    if (this.#state.kind === 'retrying') this.#state = { kind: 'refusing' };
-    else if (this.#state.kind === 'active') this.#state.attempt.leave(this.#options.disconnectTimeout ?? 0);
+    if (this.#state.kind === 'retrying') this.#state = { kind: 'cancelled' };
+    else if (this.#state.kind === 'active')
+      this.#state.attempt.disconnect(this.#options.disconnectTimeout ?? 0);
   }
 
-  /** ioredis cannot be woken from its delay. So it gets 0, and `connect()` waits until the delay is over or a master is found. */
+  /**
+   * ioredis' retry delay cannot be cancelled. This method therefore returns 0, and `connect()` waits instead, until the
+   * delay has passed or a master is found.
+   */
   nextDelay(userHook: () => number | void | null): number | void | null {
     const last = this.#state.kind === 'idle' ? this.#state.last : undefined;
     const delayMs = last?.end === 'interrupted' ? this.#skipRetryLimitOnce() : userHook();
     if (typeof delayMs !== 'number') return delayMs;
-    if (this.#isMaster) this.#showAddress(this.#source.lease.current?.topology.master);
+    if (this.#isMaster) this.#setReportedAddress(this.#source.lease.current?.topology.master);
     this.#state = { kind: 'retrying', delayMs: last?.wasStable ? 0 : delayMs };
     return 0;
   }
 
-  /** Every error reply passes through here before it rejects its command. */
+  /**
+   * Wraps `reconnectOnError`, which ioredis calls for every error reply. Converts switchmaster's own errors, which
+   * never cause a reconnect.
+   */
   reconnects(error: Error, userHook: () => boolean | 1 | 2): boolean | 1 | 2 {
     return !restoreError(error) && userHook();
   }
@@ -128,10 +139,10 @@ export class FailoverConnector implements RetryPolicy {
     const { username, password } = this.#identity ?? {};
     if (client && password !== undefined) setHandshakeAuth(client, username, password);
     if (this.#options.enableReadyCheck === false) attempt.markReady();
-    this.#showAddress(stream.address);
+    this.#setReportedAddress(stream.address);
     stream.on('auth', (credentials: Credentials) => this.#authenticated(credentials));
     stream.on('move', (address: NodeAddress) => {
-      this.#showAddress(address);
+      this.#setReportedAddress(address);
       // Applications redo their connection setup on these events.
       if (client?.status !== 'connect')
         for (const event of ['connect', 'ready'] as const) process.nextTick(emit, event);
@@ -153,12 +164,12 @@ export class FailoverConnector implements RetryPolicy {
     if (!isFromOptions) this.#source.credentials[0]?.accepted(credentials);
   }
 
-  #refuse(error: Error | undefined): Socket {
+  #failAttempt(error: Error | undefined): Socket {
     const client = clientWith(this.#options);
     this.firstError = error;
     if (client && isSwitchmasterError(error) && error.code === 'AUTH_REFUSED' && error.cause instanceof Error)
       rejectQueued(client, error.cause);
-    if (this.#state.kind === 'refusing') this.#state = { kind: 'idle', last: undefined };
+    if (this.#state.kind === 'cancelled') this.#state = { kind: 'idle', last: undefined };
     return new Socket().destroy();
   }
 
@@ -166,17 +177,21 @@ export class FailoverConnector implements RetryPolicy {
     attempt.finish('lost');
     if (this.#state.kind !== 'active' || this.#state.attempt !== attempt) return;
     this.#state = { kind: 'idle', last: attempt };
-    // ioredis may end without telling the connector. If it reconnects, it does so within the lease's grace period.
+    // Release now, because ioredis does not notify the connector when the client ends. A reconnect acquires the lease
+    // again within the grace period.
     for (const shared of this.#source.credentials) shared?.remove(this.#options);
     this.#source.lease.release(this);
   }
 
   /** ioredis' tracing channels report `host` and `port`. */
-  #showAddress(address: NodeAddress | undefined): void {
+  #setReportedAddress(address: NodeAddress | undefined): void {
     Object.assign(this.#options, address && { host: address.host, port: address.port });
   }
 
-  /** A failover is not a failed attempt, and must not reject the queued commands. ioredis reads the limit in this tick. */
+  /**
+   * Disables `maxRetriesPerRequest` for the current tick, in which ioredis checks it, so that a failover does not
+   * reject the queued commands.
+   */
   #skipRetryLimitOnce(): 0 {
     const options = this.#options;
     const { maxRetriesPerRequest } = options;

@@ -5,15 +5,18 @@ const hooked = new WeakSet<object>();
 let pending: { readonly options: object; readonly callback: (client: Client) => void } | undefined;
 
 /**
- * Calls `callback` with the client whose constructor has just created its connector. ioredis passes a connector only the
- * client's options, and calls `setStatus()` next.
+ * Calls `callback` with the client that is being constructed with `options`. ioredis does not pass the client to its
+ * connector, so the client is captured in `setStatus()`, which the constructor calls next.
  */
 export function onClientCreated(options: object, callback: (client: Client) => void): void {
   for (const { Class } of loadedClasses()) hookConstructor(Class);
   pending = { options, callback };
 }
 
-/** To be called before the first client is created of a class that is not in the module cache. */
+/**
+ * Patches `setStatus()` of a client class. For a class that is not in the module cache, call this before creating the
+ * first client.
+ */
 export function hookConstructor({ prototype }: RedisClass): void {
   if (hooked.has(prototype)) return;
   hooked.add(prototype);

@@ -26,7 +26,10 @@ export function sameCredentials(a: Credentials, b: Credentials): boolean {
   return (a.username ?? 'default') === (b.username ?? 'default') && a.password === b.password;
 }
 
-/** The credentials of a resolver that several clients share: the first client's, until a client that has them changes them. */
+/**
+ * Provides the credentials for a resolver that several clients share. Starts with the credentials of the first client,
+ * and follows changes made by any client with the same username.
+ */
 export class SharedCredentials {
   readonly provider: CredentialsProvider;
   readonly #server: keyof typeof optionNames;
@@ -40,7 +43,7 @@ export class SharedCredentials {
     this.provider = clientCredentials(() => this.#read(), optionNames[server]);
   }
 
-  /** `previous`: the credentials that the client had when it last connected. */
+  /** Registers a client. `previous` contains the credentials that the client had when it last connected. */
   add(options: CredentialOptions, previous: CredentialOptions): void {
     this.#current ??= credentialsIn(options, this.#server);
     this.#clients.set(options, credentialsIn(previous, this.#server));
@@ -51,7 +54,9 @@ export class SharedCredentials {
     this.#clients.delete(options);
   }
 
-  /** A server has accepted a client's own `AUTH`. */
+  /**
+   * Called when a server accepts an `AUTH` sent by the application. Adopts the password if the username is unchanged.
+   */
   accepted(credentials: Credentials): void {
     if (sameCredentials({ ...this.#read(), password: credentials.password }, credentials))
       this.#current = credentials;

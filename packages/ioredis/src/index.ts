@@ -92,7 +92,8 @@ export function createRedis(
     durable: durable && parseDurable(durable, roleOf(role)),
     readReplicas: readReplicas && { afterWriteMs: parseReadReplicas(readReplicas, roleOf(role)) },
   };
-  // The name of a TLS profile means something only to ioredis. The connector then reports that `node.tls` is missing.
+  // A string in `tls` names an ioredis TLS profile, which the resolver cannot use. The connector then reports that
+  // `node.tls` is missing.
   const { lease, connection } = connectionFor(
     resolver,
     role,
@@ -106,7 +107,7 @@ export function createRedis(
     maintNotifications: own.maintNotifications ?? connection.maintNotifications,
   };
   const client = patchClient(new Class(all as never));
-  // A connection releases the lease when it ends, but a client that never connected has none.
+  // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
   if (!isResolver(resolver)) client.on('end', () => lease.release(client));
   return client;
 }
@@ -134,7 +135,7 @@ interface BoundConnector {
   readonly Connector: SentinelConnection['Connector'];
 }
 
-/** A class takes kilobytes, so the clients of one resolver share theirs. */
+/** One connector class per resolver, shared by its clients, because each class uses kilobytes of memory. */
 const connectors = new WeakMap<Resolver, BoundConnector>();
 
 function connectionFor(

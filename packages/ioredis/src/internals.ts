@@ -69,7 +69,7 @@ const warned = new Set<string>();
 export function isRedisClass(value: unknown): value is RedisClass {
   const prototype = typeof value === 'function' ? (value.prototype as object | undefined) : undefined;
   if (!prototype) return false;
-  // A `Cluster` has these public methods too, and `nodes()`.
+  // Exclude `Cluster`, which has the same public methods but also has `nodes()`.
   const isClient =
     ['sendCommand', 'monitor', 'duplicate'].every((name) => name in prototype) && !('nodes' in prototype);
   return (isClient || 'parseOptions' in prototype) && hasAll(prototype, requiredMethods);
@@ -84,7 +84,8 @@ function hasAll(target: object, members: readonly string[]): boolean {
   const missing = members.filter((member) => !(member in target)).join(', ');
   if (missing === '') return true;
   if (!warned.has(missing)) {
-    const effect = 'The preload hook may not apply, and commands in flight at a crash are left to ioredis.';
+    const effect =
+      'The preload hook may not apply, and ioredis alone handles in-flight commands after a crash.';
     process.emitWarning(
       `This version of ioredis lacks ${missing}. ${effect} Update @switchmaster/ioredis.`,
       'SwitchmasterWarning',

@@ -11,7 +11,7 @@ export interface ClientOptions extends SentinelOptions, RetryHooks {
   readonly disconnectTimeout?: number | undefined;
   readonly enableReadyCheck?: boolean | undefined;
   readonly autoResendUnfulfilledCommands?: boolean | undefined;
-  /** Our own options. Duplicates inherit them with the others. */
+  /** The options of this adapter. They are stored here so that `duplicate()` copies them. */
   readonly switchmaster?: Pick<AdapterStreamOptions, 'durable' | 'readReplicas'> | undefined;
   host?: string | undefined;
   port?: number | undefined;

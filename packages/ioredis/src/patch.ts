@@ -9,19 +9,22 @@ import {
 import { settleInFlight } from './reconnect/in-flight.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
 
-/** ioredis passes a connector only the options of its client. */
+/** Finds a client by its options object, because ioredis passes only the options to a connector. */
 const clients = new WeakMap<object, Client>();
 
 export function clientWith(options: object): Client | undefined {
   return clients.get(options);
 }
 
-/** Corrects how a client and its duplicates reconnect after a lost connection. A move needs none of this. */
+/**
+ * Patches how a client and its duplicates reconnect after a lost connection. In a planned failover the stream stays
+ * open, so ioredis does not reconnect.
+ */
 export function patchClient<Instance extends Client>(client: Instance): Instance {
   if (clients.has(client.options) || !isCompatible(client)) return client;
   clients.set(client.options, client);
   client.on('close', onClose);
-  // Shared functions, because there may be many clients.
+  // All clients share these functions, which saves memory compared with closures.
   return Object.assign(client, { connect, disconnect, duplicate, sendCommand });
 }
 
@@ -37,7 +40,8 @@ function disconnect(this: Client, reconnect = false): void {
   if (!reconnect)
     for (const command of heldSubscriptions(this)) original(this).sendCommand.call(this, command);
   original(this).disconnect.call(this, reconnect);
-  // Between two connections, ioredis 5 would never end. One more attempt, which the connector refuses, ends it.
+  // ioredis 5 never emits `end` if it is disconnected while reconnecting. Force one more attempt, which the connector
+  // fails, so that the client ends.
   if (!reconnect && this.status === 'reconnecting') this.connect().catch(() => {});
 }
 
@@ -60,7 +64,7 @@ function sendCommand(this: Client, command: Command, pipeline?: unknown): unknow
   return original(this).sendCommand.call(this, command, pipeline);
 }
 
-/** Separate, so that the usual command does not allocate this closure. */
+/** A separate function, so that commands on a ready connection do not allocate this closure. */
 function sendWhileConnecting(client: Client, command: Command, pipeline: unknown): unknown {
   return afterHandshake(client, command, () => original(client).sendCommand.call(client, command, pipeline));
 }

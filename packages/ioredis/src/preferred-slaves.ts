@@ -13,7 +13,7 @@ export type PreferredSlaves =
   | readonly Preferred[];
 
 interface Preferred extends Slave {
-  /** The lowest comes first. Default: 1. */
+  /** Replicas with lower values are preferred. Default: 1. */
   readonly prio?: number | undefined;
 }
 

@@ -7,7 +7,7 @@ export interface RetryHooks {
   reconnectOnError?: ReconnectOnError | null | undefined;
 }
 
-/** Answers ioredis in place of the user's hooks, and may call them. */
+/** Replaces the user's `retryStrategy` and `reconnectOnError`. Each method receives the user's hook and may call it. */
 export interface RetryPolicy {
   nextDelay(userHook: () => ReturnType<RetryStrategy>): ReturnType<RetryStrategy>;
   reconnects(error: Error, userHook: () => ReturnType<ReconnectOnError>): ReturnType<ReconnectOnError>;
@@ -22,7 +22,7 @@ const wrapReconnectOnError = createWrapper<Error, ReturnType<ReconnectOnError>>(
   policy.reconnects(error, userHook),
 );
 
-/** Lets `policy` decide for the client that has these options. */
+/** Wraps both hooks in `options`, so that ioredis calls `policy`. */
 export function wrapRetryHooks(options: RetryHooks, policy: RetryPolicy): void {
   policies.set(options, policy);
   options.retryStrategy = wrapRetryStrategy(options.retryStrategy ?? neverRetry);

@@ -73,7 +73,7 @@ export function resolverOptions(
   };
 }
 
-/** Behind sentinels, ioredis uses TLS for nodes only with `enableTLSForSentinelMode`. */
+/** With `sentinels` set, ioredis uses TLS for data nodes only if `enableTLSForSentinelMode` is set. */
 export function usesTls({ sentinels, tls, enableTLSForSentinelMode }: SentinelOptions): boolean {
   return Boolean(tls) && (!sentinels || enableTLSForSentinelMode === true);
 }
@@ -94,7 +94,8 @@ const replacements = {
 export type ReplacedOption = keyof typeof replacements;
 
 /**
- * ioredis' `defaults` are accepted, since options copied from another client contain them.
+ * Rejects ioredis' own Sentinel options. Values equal to ioredis' `defaults` are accepted, because options copied from
+ * another client contain them.
  *
  * @throws SwitchmasterError `INVALID_OPTION` for an option that would have no effect.
  */

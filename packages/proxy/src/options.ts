@@ -16,11 +16,14 @@ export type BoundAddress = { readonly host: string; readonly port: number } | { 
 
 /** Options of {@link createProxy}. */
 export interface ProxyOptions {
-  /** The address that leads to the master. A port alone binds to 127.0.0.1, and port 0 picks a free one. */
+  /**
+   * The listen address for connections to the master. A port without a host binds to 127.0.0.1, and port 0 picks a free
+   * port.
+   */
   readonly listen: ListenAddress;
   /**
-   * An address that leads to a healthy replica, or to the master while there is none. A port alone uses the host of `listen`.
-   * Default: none.
+   * The listen address for connections to a healthy replica, or to the master if no replica is healthy. A port without
+   * a host uses the host of `listen`. Default: none.
    */
   readonly replicas?: ListenAddress | undefined;
   /** An HTTP address for `/livez`, `/readyz` and `/metrics`. A port alone uses the host of `listen`. Default: none. */
@@ -28,8 +31,9 @@ export interface ProxyOptions {
   /** Options of `tls.createServer()`, for connections from clients. Default: plain TCP. */
   readonly tls?: TlsOptions | undefined;
   /**
-   * Gives clients the permissions of the resolver's user without a password. Use it only for an address that nothing but your
-   * application can reach, as in a sidecar. Default: `false`, so each client authenticates as it would with a server.
+   * Authenticates every client as the resolver's user, so clients need no password. Use it only if nothing but your
+   * application can reach the proxy, as in a sidecar. Default: `false`, so each client authenticates as it would with a
+   * server.
    */
   readonly lendCredentials?: boolean | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise the client gets an `IN_DOUBT` error. */
@@ -39,8 +43,8 @@ export interface ProxyOptions {
   /** The maximum number of connected clients. Further clients get an error and are closed. Default: 10000. */
   readonly maxClients?: number | undefined;
   /**
-   * How many bytes of all clients together may wait for a server. A client that sends more gets an error and is closed.
-   * Default: 268435456.
+   * The maximum number of bytes queued for a server, across all clients. A client that exceeds the limit gets an error
+   * and is disconnected. Default: 268435456 (256 MiB).
    */
   readonly maxHeldBytes?: number | undefined;
   /**

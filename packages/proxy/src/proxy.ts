@@ -17,9 +17,9 @@ export interface CloseOptions {
 export interface Proxy extends AsyncDisposable {
   /** The resolver that the proxy follows. */
   readonly resolver: Resolver;
-  /** The address that leads to the master. */
+  /** The bound address for connections to the master. */
   readonly address: BoundAddress;
-  /** The address that leads to replicas. */
+  /** The bound address for connections to replicas. */
   readonly replicas: BoundAddress | undefined;
   /** The address of the health checks and metrics. */
   readonly status: BoundAddress | undefined;
@@ -32,8 +32,8 @@ export interface Proxy extends AsyncDisposable {
 }
 
 /**
- * Listens on an address that always leads to the master, for clients without Sentinel support. They keep their connections
- * through a planned failover.
+ * Starts a proxy that forwards connections to the current master, for clients without Sentinel support. Client
+ * connections stay open through a planned failover.
  *
  * `source` is a resolver, or the options or URL for a resolver that the proxy creates and closes.
  *

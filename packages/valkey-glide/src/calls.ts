@@ -8,8 +8,8 @@ import { Timeouts } from './timeouts.ts';
 
 /**
  * - `command`: `requestTimeout` applies.
- * - `blocking`: waits at the server, and has a timeout of its own.
- * - `untimed`: has a timeout of its own.
+ * - `blocking`: blocks on the server, and has its own timeout argument.
+ * - `untimed`: does not block, but GLIDE applies a separate timeout, so `requestTimeout` does not apply.
  * - `local`: needs no server.
  */
 export type CallKind = 'command' | 'blocking' | 'untimed' | 'local';
@@ -19,13 +19,16 @@ interface WaitingCall {
   readonly reject: (error: unknown) => void;
 }
 
-/** GLIDE's text. */
+/** The message that GLIDE itself uses for a closed client. */
 export const closedMessage = 'Unable to execute requests; the client is closed. Please create a new client.';
 
 const defaultRequestTimeoutMs = 250;
 const closeGraceMs = 50;
 
-/** Passes calls to GLIDE in order. They wait here while there is no master, so that this does not count as their timeout. */
+/**
+ * Forwards calls to GLIDE in order. Calls are queued here while there is no master, so that the wait does not count
+ * towards `requestTimeout`.
+ */
 export class Calls {
   readonly connection: Connection;
   isClosed = false;
@@ -40,7 +43,7 @@ export class Calls {
     const streamOptions = streamOptionsOf(options);
     this.#isDurable = options.durable !== undefined;
     this.#masterTimeouts = new Timeouts(streamOptions.masterTimeoutMs, () => false);
-    // A durable write has the timeout of its WAIT on top.
+    // For durable writes, add the timeout of WAIT to the request timeout.
     const timeoutMs =
       (options.requestTimeout ?? defaultRequestTimeoutMs) + (streamOptions.durable?.timeoutMs ?? 0);
     this.#requestTimeouts = new Timeouts(timeoutMs, () => this.connection.isHeld);
@@ -65,7 +68,7 @@ export class Calls {
     if (this.isClosed) return;
     this.isClosed = true;
     this.#rejectWaiting(new ClosingError(message));
-    // A blocked command must not take an item that nobody receives.
+    // Close immediately if a command is blocked: it could otherwise pop an item that the application never receives.
     this.connection.close(message, this.#inFlight > 0 && this.#blocking === 0 ? closeGraceMs : 0);
   }
 
@@ -97,10 +100,10 @@ export class Calls {
   #wait(kind: CallKind, start: WaitingCall['start'], reject: WaitingCall['reject']): void {
     const expire = (): void => call.reject(this.connection.resolver.diagnose() ?? noMaster());
     const cancel = kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
-    const leave = (): void => (cancel?.(), void this.#waiting.delete(call));
+    const dequeue = (): void => (cancel?.(), void this.#waiting.delete(call));
     const call: WaitingCall = {
-      start: (client) => (leave(), start(client)),
-      reject: (error) => (leave(), reject(error)),
+      start: (client) => (dequeue(), start(client)),
+      reject: (error) => (dequeue(), reject(error)),
     };
     this.#waiting.add(call);
     this.connection.start();

@@ -15,16 +15,16 @@ import { credentialsOf, glideConfigOf, tlsOf, usesIam, type GlideOptions } from 
 import { removeSocketFileAtExit } from './socket-file.ts';
 
 export interface ConnectionEvents {
-  /** Commands may be sent. */
+  /** Called when commands can be sent. */
   onReady(): void;
-  /** The client could not be created. */
+  /** Called if the GLIDE client could not be created. */
   onError(error: unknown): void;
 }
 
 const retryMs = 500;
 const optionNames = { username: 'credentials.username', password: 'credentials.password' };
 
-/** One client of GLIDE, connected to a failover stream. */
+/** Creates the underlying GLIDE client, and connects it to a failover stream through a loopback listener. */
 export class Connection {
   readonly resolver: Resolver;
   client: GlideClient | undefined;
@@ -118,7 +118,7 @@ export class Connection {
     this.#isStarting = false;
     if (this.#closing.signal.aborted) return;
     this.#events.onError(error);
-    // A subscriber sends no command that would start the next attempt.
+    // Retry on a timer, because a subscriber sends no commands that would trigger another attempt.
     this.#retry = setTimeout(() => this.start(), retryMs);
     if (!this.#options.pubsubSubscriptions || (isSwitchmasterError(error) && error.permanent))
       this.#retry.unref();

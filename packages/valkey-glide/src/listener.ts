@@ -5,9 +5,12 @@ import type { Credentials, FailoverStream } from '@switchmaster/core';
 
 export interface ListenerOwner {
   createStream(): FailoverStream;
-  /** The client's own credentials. Without any, it has those of the resolver. */
+  /** The client's own credentials. If there are none, the connection is authenticated as the resolver's user. */
   credentials(): Credentials | undefined;
-  /** `false` if the client authenticates with the server itself, and a connection carries no permissions. */
+  /**
+   * `false` with IAM: the client then authenticates directly with the server, and does not get the resolver's
+   * permissions.
+   */
   readonly requiresSecret: boolean;
 }
 
@@ -18,8 +21,9 @@ const maxGreetingBytes = 16_384;
 const greetingTimeoutMs = 10_000;
 
 /**
- * GLIDE connects from native code, so it reaches the engine through a loopback port. Any local process can connect there.
- * Only a connection that presents the secret gets a stream, and with it the resolver's credentials and certificate.
+ * A loopback listener that connects GLIDE to a failover stream, because GLIDE opens its sockets in native code. Any
+ * local process can reach the port, so a connection must present the secret before it can use the resolver's
+ * credentials and certificate.
  */
 export class PrivateListener {
   readonly secret: string = randomBytes(32).toString('hex');
@@ -74,7 +78,10 @@ export class PrivateListener {
       .setTimeout(greetingTimeoutMs, () => socket.destroy());
   }
 
-  /** After the client's own `AUTH`, GLIDE reconnects with that password. */
+  /**
+   * Accepts the secret, and also the client's own password, with which GLIDE reconnects after the application has sent
+   * `AUTH`.
+   */
   #accepts(password: string): boolean {
     const digest = (bytes: Buffer): Buffer => createHash('sha256').update(bytes).digest();
     const given = digest(Buffer.from(password, 'latin1'));

@@ -11,7 +11,10 @@ interface Facade {
   readonly [callsOf]: Calls;
 }
 
-/** GLIDE creates its clients asynchronously. This object exists at once, has all methods and passes `instanceof`. */
+/**
+ * Returns a stand-in for a GLIDE client synchronously, because GLIDE creates clients asynchronously. It has all methods
+ * and passes `instanceof GlideClient`.
+ */
 export function createFacade(calls: Calls): GlideClient {
   return Object.create(methods, { [callsOf]: { value: calls } }) as GlideClient;
 }
@@ -24,7 +27,10 @@ const ownMethods = {
     if (this[callsOf].isClosed) throw new ClosingError(closedMessage);
     return this[callsOf].connection.client?.tryGetPubSubMessage(decoder) ?? null;
   },
-  /** GLIDE's own password is that of the private listener, and stays. */
+  /**
+   * Updates the password for the server. The underlying GLIDE client keeps the secret of the loopback listener as its
+   * password.
+   */
   async updateConnectionPassword(this: Facade & GlideClient, password: string | null, immediateAuth = false) {
     const { connection, isClosed } = this[callsOf];
     if (isClosed) throw new ClosingError(closedMessage);

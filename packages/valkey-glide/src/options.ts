@@ -24,7 +24,10 @@ export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions
   readonly masterTimeoutMs?: number | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
   readonly durable?: DurableOptions | undefined;
-  /** Reads from a replica, except shortly after the client's own writes. `readFrom` makes no such exception. */
+  /**
+   * Reads from a replica, except shortly after the client's own writes. With `readFrom`, reads go to a replica even
+   * then.
+   */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 };
 
@@ -52,7 +55,8 @@ export function streamOptionsOf(
     ...(readFrom !== 'primary' && { readReplicas: { afterWriteMs: Number.MIN_VALUE }, replicaCommands }),
     ...(readReplicas && { readReplicas: { afterWriteMs: parseReadReplicas(readReplicas, 'master') } }),
     prefer: readFrom.startsWith('AZ') && clientAz ? sameZone(clientAz) : undefined,
-    // GLIDE creates IAM tokens itself, so the listener cannot have a password of its own.
+    // With IAM, GLIDE sends its own tokens as the password, so the listener cannot require a secret and must not share
+    // the resolver's credentials.
     shareCredentials: !usesIam(options),
   };
 }

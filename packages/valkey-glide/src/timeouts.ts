@@ -4,8 +4,8 @@ interface Entry {
 }
 
 /**
- * Timeouts of equal length, on a clock that stands still while `isPaused()` and during event-loop stalls. GLIDE's own
- * timers would count the time that a command is held.
+ * A set of timeouts with the same duration. Time does not count while `isPaused()` returns true, or during event-loop
+ * stalls. GLIDE's own timers would include the time for which a command is held.
  */
 export class Timeouts {
   readonly #entries = new Set<Entry>();

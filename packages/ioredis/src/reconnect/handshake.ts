@@ -2,14 +2,16 @@ import { offlineCommands, type Client, type Command, type PendingCommand } from 
 import { isSubscription } from './in-flight.ts';
 
 /**
- * ioredis 5 and iovalkey set up a connection with these commands. An application's `SELECT` cannot wait either: ioredis would
- * consider the database selected, and send older commands to the wrong one.
+ * The handshake commands of ioredis 5 and iovalkey, which are never queued. This includes a `SELECT` from the
+ * application: ioredis records the new database immediately, and would send previously queued commands to that
+ * database.
  */
 const handshakeCommands: ReadonlySet<string> = new Set(['auth', 'select', 'readonly', 'info']);
 
 /**
- * Queues an application's commands until the handshake is done, as ioredis 6 does. ioredis 5 and iovalkey send some at once,
- * and their own `INFO` then lands in the application's transaction, or fails behind its `SUBSCRIBE`.
+ * Queues the application's commands until the handshake is complete, as ioredis 6 does. ioredis 5 and iovalkey send
+ * some commands immediately, so their ready check (`INFO`) could run inside the application's transaction, or fail
+ * after a `SUBSCRIBE`.
  */
 export function afterHandshake<Result>(client: Client, command: Command, send: () => Result): Result {
   const { status, prevCondition } = client;
@@ -25,7 +27,10 @@ export function afterHandshake<Result>(client: Client, command: Command, send: (
   }
 }
 
-/** The subscriptions that {@link afterHandshake} has queued. A plain client has sent them, so `disconnect()` must not reject them. */
+/**
+ * Returns the subscribe commands that {@link afterHandshake} has queued. An unpatched client would already have sent
+ * them, so `disconnect()` must not reject them.
+ */
 export function heldSubscriptions(client: Client): Command[] {
   if (client.status !== 'connect' || !needsQueueing(client)) return [];
   return offlineCommands(client)
@@ -56,13 +61,16 @@ export function reconnectToLastDatabase<Result>(client: Client, connect: () => R
   return result;
 }
 
-/** `CLIENT SETINFO` stays pending, because ioredis 5 would take its end to mean that the next connection is ready. */
+/** Leaves `CLIENT SETINFO` pending, because ioredis 5 would treat its completion as the next connection being ready. */
 function settle(command: PendingCommand): void {
   if (command.name === 'select') command.resolve(Buffer.from('OK'));
   else if (!isClientSetCommand(command)) command.reject(new Error('Connection is closed.'));
 }
 
-/** ioredis enters monitor mode a microtask after the `OK`, and fails if a line arrives together with it. */
+/**
+ * Enters monitor mode as soon as the `OK` is parsed. ioredis does so a microtask later, and fails if a `MONITOR` line
+ * arrives in the same chunk.
+ */
 export function monitorAtOnce(client: Client, command: Command): void {
   if (!Reflect.get(client.options, 'monitor')) return;
   const resolve = command.resolve.bind(command);

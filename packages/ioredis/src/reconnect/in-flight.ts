@@ -2,8 +2,8 @@ import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import type { Client, QueuedCommand } from '../internals.ts';
 
 /**
- * With `autoResendUnfulfilledCommands: false`, ioredis forgets or rejects every unanswered command when a connection closes.
- * This requeues those that were never sent, and rejects the others.
+ * With `autoResendUnfulfilledCommands: false`, ioredis drops or rejects every in-flight command when a connection
+ * closes. This function requeues the commands that never reached a server, and rejects the others with `IN_DOUBT`.
  */
 export function settleInFlight(client: Client): void {
   const { options, stream, prevCommandQueue: queue } = client;

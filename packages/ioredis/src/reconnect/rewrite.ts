@@ -3,7 +3,10 @@ import { commandInfo } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 import { isInTransaction, transactionRewriter, type Rewriter } from './transactions.ts';
 
-/** After a crash, ioredis resends commands on a new stream, which knows nothing of their transaction or their age. */
+/**
+ * Adjusts a command when ioredis resends it after a crash. The new stream has no record of an open transaction, or of
+ * how long a blocking command has already waited.
+ */
 export function attachRewriter(client: object, command: Command): void {
   const { name, kind, isBlocking } = commandInfo(command.name);
   if ((kind === 'data' && !isBlocking && !isInTransaction(client)) || Object.hasOwn(command, 'toWritable'))

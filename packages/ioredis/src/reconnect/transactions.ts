@@ -3,7 +3,7 @@ import type { Command } from '../internals.ts';
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
 export type Rewriter = (connection: object) => string | undefined;
 
-/** A client's next transaction. A server forgets it when the connection closes. */
+/** A client's `WATCH` and `MULTI` state, which the server discards when the connection closes. */
 interface Transaction {
   /** The connection on which each `WATCH` was last written. */
   readonly watches: Map<Command, object>;
@@ -11,7 +11,7 @@ interface Transaction {
   openedOn?: object;
 }
 
-/** A property of the client, because every command reads it. */
+/** The transaction is stored on the client and not in a `WeakMap`, because it is read for every command. */
 const transactionOf: unique symbol = Symbol('switchmaster.transaction');
 
 interface Owner {
@@ -27,17 +27,19 @@ const setupCommands: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * On a new connection, the server would run the rest of a transaction one by one, and `EXEC` without its `WATCH`. So the rest
- * of an open transaction is rejected, and `EXEC` after a lost `WATCH` returns `null`, as if a watched key had changed.
+ * Protects a transaction against a reconnect. On a new connection, the remaining commands would run outside the
+ * transaction, and `EXEC` would run without its `WATCH`. The remaining commands are therefore rejected, and `EXEC`
+ * after a lost `WATCH` returns `null`, as if a watched key had changed.
  */
 export function transactionRewriter(client: object, command: Command, name: string): Rewriter | undefined {
-  // ioredis resends a pipeline with its own transaction whole or not at all.
+  // A pipeline that contains MULTI and EXEC needs no rewrite: ioredis resends all of it or none of it.
   if (command.inTransaction || setupCommands.has(name)) return undefined;
   const isOpen = isInTransaction(client);
   if (!isOpen && !transactionCommands.has(name)) return undefined;
   const isLast = endCommands.has(name) && !(isOpen && name === 'unwatch');
   let transaction: Transaction | undefined;
-  // ioredis rejects an EXEC that waits for a connection without its MULTI.
+  // ioredis may reject a queued EXEC without writing it, if its MULTI was sent on a lost connection. End the
+  // transaction in that case too.
   if (isOpen && isLast) command.promise.catch(() => transaction ?? finish(client));
   return (connection) => {
     transaction ??= isLast ? finish(client) : current(client);

@@ -4,7 +4,7 @@ import { graceMs, type ResolverSource } from '../connector.ts';
 import { SharedCredentials } from '../credentials.ts';
 import { resolverOptions, type SentinelOptions } from '../sentinel-options.ts';
 
-let known: readonly (ResolverSource & { readonly options: SentinelOptions })[] = [];
+let sources: readonly (ResolverSource & { readonly options: SentinelOptions })[] = [];
 
 /**
  * The resolver for ioredis' own Sentinel options. Clients with equal options share one.
@@ -13,7 +13,7 @@ let known: readonly (ResolverSource & { readonly options: SentinelOptions })[] =
  */
 export function sourceFor(all: SentinelOptions): ResolverSource {
   const options = resolverRelevant(all);
-  const same = known.find((one) => isDeepStrictEqual(one.options, options));
+  const same = sources.find((entry) => isDeepStrictEqual(entry.options, options));
   if (same) return same;
   const [node, sentinel] = [
     new SharedCredentials('node', options),
@@ -24,11 +24,14 @@ export function sourceFor(all: SentinelOptions): ResolverSource {
     { graceMs },
   );
   const source = { options, lease, credentials: [node, sentinel] as const };
-  known = [...known.filter((one) => one.lease.current?.topology.phase !== 'closed'), source];
+  sources = [...sources.filter((entry) => entry.lease.current?.topology.phase !== 'closed'), source];
   return source;
 }
 
-/** iovalkey changes `family` at each reconnect, and duplicates inherit that. The user's value is in `familyFallback`. */
+/**
+ * Picks the options that determine the resolver. iovalkey changes `family` on each reconnect, so the user's original
+ * value is read from `familyFallback`.
+ */
 function resolverRelevant(
   all: SentinelOptions & { readonly familyFallback?: object | undefined },
 ): SentinelOptions {

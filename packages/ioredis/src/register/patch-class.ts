@@ -14,7 +14,10 @@ interface ConstructingClient extends Client {
 
 export type Log = (line: string) => void;
 
-/** Shared by all copies of this package, so that a class is patched once. Its value: whether a client was created. */
+/**
+ * Marks a patched class, for all copies of this package. The property is `true` once a client has been created from the
+ * class.
+ */
 const patched: unique symbol = Symbol.for('switchmaster.adopted');
 
 /** Whether a class was patched, and no client was created from it since. */
@@ -48,7 +51,7 @@ function replaceConnector(client: ConstructingClient, library: string, log: Log)
   );
   if (!lease) return;
   options.Connector = SentinelConnector;
-  // A connection releases the lease when it ends, but a client that never connected has none.
+  // The lease is normally released when a connection ends. This covers a client that ends without ever connecting.
   client.on('end', () => lease.release(client));
   const target = options.role === 'master' ? `the master '${lease.name}'` : `the replicas of '${lease.name}'`;
   log(

@@ -44,7 +44,10 @@ export class SentinelConnector extends FailoverConnector {
     if (!this.#nextRound) this.#endRound(error);
   }
 
-  /** ioredis queries the sentinels in rounds, and lets `sentinelRetryStrategy` end the client after each. */
+  /**
+   * Calls `sentinelRetryStrategy`, as ioredis does after it has tried every sentinel. A result that is not a number
+   * ends the client.
+   */
   #endRound(error: Error): void {
     const delayMs = this.#retryStrategy?.(++this.#rounds);
     if (typeof delayMs === 'number') {

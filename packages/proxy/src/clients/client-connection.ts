@@ -85,7 +85,7 @@ export class ClientConnection {
   #receive(chunk: Buffer): void {
     const stream = this.#stream;
     if (!stream.writable) return;
-    // One chunk is already as much of a batch as there will be.
+    // Flush immediately: no more data from this client will arrive in this tick.
     stream.cork();
     stream.write(chunk);
     stream.uncork();
@@ -100,7 +100,7 @@ export class ClientConnection {
     // A client may write a whole pipeline before it reads, so pausing it then would deadlock.
     const isNotReading = this.#socket.writableNeedDrain;
     const isUploading = !isFull && this.#heldBytes > largeCommandBytes;
-    // A single command may be larger than the limit, as long as a server is there to take it.
+    // A single command may exceed the limit while a server is available to receive it.
     const counted =
       isHeld || isNotReading ? stats.heldBytes : isUploading ? stats.heldBytes - this.#heldBytes : 0;
     if (counted > settings.maxHeldBytes)
@@ -129,7 +129,10 @@ export class ClientConnection {
   }
 }
 
-/** Closes a client that may still be sending. A reset would keep it from reading the last reply. */
+/**
+ * Closes a client gracefully, discarding further input. A TCP reset could prevent the client from reading the last
+ * reply.
+ */
 export function closeClient(socket: Socket, error?: string): void {
   if (!socket.writable) return;
   socket.end(error === undefined ? '' : `-ERR switchmaster: ${error.replaceAll(/\s+/g, ' ')}\r\n`);

@@ -9,11 +9,11 @@ interface Entry {
 }
 
 /**
- * Limits how many clients connect to servers at once. After a failover all of them dial together, and without a limit none
- * would be served before the last one.
+ * Limits how many clients connect to a server concurrently. After a failover, all clients reconnect at once. Without a
+ * limit, the first client would be served only after the last one had connected.
  *
- * Subscribers go first and all others wait for them, so that they miss nothing that the others publish. Clients with a
- * waiting command go next.
+ * Subscribers connect first and all other clients wait for them, so that subscribers miss no message that those clients
+ * publish. Clients with a queued command connect next, and idle clients last.
  */
 export class DialQueue {
   readonly #subscribers = new Map<Client, Entry>();
@@ -21,17 +21,17 @@ export class DialQueue {
   readonly #idle = new Map<Client, Entry>();
   readonly #running = new Set<Entry>();
 
-  /** Runs `dial` when it is the client's turn. Never settles if the client is removed before that. */
+  /** Queues `dial` and runs it when a slot is free. The promise never settles if the client is removed first. */
   run(client: Client, dial: () => Promise<void>, isSubscriber: boolean): Promise<void> {
     return new Promise((resolve) => {
       const entry: Entry = { isSubscriber, start: () => resolve(dial().finally(() => this.#finish(entry))) };
       (isSubscriber ? this.#subscribers : this.#idle).set(client, entry);
-      // All clients of a failover must be queued before the first one starts.
+      // Start in the next tick, so that all clients affected by a failover are queued and prioritized first.
       process.nextTick(() => this.#startNext());
     });
   }
 
-  /** The client has sent a command. */
+  /** Moves a client that has sent a command ahead of the idle clients. */
   prioritize(client: Client): void {
     const entry = this.#idle.get(client);
     if (entry && this.#idle.delete(client)) this.#active.set(client, entry);
@@ -43,7 +43,7 @@ export class DialQueue {
 
   #finish(entry: Entry): void {
     this.#running.delete(entry);
-    // A subscriber sends its SUBSCRIBE right after its dial.
+    // Defer the next dial, so that a subscriber can send its SUBSCRIBE first.
     setImmediate(() => this.#startNext());
   }
 

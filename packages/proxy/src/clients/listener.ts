@@ -34,7 +34,7 @@ export class Listener {
     socket.on('error', () => socket.destroy());
     if (stats.clients >= settings.maxClients) {
       stats.refused++;
-      // The text of Redis, which some libraries recognize.
+      // The same message as Redis uses, because some client libraries match on it.
       return closeClient(socket, 'max number of clients reached');
     }
     stats.clients++;
