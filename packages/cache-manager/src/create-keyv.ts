@@ -16,7 +16,8 @@ class StoreKeyv extends Keyv {
   constructor(options: StoreOptions) {
     super({
       store: new SwitchmasterStore(options),
-      // Nest applies the `namespace` of its CacheModule only to a Keyv that has none, so the default stays in the store.
+      // Nest applies its CacheModule's `namespace` only to a Keyv that has none. So pass `undefined` here if
+      // the option is not set; the store applies the default namespace itself.
       namespace: options.namespace as string,
       // The store adds the namespace. With Keyv's prefix as well, the keys would differ from those of @keyv/redis.
       useKeyPrefix: false,
@@ -39,7 +40,10 @@ class StoreKeyv extends Keyv {
     super.namespace = namespace;
   }
 
-  /** Keyv 6 reads this if an older `CacheModule` does not recognize this object as a Keyv and wraps it again. */
+  /**
+   * Keyv 6 reads this property when an older `CacheModule` does not recognize this object as a Keyv and wraps
+   * it in another Keyv. The getter exists to reject that setup.
+   */
   get capabilities(): undefined {
     assertNotWrappedByNest();
     return undefined;

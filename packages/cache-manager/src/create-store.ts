@@ -18,7 +18,8 @@ import type { StoreOptions } from './options.ts';
  */
 export function createStore(options: StoreOptions): Keyv {
   const keyv = createKeyv(options);
-  // cache-manager 5 accepts any object as its `store`, and would fail only at the first del() or reset().
+  // Add the methods of a cache-manager 5 store. That version accepts any object as its `store`, and without
+  // them would fail only at the first del() or reset().
   const { create, del, reset, mget, mset, mdel, keys } = legacyStoreOf(keyv);
   return Object.assign(keyv, { create, del, reset, mget, mset, mdel, keys });
 }

@@ -22,8 +22,8 @@ export interface Write {
 }
 
 /**
- * Up to this many keys are read with one `GET` each instead of `MGET`. The values may be large, and every reply resets
- * the timeout.
+ * Up to this many keys are read with one `GET` each. The timeout restarts at every reply, so large values are
+ * less likely to time out as separate replies than as one `MGET` reply.
  */
 const maxSingleGets = 32;
 
@@ -170,8 +170,8 @@ export class Entries {
   }
 
   /**
-   * Runs two batches at a time, which keeps the server busy and lets other commands in between. The first batches are
-   * small, because the size of the values is not known yet.
+   * Runs two batches at a time, which keeps the server busy and leaves capacity for other commands. The first
+   * batches are small, because the size of the values is not known yet.
    */
   async #inBatches<T>(items: readonly T[], run: (batch: T[], from: number) => Promise<void>): Promise<void> {
     const { queue } = this.#options.connection;
@@ -192,7 +192,10 @@ export class Entries {
     return ttlMs === undefined ? ['SET', name, stored] : ['SET', name, stored, 'PX', ttlMs];
   }
 
-  /** Records the result of a write that started at `mark`, and returns whether the value was stored. */
+  /**
+   * Records the result of a write, and returns whether the value was stored. `mark` is `journal.mark` at the
+   * write's start.
+   */
   #recordWrite(name: string, mark: number, reply: unknown): boolean {
     const { journal, connection, memory } = this.#options;
     if (isReply(reply)) journal.written(name, mark);
@@ -294,7 +297,7 @@ export class Entries {
   }
 }
 
-/** Keyv stores the expiry after the value. It checks it in `get()` but not in `has()`. */
+/** Whether a serialized Keyv entry has expired. Keyv checks the expiry in `get()`, but not in `has()`. */
 function hasExpired(text: string): boolean {
   const [, expires] = /"expires":(\d+)\}$/.exec(text) ?? [];
   return expires !== undefined && Number(expires) < Date.now();

@@ -13,8 +13,9 @@ export function assertKeyv5(Constructor: new () => object = Keyv): void {
 }
 
 /**
- * Call this when a Keyv 6 adopts a store. That is fine in general, but Nest's `CacheModule` then passes the Keyv to
- * cache-manager. A store has no reference to its Keyv, so the stack is the only sign of who created it.
+ * Call this when a Keyv 6 is created around a store. That works in general, but not when Nest's `CacheModule`
+ * creates the Keyv and passes it to cache-manager. A store has no reference to its Keyv, so the stack trace
+ * is the only way to detect this case.
  *
  * @throws SwitchmasterError `INVALID_OPTION` if the Keyv 6 is being created by `CacheModule`.
  */

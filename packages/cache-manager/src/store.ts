@@ -115,7 +115,10 @@ export class SwitchmasterStore {
     this.#namespace = namespace === undefined ? this.#defaultNamespace : parseNamespace(namespace);
   }
 
-  /** Keyv 6 reads this when it adopts the store. `undefined` tells it to pass TTLs instead of expiry timestamps. */
+  /**
+   * Keyv 6 reads this when it is created around the store. `undefined` makes Keyv pass TTLs instead of expiry
+   * timestamps.
+   */
   get capabilities(): undefined {
     assertNotWrappedByNest();
     this.#isUsedByKeyv6 = true;
@@ -128,8 +131,9 @@ export class SwitchmasterStore {
   }
 
   /**
-   * The state of the circuit breaker. `closed` is healthy. In `open` and `recovering`, operations wait until they time
-   * out.
+   * The state of the circuit breaker. `closed` is healthy. In `open` and `recovering`, operations wait for
+   * the breaker to close, but only until Redis has not replied for their timeout. After that, they fail
+   * immediately.
    */
   get state(): Breaker['state'] {
     return this.#connection.state;
@@ -184,14 +188,14 @@ export class SwitchmasterStore {
    * @param ttl In milliseconds. `undefined` or `Infinity` means no expiry; 0 or less deletes the key.
    */
   set(key: string, value: string, ttl?: number): Promise<boolean> {
-    const ttlMs = this.#duration(ttl);
+    const ttlMs = this.#toTtlMs(ttl);
     if (ttlMs > 0) return this.#entries.write(this.#write(key, value, ttlMs));
     return this.#entries.delete([this.#redisKey(key)], this.#prefix).then(() => true);
   }
 
   /** Like {@link set} for each entry, in order. */
   async setMany(entries: readonly StoreEntry[]): Promise<boolean[]> {
-    const durations = entries.map(({ ttl }) => this.#duration(ttl));
+    const durations = entries.map(({ ttl }) => this.#toTtlMs(ttl));
     if (durations.every((ttlMs) => ttlMs > 0)) {
       const writes = entries.map(({ key, value }, at) => this.#write(key, value, durations[at]));
       return await this.#entries.writeMany(writes);
@@ -272,8 +276,11 @@ export class SwitchmasterStore {
     return { name: this.#redisKey(key), value, ttlMs: text };
   }
 
-  /** A TTL of `NaN`, as from `Number(process.env.UNSET)`, is reported once and means no expiry, as in `@keyv/redis`. */
-  #duration(ttl: unknown): number {
+  /**
+   * Converts a TTL to milliseconds. A non-numeric TTL, such as `Number(process.env.UNSET)`, means no expiry,
+   * as in `@keyv/redis`, and is reported once.
+   */
+  #toTtlMs(ttl: unknown): number {
     const ttlMs = Number(ttl ?? Infinity);
     if (!Number.isNaN(ttlMs)) return ttlMs;
     if (!this.#hasReportedTtl) {
@@ -281,7 +288,7 @@ export class SwitchmasterStore {
       const error = validate.invalid(
         'ttl',
         'a duration in milliseconds',
-        `${validate.show(ttl)}. These entries are stored without expiry`,
+        `${validate.show(ttl)}. Entries with an invalid TTL are stored without expiry. Check the \`ttl\` passed to set() or to the cache module.`,
       );
       process.emitWarning(error.message, 'SwitchmasterWarning');
       this.#emitter.emit('error', error);
@@ -318,7 +325,10 @@ export class SwitchmasterStore {
     this.#emitter.emit('error', explained);
   }
 
-  /** cache-manager and Nest ignore `error` events, so each kind of error that needs a fix is also printed once. */
+  /**
+   * Emits a process warning, once per kind of error, because cache-manager and Nest ignore the store's
+   * `error` events.
+   */
   #warn({ code, message }: SwitchmasterError, kind: string = code): void {
     if (this.#warnings.has(kind)) return;
     this.#warnings.add(kind);

@@ -3,7 +3,8 @@
  *
  * - `closed`: commands are sent to Redis.
  * - `open`: commands wait until they time out. The cause is `held` (the resolver is holding traffic), `lost` (the
- *   client lost its connection) or `failing` (consecutive failures). For the last two, recovery starts at `retryAt`.
+ *   client lost its connection) or `failing` (consecutive failures). For `lost` and `failing`, recovery
+ *   starts at `retryAt`.
  * - `recovering`: commands still wait, while the journal is replayed on the master.
  */
 export type Breaker =

@@ -34,8 +34,10 @@ export interface ProtectedConnectionListener {
 }
 
 /**
- * The store's connection to Redis, behind a circuit breaker. While the breaker is not closed, commands wait until they
- * time out. It closes again after the journal has been replayed on the master.
+ * The store's connection to Redis, behind a circuit breaker. While the breaker is not closed, commands wait
+ * until they time out, and once Redis has not replied for that long, new commands are skipped immediately.
+ * The breaker closes again after the journal (the keys whose deletion is pending) has been replayed on the
+ * master.
  */
 export class ProtectedConnection {
   readonly queue: RequestQueue;
@@ -49,7 +51,7 @@ export class ProtectedConnection {
   #inFlight = 0;
   #onIdle: (() => void) | undefined;
   #lastReplyAt = 0;
-  /** The connection was lost or moved since the breaker last closed. */
+  /** Whether the connection was lost or the master changed since the breaker last closed. */
   #mayHaveNewMaster = false;
   /** Whether all failovers since the breaker last closed were lossless. `undefined` if there was none. */
   #wasLossless: boolean | undefined;
@@ -135,8 +137,9 @@ export class ProtectedConnection {
   }
 
   /**
-   * Deletes the journal's keys in the next event-loop iteration, so that simultaneous failures are batched. The deletes
-   * follow the timed-out writes on the same connection, and therefore undo any that still run.
+   * Deletes the journal's keys in the next event-loop iteration, so that simultaneous failures are batched.
+   * The deletes are sent after the timed-out writes on the same connection, so they also remove values that
+   * Redis stores late.
    */
   async flush(): Promise<void> {
     if (this.#isFlushing) return;
@@ -184,7 +187,7 @@ export class ProtectedConnection {
   }
 
   #isBypassed(timeoutMs: number): boolean {
-    return this.#isDisconnected || (!this.isAvailable && this.queue.isSilentFor(timeoutMs));
+    return this.#isDisconnected || (!this.isAvailable && this.queue.hasNoReplyFor(timeoutMs));
   }
 
   #bypass(): typeof notExecuted {
@@ -239,15 +242,18 @@ export class ProtectedConnection {
     if (attempt !== this.#attempt) return;
     const { journal } = this.#options;
     if (this.#mayHaveNewMaster)
-      journal.requeueRecentDeletes(this.#lastReplyAt, this.#wasLossless === true ? 'kept' : 'unsure');
+      journal.requeueRecentDeletes(
+        this.#lastReplyAt,
+        this.#wasLossless === true ? 'lossless' : 'maybe-lossy',
+      );
     const isReplayed = await this.#replayer.replay({ probe: true });
-    // A newer attempt may have closed the breaker. If this one failed, its keys are back in the journal and need a
-    // flush.
+    // A newer attempt may have closed the breaker. If this older attempt failed, its keys are back in the
+    // journal, so schedule a flush.
     if (attempt !== this.#attempt) return this.#schedule();
     this.#dispatch(isReplayed ? 'recovered' : 'unrecovered');
   }
 
-  /** Reschedules as well, because a timer can fire slightly early. */
+  /** Handles the retry timer. It sets the timer again, because a timer can fire slightly before `retryAt`. */
   #tick(): void {
     this.#dispatch('tick');
     this.#schedule();

@@ -58,7 +58,7 @@ describe('Journal', () => {
     journal.deleted(['n::old'], 0);
     journal.deleted(['n::a'], 1500);
     journal.written('n::a', journal.mark);
-    journal.requeueRecentDeletes(1500, 'unsure');
+    journal.requeueRecentDeletes(1500, 'maybe-lossy');
     expect(replay(journal)).toEqual(['n::a']);
   });
 
@@ -68,7 +68,7 @@ describe('Journal', () => {
     journal.cleared('m::', 0, 0);
     journal.cleared('o::', 0, 0);
     for (const key of ['n::a', 'm::x']) journal.written(key, journal.mark);
-    journal.requeueRecentDeletes(0, 'kept');
+    journal.requeueRecentDeletes(0, 'lossless');
     expect([journal.clears(), replay(journal)]).toEqual([['o::'], ['n::b']]);
   });
 
@@ -77,7 +77,7 @@ describe('Journal', () => {
     journal.deleted(['n::a'], 0);
     journal.written('n::a', journal.mark);
     journal.deleted(['n::a'], 1);
-    journal.requeueRecentDeletes(1, 'kept');
+    journal.requeueRecentDeletes(1, 'lossless');
     expect(replay(journal)).toEqual(['n::a']);
   });
 
@@ -88,7 +88,7 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a'], 0);
     journal.cleared('m::', 0, 0);
-    journal.requeueRecentDeletes(lastAnswerAt, 'unsure');
+    journal.requeueRecentDeletes(lastAnswerAt, 'maybe-lossy');
     expect(journal.clears().length).toBe(expected.length);
     expect(replay(journal)).toEqual(expected);
   });
@@ -97,14 +97,14 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     journal.deleteFailed('n::a', 'n::');
     replay(journal, 10);
-    journal.requeueRecentDeletes(10, 'unsure');
+    journal.requeueRecentDeletes(10, 'maybe-lossy');
     expect(replay(journal)).toEqual(['n::a']);
   });
 
   it('repeats a clear, and invalidates its namespace until then', () => {
     const journal = new Journal(settings);
     journal.cleared('n::', 0, 0);
-    journal.requeueRecentDeletes(0, 'unsure');
+    journal.requeueRecentDeletes(0, 'maybe-lossy');
     expect([journal.clears(), journal.isInvalid('n::a'), journal.isInvalid('nn::a')]).toEqual([
       ['n::'],
       true,
@@ -129,7 +129,7 @@ describe('Journal', () => {
   it('remembers at most maxKeys successful deletes', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a', 'n::b', 'n::c', 'n::d', 'n::e'], 0);
-    journal.requeueRecentDeletes(0, 'unsure');
+    journal.requeueRecentDeletes(0, 'maybe-lossy');
     expect(replay(journal)).toEqual(['n::c', 'n::d', 'n::e']);
   });
 

@@ -14,7 +14,7 @@ export interface JournalSettings {
  */
 export class Journal {
   readonly #settings: JournalSettings;
-  /** These three map a key or prefix to the sequence number of its failure. */
+  /** `#deletes`, `#writes` and `#clears` map a key or prefix to the sequence number of its failure. */
   readonly #deletes = new Map<string, number>();
   readonly #writes = new Map<string, number>();
   readonly #clears = new Map<string, number>();
@@ -30,7 +30,8 @@ export class Journal {
   }
 
   /**
-   * The current sequence number. An operation that succeeds clears only failures up to the mark at which it started.
+   * The sequence number of the latest failure. Read it when an operation starts: if the operation succeeds,
+   * it removes only the failures that were recorded up to that point.
    */
   get mark(): number {
     return this.#failures;
@@ -94,13 +95,14 @@ export class Journal {
   }
 
   /**
-   * Queues the deletes of the `windowMs` before the old master's last reply again, because the new master may have
-   * missed them. With `'kept'`, the new master has all acknowledged writes, so keys that were rewritten are skipped.
+   * After a failover, queues recent deletes again, because the new master may have missed them. A delete is
+   * recent if it succeeded at most `windowMs` before `lastReplyAt`. After a `'lossless'` failover the new
+   * master has all acknowledged writes, so keys that were written again after their deletion are skipped.
    */
-  requeueRecentDeletes(lastReplyAt: number, written: 'kept' | 'unsure'): void {
+  requeueRecentDeletes(lastReplyAt: number, failover: 'lossless' | 'maybe-lossy'): void {
     const from = lastReplyAt - this.#settings.windowMs;
     const isLost = ({ isRewritten }: { isRewritten: boolean }): boolean =>
-      written === 'unsure' || !isRewritten;
+      failover === 'maybe-lossy' || !isRewritten;
     for (const { name } of this.#recentDeletes.takeSince(from).filter(isLost)) {
       if (!this.#writes.has(name)) this.#deletes.set(name, ++this.#failures);
     }
@@ -131,7 +133,10 @@ export class Journal {
     }
   }
 
-  /** Forgets keys that the server will never delete. Retrying would make them misses forever. */
+  /**
+   * Drops keys whose deletion the server rejected permanently. Otherwise reads of these keys would miss
+   * forever.
+   */
   discard(keys: readonly string[]): void {
     for (const key of keys) this.#replaying.delete(key);
   }

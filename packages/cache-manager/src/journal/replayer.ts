@@ -4,7 +4,10 @@ import type { RequestQueue } from '../redis/request-queue.ts';
 import { isPermanentServerError } from '../redis/server-errors.ts';
 import { clear, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 
-/** Deleted when the journal is empty, because only a write proves that the node is a master. */
+/**
+ * If the journal is empty, recovery deletes this dummy key, because only a successful write proves that the
+ * node is a master.
+ */
 const probeKey = 'switchmaster:probe';
 
 export interface ReplayerOptions extends ScanOptions {

@@ -1,17 +1,20 @@
 import { Keyv } from 'keyv';
 
-/** Only its serializer is used. It differs from JSON for buffers and for strings that start with a colon. */
+/**
+ * Only this instance's serializer is used. Its output differs from JSON for buffers and for strings that
+ * start with a colon.
+ */
 const keyv = new Keyv();
 
 /** Keyv tags buffers and bigints with a leading colon, and escapes a literal leading colon by doubling it. */
-const mayBeMarked = /(?:^|[:,[])\s*":|\\u003a/i;
+const mayHaveTags = /(?:^|[:,[])\s*":|\\u003a/i;
 
 /**
  * Parses an entry written by Keyv 5 or 6. A reviver is several times slower than plain parsing, so it is used only if
  * needed.
  */
 export function readEntry(text: string): unknown {
-  return mayBeMarked.test(text) ? JSON.parse(text, untag) : JSON.parse(text);
+  return mayHaveTags.test(text) ? JSON.parse(text, untag) : JSON.parse(text);
 }
 
 function untag(_: string, value: unknown): unknown {

@@ -1,4 +1,7 @@
-/** Enough to saturate a server. Further commands stay in our queue, where a lost connection does not affect them. */
+/**
+ * Enough values in flight to saturate a server. Further commands stay in our queue, where a lost connection
+ * does not affect them.
+ */
 const maxValues = 1000;
 /** The maximum number of characters in flight. A large reply delays all replies behind it. */
 const maxLength = 4 * 1024 * 1024;

@@ -36,7 +36,10 @@ interface Request extends Indexed {
   readonly reject: (error: unknown) => void;
   wasSent: boolean;
   wasInDoubt: boolean;
-  /** The reply to a write that is being repeated. The caller gets this one, since a second `UNLINK` finds no keys. */
+  /**
+   * The first reply to a write that is being resent. The caller gets this reply, because a second `UNLINK`
+   * finds no keys.
+   */
   firstReply: unknown;
   isSettled: boolean;
 }
@@ -81,7 +84,7 @@ export class RequestQueue {
     return this.#current?.keyPrefix ?? '';
   }
 
-  /** Changes whenever commands may start going to another master. */
+  /** An opaque token that is replaced whenever the master may have changed. Compare it by identity. */
   get generation(): object {
     return this.#load;
   }
@@ -92,7 +95,7 @@ export class RequestQueue {
   }
 
   /** Whether requests have been waiting for `timeoutMs` without any reply. */
-  isSilentFor(timeoutMs: number): boolean {
+  hasNoReplyFor(timeoutMs: number): boolean {
     return this.#inactivity.ms >= timeoutMs;
   }
 
@@ -161,7 +164,8 @@ export class RequestQueue {
         isSettled: false,
         index: -1,
       };
-      if (!isUrgent && !this.#canSend() && this.isSilentFor(timeoutMs)) return reject(timeoutError(request));
+      if (!isUrgent && !this.#canSend() && this.hasNoReplyFor(timeoutMs))
+        return reject(timeoutError(request));
       (isUrgent ? this.#urgent : this.#waiting).push(request);
       this.#drain();
     });
@@ -204,7 +208,8 @@ export class RequestQueue {
 
   #onReply(request: Request, load: ConnectionLoad, reply: unknown): void {
     load.inFlightValues -= request.values;
-    // The size of a written value counts too, because it may be read next.
+    // The command's size counts as well as the reply's, because a value that was just written may be read
+    // next.
     this.#window.recordReply(request.values, [request.command, reply]);
     this.#inactivity.reset();
     if (request.isSettled) this.#listener.late();
@@ -219,7 +224,8 @@ export class RequestQueue {
     load.inFlightValues -= request.values;
     if (isPermanentServerError(error)) this.#inactivity.reset();
     if (request.isSettled) return;
-    // IN_DOUBT can arrive after the client has reconnected. With `durable` it can persist, so it is retried only once.
+    // An IN_DOUBT error (outcome unknown) can arrive after the client has reconnected. With `durable`, every
+    // retry may fail the same way, so the command is retried only once.
     const isFirstInDoubt = isSwitchmasterError(error) && error.code === 'IN_DOUBT' && !request.wasInDoubt;
     request.wasInDoubt ||= isFirstInDoubt;
     // The command may have run, but cache commands are idempotent, so it is resent while its caller is still waiting.
@@ -243,8 +249,8 @@ export class RequestQueue {
 
   /** Rejects the requests that have timed out. */
   #expire(): void {
-    if (!this.isSilentFor(this.#minTimeoutMs)) return;
-    const isDue = ({ timeoutMs }: Request): boolean => this.isSilentFor(timeoutMs);
+    if (!this.hasNoReplyFor(this.#minTimeoutMs)) return;
+    const isDue = ({ timeoutMs }: Request): boolean => this.hasNoReplyFor(timeoutMs);
     const due = this.#inFlight.items.filter(isDue);
     due.push(...this.#urgent.take(isDue), ...this.#waiting.take(isDue));
     for (const request of due) this.#finish(request).reject(timeoutError(request));
