@@ -10,7 +10,10 @@ export interface ClientDriver<Client extends object = object> {
   readonly library: string;
   /** The credentials and TLS settings in the client's options. The resolver uses them unless it has its own. */
   readonly nodeOptions?: ServerOptions | undefined;
-  /** Returns the credentials that `client` uses now. The resolver calls it for each connection, to follow a rotation. */
+  /**
+   * Returns the client's current credentials. The resolver calls this for each new connection, so it picks up
+   * rotated passwords.
+   */
   credentialsOf?(client: Client): Partial<Credentials> | undefined;
   /** Creates a client. The module calls `onError()` in the same tick. */
   create(resolver: Resolver): Client;

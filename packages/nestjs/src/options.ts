@@ -109,7 +109,7 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
   };
 }
 
-/** `forRoot()` removes these options, so they can only have come from a factory. */
+/** Rejects `connectionName` and `isGlobal`. `forRoot()` strips both, so here they can only come from a factory. */
 function rejectExtras(options: object): void {
   const name = ['connectionName', 'isGlobal'].find((extra) => extra in options);
   if (name === undefined) return;

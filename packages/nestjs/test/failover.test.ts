@@ -102,10 +102,12 @@ describe('every client library', () => {
           // Nest has one logger for all applications of a process.
           const lines = applications.flatMap((one) => one.lines);
           const held = lines.filter((line) =>
-            /^warn mymaster: holding commands for .* \(failover\)$/.test(line),
+            /^warn mymaster: holding commands for .* because a replica is about to be promoted$/.test(line),
           );
           const moved = lines.filter((line) =>
-            /^log mymaster: the master changed from .* \(promotion, held for \d+ ms\)$/.test(line),
+            /^log mymaster: the master changed from .*: a replica was promoted\. Commands were held for \d+ ms\.$/.test(
+              line,
+            ),
           );
           expect([held.length, moved.length]).toEqual([applications.length, applications.length]);
         }),

@@ -8,12 +8,15 @@ import type { RateLimitedLogger } from './rate-limited-logger.ts';
 import { logEvents } from './log-events.ts';
 import { messageOf, untilReady } from './startup.ts';
 
-/** Creates the resolver and chooses the client drivers of a connection. `replaceRedis()` substitutes its own. */
+/**
+ * Creates the resolver and chooses the client drivers of a connection. In tests, `replaceRedis()` supplies
+ * other factories.
+ */
 export interface Factories {
   /** @param client Returns the connection's default client, once it exists. */
   resolver(options: ParsedOptions, connectionName: string, client: () => object | undefined): Resolver;
   client(driver: ClientDriver, redis: RedisReference): ClientDriver;
-  /** Mocks are not passed to `onClientCreated`. */
+  /** Whether the clients are mocks, which are not passed to `onClientCreated`. */
   readonly createsMocks?: boolean;
 }
 
@@ -120,7 +123,10 @@ export class Connection implements ClientSource {
     return resolver;
   }
 
-  /** The cause comes first, because it is what people look for when a startup fails. */
+  /**
+   * Builds the startup error. Its message begins with the cause, which is what people look for when a startup
+   * fails.
+   */
   #startupError(error: unknown): Error {
     const message = `${messageOf(error)} (SwitchmasterModule, connection '${this.name}', \`startup: '${this.#options.startup}'\`)`;
     if (!isSwitchmasterError(error))

@@ -75,7 +75,8 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
   }
 
   /**
-   * Without a master, shutdown hooks that wait for Redis, such as BullMQ's, would hang before our own hook could run.
+   * Closes connections that have no master. Otherwise shutdown hooks that wait for Redis, such as BullMQ's,
+   * would hang, and `onApplicationShutdown()` would never run.
    */
   beforeApplicationShutdown(): void {
     for (const connection of this.#connections) void connection.closeIfNoMaster();

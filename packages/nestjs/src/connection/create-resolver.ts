@@ -3,8 +3,8 @@ import { clientCredentials, withClientDefaults } from '@switchmaster/core/adapte
 import type { ParsedOptions } from '../options.ts';
 
 /**
- * Creates a connection's resolver. It connects to the nodes with the current credentials of the default client, unless
- * the connection's options have credentials for it.
+ * Creates a connection's resolver. The resolver authenticates to the nodes with the current credentials of
+ * the default client, unless the connection's options contain credentials for the nodes.
  */
 export function createConnectionResolver(
   { resolver: options, client: driver }: ParsedOptions,
@@ -12,7 +12,8 @@ export function createConnectionResolver(
 ): Resolver {
   if (driver === false || driver.nodeOptions === undefined) return createResolver(options);
   const { username, password, credentials, tls } = driver.nodeOptions;
-  // With credentials in both places, those of the URL are the resolver's. The client's user may have fewer permissions.
+  // If both the URL and the client's options contain credentials, the resolver uses those from the URL,
+  // because the client's user may have fewer permissions.
   if ((password || credentials) && hasUrlCredentials(options))
     return createResolver(withClientDefaults(options, { tls }));
   const current = clientCredentials(() => {

@@ -1,17 +1,46 @@
 import {
   formatAddress,
+  type HoldReason,
   type LossEvent,
+  type MoveReason,
   type ReleaseEvent,
+  type ReleaseReason,
   type Resolver,
   type SwitchEvent,
 } from '@switchmaster/core';
 import type { RateLimitedLogger } from './rate-limited-logger.ts';
 
-/** Logs a resolver's events, and returns a function that stops it. */
+const holdCauses: Readonly<Record<HoldReason, string>> = {
+  failover: 'a replica is about to be promoted',
+  announced: 'the sentinels report a new master that has not confirmed its role yet',
+  'leader-lost': 'the sentinel that leads the failover has disconnected',
+  demoted: 'it has become a replica',
+  'few-replicas': 'it has fewer replicas than min-replicas-to-write requires',
+  minority: 'a majority of the sentinels is unreachable',
+};
+
+const switchCauses: Readonly<Record<MoveReason, string>> = {
+  promotion: 'a replica was promoted',
+  announcement: 'the sentinels announced a new master',
+  undone: 'the sentinels abandoned a promotion',
+  demotion: 'the old master became a replica',
+};
+
+const releaseCauses: Readonly<Record<ReleaseReason, string>> = {
+  aborted: 'the failover was aborted',
+  confirmed: 'it is confirmed as a writable master',
+  deadline: '`hold.timeoutMs` expired',
+  majority: 'a majority of the sentinels is reachable again',
+};
+
+/** Logs a resolver's events. Returns a function that stops the logging. */
 export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => void {
   const unsubscribe = [
     resolver.on('hold', ({ name, reason, master }) => {
-      log.write('warn', `${name}: holding commands for ${formatAddress(master)} (${reason})`);
+      log.write(
+        'warn',
+        `${name}: holding commands for ${formatAddress(master)} because ${holdCauses[reason]}`,
+      );
     }),
     resolver.on('switch', (event) => log.write('log', formatSwitch(event))),
     resolver.on('release', (event) => log.write('log', formatRelease(event))),
@@ -34,10 +63,13 @@ export function logEvents(resolver: Resolver, log: RateLimitedLogger): () => voi
 
 function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
   if (!from) return `${name}: the master is ${formatAddress(to)}`;
+  const cause = reason === 'discovery' ? 'a new master was discovered' : switchCauses[reason];
   const { heldAt, movedAt } = phases;
   const held =
-    heldAt !== undefined && movedAt !== undefined ? `, held for ${Math.round(movedAt - heldAt)} ms` : '';
-  return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)} (${reason}${held})`;
+    heldAt !== undefined && movedAt !== undefined
+      ? ` Commands were held for ${Math.round(movedAt - heldAt)} ms.`
+      : '';
+  return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)}: ${cause}.${held}`;
 }
 
 function formatLoss({ name, from, bytes }: LossEvent): string {
@@ -47,5 +79,5 @@ function formatLoss({ name, from, bytes }: LossEvent): string {
 }
 
 function formatRelease({ name, reason, master, heldMs }: ReleaseEvent): string {
-  return `${name}: resuming commands on ${formatAddress(master)} after ${Math.round(heldMs)} ms (${reason})`;
+  return `${name}: resuming commands on ${formatAddress(master)} after ${Math.round(heldMs)} ms because ${releaseCauses[reason]}`;
 }

@@ -17,7 +17,7 @@ export interface SentinelTransport extends RedisOptions {
   readonly options: TransportOptions;
   /** Nest's `ClientRedis`, extended so that it closes in any state. */
   readonly customClass: typeof SentinelClient;
-  /** Nest's `ServerRedis`, extended likewise. Each access creates a new instance. */
+  /** Nest's `ServerRedis`, extended so that it closes in any state. Each access creates a new instance. */
   readonly strategy: SentinelServer;
 }
 

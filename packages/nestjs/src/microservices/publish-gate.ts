@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** How long after a reconnect messages wait for subscribers that may be gone for good. */
+/**
+ * How long messages wait for their subscribers after a reconnect. Limited, because a subscriber may never
+ * return.
+ */
 const maxWaitMs = 1000;
 const pollIntervalMs = 10;
 /** Bounds memory if channel names are dynamic. */
@@ -17,8 +20,9 @@ export interface Publisher {
 }
 
 /**
- * Delays messages after a failover until their subscribers have reached the new master too. Each process moves on its
- * own, and Redis drops a message that is published a moment before its subscriber arrives.
+ * Delays messages after a failover until their subscribers have reached the new master too. Each process
+ * reconnects independently, and Redis drops a message that is published before its subscriber has
+ * resubscribed.
  */
 export class PublishGate {
   readonly #client: Publisher;
@@ -62,11 +66,13 @@ export class PublishGate {
 
   async #flushWhenSubscribed(): Promise<void> {
     try {
-      // The first check is held like any other command, so it runs on the new master.
+      // During a failover the client queues the first `PUBSUB` query like any other command, so it runs on
+      // the new master.
       while (!(await this.#areSubscribersBack()) && performance.now() < this.#waitUntil)
         await sleep(pollIntervalMs);
     } catch {
-      // The user may lack permission for PUBSUB. A connection error will also reach the messages themselves.
+      // Send the messages anyway. The user may lack permission for PUBSUB, and a connection error will be
+      // reported by the PUBLISH commands too.
     }
     this.flush();
   }

@@ -51,7 +51,8 @@ export function featureProvider(reference: RedisReference, driver: ClientDriver)
     inject: [
       connectionsToken,
       optional(getConnectionToken(connectionName)),
-      // Visible only if the connection is global. It is preferred because a test may have overridden it.
+      // The resolver's token is visible only if the connection is global. It is preferred to
+      // `connection.resolver`, because a test may have overridden the provider.
       optional(getResolverToken(connectionName)),
     ],
     useFactory: (connections: Connections, connection?: ClientSource, resolver?: Resolver): Promise<object> =>

@@ -20,7 +20,8 @@ export function nodeRedis(options: FollowingOptions<RedisClientOptions> = {}): C
     connect: async (client) => void (await client.connect()),
     onError: (client, listener) => void client.on('error', listener),
     close: async (client) => {
-      // PING is answered after all earlier commands. In node-redis 5, `close()` cannot be interrupted by `destroy()`.
+      // The reply to PING arrives after those of all earlier commands. `close()` is avoided, because in
+      // node-redis 5 it cannot be interrupted by `destroy()`.
       if (client.isReady) await client.ping();
       destroy(client);
     },

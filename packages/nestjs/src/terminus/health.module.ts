@@ -15,7 +15,8 @@ import { SwitchmasterHealthIndicator } from './health-indicator.ts';
 export class SwitchmasterHealthModule {}
 
 /**
- * Delegates to the application's `TerminusModule.forRoot()`, if any. Our plain import would otherwise hide its options.
+ * Delegates to the `HealthCheckService` of the application's `TerminusModule.forRoot()`, if there is one.
+ * Otherwise this module's own import of `TerminusModule` would hide the application's Terminus options.
  */
 const healthCheckService: FactoryProvider<Pick<HealthCheckService, 'check'>> = {
   provide: HealthCheckService,

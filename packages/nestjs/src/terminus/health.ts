@@ -42,7 +42,10 @@ export function evaluateHealth(
   return { state: phase === 'closed' ? 'down' : 'degraded', data: { ...data, message: problems.join('; ') } };
 }
 
-/** A hold is normally brief. A hold for lack of a sentinel majority is not, so it does not count as a failover. */
+/**
+ * Whether a failover is in progress. Holding commands because most sentinels are unreachable does not count,
+ * since that state can last indefinitely.
+ */
 function isFailover({ phase, candidate, minority }: TopologySnapshot): boolean {
   return phase === 'provisional' || candidate !== undefined || (phase === 'holding' && !minority);
 }

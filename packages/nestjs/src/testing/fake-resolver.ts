@@ -24,9 +24,15 @@ export const unresolvableHost = 'switchmaster-mock.invalid';
 export interface FakeResolverOptions {
   /** The master name. Default: `'mymaster'`. */
   readonly name?: string | undefined;
-  /** A server that clients may connect to. The default, `127.0.0.1:6379`, is only a label: `connect()` rejects it. */
+  /**
+   * The address of a real server. The default, `127.0.0.1:6379`, is a placeholder that `connect()` refuses to
+   * connect to.
+   */
   readonly master?: NodeAddress | undefined;
-  /** The servers that failovers promote. The default, ports 6380 and 6381 of the master's host, are only labels too. */
+  /**
+   * The servers that failovers promote. The defaults, ports 6380 and 6381 of the master's host, are
+   * placeholders too.
+   */
   readonly replicas?: readonly NodeAddress[] | undefined;
 }
 
@@ -53,7 +59,7 @@ export class FakeResolver implements Resolver {
   readonly #followers = new Set<Follower>();
   readonly #listeners = new Map<string, Set<(event: never) => void>>();
   readonly #waiting = new Set<() => void>();
-  /** Addresses that the test did not choose. A developer's own Redis may be listening there. */
+  /** Default addresses, which `connect()` rejects because a developer's own Redis may be listening on them. */
   readonly #placeholders: readonly NodeAddress[];
   #topology: TopologySnapshot;
   #hold: { readonly reason: HoldReason; readonly at: number } | undefined;
