@@ -5,7 +5,7 @@ const symbols: Readonly<Record<Cell, string>> = {
   persisted: '=',
   stale: '?',
   lost: 'x',
-  silent: '.',
+  noReply: '.',
   future: ' ',
 };
 const window = { from: -10, to: 40 };
@@ -83,7 +83,7 @@ test.each<[string, readonly (readonly [number, WriteOutcome])[], number | undefi
     22,
     '=..= ',
   ],
-  ['a column is not silent until it has ended', [[-5, 'persisted']], 15, '=.   '],
+  ['a column counts as having no reply only after it has ended', [[-5, 'persisted']], 15, '=.   '],
 ])('%s', (_, marks, now, expected) => {
   expect(draw(marks, now)).toBe(expected);
 });

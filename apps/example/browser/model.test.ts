@@ -64,7 +64,7 @@ test('the verdict compares each baseline with the switchmaster lane of the same 
       { lost: 6, longestGapMs: 4100 },
     ),
   ];
-  const fault = { report: report('done'), begunAt: 0, title: 'Kill', moves: true, repaired: false };
+  const fault = { report: report('done'), begunAt: 0, title: 'Kill', causesFailover: true, repaired: false };
   expect(describeVerdict({ state: 'final', fault, to: b, lanes })).toEqual({
     tone: 'bad',
     headline: 'Kill: 3 of 5 switchmaster lanes lost writes. The new master is :2.',

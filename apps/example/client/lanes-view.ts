@@ -51,7 +51,10 @@ const columns: readonly {
   },
 ];
 
-/** The table of lanes, with an on/off switch, a rate input and the counts for each. */
+/**
+ * The table of lanes (a lane is one client under constant load), with an on/off switch, a rate input and the
+ * counts for each.
+ */
 export function lanesView(host: HTMLElement): {
   render(model: Model, connected: boolean): void;
   count(period: Period): void;

@@ -5,7 +5,10 @@ import { latencyPlot, phasePlot, type Plot, type PlotData, throughputPlot } from
 import { clearColorCache } from './palette.ts';
 import { within } from './plot-data.ts';
 
-/** One throughput plot per lane and a combined latency plot, on a shared time axis. */
+/**
+ * One throughput plot per lane (a client under constant load) and a combined latency plot, on a shared time
+ * axis.
+ */
 export function plotsView(host: HTMLElement): {
   render(model: Model): void;
   show(spanMs: number): void;

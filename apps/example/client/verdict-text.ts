@@ -2,7 +2,10 @@ import type { LaneState } from '../src/page/messages.ts';
 import { formatCount, formatDuration, formatSeconds, shortAddress } from './format.ts';
 import type { Fault, Verdict } from './verdict.ts';
 
-/** The text of a verdict. It changes only when the verdict does, so that screen readers can announce it. */
+/**
+ * The text that describes the result of the last fault. It changes only when the result does, so that screen
+ * readers can announce it.
+ */
 export interface VerdictText {
   readonly tone: 'calm' | 'busy' | 'good' | 'bad';
   readonly headline: string;
@@ -27,10 +30,13 @@ export function describeVerdict(verdict: Verdict): VerdictText {
   }
 }
 
-/** The text while there are no results yet. They need a settled cluster, which takes ten seconds or more. */
-function pendingText({ title, moves, movedMs }: Fault): VerdictText {
+/**
+ * The text to show until the results are known. Results need a settled cluster, which takes ten seconds or
+ * more.
+ */
+function pendingText({ title, causesFailover, movedMs }: Fault): VerdictText {
   const details = [`${title}: results follow once all nodes replicate from the master.`];
-  if (!moves) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
+  if (!causesFailover) return { tone: 'busy', headline: 'Clients keep writing. Verifying writes…', details };
   if (movedMs === undefined) {
     return {
       tone: 'busy',
@@ -49,7 +55,7 @@ function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): 
   const ours = lanes.filter((lane) => lane.ours);
   const baselines = lanes.filter((lane) => !lane.ours);
   const unpaired = ours.filter(({ name }) => !baselines.some(({ baselineFor }) => baselineFor === name));
-  const newMaster = fault.moves && to ? ` The new master is ${shortAddress(to)}.` : '';
+  const newMaster = fault.causesFailover && to ? ` The new master is ${shortAddress(to)}.` : '';
   return {
     tone: ours.every(({ sinceFault: { lost, hung } }) => lost + hung === 0) ? 'good' : 'bad',
     headline: `${fault.title}: ${summarize(ours)}.${newMaster}`,
@@ -57,7 +63,10 @@ function finalText({ fault, to, lanes }: Extract<Verdict, { state: 'final' }>): 
   };
 }
 
-/** Counts lanes, not writes: a sum over several lanes could not be compared with a single baseline. */
+/**
+ * Summarizes the switchmaster lanes by counting those that lost writes. A total of lost writes over several
+ * lanes could not be compared with a single baseline.
+ */
 function summarize(ours: readonly LaneState[]): string {
   if (ours.length === 0) return 'no switchmaster lane was running';
   const losing = ours.filter(({ sinceFault }) => sinceFault.lost > 0).length;

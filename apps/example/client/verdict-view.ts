@@ -24,9 +24,9 @@ export function verdictView(host: HTMLElement, steps: HTMLElement): { render(mod
       if (shown?.phases !== model.phases || shown.verdict !== model.verdict) {
         const phases = latestFailover(model);
         const fault = model.verdict.state === 'idle' ? undefined : model.verdict.fault;
-        const since = (fault?.moves ? fault.begunAt : phases[0]?.at) ?? 0;
+        const since = (fault?.causesFailover ? fault.begunAt : phases[0]?.at) ?? 0;
         steps.replaceChildren(...order.map((phase) => step(phase, phases, since)));
-        steps.hidden = fault?.moves === false && !phases.some(({ phase }) => phase === 'moved');
+        steps.hidden = fault?.causesFailover === false && !phases.some(({ phase }) => phase === 'moved');
       }
       shown = model;
     },

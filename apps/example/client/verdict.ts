@@ -19,7 +19,7 @@ import type {
 export type Verdict =
   | { state: 'idle' }
   | { state: 'failing-over'; fault: Fault }
-  | { state: 'checking'; fault: Fault; to: string | null; until: ReadonlyMap<LaneName, number> }
+  | { state: 'checking'; fault: Fault; to: string | null; ackedWhenSettled: ReadonlyMap<LaneName, number> }
   | { state: 'final'; fault: Fault; to: string | null; lanes: readonly LaneState[] }
   | { state: 'refused'; fault: Fault; reason: string };
 
@@ -28,7 +28,7 @@ export interface Fault {
   readonly begunAt: number;
   readonly title: string;
   /** Whether the fault leads to a failover. */
-  readonly moves: boolean;
+  readonly causesFailover: boolean;
   /** Time from the fault until the resolver moved the clients. */
   readonly movedMs?: number;
   /** Whether the fault was repaired early, in which case there may be no failover. */
@@ -47,12 +47,12 @@ export const initialVerdict: Verdict = { state: 'idle' };
 export function updateVerdict(verdict: Verdict, input: VerdictInput, report?: FaultReport): Verdict {
   const next = recordMove(report ? applyReport(verdict, input, report) : verdict, input);
   if (next.state === 'failing-over' && isOver(next.fault, input.topology)) {
-    const until = new Map(
+    const ackedWhenSettled = new Map(
       enabledLanes(input.lanes).map(({ name, sinceFault }) => [name, sinceFault.acknowledged]),
     );
-    return { state: 'checking', fault: next.fault, to: input.topology.master, until };
+    return { state: 'checking', fault: next.fault, to: input.topology.master, ackedWhenSettled };
   }
-  if (next.state === 'checking' && isVerified(next.until, input.lanes)) {
+  if (next.state === 'checking' && isVerified(next.ackedWhenSettled, input.lanes)) {
     return { state: 'final', fault: next.fault, to: next.to, lanes: enabledLanes(input.lanes) };
   }
   return next;
@@ -66,9 +66,9 @@ function applyReport(verdict: Verdict, { faults, topology }: VerdictInput, repor
     return { ...verdict, fault: { ...verdict.fault, repaired: true } };
   }
   if (report.state === 'begun') {
-    const moves =
+    const causesFailover =
       report.fault === 'failover' || (topology.master !== null && report.targets.includes(topology.master));
-    const fault = { report, begunAt: report.at, title: info.title, moves, repaired: false };
+    const fault = { report, begunAt: report.at, title: info.title, causesFailover, repaired: false };
     return { state: 'failing-over', fault };
   }
   if (verdict.state === 'idle' || verdict.fault.report.id !== report.id) return verdict;
@@ -85,17 +85,17 @@ function recordMove(verdict: Verdict, { phases }: VerdictInput): Verdict {
   return moved ? { ...verdict, fault: { ...fault, movedMs: moved.at - fault.begunAt } } : verdict;
 }
 
-function isOver({ report, moves, repaired }: Fault, { master, settled }: Topology): boolean {
+function isOver({ report, causesFailover, repaired }: Fault, { master, settled }: Topology): boolean {
   if (report.state !== 'done' || !settled || master === null) return false;
-  return !moves || repaired || !report.targets.includes(master);
+  return !causesFailover || repaired || !report.targets.includes(master);
 }
 
 /**
  * Whether all writes acknowledged before the cluster settled are verified. Verification goes oldest first.
  */
-function isVerified(until: ReadonlyMap<LaneName, number>, lanes: readonly LaneState[]): boolean {
+function isVerified(ackedWhenSettled: ReadonlyMap<LaneName, number>, lanes: readonly LaneState[]): boolean {
   return enabledLanes(lanes).every(({ name, sinceFault }) => {
-    return sinceFault.acknowledged - sinceFault.unverified >= (until.get(name) ?? 0);
+    return sinceFault.acknowledged - sinceFault.unverified >= (ackedWhenSettled.get(name) ?? 0);
   });
 }
 

@@ -7,8 +7,8 @@ const command = new Command('example')
   .option('--host <address>', 'address to listen on', '127.0.0.1')
   .option('--port <number>', 'port to listen on; 0 picks a free port', integerParser(0, 65_535), 3000)
   .option('--replicas <number>', 'number of replicas', integerParser(1, 8), 2)
-  .option('--rate <number>', 'operations per second in each lane', integerParser(1, 1000), 100)
-  .option('--no-baselines', 'do not start the lanes without switchmaster')
+  .option('--rate <number>', 'operations per second for each client', integerParser(1, 1000), 100)
+  .option('--no-baselines', 'start only the clients that use switchmaster')
   .addOption(
     new Option('--no-contrasts', 'former name of --no-baselines').implies({ baselines: false }).hideHelp(),
   )

@@ -15,7 +15,8 @@ export interface FaultOptions {
 }
 
 /**
- * All clients need CPU at the same moment of a failover. With more, the results would measure CPU contention.
+ * All clients need CPU at the same moment of a failover. With more clients per core, the results would
+ * measure CPU contention.
  */
 const clientsPerCore = 5;
 /** A median event-loop stall above this means that the machine, not a client, was the bottleneck. */
@@ -41,7 +42,9 @@ export async function measureFault(
   const runsByClient = new Map<string, Run[]>(clients.map(({ name }) => [name, []]));
   for (let run = 1; run <= runs; run++)
     for (const group of groupsOf(scenario, clients)) {
-      // Our clients leave the old master at the promotion. If one did not, its later writes would count as lost.
+      // The switchmaster clients leave the old master at the promotion, so only runs with other clients wait
+      // for the demotion. If a switchmaster client stayed on the old master, its later writes would still
+      // count as lost.
       const demotes = scenario.demotes === true && group.some(({ kind }) => kind !== 'ours');
       const scenarioRun = await runScenario({ scenario: { ...scenario, demotes }, clients: group, mode });
       const apart = exclusionReason(scenarioRun, busy || mode === 'bulk');
@@ -60,8 +63,9 @@ export async function measureFault(
 }
 
 /**
- * The clients that share a deployment. In a planned failover, only ours are timed to the millisecond, so the others share
- * one unless their load saturates it.
+ * Groups the clients that share a deployment. In a planned failover, only the switchmaster clients are
+ * sensitive to millisecond timing. The other clients share one deployment, unless their load would saturate
+ * it.
  */
 export function groupsOf(
   { needsOwnServers, mode }: Scenario,

@@ -43,7 +43,10 @@ export interface ClientResult {
   readonly kind: ClientSpec['kind'];
   /** The runs included in the summary. */
   readonly runs: readonly Run[];
-  /** Excluded runs: the sentinels failed over twice, or the machine was overloaded. */
+  /**
+   * The runs that are excluded from the summary, because the sentinels failed over twice or the machine was
+   * overloaded.
+   */
   readonly apart: readonly Run[];
   /** Statistics for each quantity that has a value in at least one run. */
   readonly summary: Readonly<Record<string, Spread>>;
@@ -56,7 +59,7 @@ export interface Run {
   readonly figures: Readonly<Record<string, number | null>>;
   /** Number of failed commands by error message. */
   readonly errors?: Readonly<Record<string, number>>;
-  /** Why the run is excluded. */
+  /** Why the run is excluded from the summary, or `undefined` if it is included. */
   readonly apart?: string | undefined;
 }
 
@@ -115,5 +118,5 @@ function cell({ runs, summary }: ClientResult, { name, unit }: Quantity): string
   // The median ignores runs without a value, so show how many there were.
   const missing = runs.length - spread.n;
   const range = low === high ? '' : ` (${low}–${high})`;
-  return `${middle}${range}${missing > 0 ? `, ${missing} never` : ''}`;
+  return `${middle}${range}${missing > 0 ? `, no value in ${missing} runs` : ''}`;
 }

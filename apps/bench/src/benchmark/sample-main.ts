@@ -21,7 +21,8 @@ const measures: Readonly<Record<Measure, (level: number) => Promise<number>>> = 
     return await rate(inFlight, (n) => client.set(`key${n % keys}`, value));
   },
   get: async (inFlight) => {
-    // Write through a second client: one with `readReplicas` would read its own writes from the master.
+    // Write through a second client, because a client with `readReplicas` reads from the master after its own
+    // writes.
     const [writer, client] = [await connect(), await connect()];
     for (let n = 0; n < keys; n++) await writer.set(`key${n}`, value);
     return await rate(inFlight, (n) => client.get(`key${n % keys}`));

@@ -87,7 +87,10 @@ export class ClientProcess implements AsyncDisposable {
   }
 }
 
-/** A shell sends both signals, so that the process is resumed even if this one is killed in between. */
+/**
+ * A separate shell sends SIGSTOP and SIGCONT, so that the target resumes even if this process is killed in
+ * between.
+ */
 async function stopFor(pid: number | undefined, durationMs: number): Promise<void> {
   if (pid === undefined) return;
   const script = `kill -STOP ${pid}; sleep ${durationMs / 1000}; kill -CONT ${pid}`;

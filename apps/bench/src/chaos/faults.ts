@@ -45,7 +45,7 @@ export const faults: readonly Fault[] = [
   fault('isolate-sentinel', 'participant', 1, (servers, random) =>
     servers.onSentinel(random, (sentinel) => servers.cluster.isolate(sentinel)),
   ),
-  // The sentinels forget all replicas and other sentinels, and rediscover them.
+  // `SENTINEL RESET`: the sentinels clear their lists of replicas and other sentinels, and rediscover them.
   fault('reset-sentinels', 'participant', 1, (servers) => servers.sendToSentinels('SENTINEL', 'RESET', '*')),
   // The master's traffic is delayed or throttled.
   fault('slow-master', 'participant', 2, (servers, random) =>

@@ -70,7 +70,7 @@ const alarms: readonly Alarm[] = [
       fixture.guard.pause();
       await restart(fixture);
       fixture.guard.resume();
-      // Returns no downtime: the guard was paused for all of it.
+      // No downtime is returned, because the guard was paused for the whole restart.
     },
   },
 ];
@@ -92,7 +92,10 @@ for (const alarm of alarms) {
   if (failovers > 0) process.exitCode = 1;
 }
 
-/** Triggers false alarms for one guard. `down-after-milliseconds` is 30 s, so any failover is the guard's. */
+/**
+ * Triggers false alarms for one guard. `down-after-milliseconds` is 30 s, so only the guard can have started
+ * a failover.
+ */
 async function runUntilFailover(
   { trigger, graceMs = 200 }: Alarm,
   counts: { triggered: number; failovers: number; excluded: number },
@@ -111,7 +114,8 @@ async function runUntilFailover(
     const downMs = (await trigger({ cluster, master, guard, proxy })) ?? 0;
     await waitForReplicas(master);
     const failedOver = observer.events.some(({ channel }) => channel === '+try-failover');
-    // If the master was down for longer than the grace period, the alarm was real. It is repeated.
+    // If the master was down for longer than the grace period, a failover is correct. Exclude the event and
+    // repeat it.
     const excluded = downMs >= graceMs;
     counts[excluded ? 'excluded' : 'triggered'] += 1;
     if (failedOver && !excluded) counts.failovers += 1;

@@ -10,11 +10,17 @@ export interface EpisodeRecord {
   /** When a node was selected for promotion, became master, or stopped being master. */
   readonly masterChangesMs: readonly number[];
   readonly clientStats: readonly Pick<ClientStats, 'client' | 'stats'>[];
-  /** The longest event-loop stall of this process, which proxies the replication. The clients run in another one. */
+  /**
+   * The longest event-loop stall of this process, which proxies the replication. The clients run in a
+   * separate process.
+   */
   readonly maxStallMs: number;
 }
 
-/** A replica is promoted 50 ms after it is selected. A stall this long leaves it behind at that point. */
+/**
+ * A replica is promoted 50 ms after it is selected. This process proxies the replication, so after a stall of
+ * this length the replica may still be missing writes when it is promoted.
+ */
 const stallThresholdMs = 40;
 
 /** Whether a crash or stalled replication explains lost writes. */

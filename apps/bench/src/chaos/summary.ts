@@ -1,25 +1,37 @@
 import type { EpisodeResult } from './episode.ts';
 import { isLossExpected } from './invariants.ts';
 
+/** The totals of a chaos run. An episode is one sequence of injected faults, followed by a check of all writes. */
 export interface Summary {
   readonly seed: number;
   readonly episodes: number;
+  /** How often each fault was planned, by name. */
   readonly faults: Readonly<Record<string, number>>;
+  /** The number of faults that could not be injected, such as a failover while another was in progress. */
   readonly refused: number;
   readonly clients: Readonly<Record<string, ClientSummary>>;
+  /** One message for each broken guarantee, such as a write that was lost without a crash. */
   readonly violations: readonly string[];
 }
 
 export interface ClientSummary {
   acknowledged: number;
-  /** Lost in episodes without a crash. Anything but 0 is a violation. */
+  /** Acknowledged writes lost in episodes without a crash. Any value above 0 is a violation. */
   lostWithoutCrash: number;
-  /** Lost in planned failovers during an event-loop stall of this process, which proxies the replication. */
+  /**
+   * Acknowledged writes lost in planned failovers while this process, which proxies the replication, had an
+   * event-loop stall ("stood still"). The name is kept because it is a key of the `--json` output.
+   */
   lostStandingStill: number;
-  /** Lost when the master was killed, frozen or cut off, since replication is asynchronous. */
+  /**
+   * Acknowledged writes lost when the master was killed, frozen or isolated. Expected, since replication is
+   * asynchronous.
+   */
   lostInCrashes: number;
   failed: number;
+  /** Writes that never got a reply. */
   hung: number;
+  /** The longest time without an acknowledged write. */
   longestGapMs: number;
 }
 
@@ -58,7 +70,10 @@ export function summarize(seed: number, outcomes: readonly EpisodeResult[]): Sum
   };
 }
 
-/** Formats an episode as one line, plus one line per refused fault and violation. */
+/**
+ * Formats an episode as one line, plus one line for each fault that could not be injected and for each
+ * violation.
+ */
 export function formatEpisode({
   number,
   plan,
@@ -70,18 +85,23 @@ export function formatEpisode({
   const steps = plan.steps
     .map(
       ({ fault, afterMs, stall }) =>
-        `${fault.name} +${afterMs}${stall ? ` (client ${stall.kind} ${stall.durationMs} ms)` : ''}`,
+        `${fault.name} +${afterMs} ms${stall ? ` (client ${stall.kind} ${stall.durationMs} ms)` : ''}`,
     )
     .join(', ');
-  const losses = clientStats.map(({ client, stats: { acked, lost, failed, longestGapMs } }) =>
-    [`${client} ${acked}`, lost && `${lost} lost`, failed && `${failed} failed`, `gap ${longestGapMs}`]
+  const clientResults = clientStats.map(({ client, stats: { acked, lost, failed, longestGapMs } }) =>
+    [
+      `${client}: ${acked} acknowledged`,
+      lost && `${lost} lost`,
+      failed && `${failed} failed`,
+      `longest gap ${longestGapMs} ms`,
+    ]
       .filter(Boolean)
-      .join(' '),
+      .join(', '),
   );
   const head = `${violations.length > 0 ? 'FAILED' : 'ok    '} ${number}  ${(tookMs / 1000).toFixed(1)} s  ${steps}`;
   return [
-    `${head}  |  ${losses.join('  |  ')}`,
-    ...refused.map((message) => `       refused: ${message}`),
+    `${head}  |  ${clientResults.join('  |  ')}`,
+    ...refused.map((message) => `       fault not injected: ${message}`),
     ...violations.map((message) => `       ${message}`),
   ].join('\n');
 }

@@ -22,7 +22,7 @@ export const clientSpecs: readonly ClientSpec[] = [
   ...comparedWith('plain-node-redis6', [
     // `repeat` matches node-redis' built-in Sentinel client, which resends in-flight commands.
     ours('switchmaster-node-redis6', '@switchmaster/node-redis', nodeRedis({ repeat: true })),
-    ours('switchmaster-node-redis6-default', 'the same without `repeat`', nodeRedis()),
+    ours('switchmaster-node-redis6-default', '@switchmaster/node-redis without `repeat`', nodeRedis()),
     ours('switchmaster-node-redis6-replicas', '`readReplicas`', nodeRedis(replicas)),
     peer('node-redis6', builtIn, nodeRedisSentinel()),
     peer('node-redis6-tuned', builtInTuned, nodeRedisSentinel(tunedNodeRedis)),
@@ -58,7 +58,11 @@ export const clientSpecs: readonly ClientSpec[] = [
     ours('switchmaster-valkey-glide', '@switchmaster/valkey-glide', glide),
   ]),
   ...comparedWith('plain-keyv', [ours('switchmaster-cache-manager', '@switchmaster/cache-manager', cache)]),
-  ours('switchmaster-cache-deletes', 'the same; a deleted entry that reappears counts as lost', cacheDeletes),
+  ours(
+    'switchmaster-cache-deletes',
+    'the cache store; a deleted entry that reappears counts as lost',
+    cacheDeletes,
+  ),
   plain('plain-ioredis6', plainIoredis('ioredis6')),
   plain('plain-iovalkey', plainIoredis('iovalkey')),
   plain('plain-node-redis6', plainNodeRedis),

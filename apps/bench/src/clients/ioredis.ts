@@ -5,7 +5,7 @@ import type { Client, ConnectOptions, ClientSpec } from './types.ts';
 
 type Library = 'ioredis6' | 'ioredis5' | 'iovalkey';
 
-/** All three are typed as ioredis 6; the methods used here are the same. */
+/** All libraries are typed as ioredis 6, because the methods used here are the same in each. */
 const libraries: Readonly<Record<Library, () => Promise<typeof Redis>>> = {
   ioredis6: async () => (await import('ioredis')).Redis,
   ioredis5: async () => (await import('ioredis5')).Redis as unknown as typeof Redis,

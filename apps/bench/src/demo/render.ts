@@ -12,7 +12,7 @@ const symbols = {
   persisted: { symbol: '█', meaning: 'acknowledged', color: 'green' },
   stale: { symbol: '▒', meaning: 'acknowledged by the old master', color: 'magenta' },
   lost: { symbol: 'x', meaning: 'acknowledged and lost', color: 'red' },
-  silent: { symbol: '·', meaning: 'no reply', color: 'yellow' },
+  noReply: { symbol: '·', meaning: 'no reply', color: 'yellow' },
 } as const satisfies Partial<Record<Cell, unknown>>;
 
 /** Renders a run: one strip chart per client, followed by the event timeline. */

@@ -3,8 +3,8 @@ import type { Window } from '../scenario/gap.ts';
 /** What happened to an acknowledged write. `stale`: a replaced master accepted it, so it will be lost. */
 export type WriteOutcome = 'persisted' | 'stale' | 'lost';
 
-/** One column of a strip chart: its worst write outcome, `silent` without replies, or `future`. */
-export type Cell = WriteOutcome | 'silent' | 'future';
+/** One column of a strip chart: its worst write outcome, `noReply` if it has none, or `future`. */
+export type Cell = WriteOutcome | 'noReply' | 'future';
 
 /** An acknowledged write. */
 export interface Mark {
@@ -12,7 +12,7 @@ export interface Mark {
   readonly outcome: WriteOutcome;
 }
 
-const severity: Readonly<Record<Cell, number>> = { future: 0, silent: 0, persisted: 1, stale: 2, lost: 3 };
+const severity: Readonly<Record<Cell, number>> = { future: 0, noReply: 0, persisted: 1, stale: 2, lost: 3 };
 
 /**
  * Buckets a client's writes into `width` cells. One lost write marks its whole cell as lost.
@@ -22,7 +22,7 @@ const severity: Readonly<Record<Cell, number>> = { future: 0, silent: 0, persist
 export function strip(marks: readonly Mark[], window: Window, width: number, now: number = Infinity): Cell[] {
   const endOf = (column: number): number => window.from + ((column + 1) / width) * (window.to - window.from);
   const cells = Array.from({ length: width }, (_, column): Cell =>
-    endOf(column) <= now ? 'silent' : 'future',
+    endOf(column) <= now ? 'noReply' : 'future',
   );
   for (const { at, outcome } of marks) {
     const column = columnOf(at, window, width);

@@ -46,7 +46,7 @@ export class WriterProcess implements AsyncDisposable {
       });
     });
     this.#ready = this.#nextMessage('ready');
-    // `ready()` awaits it again, and reports the error.
+    // Avoid an unhandled rejection. `ready()` awaits the same promise and reports the error.
     this.#ready.catch(() => {});
   }
 
@@ -79,7 +79,7 @@ export class WriterProcess implements AsyncDisposable {
   }
 
   #send(command: ParentMessage): void {
-    // Sending fails only if the process is dead, and `check()` reports that.
+    // Sending fails only if the process has exited, which `throwIfExited()` reports.
     this.#child.send(command, () => {});
   }
 

@@ -11,6 +11,7 @@ export interface Observation {
 /** The latest failover, if there was one. */
 export interface Failover {
   readonly number: number;
+  /** The phases that have been observed so far, each with the address of the node that it concerned. */
   readonly seen: Readonly<Partial<Record<Phase, string>>>;
 }
 

@@ -12,10 +12,13 @@ export interface LaneTotals {
   readonly sinceFault: Totals;
 }
 
-/** A write acknowledged up to this long before a fault can still be lost to it. */
+/** A fault can still lose a write that was acknowledged up to this long before the fault. */
 const replicationMs = 1000;
 
-/** Counts the outcomes of a lane's operations, in total and since the last fault. */
+/**
+ * Counts the outcomes of the operations of a lane (a client under constant load), in total and since the last
+ * fault.
+ */
 export class LaneCounters {
   readonly #total = zeroCounts();
   #sinceFault = zeroCounts();

@@ -24,7 +24,7 @@ export interface LaneRecorder {
   lost(lane: LaneName, count: number): void;
 }
 
-/** Runs one lane at its configured rate, and counts the results. */
+/** Runs one lane (a client under constant load) at its configured rate, and counts the results. */
 export class LaneRunner {
   readonly info: LaneInfo;
   readonly writeLog: WriteLog = new WriteLog();

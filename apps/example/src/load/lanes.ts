@@ -25,7 +25,7 @@ export interface LaneDependencies {
   readonly baseUrl: () => string;
 }
 
-/** All lanes, in display order. */
+/** All lanes, in display order. A lane is one client under constant load. */
 export function createLanes(dependencies: LaneDependencies): [LaneInfo, Workload][] {
   const { resolver, settings, emails, emailsProcessor, cluster, baseUrl } = dependencies;
   const sentinels = (): { host: string; port: number }[] =>

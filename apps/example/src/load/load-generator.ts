@@ -22,7 +22,7 @@ interface LoadOptions {
   readonly ratePerSecond: number;
 }
 
-/** Runs the lanes and publishes their statistics to the page. */
+/** Runs the lanes (clients under constant load) and publishes their statistics to the page. */
 @Injectable()
 export class LoadGenerator implements OnModuleDestroy {
   readonly runners: readonly LaneRunner[];

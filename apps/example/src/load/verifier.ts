@@ -6,7 +6,8 @@ import { LoadGenerator } from './load-generator.ts';
 
 const intervalMs = 2000;
 /**
- * Writes are verified only at this age: by then they are replicated, or the sentinels have detected a crash.
+ * A write is verified only once it is this old. By then it has been replicated, or the sentinels have
+ * detected a crash.
  */
 const minAgeMs = 3000;
 const commandTimeoutMs = 5000;

@@ -8,7 +8,7 @@ export interface RunningWorkload {
   close(): void;
 }
 
-/** What a lane does repeatedly. */
+/** The operation that a lane (a client under constant load) repeats. */
 export interface Workload {
   readonly kind: 'writes' | 'cache';
   readonly ratePerSecond: number;

@@ -8,7 +8,7 @@ export interface LoggedWrite {
   readonly acknowledged: boolean;
 }
 
-/** A lane's completed writes that have not yet been verified, in order of completion. */
+/** One client's completed writes that have not yet been verified, in order of completion. */
 export class WriteLog {
   readonly #entries: LoggedWrite[] = [];
   #acknowledged = 0;

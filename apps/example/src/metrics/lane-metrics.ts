@@ -2,7 +2,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { LaneName } from '../page/messages.ts';
 
-/** Prometheus metrics for the lanes. */
+/** Prometheus metrics for the lanes. A lane is one client under constant load. */
 @Injectable()
 export class LaneMetrics {
   readonly #operations: Counter;

@@ -26,7 +26,7 @@ export interface Snapshot {
   readonly topology: Topology;
   /** The samples of the last minute, oldest first. */
   readonly samples: readonly SamplesMessage[];
-  /** The last 100 of each, oldest first. */
+  /** The last 100 phases, sentinel events and fault reports, oldest first. */
   readonly phases: readonly PhaseMessage[];
   readonly sentinelEvents: readonly SentinelEventMessage[];
   readonly faultReports: readonly FaultReport[];
@@ -185,8 +185,9 @@ export interface NodeView {
   /** Partitioned from all other servers and from the clients. */
   readonly isolated: boolean;
   /**
-   * Its `ROLE` reply, queried around any partition, or `null` if it does not reply. For a few seconds two
-   * nodes can report `master`. Writes to the one that is not `topology.master` will be lost.
+   * The node's `ROLE` reply, or `null` if it does not reply. The query bypasses any simulated partition. For
+   * a few seconds two nodes can report `master`; writes to the node that is not `topology.master` will be
+   * lost.
    */
   readonly role: 'master' | 'replica' | null;
   /** For a replica: its master, and whether the replication link is up. */
@@ -198,9 +199,9 @@ export interface SentinelView {
   readonly address: string;
   readonly state: ProcessState;
   readonly isolated: boolean;
-  /** The resolver's own connection to it. */
+  /** The state of the resolver's connection to this sentinel. */
   readonly link: 'connecting' | 'connected' | 'lost';
-  /** The master and config epoch that it reports, or `null` if it has not replied. */
+  /** The master and config epoch that this sentinel reports, or `null` if it has not replied. */
   readonly master: string | null;
   readonly configEpoch: number | null;
 }
@@ -231,7 +232,7 @@ export interface PhaseMessage {
   readonly node: string;
 }
 
-/** A raw sentinel event, received around any partition. */
+/** A raw sentinel event. The subscription bypasses any simulated partition. */
 export interface SentinelEventMessage {
   readonly type: 'sentinel-event';
   readonly at: number;

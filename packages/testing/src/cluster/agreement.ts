@@ -23,9 +23,10 @@ export async function agreedMaster(
   const address = reported.find(
     (one) => reported.filter((other) => other === one).length > running.length / 2,
   );
-  if (address === undefined) throw new Error(`the sentinels report [${reported.join(', ')}]`);
+  if (address === undefined)
+    throw new Error(`the sentinels do not agree on a running master; they report [${reported.join(', ')}]`);
   // Do not query the old master's role, because it may be frozen.
-  if (address === except) throw new Error(`the sentinels still report ${address}`);
+  if (address === except) throw new Error(`the sentinels still report the old master ${address}`);
   const node = registry.node(address);
   const role = toText(toList(await poller.command(node, 'ROLE'))[0]);
   if (role !== 'master') throw new Error(`the sentinels report ${address}, but its role is ${role}`);
@@ -94,6 +95,8 @@ async function checkReplicates(poller: PollingClient, node: ClusterNode, master:
     .map(toText)
     .join(' ');
   if (role !== `slave ${master.host} ${master.port} connected`) {
-    throw new Error(`${node.address} reports the role ${role}`);
+    throw new Error(
+      `${node.address} is not yet a connected replica of ${master.address}; ROLE returns '${role}'`,
+    );
   }
 }

@@ -188,8 +188,8 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Restarts a node or a sentinel with the same address and configuration, killing it first if necessary. A master
-   * comes back as a master until the sentinels demote it.
+   * Restarts a node or a sentinel with the same address and configuration, killing it first if necessary. A
+   * node that was a master restarts in the master role, and keeps it until the sentinels demote it.
    */
   async restart(which: MemberName): Promise<void> {
     const member = this.#registry.member(which);
@@ -270,14 +270,17 @@ export class Cluster implements AsyncDisposable {
     await this.#registry.sentinel(which).process.kill();
   }
 
-  /** Restarts a stopped sentinel with its saved configuration. Resolves when it and the others know each other. */
+  /**
+   * Restarts a stopped sentinel with its saved configuration. Resolves when all sentinels have discovered
+   * each other.
+   */
   async startSentinel(which: number | MemberName): Promise<void> {
     const sentinel = this.#registry.sentinel(which);
     await this.#servers.launch(sentinel);
     await this.#discovery.introduceOne(sentinel);
   }
 
-  /** Starts one more sentinel. Resolves when it and the others know each other. */
+  /** Starts one more sentinel. Resolves when all sentinels have discovered each other. */
   async addSentinel(): Promise<ClusterSentinel> {
     const [source] = this.#registry.reachableSentinels();
     if (!source) throw new Error('Cannot add a sentinel: no running sentinel knows the current master.');
@@ -292,7 +295,7 @@ export class Cluster implements AsyncDisposable {
   }
 
   /**
-   * Sends `SENTINEL RESET *` to every running sentinel, which makes it forget stopped members. Resolves when the
+   * Sends `SENTINEL RESET *` to every running sentinel, which removes stopped members from its lists. Resolves when the
    * sentinels have rediscovered the running ones.
    */
   async resetSentinels(): Promise<void> {

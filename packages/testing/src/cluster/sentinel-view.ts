@@ -43,7 +43,8 @@ export async function currentGroup(
 }
 
 /**
- * Sends the hello message of `sentinel` directly to `other`. Through the nodes, it is published only every two seconds.
+ * Sends the hello message of `sentinel` directly to `other`. Normally, a sentinel publishes its hello message
+ * through the nodes, and only every two seconds.
  */
 export async function sendHello(
   sentinel: ClusterSentinel,

@@ -15,7 +15,8 @@ export const demotions: readonly Scenario[] = [
       assert.ok(successor);
       await successor.command('REPLICAOF', 'NO', 'ONE');
       await old.command('REPLICAOF', successor.host, successor.port);
-      // No client can save the writes that the old master acknowledged between these two commands.
+      // Writes that the old master acknowledged between the promotion and the demotion are lost with any
+      // client, so only later writes are checked.
       const after = t.write(client, { prefix: 'after:' });
       await after.more(500);
       const stats = await t.finish(after, successor, 'writes after the demotion');

@@ -67,8 +67,9 @@ export const planned: readonly Scenario[] = [
       const late = t.write(client, { prefix: 'late:' });
       await late.more(200);
       t.assertLossless(await t.finish(late, third, 'writes after the second failover'));
-      // The third master may lack writes of the second, because the replicas had not yet synced with it. The first
-      // leader may also demote the third master. Each switch closes a connection that may have a `WAIT` in flight.
+      // The third master may lack writes made on the second master, because the replicas had not synced with
+      // the second yet. The first leader may also demote the third master. Each master change closes a
+      // connection that may have a `WAIT` in flight.
       const { failed, hung, errors } = await t.finish(writer, third);
       assert.equal(hung, 0);
       const message = `${failed} writes failed in ${switches} switches: ${errors.join('; ')}`;
@@ -92,10 +93,14 @@ export const planned: readonly Scenario[] = [
       }
       await writer.more(100);
       t.assertLossless(await t.finish(writer, master));
-      // The resolver keeps a connection to an old master until that is demoted.
+      // The resolver keeps a connection to an old master until the old master is demoted.
       await t.cluster.settled();
-      const back = async (): Promise<boolean> => (await t.connections()).length <= before;
-      await eventually(back, { timeoutMs: 30_000, intervalMs: 200, what: 'no more connections than before' });
+      const hasNoExtraConnections = async (): Promise<boolean> => (await t.connections()).length <= before;
+      await eventually(hasNoExtraConnections, {
+        timeoutMs: 30_000,
+        intervalMs: 200,
+        what: 'no more connections than before',
+      });
     },
   },
   {

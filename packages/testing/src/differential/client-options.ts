@@ -1,6 +1,9 @@
 import type { Random } from '../random.ts';
 
-/** The options that one program's clients are created with. An option that was not drawn is absent. */
+/**
+ * The options that one program's clients are created with. Each option is chosen at random and may be absent.
+ * "The subject" is the client under test.
+ */
 export interface ClientOptions {
   /** switchmaster's option of this name. Passed only to the subject. */
   readonly durable?: { readonly timeoutMs: number };

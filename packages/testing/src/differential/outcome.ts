@@ -7,7 +7,8 @@ export type Outcome = { readonly reply: unknown } | { readonly error: string };
 export const watchAborted = 'aborted: a watched key changed';
 
 /**
- * The result of comparing two outcomes. `unknown`: the subject got an error, so the command may or may not have run.
+ * The result of comparing two outcomes. `unknown`: the client under test (the subject) got an error, so the
+ * command may or may not have run.
  */
 export type Comparison = 'same' | 'unknown' | 'wrong';
 

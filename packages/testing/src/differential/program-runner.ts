@@ -36,7 +36,11 @@ export interface RunContext {
 /** A step that takes longer is treated as hung. */
 const stepTimeoutMs = 40_000;
 
-/** Runs one program on both sides in lockstep, and compares the replies. */
+/**
+ * Runs one program (a random command sequence) step by step on two sides, and compares the replies. `plain`
+ * is the plain client on a server that never fails; `subject` is the client under test on a deployment that
+ * fails.
+ */
 export class ProgramRunner {
   readonly #program: Program;
   readonly #context: RunContext;
@@ -45,6 +49,7 @@ export class ProgramRunner {
   readonly #prefix: string;
   readonly #pace: Random;
   readonly #history: Execution[] = [];
+  /** Whether `UNWATCH` was sent after an error, so that the program's latest `WATCH` no longer applies. */
   #isUnwatched = false;
 
   constructor(program: Program, context: RunContext, name: string, pace: number) {

@@ -2,7 +2,10 @@ import { seededRandom } from '../random.ts';
 import { type ClientOptionName, type ClientOptions, drawOptions } from './client-options.ts';
 import { kindOf, generateStep, type Kind, type Step } from './steps/index.ts';
 
-/** The steps that run on both sides. The fault starts before the step at index `faultAt`. */
+/**
+ * A sequence of steps that runs both on the plain client and on the client under test. The fault starts
+ * before the step at index `faultAt`.
+ */
 export interface Program {
   readonly steps: readonly Step[];
   readonly faultAt: number;

@@ -4,7 +4,7 @@ import { withKeys } from './keys.ts';
 import type { Unit } from './steps/step.ts';
 import { sharedKeys } from './steps/random-command.ts';
 
-/** A unit that ran, and its database. */
+/** A unit (a single command or a transaction) that was executed, and the database in which it ran. */
 export interface Execution {
   readonly db: number;
   readonly unit: Unit;
@@ -72,10 +72,10 @@ export async function findExplanation(
 ): Promise<readonly Execution[] | undefined> {
   for (let lost = 0; lost <= (mayLose ? maxLost : 0); lost++) {
     const kept = history.slice(0, Math.max(0, history.length - lost));
-    const isOpen = (run: LatestExecution): boolean => run.isUnknown || (lost > 0 && !run.repliesMatch);
-    for (let choice = 0; choice < 2 ** latest.filter(isOpen).length; choice++) {
+    const isUncertain = (run: LatestExecution): boolean => run.isUnknown || (lost > 0 && !run.repliesMatch);
+    for (let choice = 0; choice < 2 ** latest.filter(isUncertain).length; choice++) {
       let bit = 0;
-      const chosen = latest.filter((run) => !isOpen(run) || (choice & (1 << bit++)) !== 0);
+      const chosen = latest.filter((run) => !isUncertain(run) || (choice & (1 << bit++)) !== 0);
       if (!(await explainsReplies(server, prefix, kept, chosen))) continue;
       const executions = [...kept, ...chosen];
       await replay(server, prefix, executions);

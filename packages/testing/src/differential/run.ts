@@ -12,7 +12,10 @@ export interface DifferentialOptions {
   readonly client: DifferentialHarness;
   /** How many random programs to run. Default: 60. */
   readonly programs?: number | undefined;
-  /** How many programs run at once, through the same fault. More need fewer failovers but more CPU. Default: 60. */
+  /**
+   * How many programs run concurrently during one fault. A higher value needs fewer failovers but more CPU.
+   * Default: 60.
+   */
   readonly concurrency?: number | undefined;
   /** The seed of the first program. The others use the following numbers. Default: 1. */
   readonly seed?: number | undefined;

@@ -11,7 +11,10 @@ export interface SideContext {
   readonly isReference: boolean;
 }
 
-/** One side of a running program: its client, and any temporary extra clients. */
+/**
+ * One side of a running program, either the plain client or the client under test: the client itself, and any
+ * temporary extra clients.
+ */
 export class ProgramSession {
   client: DifferentialClient;
   /** The database of `client`. */

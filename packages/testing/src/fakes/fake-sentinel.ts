@@ -136,7 +136,7 @@ export class FakeSentinel extends FakeServer {
     return group;
   }
 
-  /** Forgets a master, as `SENTINEL REMOVE` does. */
+  /** Stops monitoring a master, as `SENTINEL REMOVE` does. */
   forget(name: string): void {
     this.#groups.delete(name);
   }

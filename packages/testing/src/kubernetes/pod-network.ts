@@ -12,7 +12,10 @@ const gracePeriodMs = 10_000;
 
 /** Options of {@link PodNetwork.createPod}. */
 export interface PodOptions {
-  /** This pod gets the DNS records of so many milliseconds ago, as from a cache. Default: 0. */
+  /**
+   * Simulates a stale DNS cache: the pod sees the DNS records as they were this many milliseconds ago.
+   * Default: 0.
+   */
   readonly dnsLagMs?: number | undefined;
 }
 
@@ -132,7 +135,7 @@ export class PodNetwork implements Disposable {
 
   #setRecord(host: string, address: string | undefined): void {
     const history = this.#records.get(host);
-    // No cache has an older result for a new name.
+    // A new name resolves immediately for every pod, because no DNS cache can hold an older record for it.
     if (history) history.push({ atMs: performance.now(), ip: address });
     else this.#records.set(host, [{ atMs: -Infinity, ip: address }]);
   }

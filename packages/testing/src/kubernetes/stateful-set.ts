@@ -127,7 +127,8 @@ export class RedisStatefulSet implements AsyncDisposable {
     const pods = [...this.#pods.values()];
     const reported = await Promise.all(pods.map((pod) => this.#reportedMaster(pod)));
     const master = pods.find(({ host }) => reported.every((one) => one === host));
-    if (!master) throw new Error(`the sentinels report [${reported.join(', ')}]`);
+    if (!master)
+      throw new Error(`the sentinels do not agree on a running master; they report [${reported.join(', ')}]`);
     return master;
   }
 

@@ -28,7 +28,8 @@ export function optionParitySuite<Options>(
 ): void {
   runner.describe(`${harness.name}: options that work with the plain client`, () => {
     for (const scenario of scenarioNames) {
-      // A stall can distort the measured times, but it is no reason to lose a write.
+      // An event-loop stall can distort the measured times, so the test is retried after one, but never if
+      // writes were lost.
       let hasLostWrites = false;
       const run = async (): Promise<void> => {
         const all = await compareOptions(harness, sets, scenario);

@@ -12,26 +12,26 @@ export function findRegressions(plain: RunResult, subject: RunResult): string[] 
     plain.startMs !== undefined &&
       plain.startError === undefined &&
       isLater(subject.startMs, plain.startMs) &&
-      `starts after ${formatMs(subject.startMs)}, plain after ${formatMs(plain.startMs)}`,
+      `starts after ${formatMs(subject.startMs)}; the plain client after ${formatMs(plain.startMs)}`,
     plain.startError === undefined &&
       subject.startError !== undefined &&
       `does not start: ${subject.startError}`,
     plain.works && !subject.works && `does not recover: ${subject.firstError ?? 'no error'}`,
-    losesMore(plain, subject) && `loses ${subject.lost} writes, plain ${plain.lost}`,
+    losesMore(plain, subject) && `loses ${subject.lost} writes; the plain client loses ${plain.lost}`,
     plain.works &&
       subject.failed > plain.failed * 1.5 + maxInFlight &&
-      `fails ${subject.failed} writes, plain ${plain.failed}: ${subject.firstError ?? ''}`,
+      `fails ${subject.failed} writes; the plain client fails ${plain.failed}. First error: ${subject.firstError ?? ''}`,
     plain.failsAfterMs !== undefined &&
       !plain.works &&
       !subject.works &&
       isLater(subject.failsAfterMs, plain.failsAfterMs) &&
-      `the first write fails after ${formatMs(subject.failsAfterMs)}, plain after ${formatMs(plain.failsAfterMs)}`,
+      `the first write fails after ${formatMs(subject.failsAfterMs)}; the plain client after ${formatMs(plain.failsAfterMs)}`,
     plain.works &&
       subject.gapMs > plain.gapMs * 1.5 + toleranceMs &&
-      `pauses for ${formatMs(subject.gapMs)}, plain for ${formatMs(plain.gapMs)}`,
+      `pauses for ${formatMs(subject.gapMs)}; the plain client for ${formatMs(plain.gapMs)}`,
     plain.closeMs !== undefined &&
       isLater(subject.closeMs, plain.closeMs) &&
-      `closes after ${formatMs(subject.closeMs)}, plain after ${formatMs(plain.closeMs)}`,
+      `closes after ${formatMs(subject.closeMs)}; the plain client after ${formatMs(plain.closeMs)}`,
   ];
   return regressions.filter((one) => one !== false);
 }

@@ -48,7 +48,7 @@ export class Reservations {
         if (isStale(join(this.#folder, name))) this.#unreserve(name);
       rmdirSync(this.#folder);
     } catch {
-      // Another cluster holds a port or an address there.
+      // Another cluster has reserved a port or an address in this network.
     }
   }
 

@@ -6,8 +6,8 @@ import type { Member } from '../cluster/member.ts';
 import { encodeCommand } from '../wire/resp.ts';
 import { blockEventLoop, type Stall } from './stall.ts';
 
-// Sends the requests and stalls its parent, each at its time. It prints `busy` when the parent must start its loop, and
-// the last reply when it arrives.
+// The script of a helper process, which sends the requests and stalls its parent at the scheduled times. It
+// prints `busy` when the parent must start its busy loop, and prints the last reply when that reply arrives.
 const helper = `
 const { pid, stall, server, requests } = JSON.parse(process.env.STALL_JOB);
 const socket = server.ca

@@ -264,7 +264,7 @@ class Pipe {
   readonly #from: Socket;
   readonly #to: Socket;
   readonly #proxy: TcpProxy;
-  // Null is the end of the stream.
+  // `bytes: null` marks the end of the stream.
   readonly #queue: { bytes: Buffer | null; dueMs: number }[] = [];
   #timer: NodeJS.Timeout | undefined;
   #open = true;

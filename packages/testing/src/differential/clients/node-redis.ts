@@ -85,7 +85,10 @@ export async function ofNodeRedis(client: NodeRedisLike): Promise<DifferentialCl
   };
 }
 
-/** Calls the method of a command. Only these three of the generated commands take other than positional arguments. */
+/**
+ * Calls node-redis' method for a command. The special cases are the commands whose methods take
+ * non-positional arguments.
+ */
 function callMethod(target: object, [name = '', ...args]: Args): unknown {
   const call = (...values: readonly unknown[]): unknown =>
     Reflect.apply(Reflect.get(target, name) as () => unknown, target, values);

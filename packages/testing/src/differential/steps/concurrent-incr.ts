@@ -9,7 +9,8 @@ export interface ConcurrentIncr {
 }
 
 /**
- * Several clients increment one counter. No value is returned duplicates, and the total matches the acknowledged increments.
+ * Several clients increment one counter. No value may be returned twice, and the total must match the
+ * acknowledged increments. (`crowd` is the public name of this kind of step.)
  */
 export const crowd: StepKind<ConcurrentIncr> = {
   generate: (random) => ({ kind: 'crowd', clients: 2 + random.below(3), each: 3 + random.below(8) }),
