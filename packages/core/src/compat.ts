@@ -1,4 +1,4 @@
-// Names of earlier releases. Nothing in this repository uses them: the linter's `no-deprecated` rule sees to that.
+// Deprecated names from earlier releases. The linter's `no-deprecated` rule prevents their use in this repository.
 
 import * as adapter from './adapter/index.ts';
 import { cursorPosition as findCursor } from './adapter/scan-cursors.ts';

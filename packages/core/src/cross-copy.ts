@@ -15,7 +15,7 @@ export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
  * The resolver method that returns the connection options for nodes. It is not public because it returns a password.
  */
 export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
-/** The method of a resolver that returns the earliest moment of a known promotion. */
+/** The resolver method that returns the earliest time at which a failover in progress can promote a replica. */
 export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
 export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel-set');
 

@@ -12,7 +12,8 @@ import { errorBrand, hasBrand } from './cross-copy.ts';
  * - `AUTH_REFUSED`: a sentinel or node rejected the credentials, or the user lacks a required ACL permission.
  * - `PROTOCOL_ERROR`: the server does not speak RESP or TLS, or its certificate was rejected.
  * - `TIMED_OUT`: a timeout expired before a more specific cause was known.
- * - `IN_DOUBT`: with the option `durable`, the master ran a write but too few replicas acknowledged it.
+ * - `IN_DOUBT`: a command may or may not have taken effect, because the connection was lost or the master changed. With
+ *   the option `durable`, also a write that too few replicas acknowledged.
  * - `SCAN_INTERRUPTED`: a `SCAN` was restarted too often because its server kept changing.
  * - `CLOSED`: the resolver, sentinel set or client factory is closed.
  */

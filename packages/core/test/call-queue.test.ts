@@ -134,7 +134,9 @@ describe('calls through a client factory', () => {
     await using fixture = await createFixture({ masterTimeoutMs: 100 });
     await fixture.clients.get();
     await hold(fixture);
-    await expect(fixture.clients.run(portOf)).rejects.toThrow('traffic is held (failover)');
+    await expect(fixture.clients.run(portOf)).rejects.toThrow(
+      'traffic is held because a failover is in progress',
+    );
   });
 
   it('fail with the error from creating their client', async () => {

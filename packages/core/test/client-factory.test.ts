@@ -181,7 +181,9 @@ describe('a client factory', () => {
     await clients.get(within(20_000));
     fakes.select(at(fakes.sentinels, 0), fakes.replica);
     await eventually(() => expect(resolver.topology.phase).toBe('holding'));
-    await expect(clients.get(within(20))).rejects.toThrow('traffic is held (failover)');
+    await expect(clients.get(within(20))).rejects.toThrow(
+      'traffic is held because a failover is in progress',
+    );
     fakes.promote(at(fakes.sentinels, 0), fakes.replica);
     expect((await clients.get(within(20_000))).address).toEqual(addressOnly(fakes.replica));
   });

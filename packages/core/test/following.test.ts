@@ -102,7 +102,9 @@ describe('a planned failover', () => {
     const { resolver, calls, replica } = fixture;
     fixture.select(at(fixture.sentinels, 0), replica);
     await eventually(() => expect(calls).toHaveLength(1));
-    await expect(resolver.master(within(20))).rejects.toThrow('traffic is held (failover)');
+    await expect(resolver.master(within(20))).rejects.toThrow(
+      'traffic is held because a failover is in progress',
+    );
     const waiting = Promise.all([resolver.master(within(20_000)), resolver.connect(within(20_000))]);
     fixture.promote(at(fixture.sentinels, 0), replica);
     const [address, socket] = await waiting;
@@ -367,7 +369,9 @@ describe('while a majority of the sentinels is unreachable', () => {
       const { resolver, calls } = fixture;
       await lose(fixture);
       await eventually(() => expect(calls).toEqual(['hold minority']));
-      await expect(resolver.master(within(50))).rejects.toThrow('traffic is held (minority)');
+      await expect(resolver.master(within(50))).rejects.toThrow(
+        'traffic is held because most sentinels are unreachable',
+      );
       for (const fake of fixture.sentinels.slice(1)) await fake.accept();
       await eventually(() => expect(calls).toEqual(['hold minority', 'release majority']));
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(fixture.master));

@@ -42,7 +42,9 @@ test('`requestTimeout` does not count the time that a command is held', async ()
 
 test('`masterTimeoutMs` rejects a held command with the reason, and the command is never sent', async () => {
   const { client, master, abort } = await startHold({ masterTimeoutMs: 200 });
-  await expect(client.set('key', 'value')).rejects.toThrow('traffic is held (failover)');
+  await expect(client.set('key', 'value')).rejects.toThrow(
+    'traffic is held because a failover is in progress',
+  );
   abort();
   await eventually(() => client.ping());
   expect(master.data.size).toBe(0);

@@ -31,7 +31,7 @@ export const maxTimeToPromotionMs = 400;
 const minDrainMs = 25;
 const maxDrainMs = 1000;
 
-/** Passes a resolver's failover notifications on to a connection's owner. A class, because closures cost more memory. */
+/** Forwards a resolver's failover notifications to the owner of a connection. */
 export class ConnectionFollower implements Follower {
   socket: Socket | undefined;
   isHeld = false;
@@ -71,7 +71,7 @@ export class ConnectionFollower implements Follower {
     this.#owner.release?.();
   }
 
-  /** Leaves a node that is still up, after its commands in flight have had time to finish. */
+  /** Moves away from a node that is still up, after giving in-flight commands time to finish. */
   drainAndMove(to: NodeAddress): void {
     const { slowestMs = 0 } = this.#owner;
     this.hold();
@@ -79,7 +79,7 @@ export class ConnectionFollower implements Follower {
   }
 
   move(to: NodeAddress): void {
-    // A connection that was opened late in the failover already leads to the new master.
+    // A connection that was opened late in the failover may already be connected to the new master.
     if (isSameNode(this.address, to)) return this.release();
     this.clearTimer();
     this.isHeld = false;

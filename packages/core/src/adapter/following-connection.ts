@@ -192,7 +192,10 @@ export class FollowingConnection {
     };
   }
 
-  /** Moves only to a node that has just replied. A healthy node is left only for a new replica that `prefer` chooses. */
+  /**
+   * Moves a replica connection if its node is unusable, or if `prefer` chooses a newly available replica. Connects to
+   * the target first, to check that it is reachable.
+   */
   async #moveToBetterNode(): Promise<void> {
     const { address } = this;
     const isUnfit = this.#resolver.topology.unfit?.some((one) => isSameNode(one, address)) === true;

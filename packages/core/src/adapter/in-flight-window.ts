@@ -3,8 +3,8 @@ const drainMs = 5;
 /** Commands per millisecond of a healthy master: the initial estimate of the rate, and its upper limit. */
 const maxRate = 200;
 /**
- * A window this small may take longer to drain, because a client whose replies take more than 10 ms is held at least 52
- * ms before the promotion (see `finishWithinMs()`).
+ * Up to 100 commands in flight may take 40 ms to finish instead of `drainMs`. This is safe because a client whose
+ * replies take more than 10 ms is held at least 52 ms before the promotion (see `finishWithinMs()`).
  */
 const smallWindow = { commands: 100, drainMs: 40 } as const;
 /** One command is running and the next one is already waiting, so the master is never idle. */

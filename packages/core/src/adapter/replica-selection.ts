@@ -26,8 +26,8 @@ export class ReplicaSelection {
   }
 
   /**
-   * The healthy replicas that were not candidates last time. Empty without a selector, because any replica will do
-   * then.
+   * The healthy replicas that have appeared since the last selection. Empty if there is no selector, because all
+   * replicas are then equally good.
    */
   get newReplicas(): readonly NodeAddress[] {
     if (!this.#prefer) return [];

@@ -7,27 +7,37 @@ import { advancePollClock, fullPoll, polledThrough } from '../resolver/poll-cloc
 import type { Resolver } from '../resolver/types.ts';
 
 /**
- * For how long after the last poll no promotion can have happened unnoticed. A leader publishes its first event at least
- * 104 ms before the promotion, and its choice of a replica at least 52 ms before. The rest is left for network latency.
+ * For this long after the sockets were last polled, a promotion cannot have happened without the resolver knowing. The
+ * leader sentinel publishes its first event at least 104 ms before the promotion, and `+selected-slave` at least 52 ms
+ * before it. The difference is a margin for network latency.
  */
 const noticeMs = { usual: 50, duringFailover: 10 } as const;
 
-/** The poll clock is advanced in the background at this age, so that replies rarely wait for it. */
+/**
+ * When the last known poll is this old, schedule another in the background, so that replies rarely have to wait for
+ * one.
+ */
 const refreshAfterMs = 10;
 
-/** Replies from the master that were read before this moment precede any promotion that the resolver knows of. */
+/**
+ * Returns the earliest time at which a failover known to the resolver can promote a replica. Replies that were read
+ * earlier are safe to deliver.
+ */
 export function safeUntil(resolver: Resolver & { [safeUntilBrand]?: () => number }): number {
   return resolver[safeUntilBrand]?.() ?? Infinity;
 }
 
-/** Decides which replies of one master acknowledge writes that the next master has too. */
+/**
+ * Decides whether the reply to a write is safe to deliver, which means that the master ran the write before any replica
+ * was promoted.
+ */
 export class ReplyGate {
   readonly #resolver: Resolver;
   readonly #onProgress: () => void;
   #safeThrough = -Infinity;
   #isClosed = false;
 
-  /** `onProgress` is called when a reply that {@link passes} rejected may pass now. */
+  /** `onProgress` is called when {@link passes} should be called again for a reply for which it returned `false`. */
   constructor(resolver: Resolver, onProgress: () => void) {
     this.#resolver = resolver;
     this.#onProgress = onProgress;
@@ -49,7 +59,7 @@ export class ReplyGate {
     return readAt <= this.#safeThrough;
   }
 
-  /** The master has been replaced. No further reply passes. */
+  /** Call this when the master has been replaced. {@link passes} then returns `false` for all later replies. */
   close(): void {
     this.#isClosed = true;
   }

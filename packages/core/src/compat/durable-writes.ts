@@ -42,8 +42,8 @@ export class DurableWrites {
   }
 
   /**
-   * Call this for each command in order, with its lowercase name. For a write, it returns the batch to pass the reply
-   * to. A resent write already has its batch.
+   * Registers a command. Call it for every command, in order, with the lowercase command name. For a write, returns the
+   * batch that must receive the reply. Returns `undefined` for a resent write, which belongs to its original batch.
    */
   given(name: string, isResent: boolean = false): WritingTurn | undefined {
     if (name === 'multi') this.#isInTransaction = true;
@@ -130,7 +130,7 @@ export class WritingTurn {
 
   #settle(write: PendingWrite, { connection, confirmed, cause }: Outcome): void {
     const { replicas, timeoutMs } = this.#durability;
-    // Another connection may lead to another master, whose `WAIT` says nothing about this write.
+    // WAIT on a different connection, possibly to a different master, does not cover this write.
     const isSameConnection = write.connection === connection;
     if (isSameConnection && confirmed >= replicas) return write.resolve(write.reply as never);
     const reason = isSameConnection

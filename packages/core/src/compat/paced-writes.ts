@@ -107,7 +107,10 @@ export class PacedWrites {
     afterNextPoll(() => void (this.#isHeld ? this.socket.destroy() : this.socket.resume()));
   }
 
-  /** Added at the first write. Any earlier, it would consume data before the client has added its own listener. */
+  /**
+   * Adds the `data` listener. Called at the first write, because an earlier listener would consume data before the
+   * client has added its own.
+   */
   #listen(): void {
     this.#isListening = true;
     this.socket.prependListener('data', (chunk: Buffer) => {

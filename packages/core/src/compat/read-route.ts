@@ -2,7 +2,7 @@
 import type { RecentWrites } from '../adapter/recent-writes.ts';
 import { isRead } from './commands.ts';
 
-/** Commands between these depend on the state of their connection. */
+/** From `WATCH` or `MULTI` until the transaction ends, all commands must use the same connection to the master. */
 const transactionStarts: ReadonlySet<string> = new Set(['watch', 'multi']);
 const transactionEnds: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard']);
 
@@ -19,7 +19,10 @@ export class ReadRoute {
     this.#writes = writes;
   }
 
-  /** Call this for each command in order, with its lowercase name. */
+  /**
+   * Returns whether the command should be sent to a replica. Call it for every command, in order, with the lowercase
+   * command name, so that transactions are tracked.
+   */
   leadsToReplica(name: string): boolean {
     if (transactionStarts.has(name)) this.#isInTransaction = true;
     else if (transactionEnds.has(name)) this.#isInTransaction = false;

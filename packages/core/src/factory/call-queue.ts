@@ -20,11 +20,14 @@ interface Call<Client> {
   /** When the wait for a client times out. */
   deadline: number;
   retries: number;
-  /** How many attempts were lost on the master of that generation. */
+  /**
+   * How many attempts failed with a lost connection or a timeout, and on which master (`generation` counts master
+   * changes).
+   */
   losses?: { readonly generation: number; readonly count: number };
   /** The caller's async context, captured when the call is first queued. */
   context?: AsyncResource;
-  /** A retry waits for this, and so do all later calls. */
+  /** The delay before this call is retried. Later calls also wait for it, to preserve their order. */
   delay?: Promise<void> | undefined;
 }
 

@@ -17,7 +17,7 @@ export interface HandleOptions {
 /** Which calls to wait for. A blocking call may never end. */
 export type CallSelection = 'all' | 'non-blocking';
 
-/** One client of one master, from its creation until it is closed, and its calls in flight. */
+/** Tracks one client for one master, and its calls in flight, from creation until close. */
 export class ClientHandle<Client> {
   readonly address: NodeAddress;
   readonly generation: number;
@@ -78,7 +78,7 @@ export class ClientHandle<Client> {
     });
   }
 
-  /** Accepts no call until `earlierCalls` resolves, so that none overtakes those of the previous client. */
+  /** Accepts no calls until `earlierCalls` resolves, so that new calls cannot overtake calls on the previous client. */
   pauseUntil(earlierCalls: Promise<unknown>): void {
     this.#isPaused = true;
     void earlierCalls.finally(() => {
@@ -117,7 +117,7 @@ export class ClientHandle<Client> {
     });
   }
 
-  /** The client gets no more calls. */
+  /** Takes the client out of use, and wakes callers that are waiting for it. */
   retire(): void {
     this.#cancelEarlyHold?.();
     this.#onRetired();

@@ -144,7 +144,7 @@ export class ClientManager<Client> {
     this.#resolver.suspect(handle.address, error);
   }
 
-  /** A subscriber needs a client although it makes no call that would trigger another attempt. */
+  /** Retries on a timer, because a subscriber makes no calls that would trigger another attempt. */
   #retryCreate(address: NodeAddress): void {
     this.#cancelRetry?.();
     const releaseProcess = keepProcessAlive();

@@ -8,7 +8,9 @@ interface PendingResult {
   readonly decide: (isSafe: boolean) => void;
 }
 
-/** Delays the results from one master, in order, until it is known whether they preceded the promotion of another. */
+/**
+ * Holds back results from one master, in order, until it is known whether they arrived before a replica was promoted.
+ */
 export class ResultGate {
   readonly #resolver: Resolver;
   readonly #isReplaced: () => boolean;

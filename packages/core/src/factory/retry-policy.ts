@@ -3,7 +3,10 @@ import type { CallFailure, RunOptions } from './types.ts';
 /** A call that crashes its server must not be retried indefinitely. */
 const maxRetries = 16;
 
-/** A client may report one broken connection twice. A third loss on a healthy master is caused by the call itself. */
+/**
+ * A client may report one broken connection twice. After a third loss on the same master, assume that the call itself
+ * is the cause.
+ */
 const maxLossesPerMaster = 3;
 
 export interface FailedAttempt {
@@ -22,7 +25,8 @@ export interface FailedAttempt {
  * - `now`: resend to the new master.
  * - `after-delay`: the server refused the call, and the resolver needs a moment to find out why.
  * - `when-reachable`: resend once a master accepts connections.
- * - `if-moved`: wait for the same, but resend only to a different master. On this one the call was merely slow.
+ * - `if-moved`: wait until a master accepts connections, and resend only if the master has changed. Otherwise the call
+ *   was only slow.
  */
 export type Retry = 'never' | 'now' | 'after-delay' | 'when-reachable' | 'if-moved';
 

@@ -14,8 +14,9 @@ const pollMs = 200;
 const restoreTimeoutMs = 30_000;
 
 /**
- * The raised `down-after-milliseconds`. It encodes the original, because the guard may die before restoring it:
- * 2601 stands for 600. The final 1 distinguishes it from values that users choose.
+ * Returns the temporarily raised `down-after-milliseconds`. The original value can be computed from it, so that another
+ * guard can restore it if this one crashes: 600 becomes 2601. The final digit 1 distinguishes a raised value from the
+ * round numbers that users configure.
  */
 export function encodeRaisedDownAfter(downAfterMs: number): number {
   return raiseByMs + Math.ceil(downAfterMs / roundToMs) * roundToMs + 1;
@@ -28,8 +29,9 @@ export function decodeRaisedDownAfter(downAfterMs: number): number | undefined {
 }
 
 /**
- * Raises a short `down-after-milliseconds` during a failover. Otherwise the sentinels would mark the new master as
- * down before they connect to it. A guard that may not run `SENTINEL SET` starts no failover in that case.
+ * Temporarily raises a low `down-after-milliseconds` during a failover. Otherwise the sentinels would mark the new
+ * master as down before they connect to it. If `SENTINEL SET` is denied, the value stays low and the guard starts no
+ * failover.
  */
 export class DownAfterOverride {
   readonly #context: GuardContext;

@@ -1,4 +1,4 @@
-import { leave, wait, type Decision } from './types.ts';
+import { deferToSentinels, wait, type Decision } from './types.ts';
 import type { Outage } from './outage.ts';
 import type { LeaderCandidate } from './leader-choice.ts';
 
@@ -11,9 +11,9 @@ const voteTimeoutMs = 300;
 const nextVoteMs = 2000;
 
 /**
- * `SENTINEL FAILOVER` skips the election, so two leaders could promote two replicas. The guard therefore holds the
- * election itself, with the command that sentinels use among themselves. A sentinel votes once per epoch, and
- * starts no failover of its own for some time after voting.
+ * Decides the next step of the leader election. `SENTINEL FAILOVER` skips Sentinel's own election, so two sentinels
+ * could each promote a replica. The guard therefore collects the votes first, with `SENTINEL IS-MASTER-DOWN-BY-ADDR`,
+ * as sentinels do. A sentinel votes once per epoch, and starts no failover of its own for some time after voting.
  */
 export function nextElectionStep(
   outage: Outage,
@@ -23,7 +23,7 @@ export function nextElectionStep(
 ): Decision {
   const { ballot } = outage;
   const elect = (epoch: number): Decision =>
-    epoch < Number.MAX_SAFE_INTEGER ? { do: 'elect', sentinel: key, id, epoch } : leave('epoch');
+    epoch < Number.MAX_SAFE_INTEGER ? { do: 'elect', sentinel: key, id, epoch } : deferToSentinels('epoch');
   if (ballot?.id !== id) return elect(latestEpoch(outage) + 1);
   const votes = [...ballot.votes.values()];
   const won = votes.filter((vote) => vote?.id === id && vote.epoch >= ballot.epoch).length;
@@ -31,8 +31,8 @@ export function nextElectionStep(
   if (won >= needed && isOpen) return { do: 'order', sentinel: key };
   if (isOpen && won + ballot.voterCount - votes.length >= needed)
     return wait('election', ballot.at + voteTimeoutMs);
-  // A sentinel does not vote in a past epoch, and does not reveal its current one, which all its masters share. So
-  // the guard searches upward in doubling steps.
+  // A sentinel refuses to vote in an epoch below its current epoch, which cannot be queried and is shared by all
+  // masters that it monitors. The guard therefore retries with higher epochs, doubling the increment each time.
   if (votes.some((vote) => (vote?.epoch ?? 0) < ballot.epoch))
     return elect(ballot.epoch + 2 * (ballot.epoch - ballot.before));
   return now < ballot.at + nextVoteMs

@@ -1,7 +1,7 @@
 import { addressKey } from '../address.ts';
 import { maxTimeoutMs } from '../clock.ts';
 import type { SentinelView, SentinelViews } from '../topology/consensus.ts';
-import { leave, wait, type Decision } from './types.ts';
+import { deferToSentinels, wait, type Decision } from './types.ts';
 import { isFresh } from './preconditions.ts';
 import type { Outage } from './outage.ts';
 import { isConnectionRefused } from './queries.ts';
@@ -13,7 +13,10 @@ export interface LeaderCandidate {
 
 /** How long to wait for an unreachable sentinel before choosing the next. Another guard may be able to reach it. */
 const leaderTimeoutMs = 2000;
-/** How long a dead leader's `REPLICAOF NO ONE` may take to arrive and show in the replica's `INFO`. */
+/**
+ * How long it can take until a `REPLICAOF NO ONE`, sent by a leader just before it crashed, is visible in the replica's
+ * `INFO`.
+ */
 const promotionDelayMs = 2000;
 
 /**
@@ -43,7 +46,7 @@ export function chooseLeader(
       leaderDeadline += leaderTimeoutMs;
     }
   }
-  return leave('no-sentinel');
+  return deferToSentinels('no-sentinel');
 }
 
 function inLeaderOrder({ master }: Outage, sentinels: SentinelViews): (readonly [string, SentinelView])[] {
@@ -53,8 +56,8 @@ function inLeaderOrder({ master }: Outage, sentinels: SentinelViews): (readonly 
 }
 
 /**
- * An unreachable leader may have promoted a replica that is unreachable too. Sentinel waits for twice the
- * `failover-timeout` in that case, and so does the guard.
+ * Waits if another failover may be in progress: an unreachable leader may have promoted a replica that is also
+ * unreachable. Like Sentinel, the guard waits for twice the `failover-timeout`.
  */
 function unfinishedFailover(outage: Outage, sentinels: SentinelViews, now: number): Decision | undefined {
   const { ballot, failoverRequests } = outage;
@@ -64,7 +67,8 @@ function unfinishedFailover(outage: Outage, sentinels: SentinelViews, now: numbe
     const [key = '', view] = [...sentinels].find(([, { id }]) => id === vote.id) ?? [];
     const leaderState = outage.sentinels.get(key)?.reply;
     const isReachable = leaderState !== undefined && isFresh(leaderState, now);
-    // This is our own election. If its winner were unreachable, another guard might have sent it the command.
+    // Ignore votes from this guard's own election, unless the winner is unreachable: another guard may then have sent
+    // SENTINEL FAILOVER to the winner.
     if (isReachable && vote.id === ballot?.id && failoverRequests.size === 0) continue;
     const isKnown = isReachable || (view && isDead(view));
     if (isKnown && allReplicasReplied(outage, now)) continue;

@@ -2,7 +2,7 @@ import { sameAddress } from '../address.ts';
 import type { SentinelViews } from '../topology/consensus.ts';
 import { findBlocker } from './blockers.ts';
 import { checkReplicaChoice } from './replica-choice.ts';
-import { leave, type Decision, type GuardSettings } from './types.ts';
+import { deferToSentinels, type Decision, type GuardSettings } from './types.ts';
 import { nextElectionStep } from './election.ts';
 import { unmetPrecondition, isFresh, votesNeeded, freshReports } from './preconditions.ts';
 import type { Outage } from './outage.ts';
@@ -28,13 +28,13 @@ function failoverInProgress(outage: Outage, now: number): Decision | undefined {
   const replies = [...outage.sentinels.values()]
     .map(({ reply }) => reply)
     .filter((reply) => isFresh(reply, now));
-  if (replies.some((reply) => reply.isFailingOver)) return leave('failover');
+  if (replies.some((reply) => reply.isFailingOver)) return deferToSentinels('failover');
   const epoch = Math.max(0, ...freshReports(outage, now).map(([, { reply }]) => reply.configEpoch));
   const isReplaced = replies.some(
     ({ master, configEpoch }) => master && !sameAddress(master, outage.master) && configEpoch >= epoch,
   );
   const isPromoted = [...outage.replicas.values()].some((reply) => reply.isMaster && isFresh(reply, now));
-  return isReplaced || isPromoted ? leave('promoted') : undefined;
+  return isReplaced || isPromoted ? deferToSentinels('promoted') : undefined;
 }
 
 function failover(
@@ -49,7 +49,7 @@ function failover(
   const reply = outage.sentinels.get(leader.key)?.reply;
   const replicaBlocker = reply && checkReplicaChoice(outage, reply, now);
   if (replicaBlocker) return replicaBlocker;
-  return settings.dryRun ? leave('dry-run') : nextElectionStep(outage, leader, needed, now);
+  return settings.dryRun ? deferToSentinels('dry-run') : nextElectionStep(outage, leader, needed, now);
 }
 
 /** Long enough for a promotion on a busy machine. Sentinel itself gives up only after `failover-timeout`. */

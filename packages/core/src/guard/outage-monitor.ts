@@ -66,7 +66,10 @@ export class OutageMonitor {
     if (this.#lastDecision) this.#emit({ action: 'end', reason });
   }
 
-  /** Called when the master responds again. If it restarted empty, its replicas are about to delete their data. */
+  /**
+   * Ends the outage when the master responds again. Reports the reason `empty` if the master restarted without data,
+   * because its replicas will then discard their data when they resync.
+   */
   async #end(): Promise<void> {
     this.#cancel();
     const replicasHaveData = [...this.#outage.replicas.values()].some(({ hasKeys }) => hasKeys);

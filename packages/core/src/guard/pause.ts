@@ -7,15 +7,15 @@ export interface SentinelPause {
 }
 
 const minuteMs = 60_000;
-/** The original value is stored in units of 10 ms, in the remainder below a whole minute. */
+/** A pause value is the pause length in whole minutes (as milliseconds), plus the original value divided by 10. */
 const unitMs = 10;
 const units = 10_000;
 const minMinutes = 10;
 
 /**
- * The `down-after-milliseconds` for a pause of ten or more whole minutes, or `undefined` if the original does not
- * fit. The value encodes the original, so that any process can end the pause: 1800500 stands for a pause of 30
- * minutes and an original value of 5000.
+ * Returns the `down-after-milliseconds` that pauses failovers for `minutes`. The last digits store the original value,
+ * so that any process can restore it: 30 minutes (1800000) and an original of 5000 give 1800500. Returns `undefined`
+ * for fewer than 10 minutes, or if the original is not a multiple of 10 below 100000.
  */
 export function encodePause(downAfterMs: number, minutes: number): number | undefined {
   const code = downAfterMs / unitMs;
@@ -23,7 +23,7 @@ export function encodePause(downAfterMs: number, minutes: number): number | unde
   return fits ? minutes * minuteMs + code : undefined;
 }
 
-/** Decodes a `down-after-milliseconds`. Returns `undefined` if it is not the value of a pause. */
+/** Decodes a `down-after-milliseconds` that {@link encodePause} produced. Returns `undefined` for any other value. */
 export function decodePause(downAfterMs: number): SentinelPause | undefined {
   const code = downAfterMs % minuteMs;
   const lengthMs = downAfterMs - code;

@@ -1,6 +1,6 @@
 import { sameAddress } from '../address.ts';
 import { majorityOf, voters, type SentinelViews } from '../topology/consensus.ts';
-import { leave, wait, type Decision, type GuardSettings } from './types.ts';
+import { deferToSentinels, wait, type Decision, type GuardSettings } from './types.ts';
 import type { Outage, SentinelReport } from './outage.ts';
 
 /** Older replies are ignored, because the event loop may have stalled since they arrived. */
@@ -12,7 +12,7 @@ export function isFresh({ queriedAt }: { readonly queriedAt: number }, now: numb
   return now - queriedAt <= maxReplyAgeMs;
 }
 
-/** The recent reports of sentinels that still name this master and are not in TILT mode. */
+/** The recent reports of sentinels that still report this node as the master and are not in TILT mode. */
 export function freshReports(
   { sentinels, master }: Outage,
   now: number,
@@ -33,7 +33,9 @@ export function votesNeeded(outage: Outage, sentinels: SentinelViews): number {
   return Math.max(majorityOf(known), ...replies.map((reply) => reply.quorum));
 }
 
-/** Returns a decision while it is not yet certain that the master is down. */
+/**
+ * Returns a decision to wait or to defer to the sentinels, or `undefined` once it is certain that the master is down.
+ */
 export function unmetPrecondition(
   outage: Outage,
   needed: number,
@@ -47,16 +49,16 @@ export function unmetPrecondition(
     if (downSpans.length <= needed)
       return now < outage.since + firstRepliesMs
         ? wait('grace', refused.since + graceMs)
-        : leave('few-sentinels');
+        : deferToSentinels('few-sentinels');
     const pastGrace = downSpans.filter(({ since, until }) => until - since >= graceMs);
     if (pastGrace.includes(refused) && pastGrace.length > needed) return replicaStillLinked(outage, 0, now);
     const since = downSpans.map((linkDown) => linkDown.since).sort((a, b) => a - b)[needed] ?? now;
     return wait('grace', Math.max(since, refused.since) + graceMs);
   }
-  if (silentMs === undefined) return leave('silent');
+  if (silentMs === undefined) return deferToSentinels('silent');
   const silences = reports.map(({ reply }) => reply.silentMs).sort((a, b) => b - a);
   const agreed = silences[needed - 1];
-  if (agreed === undefined) return leave('few-sentinels');
+  if (agreed === undefined) return deferToSentinels('few-sentinels');
   return agreed < silentMs
     ? wait('silent', now + silentMs - agreed)
     : replicaStillLinked(outage, silentMs, now);
@@ -67,5 +69,5 @@ function replicaStillLinked({ replicas }: Outage, silentMs: number, now: number)
   const isLinked = [...replicas.values()].some(
     (reply) => isFresh(reply, now) && reply.hasLink && (silentMs === 0 || reply.masterIdleMs < silentMs),
   );
-  return isLinked ? leave('replica-linked') : undefined;
+  return isLinked ? deferToSentinels('replica-linked') : undefined;
 }

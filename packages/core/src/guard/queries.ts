@@ -69,7 +69,10 @@ export interface ReplicaState {
   readonly hasKeys: boolean;
 }
 
-/** A sentinel never votes in epoch 0, so that request only reads its last vote. */
+/**
+ * The commands that read a sentinel's state. `IS-MASTER-DOWN-BY-ADDR` uses epoch 0, so it returns the last vote without
+ * casting a new one.
+ */
 export function sentinelQueries(name: string, { host, port }: NodeAddress): Command[] {
   return [
     ['SENTINEL', 'MASTER', name],

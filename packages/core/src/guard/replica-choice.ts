@@ -1,42 +1,51 @@
 import { addressKey } from '../address.ts';
 import { compareReplicas, replicaExclusion, type ReplicaRank } from '../replica-selection.ts';
-import { leave, wait, type Decision } from './types.ts';
+import { deferToSentinels, wait, type Decision } from './types.ts';
 import { isFresh, freshReports } from './preconditions.ts';
 import type { Outage } from './outage.ts';
 import type { ListedReplica, ReplicaState, SentinelState } from './queries.ts';
 
 interface Candidate {
   readonly actual: ReplicaRank;
-  /** The ranks that the sentinel may have for this replica when it chooses. */
+  /**
+   * The ranks (priority, offset, run ID) that the sentinel may use for this replica: from its cached `INFO`, or from a
+   * new reply.
+   */
   readonly possibleRanks: readonly ReplicaRank[];
-  /** Whether the sentinel may skip this replica: once the master is down, `INFO` must be at most 5 s old. */
+  /**
+   * Whether the sentinel's cached `INFO` may be too old. Once the master is down, Sentinel skips replicas whose `INFO`
+   * is older than 5 s.
+   */
   readonly mayBeSkipped: boolean;
 }
 
 /**
- * Returns a decision unless this sentinel would promote the replica with the most data. As in Sentinel, a lower
- * `replica-priority` wins over more data.
+ * Checks that a failover led by this sentinel would promote the replica with the highest replication offset. Returns
+ * `undefined` if so, and otherwise a decision to wait or to defer to the sentinels. A replica with less data is
+ * acceptable if it has a lower `replica-priority` value, because Sentinel prefers lower values.
  */
 export function checkReplicaChoice(outage: Outage, reply: SentinelState, now: number): Decision | undefined {
-  const eligible = reply.replicas.filter((one) => !replicaExclusion(one, reply));
-  if (eligible.length === 0) return leave('no-replica');
+  const eligible = reply.replicas.filter((entry) => !replicaExclusion(entry, reply));
+  if (eligible.length === 0) return deferToSentinels('no-replica');
   const freshReplicas = new Map([...outage.replicas].filter(([, replica]) => isFresh(replica, now)));
-  if (reply.hidden > 0 || eligible.some((one) => !freshReplicas.has(keyOf(one))))
-    return leave('replica-unseen');
-  if (hasUnreachableCandidate(outage, freshReplicas, now)) return leave('replica-unseen');
-  const candidates = eligible.flatMap((one) => toCandidate(one, freshReplicas.get(keyOf(one))));
-  if (!candidates.some(({ actual }) => actual.offset !== noDataOffset)) return leave('no-replica');
-  const all = [...freshReplicas.values()]
+  if (reply.hidden > 0 || eligible.some((entry) => !freshReplicas.has(keyOf(entry))))
+    return deferToSentinels('replica-unseen');
+  if (hasUnreachableCandidate(outage, freshReplicas, now)) return deferToSentinels('replica-unseen');
+  const candidates = eligible.flatMap((entry) => toCandidate(entry, freshReplicas.get(keyOf(entry))));
+  if (!candidates.some(({ actual }) => actual.offset !== noDataOffset)) return deferToSentinels('no-replica');
+  const promotable = [...freshReplicas.values()]
     .map((replica) => rankOf(replica, '', noDataOffset))
     .filter(isPromotable);
   const promotesBest = candidates
-    .filter((one) => mayWin(one, candidates))
-    .every(({ actual }) => all.every((one) => one.priority > actual.priority || one.offset <= actual.offset));
+    .filter((entry) => mayBeSelected(entry, candidates))
+    .every(({ actual }) =>
+      promotable.every((entry) => entry.priority > actual.priority || entry.offset <= actual.offset),
+    );
   if (promotesBest) return undefined;
   const oldest = Math.max(...eligible.map(({ infoAgeMs }) => infoAgeMs));
   return oldest < infoPeriodMs
     ? wait('replica-behind', reply.at + infoPeriodMs - oldest)
-    : leave('replica-behind');
+    : deferToSentinels('replica-behind');
 }
 
 /** How often a sentinel polls its replicas' `INFO` while the master is up. */
@@ -51,12 +60,12 @@ function hasUnreachableCandidate(
   now: number,
 ): boolean {
   const listed = freshReports(outage, now).flatMap(([, { reply }]) => reply.replicas);
-  return listed.some((one) => one.isUp && one.priority !== 0 && !freshReplicas.has(keyOf(one)));
+  return listed.some((entry) => entry.isUp && entry.priority !== 0 && !freshReplicas.has(keyOf(entry)));
 }
 
 /**
- * A sentinel polls the replicas when it starts a failover, and chooses on its next tick. Some replies may not have
- * arrived by then, so it may rank each replica by either its old or its new `INFO`.
+ * A sentinel requests `INFO` from all replicas when it starts a failover, and selects one about 100 ms later. Replies
+ * may not have arrived by then, so the sentinel can rank each replica by either the cached or the new `INFO`.
  */
 function toCandidate(listed: ListedReplica, replica: ReplicaState | undefined): Candidate[] {
   if (replica === undefined) return [];
@@ -65,7 +74,7 @@ function toCandidate(listed: ListedReplica, replica: ReplicaState | undefined): 
   return possibleRanks.length > 0 ? [{ actual, possibleRanks, mayBeSkipped: listed.infoAgeMs > 4000 }] : [];
 }
 
-/** Less than any offset. */
+/** The offset used here for a replica without data, so that it ranks below all others. */
 const noDataOffset = -1;
 /** The offset that a replica without data reports to the sentinels. */
 const reportedNoDataOffset = 1;
@@ -76,13 +85,13 @@ function rankOf({ priority, offset }: ReplicaState, runId: string, fallbackOffse
 
 const isPromotable = ({ priority }: ReplicaRank): boolean => priority !== 0;
 
-function mayWin(one: Candidate, all: readonly Candidate[]): boolean {
-  return one.possibleRanks.some((mine) =>
+function mayBeSelected(entry: Candidate, all: readonly Candidate[]): boolean {
+  return entry.possibleRanks.some((rank) =>
     all.every(
       (other) =>
-        other === one ||
+        other === entry ||
         other.mayBeSkipped ||
-        other.possibleRanks.some((theirs) => compareReplicas(mine, theirs) < 0),
+        other.possibleRanks.some((otherRank) => compareReplicas(rank, otherRank) < 0),
     ),
   );
 }

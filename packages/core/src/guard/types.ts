@@ -26,11 +26,11 @@ export type Decision =
   | { readonly do: 'elect'; readonly sentinel: string; readonly id: string; readonly epoch: number }
   /** Send `SENTINEL FAILOVER` to the elected sentinel. */
   | { readonly do: 'order'; readonly sentinel: string }
-  /** Leave the failover to Sentinel for as long as the reason applies. */
+  /** Do nothing, and leave the failover to Sentinel for as long as the reason applies. */
   | { readonly do: 'leave'; readonly why: GuardReason };
 
 export const wait = (why: GuardReason, until: number): Decision => ({ do: 'wait', why, until });
-export const leave = (why: GuardReason): Decision => ({ do: 'leave', why });
+export const deferToSentinels = (why: GuardReason): Decision => ({ do: 'leave', why });
 
 /** Options of the guard, which starts a failover without waiting for `down-after-milliseconds`. See docs/guard.md. */
 export interface GuardOptions {

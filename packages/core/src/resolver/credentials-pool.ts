@@ -62,7 +62,7 @@ const pools = new Map<string, CredentialsPool>();
  */
 export function joinPool(key: string, server: ParsedServerOptions): PoolMembership {
   const { credentials } = server;
-  // A provider is shared only with itself, so it needs no pool.
+  // Resolvers with a credentials provider share connections only if the provider is the same, so no pool is needed.
   if (!isSynchronous(credentials)) return { server, leave: () => {} };
   const pool = pools.get(key) ?? new CredentialsPool();
   const member: Member = { credentials };

@@ -6,17 +6,20 @@ import { applyDueHolds } from './due-holds.ts';
 import { polledThrough, refreshPollClock } from './poll-clock.ts';
 
 /*
- * Estimates for how long sentinel events may have been unread, so that clients do not write right after an event-loop stall.
- * The estimate only avoids errors. Safety comes from the check of each reply: see `adapter/reply-gate.ts`.
+ * Estimates how long sentinel events may have been waiting unread in their sockets, so that clients do not write right
+ * after an event-loop stall. The estimate only reduces errors. Lost writes are prevented by the check of each reply in
+ * `adapter/reply-gate.ts`.
  */
 
 /** The first event of a failover comes at least 105 ms before the promotion. */
 const maxLagMs = 90;
 
-/** The next event tells when the promotion is, and comes at least 52 ms before it. */
+/** During a failover the limit is lower, because `+selected-slave` can arrive only 52 ms before the promotion. */
 const maxLagInFailoverMs = 25;
 
-/** The promotion comes three ticks after the first event. A tick takes at most 100 ms. */
+/**
+ * The promotion happens three sentinel timer ticks after the first event of a failover. A tick takes at most 100 ms.
+ */
 const failoverWindowMs = 400;
 
 /** Below this lag, the idle time is not read, because that is slow. */
@@ -25,7 +28,7 @@ const negligibleLagMs = 5;
 /** Sampling pauses for this long: sampling on every iteration adds 17% to an unpipelined command. */
 const samplingPauseMs = 20;
 
-/** An event is taken to be at most this old. Any age above a sentinel's tick has the same effect. */
+/** The upper limit for the estimated age of an event. All ages above one sentinel tick have the same effect. */
 const maxAgeMs = 10_000;
 
 /** A client that writes at the end of an event-loop iteration, and so cannot check the lag itself. */
@@ -47,13 +50,15 @@ interface LagState {
   readonly lateWriters: Set<DeferredWriter>;
   watchers: number;
   isWatching: boolean;
-  /** The last moment that is known to precede a poll. */
+  /** The latest sample that is known to have been taken before an I/O poll. */
   beforeRead: Sample;
-  /** All events that had arrived by then have been read. */
+  /** All sentinel events that arrived before this sample have been read. */
   readUntil: Sample;
-  /** Until then a promotion is expected. */
+  /** A promotion is expected until this time. */
   alertUntil: number;
-  /** What deferred writers do. `excused`: they have waited once, and may write next. */
+  /**
+   * The state of the deferred writers. `excused` means that they have already waited for one poll, and may write next.
+   */
   late: 'write' | 'wait' | 'excused';
 }
 
@@ -117,8 +122,9 @@ function pauseSampling(): void {
 }
 
 /**
- * Whether a timer should sample right before the next poll. Without one, events count as unread for up to two iterations, and
- * clients may wait needlessly. With one, Node.js may run the program's timers twice without polling.
+ * Whether to take an extra sample from a timer, right before the next I/O poll. Without the timer, the lag is
+ * overestimated by up to two iterations, and clients may wait needlessly. The timer is used only for slow iterations,
+ * because it can make Node.js run the application's timers twice without polling.
  */
 export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolean {
   return iterationMs >= (mayPromote ? maxLagInFailoverMs : maxLagMs / 2);
@@ -161,14 +167,17 @@ export function isLagging(): boolean {
 }
 
 /**
- * Whether a client should wait for a poll before it writes. If it `hasWaited` and the process still lags, every iteration is
- * slow, and it waits again only during a failover.
+ * Whether a client should wait for an I/O poll before it writes. If the client has already waited and the lag persists,
+ * every iteration is slow. The client then waits again only during a failover.
  */
 export function mustWait(hasWaited: boolean): boolean {
   return isLagging() && (!hasWaited || isPromotionExpected());
 }
 
-/** Calls `run` after a poll. While the process still lags, it waits `retries` more iterations, or until a failover is over. */
+/**
+ * Calls `run` after the next I/O poll. If the lag persists, waits up to `retries` more iterations, or for as long as a
+ * promotion is expected.
+ */
 export function afterNextPoll(run: () => void, retries: number = 1): void {
   setImmediate(() => {
     applyDueHolds();

@@ -2,20 +2,23 @@ import { setImmediate } from 'node:timers';
 import { after, now } from '../clock.ts';
 
 /*
- * Tracks up to which moment all incoming bytes, and therefore all sentinel events, have been processed. The event loop
- * polls its sockets between any two check phases, so the bound holds however the process stalls.
+ * Tracks the time up to which all incoming data, including sentinel events, has been processed. Node.js polls all
+ * sockets between any two `setImmediate()` phases (check phases), so this time is a valid lower bound even after an
+ * event-loop stall.
  */
 
 const scheduleImmediate = setImmediate;
 
-/** Other runtimes imitate the phases of Node.js, so only a full iteration counts there. */
+/**
+ * Bun and Deno only emulate the event-loop phases of Node.js, so only a full iteration proves that a poll has happened.
+ */
 const hasNodePhases = !('deno' in process.versions) && !('bun' in process.versions);
 
 /** How often the bound is refreshed while a promotion is expected. */
 const refreshMs = 2;
 
 let processedThrough = -Infinity;
-/** A moment that precedes the poll before the next check phase. */
+/** A time that is known to be earlier than the I/O poll that precedes the next check phase. */
 let beforePoll = -Infinity;
 let isScheduled = false;
 let refreshUntil = -Infinity;
@@ -26,7 +29,10 @@ export function polledThrough(): number {
   return processedThrough;
 }
 
-/** Reports that the current poll began after `at`: it delivered the reply to a command that was sent then. */
+/**
+ * Records that the current I/O poll started after `at`, for example because it delivered the reply to a command sent at
+ * that time.
+ */
 export function notePollAfter(at: number): void {
   if (hasNodePhases && at > beforePoll) beforePoll = at;
 }
@@ -45,7 +51,10 @@ export async function fullPoll(): Promise<void> {
   while (polledThrough() < start) await new Promise<void>((resolve) => advancePollClock(resolve));
 }
 
-/** Keeps the bound tight for `durationMs`, so that the age of the next sentinel event is known. */
+/**
+ * Updates {@link polledThrough} frequently for `durationMs`, so that the age of the next sentinel event can be
+ * estimated precisely.
+ */
 export function refreshPollClock(durationMs: number): void {
   const isRefreshing = refreshUntil !== -Infinity;
   refreshUntil = now() + durationMs;

@@ -56,7 +56,7 @@ export class MonitoredName {
 
   remove(key: string): void {
     this.accepted.delete(key);
-    // The last member is the only record of which deployment is ours.
+    // Keep the last member: without it, sentinels of this deployment could not be told apart from foreign ones.
     if (this.#membership.members.size > 1) this.#membership = removeSentinel(this.#membership, key);
   }
 

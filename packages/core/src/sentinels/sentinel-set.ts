@@ -179,7 +179,8 @@ export class SentinelLinks implements SentinelSet {
     for (const address of this.#duplicateAddresses.get(entry.id ?? '') ?? [])
       this.#add(address, 'configured', undefined);
     this.#duplicateAddresses.delete(entry.id ?? '');
-    // A Service address may lead to another sentinel next time, so the lost one is tracked under its own address.
+    // A load-balanced address, such as a Kubernetes Service, may reach a different sentinel next time. Keep tracking
+    // the lost sentinel under its announced address.
     const peer = listedPeers(this.#entries).find(({ id }) => id === entry.id);
     if (isNewlyLost && peer && entry.origin === 'configured')
       this.#add(peer.address, 'learnt', peer.id, lastSeenAt);

@@ -62,7 +62,7 @@ export const voters: (sentinels: SentinelViews) => readonly SentinelView[] = mem
         listed.has(addressKey(view.address)) ||
         (view.id !== undefined && listed.has(view.id)),
   );
-  // A sentinel can have two entries: its own address, and a Service address that led to it.
+  // A sentinel can have two entries: its announced address, and a load-balanced address (a Kubernetes Service).
   const bestFor = (id: string): SentinelView | undefined =>
     counted.find((view) => view.id === id && view.state === 'connected') ??
     counted.find((view) => view.id === id);

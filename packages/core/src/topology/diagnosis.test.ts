@@ -149,7 +149,7 @@ const cases: readonly (Known & { title: string; code: string; message: string; f
     role: { kind: 'master', offset: 0 },
     heldFor: 'failover',
     code: 'TIMED_OUT',
-    message: `${named}, but traffic is held (failover).`,
+    message: `${named}, but traffic is held because a failover is in progress.`,
   },
   {
     title: 'the master is unreachable',

@@ -7,7 +7,17 @@ import {
   type SwitchmasterErrorCode,
 } from '../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
+import type { HoldReason } from './follower.ts';
 import type { Topology } from './topology.ts';
+
+const holdExplanations: Readonly<Record<HoldReason, string>> = {
+  failover: 'a failover is in progress',
+  announced: 'the new master has not confirmed its role',
+  'leader-lost': 'the sentinel that led the failover has disconnected',
+  demoted: 'the previous master has become a replica',
+  'few-replicas': 'the new master has fewer replicas than `min-replicas-to-write`',
+  minority: 'most sentinels are unreachable',
+};
 
 /** Builds the error that explains why no master is available. */
 export function diagnose(name: string, t: Topology): SwitchmasterError {
@@ -46,7 +56,9 @@ function diagnoseStandalone(name: string, t: Topology): SwitchmasterError {
       'ROLE_MISMATCH',
       `Node ${formatAddress(address)} is a replica, not a master.`,
     );
-  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'no node has reported the role master';
+  const state = t.hold
+    ? `traffic is held because ${holdExplanations[t.hold.reason]}`
+    : 'no node has reported the role master';
   return new SwitchmasterError('TIMED_OUT', `Master '${name}' is not available yet: ${state}.`);
 }
 
@@ -95,7 +107,9 @@ function diagnoseNode(name: string, t: Topology, address: NodeAddress): Switchma
   if (role?.kind === 'replica') {
     return new SwitchmasterError('ROLE_MISMATCH', `${master}, but it is a replica.`);
   }
-  const state = t.hold ? `traffic is held (${t.hold.reason})` : 'it has not replied to ROLE yet';
+  const state = t.hold
+    ? `traffic is held because ${holdExplanations[t.hold.reason]}`
+    : 'it has not replied to ROLE yet';
   return new SwitchmasterError('TIMED_OUT', `${master}, but ${state}.`);
 }
 

@@ -2,7 +2,10 @@ import { addressKey } from '../address.ts';
 import { readCandidates } from './replicas.ts';
 import type { Topology } from './topology.ts';
 
-/** How long to wait for a new master's replicas. It may need the old master, which is demoted after 10 s. */
+/**
+ * How long to wait for replicas to connect to a new master. The only available replica may be the old master, which
+ * Sentinel demotes after 10 s.
+ */
 export const fewReplicasMs = 15_000;
 
 /**

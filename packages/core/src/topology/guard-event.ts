@@ -14,7 +14,7 @@ export type GuardReason =
   | 'failover'
   /** A replica reports the role `master`, or a sentinel reports another master. */
   | 'promoted'
-  /** Another sentinel is due to lead, or may already have started a failover. */
+  /** The guard is waiting for a sentinel that is next in line to lead, or that may already have started a failover. */
   | 'turn'
   /** The sentinels are voting. */
   | 'election'

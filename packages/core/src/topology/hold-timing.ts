@@ -8,8 +8,9 @@ import type { Failover, Topology } from './topology.ts';
  */
 
 /**
- * The start of the hold once the leader has selected a candidate. It precedes the promotion by `hold.leadMs` plus the
- * time that the candidate needed to catch up. Until the candidate has caught up, it is halfway to the promotion.
+ * Returns when to start the hold after the leader sentinel has selected a candidate: before the expected promotion by
+ * `hold.leadMs` plus the time that the candidate took to catch up. If the candidate has not caught up yet, the hold
+ * starts halfway between the selection and the promotion.
  */
 export function holdDueAt(t: Topology, failover: Failover): number {
   const { leader, since, inSyncAt } = failover;
@@ -20,8 +21,9 @@ export function holdDueAt(t: Topology, failover: Failover): number {
 }
 
 /**
- * The start of the hold if the leader is so far away that its `+selected-slave` event would arrive too late. It is
- * then timed from `+try-failover`, at least two ticks before the promotion. `Infinity` if that is not necessary.
+ * Returns when to start the hold if network latency would make the leader's `+selected-slave` event arrive too late.
+ * The hold is then timed from `+try-failover`, which comes at least two sentinel ticks before the promotion. Returns
+ * `Infinity` if the latency is low enough.
  */
 export function earlyHoldDueAt(t: Topology): number {
   const { failoverStart } = t;
@@ -32,9 +34,9 @@ export function earlyHoldDueAt(t: Topology): number {
 }
 
 /**
- * How much longer a write may need to reach the candidate, through the master, than the leader's promotion command.
- * The bound is the master's round trip plus half of the leader's. The other half is a margin, because the measured
- * round trips are the shortest ones.
+ * An upper bound for how much longer a write takes to reach the candidate (through the master) than the leader's
+ * `REPLICAOF NO ONE`. The master's round trip plus half of the leader's would suffice. The full round trip is used as a
+ * margin, because only the shortest round trips are measured.
  */
 function replicationDelayMs(t: Topology, leader: string): number {
   const master = t.master && t.roles.get(addressKey(t.master));

@@ -92,12 +92,16 @@ function isReplaced(t: Topology, successor: ReportedMaster | undefined): boolean
   );
   if (isOutvoted && t.settings.holdTimeoutMs !== undefined) return true;
   if (successor === undefined || !(isOutvoted || hasMajorityWithoutEpoch(t, successor))) return false;
-  // Here a hold begins only once the new master has failed its check. Usually, a move follows within a round trip.
+  // Hold only if the new master has failed its role check. Normally the check passes, and clients move within one round
+  // trip.
   const role = t.roles.get(addressKey(successor.address));
   return (role !== undefined && role.kind !== 'master') || t.hold !== undefined;
 }
 
-/** Config epochs do not rise if `SENTINEL MASTER` is denied, or after the sentinels were set up again. */
+/**
+ * Whether a majority reports this master, regardless of config epochs. Epochs are unusable if `SENTINEL MASTER` is
+ * denied, or after the sentinels were recreated.
+ */
 function hasMajorityWithoutEpoch(t: Topology, { address, supporters }: ReportedMaster): boolean {
   // Sentinels keep reporting a master that was demoted manually.
   if (t.abandoned && sameAddress(t.abandoned, address)) return false;

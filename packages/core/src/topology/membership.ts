@@ -23,7 +23,9 @@ export interface Membership {
   readonly members: ReadonlyMap<string, Identity>;
   /** Sentinels at configured addresses that were rejected. */
   readonly rejected: ReadonlyMap<string, Identity>;
-  /** The highest number of configured addresses that led to this deployment at one time. */
+  /**
+   * The highest number of configured addresses at which sentinels of this deployment were connected at the same time.
+   */
   readonly configuredCount: number;
 }
 
@@ -86,13 +88,16 @@ export function removeSentinel(membership: Membership, key: string): Membership 
 
 function belongs(membership: Membership, identity: Identity): boolean {
   const latest = [...membership.members.values()].at(-1);
-  // A server that reveals no IDs cannot be checked, so the options decide.
+  // A server that reports no sentinel IDs cannot be checked, so it is trusted if its address is configured.
   if (latest === undefined || (identity.configured && identity.ids.length === 0)) return true;
   // IDs stay valid, but addresses are reused: only those of the latest report count.
   return identity.ids.some((id) => knowsId(membership, id)) || sharesNodes(latest, identity);
 }
 
-/** Whether a deployment that `votes` configured addresses lead to takes the place of ours. */
+/**
+ * Whether to switch to another deployment. `votes` is the number of configured addresses at which its sentinels were
+ * found.
+ */
 function isReplaced(
   { configuredCount }: Membership,
   votes: number,

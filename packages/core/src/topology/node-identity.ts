@@ -35,7 +35,8 @@ export function isForeignNode(t: Topology, address: NodeAddress, { kind, instanc
   const known = isMaster(t, address) ? t.masterInstance?.knownRunIds : undefined;
   const isUnseenRestart = (id: string): boolean => known?.includes(id) === false && !known.includes(runId);
   const reported = all.filter((one) => sameAddress(one, address));
-  // With no sentinel to ask: a process that was already running beside our master is not its restart.
+  // No sentinel reports a run ID. An unknown process that started before the current master was first seen cannot be a
+  // restart of that master.
   if (reported.length === 0)
     return known?.includes(runId) === false && instance.startedBy < (t.masterInstance?.since ?? 0);
   const matching = reported.filter((one) => one.runId === runId);

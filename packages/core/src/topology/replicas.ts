@@ -20,13 +20,13 @@ export function replicasOf(t: Topology): Replica[] {
 
 /** See {@link TopologySnapshot.promotableReplicas}. */
 export function countPromotableReplicas(t: Topology): number {
-  // Without any report, the last count stands: a partition must not lower it.
+  // Keep the last count while no sentinel reports, because a network partition must not lower it.
   if (reportingSentinels(t.sentinels).length === 0) return t.promotableReplicas;
   const majority = majorityOf(voters(t.sentinels).length);
   const replicas = [...viewsOf(t).values()].filter((views) => {
     const [replica] = views;
     if (t.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
-    // Sentinels on the other side of a partition can promote a replica that ours report as down.
+    // Sentinels on the other side of a partition can promote a replica that the reachable sentinels report as down.
     return views.some(mustAcknowledge) || views.length < majority;
   });
   if (replicas.length > 0 || !lacksReplicaList(t)) return replicas.length;
@@ -34,7 +34,10 @@ export function countPromotableReplicas(t: Topology): number {
   return role?.kind === 'master' ? (role.replicas ?? 0) : 0;
 }
 
-/** `WAIT` also counts a replica with priority 0, whose acknowledgement must not stand in for another's. */
+/**
+ * Includes healthy replicas with priority 0. `WAIT` counts their acknowledgements, which could otherwise hide a missing
+ * one from a promotable replica.
+ */
 function mustAcknowledge({ isDown, isExcluded, priority, healthy }: ReportedReplica): boolean {
   return !isDown && !isExcluded && (priority > 0 || healthy);
 }

@@ -136,7 +136,10 @@ function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number):
   );
 }
 
-/** After the first report, the other sentinels get this share of its latency as extra time, but at least `minMs`. */
+/**
+ * After the first sentinel has reported, discovery waits for the others for this fraction of the time that the first
+ * took, and at least `minMs`.
+ */
 const discoveryGrace = { share: 0.5, minMs: 10 } as const;
 
 /**

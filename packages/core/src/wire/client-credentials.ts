@@ -123,7 +123,10 @@ export class ClientCredentials extends DynamicCredentials {
 
 export const urlOrigin = 'the username and password in the URL';
 
-/** Names what the user must check if a server rejects the credentials. `undefined`: the usual options. */
+/**
+ * Describes where the credentials were configured, for error messages. `undefined` means the `node` or `sentinel`
+ * option.
+ */
 export function originOf(source: CredentialsSource): string | undefined {
   return source.origin ?? ('isShared' in source && source.isShared ? urlOrigin : undefined);
 }

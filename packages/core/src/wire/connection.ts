@@ -133,7 +133,10 @@ export class Connection {
     throw this.rejectionError(reply, command);
   }
 
-  /** Never for a node: the client would run as `default`, with permissions that its own user may not have. */
+  /**
+   * Allowed only for sentinels. On a node, the client would run as the `default` user, which may have more permissions
+   * than its own user.
+   */
   #mayRetryWithoutCredentials({ isShared = false }: StaticCredentials): boolean {
     return isShared && this.#endpoint.kind === 'sentinel';
   }

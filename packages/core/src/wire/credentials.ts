@@ -10,8 +10,8 @@ export type CredentialsProvider = () => Credentials | Promise<Credentials>;
 /** Credentials that are known without calling a function. */
 export interface StaticCredentials extends Credentials {
   /**
-   * They come from a Sentinel URL, so they are sent to both nodes and sentinels. A sentinel that rejects them is
-   * retried without credentials. A node that rejects them is an error.
+   * Set for credentials from a Sentinel URL, which are sent to both nodes and sentinels. If a sentinel rejects them,
+   * the connection is retried without credentials. If a node rejects them, the connection fails.
    */
   readonly isShared?: boolean;
   /** See {@link DynamicCredentials.origin}. */
@@ -20,7 +20,10 @@ export interface StaticCredentials extends Credentials {
 
 /** Credentials that are read again for each connection. */
 export abstract class DynamicCredentials {
-  /** Names what the user must check if a server rejects the credentials. `undefined`: the usual options. */
+  /**
+   * Describes where the credentials were configured, for error messages. `undefined` means the `node` or `sentinel`
+   * option.
+   */
   abstract readonly origin: string | undefined;
 
   /** Connections may be shared only between credentials with equal keys. The key can contain secrets. */

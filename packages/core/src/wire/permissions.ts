@@ -52,11 +52,11 @@ export class CommandFallbacks {
       const batch = remaining.flatMap((index) => {
         const query = queries[index];
         const command = query && this.commandFor(query);
-        return command ? [{ index, question: query, command }] : [];
+        return command ? [{ index, query, command }] : [];
       });
       const replies = batch.length > 0 ? await connection.requestAll(batch.map((one) => one.command)) : [];
       remaining = [];
-      for (const [at, { index, question: query, command }] of batch.entries()) {
+      for (const [at, { index, query, command }] of batch.entries()) {
         const reply = replies[at];
         if (query.degradation === undefined || !isUnsupportedOrDenied(reply)) results[index] = reply;
         else {

@@ -10,7 +10,7 @@ export interface Provider {
   readonly identity: object;
   /** Calls the user's code, which may throw, hang or return anything. */
   call(): unknown;
-  /** Checks the result. Throws a `TypeError` that does not contain it. */
+  /** Validates the result. Throws a `TypeError` whose message does not include the result. */
   parse(result: unknown): Credentials;
   /** Replaces `credentialsTimeoutMs` if it is longer. */
   readonly minTimeoutMs?: number;
@@ -116,7 +116,7 @@ export class Identity {
   }
 }
 
-/** Checks the result of the option `credentials`. A missing password is a mistake there, not a request for none. */
+/** Validates the result of the `credentials` function, which must include a password. */
 export function parseProviderResult(result: unknown): Credentials {
   if (typeof result !== 'object' || result === null)
     throw new TypeError(`${kindOf(result)}; expected { username, password }`);
