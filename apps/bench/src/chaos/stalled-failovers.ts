@@ -77,7 +77,9 @@ async function runRound(cluster: Cluster, clients: ClientProcess, seed: number):
 /** The keys that clients have set on a node, as opposed to those that it got through replication. */
 async function keysSetByClients(node: ClusterNode, { nodes }: Cluster): Promise<ReadonlySet<string>> {
   type Entry = readonly [id: number, time: number, duration: number, args: readonly string[], sender: string];
-  const log = (await node.command('SLOWLOG', 'GET', 100_000)) as readonly Entry[];
+  // The reply can have megabytes, which take seconds to parse on a busy machine.
+  using connection = await node.client({ timeoutMs: 120_000 });
+  const log = (await connection.command('SLOWLOG', 'GET', 100_000)) as readonly Entry[];
   const isNode = (sender: string): boolean => nodes.some(({ address }) => address === sender);
   return new Set(
     log.flatMap(([, , , [command = '', key = ''], sender]) =>
