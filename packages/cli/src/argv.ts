@@ -1,6 +1,6 @@
 /**
- * Treats `-h host` as a host, as redis-cli does, and a lone `-h` as `--help`. Otherwise a health check with `-h host`
- * would print help and exit with 0.
+ * Treats `-h host` as a host, as redis-cli does, and a lone `-h` as `--help`. Without this, a health check with `-h
+ * host` would print help and exit with 0.
  */
 export function normalizeHelpFlag(argv: readonly string[]): string[] {
   if (argv[0] === 'complete') return [...argv];

@@ -19,14 +19,14 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     interrupt.abort();
   });
 }
-/** Long-running commands continue if their log cannot be written. */
+/** `guard` and `proxy` keep running if stdout fails, because they use it only for their log. */
 const isService = ['guard', 'proxy'].includes(process.argv[2] ?? '');
-let hasReported = false;
+let hasReportedStdoutError = false;
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   stdoutClosed.abort();
   // A closed pipe or terminal is not an error, but a full disk is.
-  if (error.code === 'EPIPE' || error.code === 'EIO' || hasReported) return;
-  hasReported = true;
+  if (error.code === 'EPIPE' || error.code === 'EIO' || hasReportedStdoutError) return;
+  hasReportedStdoutError = true;
   process.stderr.write(`error: cannot write to stdout: ${error.message}\n`);
   if (!isService) process.once('exit', (code) => (process.exitCode = code || exitCodes.failed));
 });

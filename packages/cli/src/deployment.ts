@@ -35,7 +35,10 @@ export interface Deployment extends Disposable {
 /** Bounds discovery if a sentinel keeps reporting new servers. */
 const maxMembers = 256;
 
-/** The timeout errors of one run, by address key. Sharing it makes a hung server cost one timeout for all masters. */
+/**
+ * The timeout errors of one run, by address key. The map is shared between master names, so that the command waits only
+ * once for a server that hangs.
+ */
 export type TimedOutServers = Map<string, Error>;
 
 /** Adds an error to `timedOut` if it is a timeout. */
@@ -117,14 +120,14 @@ async function findSentinels(
   while (next.length > 0) {
     const opened = await open('sentinel', unique(next));
     for (const { address } of opened) visited.add(addressKey(address));
-    const found = await Promise.all(opened.map((member) => querySentinelView(member, servers.name)));
+    const found = await Promise.all(opened.map((member) => querySentinelReport(member, servers.name)));
     const members = opened.map((member, i) => {
       const error = found[i]?.error;
       return error ? { ...member, connection: undefined, error } : member;
     });
     members.forEach((member, i) => {
       const { id, process } = found[i] ?? {};
-      // The same sentinel, under its configured and its announced address.
+      // Skip a sentinel that is already known under another address (its configured or its announced one).
       if (process !== undefined && processes.has(process)) member.connection?.close();
       else known.set(addressKey(member.address), member);
       if (process !== undefined) processes.add(process);
@@ -154,7 +157,7 @@ interface Rejection {
   readonly reply: ReplyError;
 }
 
-interface SentinelView {
+interface SentinelReport {
   /** Why the sentinel could not be queried. */
   readonly error?: Error;
   readonly id: string | undefined;
@@ -166,14 +169,14 @@ interface SentinelView {
   readonly peers: readonly { readonly id: string; readonly address: NodeAddress }[];
 }
 
-const emptyView: SentinelView = {
+const emptyReport: SentinelReport = {
   ...{ id: undefined, process: undefined, rejection: undefined },
   ...{ masters: [], replicas: [], peers: [] },
 };
 
 /** The servers that a sentinel reports. Empty if it is unreachable or rejects the commands. */
-async function querySentinelView({ connection }: Member, name: string): Promise<SentinelView> {
-  if (!connection) return emptyView;
+async function querySentinelReport({ connection }: Member, name: string): Promise<SentinelReport> {
+  if (!connection) return emptyReport;
   const replies = await Promise.all([
     query(connection, 'SENTINEL', 'MYID'),
     query(connection, 'INFO', 'server'),
@@ -182,7 +185,7 @@ async function querySentinelView({ connection }: Member, name: string): Promise<
     query(connection, 'SENTINEL', 'REPLICAS', name),
     query(connection, 'SENTINEL', 'SENTINELS', name),
   ]).catch((error: unknown) => error as Error);
-  if (replies instanceof Error) return { ...emptyView, error: replies };
+  if (replies instanceof Error) return { ...emptyReport, error: replies };
   const [id, info, address, master, replicas, peers] = replies;
   const [host, port] = toStrings(address ?? null);
   const row = toRow(master ?? null);

@@ -17,8 +17,12 @@ import { registerSwitchover } from './switchover/command.ts';
 import { registerWatch } from './watch/command.ts';
 
 const epilogue = `
-Exit codes: 0 success, 1 a fault was found or the command failed, 2 invalid
-usage, 3 no sentinel responds or monitors the name, 130 interrupted.
+Exit codes:
+  0    success
+  1    a fault was found, or the command failed
+  2    invalid usage
+  3    no sentinel responds, or no sentinel monitors the master name
+  130  interrupted
 
 Connection settings come from flags, then the environment, then a config file.
 "switchmaster doctor --help" lists the flags.`;

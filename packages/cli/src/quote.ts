@@ -32,8 +32,8 @@ export function printableJson(json: string): string {
 }
 
 /**
- * Escapes a name for a command that takes a glob, such as `SENTINEL RESET`. Brackets, unlike backslashes, survive a
- * shell.
+ * Escapes a name for a command that takes a glob, such as `SENTINEL RESET`. It uses brackets, because a shell would
+ * remove backslashes.
  */
 export function escapeGlob(name: string): string {
   return name.replaceAll(/[*?[]/g, '[$&]').replaceAll('\\', String.raw`\\`);
@@ -47,8 +47,8 @@ const invisible =
   /[\p{Cc}\p{Zl}\p{Zp}\u{AD}\u{61C}\u{180E}\u{200B}\u{200E}\u{200F}\u{202A}-\u{202E}\u{2060}-\u{206F}\u{FEFF}\u{E0000}-\u{E007F}]/gu;
 
 /** Newlines, and the color codes of `picocolors`. */
-const sequence = '\u001B';
-const colorOrNewline = new RegExp(`(\n|${sequence}\\[(?:[012]|22|3\\d|90)m)`);
+const escapeCharacter = '\u001B';
+const colorOrNewline = new RegExp(`(\n|${escapeCharacter}\\[(?:[012]|22|3\\d|90)m)`);
 
 /** Strings that need no quotes. */
 const plain = { shell: /^[\w.:/@%+,=-]+$/, 'redis-cli': /^[^\s"'\\]+$/, config: /^[^\s"'\\]+$/ };

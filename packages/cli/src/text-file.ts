@@ -12,7 +12,10 @@ export async function readText(file: string, origin: string): Promise<string> {
   }
 }
 
-/** Rejects a value from a file in a legacy encoding, which would silently change a password. */
+/**
+ * Throws if a value contains characters that could not be decoded. A file in a legacy encoding would otherwise silently
+ * yield a wrong password.
+ */
 export function expectDecoded(value: string, origin: string): void {
   if (value.includes('\uFFFD'))
     throw new UsageError(`${origin}: the file is neither UTF-8 nor UTF-16; save it as UTF-8`);

@@ -44,7 +44,7 @@ it('does not let --yes answer whether a hung master is really gone', async () =>
   await eventually(async () => expect((await headline()).writable).toBe(false));
   const { code, stdout } = await repair();
   await cluster.thaw(master);
-  expect(stdout).toContain('--yes cannot answer this');
+  expect(stdout).toContain('--yes cannot answer the following question');
   expect(code).toBe(1);
   await expectWritable();
 });

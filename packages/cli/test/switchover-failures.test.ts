@@ -107,7 +107,9 @@ describe.concurrent('a switchover with failures', () => {
     expect(await priorities(cluster)).toEqual([100, 100, 100]);
 
     const { report: refused } = await switchover(cluster);
-    expect(refused.reasons).toEqual(['only 1 of 3 sentinels are reachable, and a majority is needed']);
+    expect(refused.reasons).toEqual([
+      'only 1 of 3 sentinels are reachable, and a majority is needed. Start the missing sentinels, or check the network',
+    ]);
     const master = cluster.node(report.to ?? '');
     expect(await master.role()).toBe('master');
     expect(await load.finish(master)).toMatchObject({ lost: 0, failed: 0, hung: 0 });

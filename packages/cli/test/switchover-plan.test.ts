@@ -211,7 +211,9 @@ describe('a switchover is not safe', () => {
       'when the sentinels disagree',
       surveyWith(healthy, [aSentinel(1), aSentinel(2), aSentinel(3, { masterAddress: first })]),
       options,
-      ['sentinel 10.0.1.3:26379 reports 10.0.0.2:6379 as the master, but others report 10.0.0.1:6379'],
+      [
+        'sentinel 10.0.1.3:26379 reports 10.0.0.2:6379 as the master, but others report 10.0.0.1:6379. Try again when they agree, or run "switchmaster doctor"',
+      ],
     ],
     [
       'during a failover',
@@ -220,14 +222,14 @@ describe('a switchover is not safe', () => {
         aSentinel(2),
       ]),
       options,
-      ['sentinel 10.0.1.1:26379 is already running a failover'],
+      ['sentinel 10.0.1.1:26379 is already running a failover. Try again when it has finished'],
     ],
     [
       'during another switchover',
       withFirst({}, { config: row({ 'replica-priority': 1_000_100 }) }),
       options,
       [
-        'another switchover is in progress or was killed, and has temporary settings on 10.0.0.2:6379. If none is running, run "switchmaster repair"',
+        'another switchover is in progress or was killed, and has temporary settings on 10.0.0.2:6379. If no switchover is running, run "switchmaster repair"',
       ],
     ],
     [
@@ -254,25 +256,31 @@ describe('a switchover is not safe', () => {
         ...[2, 3].map((n) => aSentinel(n, { failure: down, masterAddress: undefined })),
       ]),
       options,
-      ['only 1 of 3 sentinels are reachable, and a majority is needed'],
+      [
+        'only 1 of 3 sentinels are reachable, and a majority is needed. Start the missing sentinels, or check the network',
+      ],
     ],
     [
       'without a quorum',
       surveyWith(healthy, all({ quorumError: 'NOQUORUM 1 usable Sentinels' })),
       options,
-      ['no sentinel can lead a failover: NOQUORUM 1 usable Sentinels'],
+      ['no sentinel can lead a failover: NOQUORUM 1 usable Sentinels. Run "switchmaster doctor" for details'],
     ],
     [
       'while all sentinels are in TILT mode',
       surveyWith(healthy, all({ info: row({ sentinel_tilt: 1 }) })),
       options,
-      ['no sentinel can lead a failover: all of them are in TILT mode'],
+      [
+        'no sentinel can lead a failover: all of them are in TILT mode. Run "switchmaster doctor" for details',
+      ],
     ],
     [
       'with --coordinated and no Valkey 9 sentinel',
       surveyWith(healthy, [aSentinel(1), aSentinel(2, { info: row({ valkey_version: '8.1.1' }) })]),
       { ...options, coordinated: true },
-      ['--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover'],
+      [
+        '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
+      ],
     ],
     [
       'with --coordinated when the only Valkey 9 sentinel cannot lead',
@@ -281,7 +289,9 @@ describe('a switchover is not safe', () => {
         aSentinel(2, { info: row({ valkey_version: '9.0.0', sentinel_tilt: 1 }) }),
       ]),
       { ...options, coordinated: true },
-      ['--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover'],
+      [
+        '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
+      ],
     ],
     [
       'with --coordinated and a short down-after-milliseconds',
@@ -293,19 +303,23 @@ describe('a switchover is not safe', () => {
         }),
       ),
       { ...options, coordinated: true },
-      ['--coordinated needs a down-after-milliseconds of at least 3000, but it is 2999'],
+      [
+        '--coordinated needs a down-after-milliseconds of at least 3000, but it is 2999. Raise the setting, or omit --coordinated',
+      ],
     ],
     [
       'with a master that cannot pause writes',
       surveyWith([aNode('10.0.0.1', { info: row({ redis_version: '6.0.16' }) }), ...healthy.slice(1)]),
       options,
-      ['the master 10.0.0.1:6379 runs version 6.0.16, but CLIENT PAUSE WRITE needs 6.2 or later'],
+      [
+        'the master 10.0.0.1:6379 runs version 6.0.16, but CLIENT PAUSE WRITE needs 6.2 or later. Upgrade the master to use switchover',
+      ],
     ],
     [
       'when the reported master is a replica',
       surveyWith([aNode('10.0.0.1', { role: 'replica' }), ...healthy.slice(1)]),
       options,
-      ['the sentinels report 10.0.0.1:6379 as the master, but it is a replica'],
+      ['the sentinels report 10.0.0.1:6379 as the master, but it is a replica. Run "switchmaster doctor"'],
     ],
   ];
 

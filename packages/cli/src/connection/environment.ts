@@ -22,7 +22,7 @@ export function settingsFromRedisVariables(env: Environment): Settings {
     : { sentinel: {}, node: {} };
 }
 
-/** The variable that holds a setting, or else its preferred name. */
+/** The name of the environment variable that holds a setting. If none is set, returns the name to recommend. */
 export function variableOf(path: SettingPath, env: Environment = {}): string {
   if (path === 'auth') return 'REDISCLI_AUTH';
   const names = envVarNamesFor(path);

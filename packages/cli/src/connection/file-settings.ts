@@ -3,7 +3,7 @@ import { parseSetting } from '@switchmaster/core/internal';
 import { UsageError } from '../errors.ts';
 import { kinds, type ServerSettings, type Settings } from './settings.ts';
 
-/** Editors add `$schema`. */
+/** The allowed top-level keys. `$schema` is allowed because editors use it for validation and completion. */
 const knownKeys = ['name', 'url', 'sentinels', ...kinds, 'mapAddress', 'timeoutMs', '$schema'];
 
 /** Validates the keys and types of a config file, and makes its paths absolute. Core validates the addresses. */

@@ -52,7 +52,7 @@ export function asSentinelUrl(text: string): string {
   return isPlainUrl(text) ? text.replace(/^(\w+):(\/\/(?:.*@)?[^/?#@]*).*$/s, '$1+sentinel:$2') : text;
 }
 
-/** Core needs a name, though only the addresses are used here. */
+/** `createServers()` requires a master name, so a placeholder is passed. Only the addresses are used here. */
 function serversOf(options: UnnamedConnectionOptions): Servers {
   return createServers({ ...options, name: 'any' });
 }

@@ -3,7 +3,7 @@ import type { Kind, ServerSettings, Settings } from './settings.ts';
 /** A setting's key in the config file. */
 export type SettingPath = Exclude<keyof Settings, Kind> | `${Kind}.${keyof ServerSettings}`;
 
-/** The settings from flags, the environment or a file, and what each is called there. */
+/** The settings from flags, the environment or a file, and a function that returns a setting's name in that source. */
 export interface Source {
   readonly settings: Settings;
   readonly nameOf: (path: SettingPath) => string;
@@ -13,12 +13,15 @@ export interface Source {
 export class Origins {
   readonly #sources: readonly Source[];
 
-  /** Later sources win, as in the settings. */
+  /** Later sources take precedence over earlier ones, as in `mergeSettings()`. */
   constructor(sources: readonly Source[]) {
     this.#sources = sources;
   }
 
-  /** The flag, variable or key that set a setting, if any. `matches` picks the source if several contributed. */
+  /**
+   * The flag, variable or key that set a setting, if any. If several sources contributed to the value, `matches`
+   * selects one of them.
+   */
   of(
     path: SettingPath,
     matches: (value: unknown) => boolean = (value) => value !== undefined,

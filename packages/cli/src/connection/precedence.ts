@@ -19,34 +19,36 @@ export function dropOverridden(
 }
 
 /** A URL can contain the master name and the node credentials, so it conflicts with `name` and `node`. */
-function dropConflicts(overrides: Settings, own: Settings): Settings {
-  const { name, url, ...rest } = own;
+function dropConflicts(overrides: Settings, settings: Settings): Settings {
+  const { name, url, ...rest } = settings;
   const isNamed = masterNameInUrl(overrides.url) !== undefined;
   const isRenamed = overrides.name !== undefined && masterNameInUrl(url) !== undefined;
-  const hasLogin = splitUrl(overrides.url)[1] !== '';
+  const hasUrlCredentials = splitUrl(overrides.url)[1] !== '';
   return {
     ...rest,
     ...(name !== undefined && !isNamed && { name }),
     ...(url !== undefined && { url: isRenamed ? splitUrl(url).join('') : url }),
-    ...(hasLogin && { node: withoutCredentials(own.node) }),
+    ...(hasUrlCredentials && { node: withoutCredentials(settings.node) }),
   };
 }
 
 /** Drops the credentials and address mappings of a source if `overrides` points to another deployment. */
-function withoutForeignCredentials(own: Settings, overrides: Settings): Settings {
+function withoutForeignCredentials(settings: Settings, overrides: Settings): Settings {
   const overrideKeys = addressKeysOf(overrides);
-  const ownKeys = addressKeysOf(own);
-  const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = own;
+  const settingsKeys = addressKeysOf(settings);
+  const { sentinel = {}, node = {}, mapAddress = {}, ...rest } = settings;
   const hasAny = Object.keys({ ...sentinel, ...node, ...mapAddress }).length > 0;
-  if (!hasAny || !overrideKeys || !ownKeys || [...overrideKeys].every((one) => ownKeys.has(one))) return own;
+  if (!hasAny || !overrideKeys || !settingsKeys || [...overrideKeys].every((one) => settingsKeys.has(one)))
+    return settings;
   return rest;
 }
 
 /** Drops the `REDIS_*` variables unless they point to the servers in use. */
 export function dropForeignEnv(overrides: Settings, { settings, nameOf }: Source): Source {
   const overrideKeys = addressKeysOf(overrides);
-  const ownKeys = addressKeysOf(settings);
-  const isForeign = overrideKeys && !(ownKeys && [...overrideKeys].every((one) => ownKeys.has(one)));
+  const settingsKeys = addressKeysOf(settings);
+  const isForeign =
+    overrideKeys && !(settingsKeys && [...overrideKeys].every((one) => settingsKeys.has(one)));
   return { settings: isForeign ? {} : dropConflicts(overrides, settings), nameOf };
 }
 

@@ -29,7 +29,8 @@ export function isSentinelConf(text: string): boolean {
 /**
  * Reads the sentinel addresses and the credentials for nodes and sentinels from a `sentinel.conf`.
  *
- * @param overrides The settings from flags and the environment. Their name selects one of the file's masters.
+ * @param overrides The settings from flags and the environment. If they contain a master name, it selects one of the
+ * masters in the file.
  */
 export function settingsFromSentinelConf(text: string, file: string, overrides: Settings): Settings {
   const lines = text.split(/\r\n?|\n/).map(splitArgs);
@@ -52,7 +53,7 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
   const [, , sentinelPassword] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-pass')) ?? [];
   return {
     name,
-    // If the file lacks this sentinel's own address, it is discovered through the others.
+    // If the file lacks this sentinel's own address, that address is discovered later through the other sentinels.
     sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
     sentinel: {
       ...tls,

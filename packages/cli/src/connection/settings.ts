@@ -12,7 +12,7 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
   readonly auth?: string;
 }
 
-/** Later sources win. */
+/** Merges the settings of several sources. Later sources take precedence over earlier ones. */
 export function mergeSettings(sources: readonly Settings[]): Settings {
   return sources.reduce((base, overrides) => ({
     ...override(base, overrides, ['url', 'sentinels']),
@@ -22,7 +22,10 @@ export function mergeSettings(sources: readonly Settings[]): Settings {
   }));
 }
 
-/** Merges two sources. If `overrides` has one of the `alternatives`, all of them are dropped from `base`. */
+/**
+ * Merges two sources. `alternatives` are mutually exclusive keys: if `overrides` sets one of them, all of them are
+ * dropped from `base`.
+ */
 function override<T extends object>(base: T, overrides: T, alternatives: readonly (keyof T)[]): T {
   const isOverridden = alternatives.some((key) => overrides[key] !== undefined);
   const kept = Object.entries(base).filter(

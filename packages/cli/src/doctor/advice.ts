@@ -14,11 +14,17 @@ export interface Command {
   readonly args: readonly Arg[];
   /** How long to wait before sending it. */
   readonly afterMs?: number;
-  /** It restores a setting that an earlier command changed, so it must run even if another command fails. */
+  /**
+   * Whether the command restores a setting that an earlier command changed. Such a command must run even if another
+   * command fails.
+   */
   readonly isCleanup?: boolean;
 }
 
-/** Returns what to do instead of running the commands, or `undefined` if they are safe. */
+/**
+ * Checks that the commands of an advice are safe to run. Returns `undefined` if they are, or else a sentence that says
+ * what to do instead.
+ */
 export type Precondition = (snapshot: Snapshot) => string | undefined;
 
 /** What to do about a finding. */
@@ -28,7 +34,7 @@ export interface Advice {
   readonly commands: readonly Command[];
   /** A question that only the user can answer. The commands apply only if the answer is yes. */
   readonly question?: string | undefined;
-  /** Default: the master is healthy and no failover is in progress. */
+  /** Conditions for running the commands. Default: the master is healthy and no failover is in progress. */
   readonly preconditions?: readonly Precondition[];
   /** Set if the commands end an outage by making this node the master. `switchmaster repair` runs such commands. */
   readonly newMaster?: NodeAddress | undefined;
@@ -73,7 +79,7 @@ function withoutCommands(text: string): RenderedAdvice {
   return { todo: text, explanation: text, intro: text, commands: [] };
 }
 
-/** The same commands for each server in turn. */
+/** Builds a list that runs all of `commands` on the first server, then on the second, and so on. */
 export function runAt(
   servers: readonly { readonly address: NodeAddress }[],
   ...commands: readonly Command['args'][]

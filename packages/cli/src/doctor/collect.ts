@@ -16,7 +16,7 @@ import { queryUsers } from './users.ts';
 /**
  * Queries all servers concurrently, and records which ones fail.
  *
- * @param extraNodes Nodes of this deployment that the sentinels may have forgotten.
+ * @param extraNodes Nodes of this deployment that the sentinels may no longer list.
  */
 export async function collectSnapshot(
   deployment: Deployment,
@@ -36,7 +36,10 @@ export async function collectSnapshot(
   };
 }
 
-/** Takes two rounds, because every node must know the users that are connected to any other node. */
+/**
+ * Queries the nodes in two rounds. The first collects the ACL users that are connected to any node. The second reads
+ * the ACL entries of those users from every node.
+ */
 async function queryNodes(members: readonly Member[]): Promise<NodeSnapshot[]> {
   const nodes = await Promise.all(members.map((member) => queryNode(member)));
   const names = [...new Set(nodes.flatMap(({ clientUsers }) => clientUsers))];
@@ -79,15 +82,18 @@ function replicationPeers({ replicates, replicas }: NodeSnapshot): NodeAddress[]
   return replicates ? [replicates, ...rows] : rows;
 }
 
-/** A sentinel may announce another address than the configured one. Clients dial the announced one. */
+/**
+ * Adds the address that a sentinel announces, and checks that it is reachable. It may differ from the configured
+ * address, and clients connect to the announced one. Clients dial the announced one.
+ */
 async function withAnnounced(
   sentinel: SentinelSnapshot,
   snapshot: Snapshot,
   { servers }: Deployment,
   signal: AbortSignal,
 ): Promise<SentinelSnapshot> {
-  const [view] = viewsOfSentinel(snapshot, sentinel);
-  const announced = toAddress(view?.get('ip'), view?.get('port'));
+  const [peerRow] = viewsOfSentinel(snapshot, sentinel);
+  const announced = toAddress(peerRow?.get('ip'), peerRow?.get('port'));
   if (!announced || sameAddress(announced, sentinel.address)) return { ...sentinel, announced };
   try {
     using _ = await servers.connect('sentinel', announced, { signal });

@@ -5,20 +5,31 @@ import type { NodeSnapshot, ConnectionFailure } from './snapshot.ts';
 /** Classifies an error from connecting to a server or querying it. */
 export function toConnectionFailure(error: unknown): ConnectionFailure {
   const message = error instanceof Error ? error.message : String(error);
-  // The finding has its own address and hint.
-  const short = message.replace(/^.* rejected the connection: (\w+)\. Check .*$/s, (_, code: string) =>
+  // Reduce an authentication error to its cause, because the doctor's finding adds the server's address and a hint.
+  const shortMessage = message.replace(/^.* rejected the connection: (\w+)\. Check .*$/s, (_, code: string) =>
     describeAuthCode(code),
   );
-  return { reason: classify(error, message), message: short };
+  return { reason: classify(error, message), message: shortMessage };
 }
 
-/** Why the master cannot be queried and what to check, or `undefined` if it can. */
+/** Says why the master cannot be queried and what to check. Returns `undefined` if the master can be queried. */
 export function describeMasterFailure({ address, failure }: NodeSnapshot): string | undefined {
   if (!failure) return undefined;
   const hint = failure.reason === 'refused' ? `. ${credentialsHint('node')}` : '';
   return `the master ${formatAddress(address)} cannot be queried: ${failure.message.replace(/\.$/, '')}${hint}`;
 }
 
+/**
+ * The reasons appear in the `--json` output, so their names are fixed:
+ *
+ * - `protected`: protected mode rejected the connection.
+ * - `full`: the server has reached `maxclients`.
+ * - `busy`: the server is running a script.
+ * - `refused`: the server rejected the credentials or a command. This is not `ECONNREFUSED`.
+ * - `silent`: connecting or a command timed out.
+ * - `certificate`: the TLS certificate failed verification.
+ * - `unreachable`: any other network error, including `ECONNREFUSED`.
+ */
 function classify(error: unknown, message: string): ConnectionFailure['reason'] {
   if (/\bDENIED\b/.test(message)) return 'protected';
   if (/max number of clients/i.test(message)) return 'full';

@@ -9,11 +9,16 @@ const copiedSettings = ['down-after-milliseconds', 'failover-timeout', 'parallel
 const scriptSettings = ['notification-script', 'client-reconfig-script'];
 
 /**
- * Makes sentinels monitor `master`, with the settings of the other sentinels. All of them remove the old master first,
- * because one that still has it would spread it again. `text` is empty or starts with a space.
+ * Builds the advice that makes `sentinels` monitor `master`, with the settings that the deployment already uses.
  *
- * `SENTINEL REMOVE` also deletes scripts and renamed commands, which cannot be set again at run time. Where the
- * deployment uses those, there are no commands, and the text says how to edit `sentinel.conf`.
+ * `SENTINEL REMOVE` runs on all of these sentinels before `SENTINEL MONITOR` runs on any of them. Otherwise a sentinel
+ * that still monitors the old master would announce the old address to the others again.
+ *
+ * `SENTINEL REMOVE` also deletes the script and `rename-command` settings, which cannot be set again at run time. If
+ * the deployment uses any of these settings, the advice has no commands, and its text explains how to edit
+ * `sentinel.conf` instead.
+ *
+ * The returned `text` is appended to another sentence, so it is either empty or starts with a space.
  */
 export function monitorMaster(
   snapshot: Snapshot,
@@ -50,7 +55,10 @@ export function knownSentinelCount(snapshot: Snapshot): number {
   return Math.max(1, ...monitoringSentinels(snapshot).map(({ peers }) => peers.length + 1));
 }
 
-/** Whether the sentinels need a password for the nodes. Assumes so if `ACL GETUSER` is denied. */
+/**
+ * Whether the sentinels need a password for the nodes. If the doctor may not run `ACL GETUSER`, it assumes that they
+ * do.
+ */
 export function nodesRequireAuth(snapshot: Snapshot): boolean {
   if (sentinelUser(snapshot) !== undefined) return true;
   return [...snapshot.nodes, ...snapshot.unmonitored].some(
@@ -59,7 +67,10 @@ export function nodesRequireAuth(snapshot: Snapshot): boolean {
   );
 }
 
-/** The password that sentinels use for the nodes. It is known only if this command logs in as the same user. */
+/**
+ * The password that sentinels use for the nodes. It is known only if the CLI logs in to the nodes as the same ACL user
+ * as the sentinels. Otherwise returns `undefined`.
+ */
 export function sentinelNodePassword(snapshot: Snapshot, { node }: ConnectionOptions): string | undefined {
   const isSameUser = (node.username ?? 'default') === (sentinelUser(snapshot) ?? 'default');
   return isSameUser && node.password ? node.password : undefined;
@@ -79,6 +90,7 @@ function settingOf(snapshot: Snapshot, setting: string): number | undefined {
   return monitoringSentinels(snapshot).flatMap(({ master }) => toNumber(master.get(setting)) ?? [])[0];
 }
 
+/** The settings in use that can only be set in `sentinel.conf`, and not with `SENTINEL SET`. */
 function fileOnlySettings(snapshot: Snapshot): string[] {
   const sentinels = monitoringSentinels(snapshot);
   const scripts = scriptSettings.filter((setting) => sentinels.some(({ master }) => master.has(setting)));

@@ -54,7 +54,7 @@ export function isProcessDown({ failure }: Pick<NodeSnapshot, 'failure'>): boole
   return failure?.reason === 'unreachable' && /ECONNREFUSED|ECONNRESET|EPIPE|closed/.test(failure.message);
 }
 
-/** Sentinels send `PING` every second. */
+/** The maximum age of a reply that counts as recent. Sentinels send `PING` every second. */
 const freshMs = 2000;
 
 /** Whether any sentinel got a reply from the node in the last two seconds. */
@@ -92,7 +92,10 @@ export const sentinelsAgree: Precondition = (snapshot) => {
     : undefined;
 };
 
-/** `SENTINEL RESET` forgets every node that is down. An old master that returns after that is never demoted. */
+/**
+ * The precondition of `SENTINEL RESET`, which removes every node that is down from the sentinel's list. If such a node
+ * is an old master and restarts later, the sentinels never demote it.
+ */
 export function otherNodesAreUp(removed: readonly NodeSnapshot[]): Precondition {
   return (snapshot) =>
     snapshot.nodes.every((node) => removed.includes(node) || isQueryable(node))

@@ -71,20 +71,23 @@ function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates
   return { role: kind === 'slave' ? 'replica' : undefined, replicates: toAddress(host, port) };
 }
 
-/** Only Valkey 8.1 and later report a pause. Otherwise it shows within 2 s, when it blocks a sentinel's `PUBLISH`. */
+/**
+ * Whether `CLIENT PAUSE` blocks writes. Only Valkey 8.1 and later report this in `INFO`. On other servers, a pause is
+ * detected by a sentinel's blocked `PUBLISH` in `CLIENT LIST`, which appears within 2 s.
+ */
 function areWritesPaused(info: Row, clients: Reply): boolean {
   const actions = info.get('paused_actions');
   if (actions !== undefined) return actions !== 'none';
   return clientRows(clients).some((row) => row.get('cmd') === 'publish' && row.get('flags')?.includes('b'));
 }
 
-/** The password itself must not get into the snapshot. */
+/** Whether `masterauth` is set. Returns only a boolean, to keep the password out of the snapshot. */
 function hasPassword(reply: Reply): boolean | undefined {
   const value = toRow(reply).get('masterauth');
   return value === undefined ? undefined : value !== '';
 }
 
-/** `undefined` if `ACL GETUSER` is denied, or before Redis 6. */
+/** Whether the default user needs no password. `undefined` if `ACL GETUSER` is denied, or before Redis 6. */
 function allowsAnonymous(reply: Reply): boolean | undefined {
   if (reply === null || reply instanceof ReplyError || !Array.isArray(reply)) return undefined;
   const flags = toStrings(reply[reply.indexOf('flags') + 1] ?? null);

@@ -17,7 +17,10 @@ export interface RenderContext extends Output {
   readonly lines: (commands: readonly Command[]) => readonly string[];
 }
 
-/** The full report. During an outage, warnings and notes are only named, so that the problems stay on screen. */
+/**
+ * The full report. During an outage, warnings and notes are listed by rule name only, so that the problems stay on
+ * screen.
+ */
 export function renderReport(
   snapshot: Snapshot,
   findings: readonly Diagnosis[],
@@ -43,13 +46,23 @@ export function renderReport(
     : report;
 }
 
+/** Labels for the states whose JSON names do not explain themselves. */
+const stateLabels: Readonly<Partial<Record<MemberRow['state'], string>>> = {
+  silent: 'timed out',
+  busy: 'busy running a script',
+  full: 'maxclients reached',
+  refused: 'credentials refused',
+  protected: 'protected mode',
+  certificate: 'certificate rejected',
+};
+
 export function renderMembers(members: readonly MemberRow[], colors: Colors): string {
   const table = new Table({
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
     chars: { ...noBorders, left: '  ', middle: '   ' },
   });
   for (const { role, address, version, state } of members) {
-    const shown = state === 'ok' ? colors.green(state) : colors.red(state);
+    const shown = state === 'ok' ? colors.green(state) : colors.red(stateLabels[state] ?? state);
     table.push([role, formatAddress(address), version ?? '', shown]);
   }
   return table.toString().replaceAll(/ +$/gm, '');

@@ -6,7 +6,10 @@ import { monitoringSentinels, type NodeSnapshot, type Snapshot } from './snapsho
 /** Long enough for a sentinel to rediscover the other sentinels and the replicas. */
 const resetIntervalMs = 30_000;
 
-/** Makes the sentinels forget removed servers. They are reset one at a time, so that a failover stays possible. */
+/**
+ * Advice to run `SENTINEL RESET`, which drops decommissioned servers from a sentinel's lists. The sentinels are reset
+ * one at a time, so that a failover stays possible.
+ */
 export function resetSentinels(
   text: string,
   snapshot: Snapshot,

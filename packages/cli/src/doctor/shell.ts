@@ -6,7 +6,7 @@ import { type Command, groupSteps, nodePassword, type Step } from './advice.ts';
 import { nodesRequireAuth, sentinelNodePassword } from './monitoring.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** What decides how redis-cli connects. It dials and authenticates as this command did. */
+/** The information needed to print redis-cli commands that use the same addresses and credentials as the CLI itself. */
 export interface ShellContext {
   readonly options: ConnectionOptions;
   readonly snapshot: Snapshot;
@@ -14,8 +14,9 @@ export interface ShellContext {
 }
 
 /**
- * Formats commands as lines to paste into a shell. Passwords are read from variables. If one of them is empty, no line
- * runs: a partly applied sequence, or an empty `auth-pass`, can take every sentinel down.
+ * Formats commands as lines to paste into a shell. Passwords are read from variables. If one of those variables is
+ * empty, none of the commands run, because a partly applied sequence, or an empty `auth-pass`, can take every sentinel
+ * down.
  */
 export function shellLines(commands: readonly Command[], context: ShellContext): string[] {
   const lines = groupSteps(commands).flatMap((step) => stepLines(step, context));

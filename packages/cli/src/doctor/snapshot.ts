@@ -4,6 +4,10 @@ import { type Row, toNumber } from '../replies.ts';
 
 /** Why a server could not be queried. */
 export interface ConnectionFailure {
+  /**
+   * `silent` is a timeout, `full` means `maxclients`, and `refused` means that the server rejected the credentials.
+   * `classify()` in connection-failure.ts explains every value.
+   */
   readonly reason: 'unreachable' | 'silent' | 'busy' | 'full' | 'refused' | 'protected' | 'certificate';
   readonly message: string;
 }
@@ -29,7 +33,7 @@ interface Addressed {
 }
 
 interface ServerSnapshot extends Addressed {
-  /** If set, only the address is known. */
+  /** Why the server could not be queried. If this is set, the other fields are empty, except for the address. */
   readonly failure: ConnectionFailure | undefined;
   /** Fields of `INFO`. */
   readonly info: Row;
@@ -110,8 +114,9 @@ export function monitoringSentinels({ sentinels }: Snapshot): SentinelSnapshot[]
 }
 
 /**
- * The master according to the sentinels with the highest config epoch, and to most of those. The others have missed a
- * failover and will adopt it, even if they are the majority.
+ * The current master. Only the sentinels with the highest config epoch count, and the master that most of them report
+ * is returned. Sentinels with a lower epoch have missed a failover and will adopt its result, even if they are the
+ * majority.
  */
 export function masterOf(snapshot: Snapshot): NodeSnapshot | undefined {
   const votes = new Map<string, number>();
@@ -151,7 +156,7 @@ export function priorityOf(snapshot: Snapshot, node: NodeSnapshot): string | und
   );
 }
 
-/** A node's row from each sentinel that knows the node. */
+/** The entry for a node in `SENTINEL MASTER` or `SENTINEL REPLICAS`, from each sentinel that knows the node. */
 export function viewsOf(snapshot: Snapshot, { address }: NodeSnapshot): Row[] {
   return monitoringSentinels(snapshot).flatMap(({ master, replicas }) =>
     [master, ...replicas].filter((row) => isRowOf(row, address)),
@@ -172,7 +177,7 @@ export function isDown(snapshot: Snapshot, node: NodeSnapshot): boolean {
   return viewsOf(snapshot, node).every((row) => hasFlag(row, 's_down', 'o_down', 'disconnected'));
 }
 
-/** A sentinel's row from each of the other sentinels. */
+/** The entry for a sentinel in `SENTINEL SENTINELS`, from each of the other sentinels. */
 export function viewsOfSentinel(snapshot: Snapshot, { id, address }: SentinelSnapshot): Row[] {
   return monitoringSentinels(snapshot).flatMap(({ peers }) =>
     peers.filter((row) => (id !== undefined && row.get('runid') === id) || isRowOf(row, address)),

@@ -81,28 +81,28 @@ async function runDrill(
   const { pauseMs, client, fault, rate } = options;
   const output = createOutput(context, options);
   const connect = await loadClient(client);
-  const run = randomBytes(6).toString('hex');
-  const prefix = `${options.prefix}${run}:`;
-  const connectionName = `switchmaster-drill-${run}`;
+  const runId = randomBytes(6).toString('hex');
+  const prefix = `${options.prefix}${runId}:`;
+  const connectionName = `switchmaster-drill-${runId}`;
   await using target = await openTarget(deployment, createServers(deployment), { connectionName, pauseMs });
 
   if (fault === 'pause') checkPause(target);
   output.note(describePlan(target, { fault, client, rate, prefix }, output.width));
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
   const keys = new DrillKeys(prefix);
-  const connected = await connect({ deployment, connectionName, options: options.clientOptions });
+  const connectedClient = await connect({ deployment, connectionName, options: options.clientOptions });
   const log = (line: string): void => output.note(line);
   let report: DrillReport;
   let loss: LossEvent | undefined;
   target.resolver.on('loss', (event) => (loss = event));
   try {
     const stats = await drill({
-      ...{ target, keys, log, client: connected, fault: faults[fault] },
+      ...{ target, keys, log, client: connectedClient, fault: faults[fault] },
       ...{ perSecond: rate, signal: context.signal },
     });
     report = drillReport(fault, client, stats, loss);
   } finally {
-    await connected.close();
+    await connectedClient.close();
     await cleanUp(keys, target, output);
   }
   output.json(report);
@@ -110,7 +110,10 @@ async function runDrill(
   return report.lost > 0 || report.hung > 0 ? exitCodes.failed : exitCodes.ok;
 }
 
-/** A pause also blocks the sentinels' `PUBLISH`, and their `PING` behind it. */
+/**
+ * Rejects a `--pause-ms` that would cause a failover. `CLIENT PAUSE WRITE` also blocks each sentinel's `PUBLISH`, and
+ * the `PING` queued behind it, so the sentinels mark the master as down.
+ */
 function checkPause({ pauseMs, downAfterMs }: DrillTarget): void {
   if (pauseMs < downAfterMs) return;
   const expected = `less than down-after-milliseconds (${downAfterMs}), because a longer pause causes a failover`;

@@ -57,10 +57,13 @@ function createWriter({ client, keys, perSecond }: DrillOptions): Writer {
 /** Waits until the client's writes are being acknowledged, or until the timeout. */
 async function awaitSteadyWrites(writer: Writer, { perSecond, signal, log }: DrillOptions): Promise<void> {
   const acked = writer.acked;
-  const enough = acked + Math.max(1, Math.round((perSecond * steadyMs) / 2000));
+  const requiredAcks = acked + Math.max(1, Math.round((perSecond * steadyMs) / 2000));
   await sleep(steadyMs, undefined, { signal });
-  for (const deadline = performance.now() + faultTimeoutMs; writer.acked < enough;) {
-    if (performance.now() > deadline) return log('timed out waiting for writes to be acknowledged');
+  for (const deadline = performance.now() + faultTimeoutMs; writer.acked < requiredAcks;) {
+    if (performance.now() > deadline)
+      return log(
+        `timed out waiting for writes to be acknowledged after ${faultTimeoutMs / 1000} s. The drill continues; see its report for the client's errors`,
+      );
     await sleep(50, undefined, { signal });
   }
 }
@@ -69,7 +72,10 @@ async function awaitRecovery({ target, fault, signal, log }: DrillOptions): Prom
   const deadline = performance.now() + faultTimeoutMs;
   // A node closes its connections while it is being demoted.
   while (!(await fault.isOver(target).catch(() => false))) {
-    if (performance.now() > deadline) return log('timed out waiting for the old master to be demoted');
+    if (performance.now() > deadline)
+      return log(
+        `timed out waiting for the old master to be demoted after ${faultTimeoutMs / 1000} s. Run "switchmaster doctor" after the drill to check for a second master`,
+      );
     await sleep(100, undefined, { signal });
   }
 }

@@ -43,7 +43,9 @@ export const faults: Readonly<Record<FaultName, Fault>> = {
 };
 
 async function requestFailover({ servers, resolver, name }: DrillTarget): Promise<void> {
-  let failure: unknown = new Error('no sentinel is connected');
+  let failure: unknown = new Error(
+    'no sentinel is connected, so the failover cannot be started. Run "switchmaster doctor"',
+  );
   for (const address of resolver.topology.sentinels.filter(({ state }) => state === 'connected')) {
     try {
       using sentinel = await servers.connect('sentinel', address);
@@ -59,8 +61,8 @@ async function requestFailover({ servers, resolver, name }: DrillTarget): Promis
 async function isOldMasterDemoted({ servers, resolver, master }: DrillTarget): Promise<boolean> {
   const { phase, master: current } = resolver.topology;
   if (phase !== 'following' || !current || sameAddress(current, master)) return false;
-  const of = await masterOf(servers, master);
-  return of !== undefined && sameAddress(of, current);
+  const upstream = await masterOf(servers, master);
+  return upstream !== undefined && sameAddress(upstream, current);
 }
 
 async function masterOf(
@@ -78,7 +80,9 @@ async function killOwnConnections({ servers, master, connectionName }: DrillTarg
   const rows = list.split('\n').map((line) => parseFields(line.trim().replaceAll(' ', ',')));
   const own = rows.filter((row) => row.get('name') === connectionName).flatMap((row) => row.get('id') ?? []);
   if (own.length === 0)
-    throw new Error(`no connection to ${formatAddress(master)} is named ${connectionName}`);
+    throw new Error(
+      `no connection to ${formatAddress(master)} is named ${connectionName}, so there is none to kill. Check that --client-options does not change the connection name, and that the user may run CLIENT SETNAME`,
+    );
   for (const id of own) await node.request('CLIENT', 'KILL', 'ID', id);
 }
 

@@ -5,7 +5,7 @@ import type { DrillTarget } from './target.ts';
 /** The TTL of the test keys, in case they cannot be deleted. */
 export const ttlSeconds = 900;
 
-const chunk = 500;
+const batchSize = 500;
 
 /** Tracks the keys that one drill writes, so that it deletes only those. */
 export class DrillKeys {
@@ -40,14 +40,14 @@ export class DrillKeys {
   async #removeOnce(target: DrillTarget): Promise<undefined> {
     const address = await target.resolver.master({ signal: AbortSignal.timeout(5000) });
     using master = await target.servers.connect('node', address);
-    for (let keys = this.#take(); keys.length > 0; keys = this.#take()) {
+    for (let keys = this.#nextBatch(); keys.length > 0; keys = this.#nextBatch()) {
       await master.request('UNLINK', ...keys);
       for (const key of keys) this.#written.delete(key);
     }
   }
 
-  #take(): string[] {
-    return [...this.#written].slice(0, chunk);
+  #nextBatch(): string[] {
+    return [...this.#written].slice(0, batchSize);
   }
 }
 

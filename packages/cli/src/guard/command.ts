@@ -106,7 +106,10 @@ async function runGuard(
   }
 }
 
-/** Throws on a wrong name or password. A master that is down must not keep the guard from ending a pause. */
+/**
+ * Whether the resolver finds the master within `startupMs`. Throws if the master name or a password is wrong. A timeout
+ * is not an error, because the guard must be able to end an expired pause while the master is down.
+ */
 async function findsMaster(resolver: Resolver, signal: AbortSignal): Promise<boolean> {
   const timeout = withTimeout(startupMs, signal);
   try {

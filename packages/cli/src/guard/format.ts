@@ -1,5 +1,6 @@
 import { formatAddress, type GuardEvent, type GuardReason } from '@switchmaster/core';
 
+/** Explains each of the guard's reason codes. In these phrases, "it" is the master, which the log line names first. */
 const reasons: Readonly<Record<GuardReason, string>> = {
   grace: 'it refuses connections and may be restarting',
   silent: 'it neither replies nor refuses connections, and may just be busy',

@@ -46,12 +46,12 @@ export class GuardLog {
     const text = JSON.stringify(settings);
     if (text === this.#settings) return;
     this.#settings = text;
-    const remark = isPaused
+    const note = isPaused
       ? ' The sentinels are paused, so the guard starts no failover.'
       : downAfterMs < minDownAfterMs
-        ? ` That is below ${duration(minDownAfterMs)}, so the guard raises it during a failover.`
+        ? ` down-after-milliseconds is below ${duration(minDownAfterMs)}, so the guard raises it during a failover.`
         : '';
-    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}.${remark}`;
+    const what = `${known} sentinels, quorum ${quorum}, down-after-milliseconds ${downAfterMs}.${note}`;
     this.event('settings', settings, what);
   }
 

@@ -6,7 +6,10 @@ import { list } from '../doctor/format.ts';
 
 type Probe = readonly [aclRule: string, ...command: (string | number)[]];
 
-/** These commands need the same permissions as a failover but have no effect: no master has that name or address. */
+/**
+ * Harmless commands that need the same ACL permissions as the guard's real ones. They have no effect, because they use
+ * a master name and an address that do not exist.
+ */
 const probes = (kind: Member['kind']): readonly Probe[] =>
   kind === 'node'
     ? [['+info', 'INFO', 'replication']]

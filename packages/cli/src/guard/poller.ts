@@ -4,7 +4,10 @@ import { PauseTimer, type PauseStatus } from '../pause/timer.ts';
 import { toNumber } from '../replies.ts';
 import type { GuardLog, SentinelSettings } from './log.ts';
 
-/** Polls the sentinels' settings, and ends an expired pause: the command that started it has usually exited. */
+/**
+ * Polls the sentinels' settings, and ends a pause when it expires. The guard does this because `switchmaster pause` has
+ * usually exited by then.
+ */
 export class SettingsPoller implements Disposable {
   /** `undefined` until a sentinel has replied. */
   settings: SentinelSettings | undefined;

@@ -7,7 +7,7 @@ import { currentDownAfter, overrideDownAfter, queryMaster, setDownAfter } from '
 import { planFailover, roundUp, type SentinelView } from './plan.ts';
 import type { Change } from './state.ts';
 
-/** A sentinel keeps a connection for at least 15 s before it replaces it. */
+/** Sentinel replaces a connection only once it is 15 s old, so this timeout must be longer than that. */
 const reconnectTimeoutMs = 20_000;
 const failoverTimeoutMs = 30_000;
 const marginMs = 1000;
@@ -22,8 +22,12 @@ export async function applyChanges(
 }
 
 /**
- * Ends a pause, and returns a message for each sentinel on which that failed. Restoring the setting is not always
- * enough: a master that is up must not be replaced, and one that is down must be.
+ * Ends a pause by restoring `down-after-milliseconds`, and returns a message for each sentinel that failed.
+ *
+ * Restoring the setting immediately can go wrong in two ways. If the master is up, a sentinel with a dead connection to
+ * it would start a needless failover, so this function first waits for the sentinel to reconnect. If the master is
+ * down, Sentinel may reject every replica as too outdated, so this function keeps the setting raised until the failover
+ * has happened.
  */
 export async function endPause(
   servers: Servers,
@@ -31,7 +35,9 @@ export async function endPause(
   changes: readonly Change[],
   isMasterUp: boolean,
 ): Promise<string[]> {
-  const raisedMs = isMasterUp ? undefined : planFailover(await queryViews(servers, name, changes)).raisedMs;
+  const raisedMs = isMasterUp
+    ? undefined
+    : planFailover(await queryMasterAndReplicas(servers, name, changes)).raisedMs;
   return await forEachSentinel(servers, changes, async (sentinel, change) => {
     if (isMasterUp) await awaitReconnect(sentinel, name, change);
     else if (raisedMs !== undefined) await awaitFailover(sentinel, name, change, raisedMs);
@@ -40,9 +46,12 @@ export async function endPause(
 }
 
 /**
- * After the master's host has restarted, a sentinel may still wait for a `PONG` on the dead connection, and would mark
- * the master as down when the pause ends. It reconnects once a `PING` has been pending for half of
- * `down-after-milliseconds`: see `sentinelCheckSubjectivelyDown` in https://github.com/redis/redis/blob/7.0/src/sentinel.c.
+ * Waits until the sentinel has a working connection to the master.
+ *
+ * After the master's host has restarted, a sentinel may still be waiting for a `PONG` on the dead connection, and would
+ * mark the master as down as soon as the pause ends. Sentinel reconnects once a `PING` has been pending for half of
+ * `down-after-milliseconds`, so this function lowers that setting just enough to trigger the reconnect. See
+ * `sentinelCheckSubjectivelyDown` in https://github.com/redis/redis/blob/7.0/src/sentinel.c.
  */
 async function awaitReconnect(
   sentinel: ReconnectingConnection,
@@ -54,22 +63,30 @@ async function awaitReconnect(
     const pendingMs = pendingPingMs(master);
     if (pendingMs < to / 2) return true;
     const currentMs = currentDownAfter(master);
-    // Between one and two times the pending time, the sentinel reconnects without marking the master as down.
-    const isInWindow = currentMs < 2 * pendingMs && currentMs > pendingMs + marginMs;
-    if (!isInWindow && pendingMs > 2 * marginMs)
+    // The sentinel reconnects if `down-after-milliseconds` is less than twice the age of the pending `PING`. It marks
+    // the master as down if the setting is less than that age. So the setting must lie between these two limits.
+    const willReconnectSafely = currentMs < 2 * pendingMs && currentMs > pendingMs + marginMs;
+    if (!willReconnectSafely && pendingMs > 2 * marginMs)
       await overrideDownAfter(sentinel, name, roundUp(1.5 * pendingMs + marginMs)).catch(failFast);
     return undefined;
   };
   try {
     const deadline = performance.now() + reconnectTimeoutMs;
-    await pollUntil(hasReconnected, { deadline, intervalMs: 100, what: 'it to reconnect to the master' });
+    await pollUntil(hasReconnected, {
+      deadline,
+      intervalMs: 100,
+      what: 'the sentinel to reconnect to the master',
+    });
   } catch (error) {
     await overrideDownAfter(sentinel, name, from).catch(() => {});
     throw error;
   }
 }
 
-/** After a timeout the raised value stays, because the sentinel's next attempt needs it too. */
+/**
+ * Sets `down-after-milliseconds` to `raisedMs`, and waits until the sentinel has failed over or the master responds
+ * again. If the wait times out, the setting stays raised, because the sentinel's next failover attempt needs it too.
+ */
 async function awaitFailover(
   sentinel: ReconnectingConnection,
   name: string,
@@ -93,22 +110,26 @@ function pendingPingMs(master: Row): number {
   return toNumber(master.get('last-ping-sent')) ?? 0;
 }
 
+/** Stops `pollUntil()` from retrying a command that the server has rejected. */
 function failFast(error: unknown): never {
   throw error instanceof ReplyError ? new FatalError(error.message, { cause: error }) : error;
 }
 
-/** Skips sentinels that fail. They are reported when their change fails as well. */
-async function queryViews(
+/**
+ * Queries each sentinel for the master and its replicas. Errors are ignored here: the caller reports an unreachable
+ * sentinel when it tries to change that sentinel's setting.
+ */
+async function queryMasterAndReplicas(
   servers: Servers,
   name: string,
   changes: readonly Change[],
 ): Promise<SentinelView[]> {
-  const views: SentinelView[] = [];
+  const replies: SentinelView[] = [];
   await forEachSentinel(servers, changes, async (sentinel) => {
     const master = await queryMaster(sentinel, name);
-    views.push({ master, replicas: toRows(await sentinel.request('SENTINEL', 'REPLICAS', name)) });
+    replies.push({ master, replicas: toRows(await sentinel.request('SENTINEL', 'REPLICAS', name)) });
   });
-  return views;
+  return replies;
 }
 
 async function forEachSentinel(

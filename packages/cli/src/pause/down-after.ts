@@ -3,16 +3,22 @@ import { type Row, toNumber, toRow } from '../replies.ts';
 import { originalDownAfter } from '../switchover/temporary-settings.ts';
 
 /*
- * `switchover` and `resume` briefly need values of `down-after-milliseconds` that cannot encode the original, as the
- * value of a pause does. They save the original in `parallel-syncs`, in the same `SENTINEL SET`, so that it survives a
- * kill of the process: 1000500001 stands for `down-after-milliseconds 5000` and `parallel-syncs 1`. Sentinel has no
- * other setting that can be read back and whose size does not affect whether or when it fails over.
+ * Reads and changes a sentinel's `down-after-milliseconds` so that the user's value can always be restored, even if
+ * this process is killed.
+ *
+ * `switchmaster pause` encodes the user's value in the digits of the large value that it sets. `switchover` and
+ * `resume` need specific temporary values, which leave no digits for that. They store the user's value in the setting
+ * `parallel-syncs` instead, in the same `SENTINEL SET` command. For example, `parallel-syncs 1000500001` means that the
+ * user configured `down-after-milliseconds 5000` and `parallel-syncs 1`.
+ *
+ * `parallel-syncs` is used because it is the only Sentinel setting that can be read back and that does not affect
+ * whether or when a failover starts.
  */
 
-const marker = 1_000_000_000;
-const syncsLimit = 100;
+const encodingBase = 1_000_000_000;
+const parallelSyncsLimit = 100;
 
-interface Saved {
+interface SavedSettings {
   readonly downAfterMs: number;
   readonly parallelSyncs: number;
 }
@@ -27,14 +33,20 @@ export function configuredDownAfter(master: Row): number {
   return savedSettings(master)?.downAfterMs ?? originalDownAfter(currentDownAfter(master));
 }
 
-/** The settings that `overrideDownAfter()` saved, if it did. */
-export function savedSettings(master: Row): Saved | undefined {
-  const code = (toNumber(master.get('parallel-syncs')) ?? 0) - marker;
-  const saved = { downAfterMs: Math.floor(code / syncsLimit), parallelSyncs: code % syncsLimit };
+/** The user's settings that `overrideDownAfter()` stored in `parallel-syncs`, or `undefined` if none are stored. */
+export function savedSettings(master: Row): SavedSettings | undefined {
+  const encoded = (toNumber(master.get('parallel-syncs')) ?? 0) - encodingBase;
+  const saved = {
+    downAfterMs: Math.floor(encoded / parallelSyncsLimit),
+    parallelSyncs: encoded % parallelSyncsLimit,
+  };
   return canSave(saved) ? saved : undefined;
 }
 
-/** Sets a temporary value and saves the configured one. Returns the value that it replaced. */
+/**
+ * Sets a temporary `down-after-milliseconds`, and stores the user's value in `parallel-syncs`. Returns the previous
+ * `down-after-milliseconds`.
+ */
 export async function overrideDownAfter(
   sentinel: ReconnectingConnection,
   name: string,
@@ -45,12 +57,12 @@ export async function overrideDownAfter(
     downAfterMs: configuredDownAfter(master),
     parallelSyncs: toNumber(master.get('parallel-syncs')) ?? 0,
   };
-  const code = marker + saved.downAfterMs * syncsLimit + saved.parallelSyncs;
-  await set(sentinel, name, valueMs, canSave(saved) ? code : undefined);
+  const encoded = encodingBase + saved.downAfterMs * parallelSyncsLimit + saved.parallelSyncs;
+  await set(sentinel, name, valueMs, canSave(saved) ? encoded : undefined);
   return currentDownAfter(master);
 }
 
-/** Sets the value, and restores `parallel-syncs` if it holds a saved one. */
+/** Sets `down-after-milliseconds`. Also restores `parallel-syncs` if `overrideDownAfter()` has changed it. */
 export async function setDownAfter(
   sentinel: ReconnectingConnection,
   name: string,
@@ -63,10 +75,10 @@ export async function queryMaster(sentinel: ReconnectingConnection, name: string
   return toRow(await sentinel.request('SENTINEL', 'MASTER', name));
 }
 
-/** Sentinel stores `parallel-syncs` in a 32-bit integer. */
-function canSave({ downAfterMs, parallelSyncs }: Saved): boolean {
-  const isInRange = downAfterMs > 0 && downAfterMs < marker / syncsLimit;
-  return isInRange && parallelSyncs > 0 && parallelSyncs < syncsLimit;
+/** Whether both settings can be encoded in `parallel-syncs`, which Sentinel stores as a 32-bit integer. */
+function canSave({ downAfterMs, parallelSyncs }: SavedSettings): boolean {
+  const isInRange = downAfterMs > 0 && downAfterMs < encodingBase / parallelSyncsLimit;
+  return isInRange && parallelSyncs > 0 && parallelSyncs < parallelSyncsLimit;
 }
 
 async function set(
@@ -75,6 +87,6 @@ async function set(
   downAfterMs: number,
   parallelSyncs: number | undefined,
 ): Promise<void> {
-  const more = parallelSyncs === undefined ? [] : ['parallel-syncs', parallelSyncs];
-  await sentinel.request('SENTINEL', 'SET', name, 'down-after-milliseconds', downAfterMs, ...more);
+  const extraArgs = parallelSyncs === undefined ? [] : ['parallel-syncs', parallelSyncs];
+  await sentinel.request('SENTINEL', 'SET', name, 'down-after-milliseconds', downAfterMs, ...extraArgs);
 }

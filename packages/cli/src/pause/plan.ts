@@ -33,10 +33,12 @@ export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
   const changes = sentinels.map(({ address, master }) => {
     const from = currentDownAfter(master);
     const encode = (length: number): number => encodePause(configuredDownAfter(master), length) ?? from;
-    // A guard cannot tell a renewal from the running pause unless the value changes.
+    // A running guard restarts its pause timer only when the value changes. So renewing a pause with the same length
+    // adds one minute.
     return { at: address, from, to: encode(minutes) === from ? encode(minutes + 1) : encode(minutes) };
   });
-  // The value of a killed `resume` is only safe together with its saved original, so that sentinel stays paused.
+  // A rollback skips sentinels on which `resume` was killed halfway, so they stay paused. Their previous value was
+  // temporary, and cannot be set again without the user's value that was stored with it.
   const rollback = changes
     .filter((_, i) => sentinels[i] && !savedSettings(sentinels[i].master))
     .map(({ at, from, to }) => ({ at, from: to, to: from }));
@@ -54,7 +56,7 @@ function checkSentinel(sentinel: SentinelSnapshot, minutes: number): string[] {
   ];
 }
 
-/** Checks that no failover can start from outside the pause. */
+/** Checks that neither unreachable sentinels nor a second master name can start a failover during the pause. */
 function checkCoverage(snapshot: Snapshot): string[] {
   const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
   const quorum = Math.min(...quorums(snapshot));
@@ -64,7 +66,7 @@ function checkCoverage(snapshot: Snapshot): string[] {
       : []),
     ...otherNames(snapshot).map(
       ({ name }) =>
-        `the sentinels also monitor this master under the name '${name}', and would fail that over`,
+        `the sentinels also monitor this master under the name '${name}', and could still start a failover under that name`,
     ),
   ];
 }
@@ -76,7 +78,8 @@ function restartWarnings(snapshot: Snapshot): string[] {
       `${formatAddress(master.address)} has no persistence: if it restarts, it comes back empty and its replicas delete their data. Run "switchmaster switchover" before you restart it.`,
     ];
   }
-  // The setting can be written but not read, so a pause could not restore it.
+  // Since Redis 7, `master-reboot-down-after-period` can also trigger a failover. It can be set but not read, so a
+  // pause cannot change and later restore it.
   const hasRebootPeriod = ({ info }: SentinelSnapshot): boolean =>
     !/^[1-6]\./.test(info.get('redis_version') ?? '');
   if (!monitoringSentinels(snapshot).some(hasRebootPeriod)) return [];
@@ -85,7 +88,7 @@ function restartWarnings(snapshot: Snapshot): string[] {
   ];
 }
 
-/** Why ending the pause on the reachable sentinels does not end it for the deployment. */
+/** The reasons why automatic failover will still not work after the reachable sentinels have been resumed. */
 export function resumeGaps(snapshot: Snapshot): string[] {
   const reachable = monitoringSentinels(snapshot);
   const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
@@ -110,7 +113,10 @@ export type SentinelView = Pick<SentinelSnapshot, 'master' | 'replicas'>;
 export interface FailoverPlan {
   /** The replica that the sentinels will promote, if any is eligible. */
   readonly replica: NodeAddress | undefined;
-  /** The `down-after-milliseconds` that they need until they have promoted it, if the configured one is too short. */
+  /**
+   * The `down-after-milliseconds` that the sentinels need until the promotion. `undefined` if the configured value is
+   * long enough.
+   */
   readonly raisedMs: number | undefined;
 }
 
@@ -118,17 +124,24 @@ export interface FailoverPlan {
  * Predicts the failover after a pause during which the master went down.
  *
  * Sentinel skips replicas that had been disconnected for ten times `down-after-milliseconds` when it marked the master
- * as down. After a pause it marks the master late, and would skip every replica for good. Adding a tenth of the delay to
- * the setting makes the same replicas eligible as without the pause.
+ * as down. After a pause, Sentinel marks the master as down long after the crash, so it would skip every replica
+ * permanently. Raising the setting by a tenth of the time since the crash makes the same replicas eligible as without
+ * the pause.
  */
 export function planFailover(sentinels: readonly SentinelView[]): FailoverPlan {
   const configuredMs = Math.min(...sentinels.map(({ master }) => configuredDownAfter(master)));
-  const lostMs = Math.max(...sentinels.map(({ master }) => toNumber(master.get('last-ok-ping-reply')) ?? 0));
-  const raisedMs = roundUp(configuredMs + lostMs / 10);
-  const replica = sentinels.map((one) => choiceOf(one, lostMs, raisedMs)).find((row) => row !== undefined);
-  // Halved for a margin, since replicas report their disconnection time late and in whole seconds.
+  const sinceCrashMs = Math.max(
+    ...sentinels.map(({ master }) => toNumber(master.get('last-ok-ping-reply')) ?? 0),
+  );
+  const raisedMs = roundUp(configuredMs + sinceCrashMs / 10);
+  const replica = sentinels
+    .map((one) => selectedReplica(one, sinceCrashMs, raisedMs))
+    .find((row) => row !== undefined);
+  // The configured value is halved as a safety margin, because replicas report their disconnection time late and in
+  // whole seconds.
   const needsRaise = sentinels.some(
-    (one) => choiceOf(one, lostMs, raisedMs) !== choiceOf(one, lostMs, configuredMs / 2),
+    (one) =>
+      selectedReplica(one, sinceCrashMs, raisedMs) !== selectedReplica(one, sinceCrashMs, configuredMs / 2),
   );
   return {
     replica: toAddress(replica?.get('ip'), replica?.get('port')),
@@ -136,21 +149,25 @@ export function planFailover(sentinels: readonly SentinelView[]): FailoverPlan {
   };
 }
 
-function choiceOf(
+function selectedReplica(
   { master, replicas }: SentinelView,
-  lostMs: number,
+  sinceCrashMs: number,
   downAfterMs: number,
 ): SentinelView['master'] | undefined {
-  // The rows may predate the crash, and a sentinel refreshes `INFO` before it chooses.
+  // The sentinel's data may be from before the crash. It refreshes `INFO` before it selects a replica, so predict the
+  // refreshed values.
   const views = replicas.map((row) => {
     const view = parseReplicaView(row);
-    const linkDownMs = view.linkDownMs < 0 ? view.linkDownMs : Math.max(view.linkDownMs, lostMs);
+    const linkDownMs = view.linkDownMs < 0 ? view.linkDownMs : Math.max(view.linkDownMs, sinceCrashMs);
     return { ...view, linkDownMs, infoAgeMs: 0, row };
   });
   return selectReplica(views, { downAfterMs, downMs: parseMasterView(master).downMs ?? 0 })?.row;
 }
 
-/** To a multiple of 10, because the temporary values of the guard and of `switchover` end in 1. */
+/**
+ * Rounds up to a multiple of 10. Values that end in 1 are reserved for the temporary settings of the guard and of
+ * `switchover`.
+ */
 export function roundUp(ms: number): number {
   return Math.ceil(ms / 10) * 10;
 }

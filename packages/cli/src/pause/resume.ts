@@ -48,7 +48,7 @@ function summary(snapshot: Snapshot, changes: readonly Change[], unreachable: re
   return `Resumed: the sentinels fail over ${snapshot.name} when its master is down for ${downAfter}.${caveat}`;
 }
 
-/** What ending the pause leads to while the master is down. */
+/** Describes what the sentinels will do if the pause ends while the master is down. */
 export function describeFailover(snapshot: Snapshot): string {
   const { replica } = planFailover(monitoringSentinels(snapshot));
   return replica
@@ -56,7 +56,7 @@ export function describeFailover(snapshot: Snapshot): string {
     : 'The master is down, and no replica is eligible for promotion. Run "switchmaster doctor".';
 }
 
-/** If only this process cannot query the master, the sentinels' view counts. */
+/** Whether the master is up. If this process cannot query it, it counts as up if a sentinel has reached it recently. */
 export function isMasterUp(snapshot: Snapshot): boolean {
   const master = masterOf(snapshot);
   if (!master) return false;

@@ -34,7 +34,9 @@ export function findPause(sentinels: readonly SentinelState[]): Pause | undefine
   return { lengthMs: Math.max(...changes.map(({ from }) => decodePause(from)?.lengthMs ?? from)), changes };
 }
 
-/** A sentinel on which a `resume` was killed halfway still counts as paused. */
+/**
+ * A sentinel also counts as paused if `switchmaster resume` was killed before it had restored the sentinel's settings.
+ */
 function isPaused(sentinel: SentinelState): boolean {
   const { master } = sentinel;
   if (decodePause(currentDownAfter(master))) return true;

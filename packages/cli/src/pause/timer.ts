@@ -39,7 +39,10 @@ export class PauseStarts {
     return Math.max(0, ...remaining);
   }
 
-  /** Records a `SENTINEL SET` between two polls. Temporary values do not end or renew a pause. */
+  /**
+   * Handles a change of `down-after-milliseconds` between two polls. The start time is forgotten if the change ends or
+   * renews the pause, but not if it only sets a temporary value.
+   */
   onSet(sentinel: NodeAddress, downAfterMs: number): void {
     const { from, to } = this.#starts.get(addressKey(sentinel))?.change ?? {};
     const isRenewed = downAfterMs !== from && decodePause(downAfterMs) !== undefined;
@@ -86,7 +89,7 @@ export class PauseTimer implements Disposable {
   async #subscribe(address: NodeAddress): Promise<void> {
     const key = addressKey(address);
     const existing = this.#subscriptions.get(key);
-    // Keeps firewalls from dropping the idle connection, and detects it if they have.
+    // The `PING` keeps firewalls from dropping the idle connection, and detects a connection that was dropped.
     if (existing) return void (await existing.request('PING'));
     const connection = await this.#servers.connect('sentinel', address);
     try {
@@ -98,7 +101,8 @@ export class PauseTimer implements Disposable {
     this.#subscriptions.set(key, connection);
     connection.onClose(() => {
       this.#subscriptions.delete(key);
-      // Events may be missed from now on. Ending a pause late is safer than ending it early.
+      // Without a subscription, a renewal of the pause could be missed, so restart the timers. Ending a pause late is
+      // safer than ending it early.
       if (this.#subscriptions.size === 0) this.#starts.clear();
     });
   }

@@ -53,7 +53,7 @@ export function registerProxy(program: Command, context: Context): void {
     .option('--listen-ca <file>', 'require client certificates signed by this CA')
     .option(
       '--lend-credentials',
-      'let clients in without a password, with the permissions of --node-username',
+      'accept clients without a password, and run their commands as --node-username',
     )
     .option(
       '--durable [replicas]',
@@ -124,7 +124,7 @@ function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['d
   return undefined;
 }
 
-/** Starts the proxy, and rewrites option names in its errors to the matching flags. */
+/** Starts the proxy. In its errors, option names are replaced with the matching command-line flags. */
 async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<Proxy> {
   try {
     return await createProxy(deployment, options);

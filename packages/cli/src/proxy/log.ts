@@ -25,7 +25,8 @@ export function logProxyEvents(proxy: Proxy, output: Output): void {
   const logError = ({ code, message }: SwitchmasterError): void =>
     log({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', logError);
-  // An unknown name emits no `error` event, because it may still appear. Log it anyway: it is usually a typo.
+  // The resolver emits no `error` event for an unknown master name, because the sentinels may start monitoring it
+  // later. Log it anyway: it is usually a typo.
   resolver.master().catch((error: unknown) => {
     if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') logError(error);
   });

@@ -13,14 +13,15 @@ export function describeFix(fix: Fix): string {
     case 'demote':
       return `make the second master ${at} a replica of ${formatAddress(fix.master)}, and disconnect its clients`;
     case 'priority':
-      return `set replica-priority of ${at} from ${fix.now} to ${fix.right}`;
+      return `set replica-priority of ${at} from ${fix.current} to ${fix.original}`;
     case 'down-after':
-      return fix.right === undefined
-        ? `restore down-after-milliseconds of sentinel ${at}, which is ${fix.now}`
-        : `set down-after-milliseconds of sentinel ${at} from ${fix.now} to ${fix.right}`;
+      return fix.original === undefined
+        ? `restore down-after-milliseconds of sentinel ${at}, which is currently ${fix.current}`
+        : `set down-after-milliseconds of sentinel ${at} from ${fix.current} to ${fix.original}`;
   }
 }
 
+/** Applies one fix on the server that it names. Throws if the server is unreachable or rejects the change. */
 export async function applyFix(servers: Servers, name: string, fix: Fix): Promise<void> {
   using connection = new ReconnectingConnection(
     servers,
@@ -31,12 +32,22 @@ export async function applyFix(servers: Servers, name: string, fix: Fix): Promis
     case 'demote':
       return await demoteAndKillClients(connection, fix.master);
     case 'priority':
-      await connection.request('CONFIG', 'SET', 'replica-priority', fix.right);
+      await connection.request('CONFIG', 'SET', 'replica-priority', fix.original);
       return await rewriteConfig(connection);
     case 'down-after': {
-      if (fix.right === undefined) throw new Error('the original value is unknown. Set it with SENTINEL SET');
-      if (fix.now === temporaryDownAfterMs) return await setDownAfter(connection, name, fix.right);
-      const [failure] = await endPause(servers, name, [{ at: fix.at, from: fix.now, to: fix.right }], true);
+      if (fix.original === undefined)
+        throw new Error(
+          `the original value is unknown. Set it with SENTINEL SET ${name} down-after-milliseconds <ms>`,
+        );
+      if (fix.current === temporaryDownAfterMs) return await setDownAfter(connection, name, fix.original);
+      // Any other value is left over from a pause or from the guard. Repair runs only while the master is up.
+      const isMasterUp = true;
+      const [failure] = await endPause(
+        servers,
+        name,
+        [{ at: fix.at, from: fix.current, to: fix.original }],
+        isMasterUp,
+      );
       if (failure !== undefined) throw new Error(failure);
     }
   }

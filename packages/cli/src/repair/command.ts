@@ -55,9 +55,13 @@ Examples:
   switchmaster repair --dry-run
 
 If there is no working master, repair promotes the node with the newest data, as
-the doctor advises. If that needs a fact that only you know, it asks on the
-terminal, and fails with --yes. It then restores temporary settings, and ends
-"switchmaster pause" and any CLIENT PAUSE, including that of another program.
+the doctor advises. If the promotion is safe only under a condition that repair
+cannot check, repair asks you to confirm that condition; with --yes it fails
+instead.
+
+Repair then restores temporary settings, ends "switchmaster pause", and ends any
+CLIENT PAUSE, even one that another program started.
+
 The exit code is 1 if something could not be repaired.`;
 
 export function registerRepair(program: Command, context: Context): void {
@@ -81,11 +85,11 @@ async function repair(run: Run): Promise<ExitCode> {
   if (state.kind === 'blocked') return refuse(state.reason, run.output);
   const { snapshot } = state;
   const fixes = planFixes(snapshot);
-  const remedies = fixes.map(fixJson);
+  const fixesJson = fixes.map(fixJson);
   printPlan(`Repair of ${snapshot.name}:`, [...fixes.map(describeFix), 'end any CLIENT PAUSE'], run.output);
-  if (run.options.dryRun === true) return reportDryRun(remedies, run.output);
+  if (run.options.dryRun === true) return reportDryRun(fixesJson, run.output);
   if (!(await confirm(run.context, run.output, run.options))) return exitCodes.interrupted;
-  return report(remedies, await applyFixes(run, fixes, snapshot), run.output);
+  return report(fixesJson, await applyFixes(run, fixes, snapshot), run.output);
 }
 
 async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
@@ -97,7 +101,10 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   printPlan(`Repair of ${snapshot.name}: ${what} ${explanation}`, steps, output);
   if (options.dryRun === true) return reportDryRun([promotion], output);
   if (question !== undefined && options.yes === true)
-    return refuse(`--yes cannot answer this, so run repair on a terminal without it: ${question}`, output);
+    return refuse(
+      `--yes cannot answer the following question. Run repair in a terminal without --yes: ${question}`,
+      output,
+    );
   if (question !== undefined) output.note(`Continue only if the answer is yes: ${question}`);
   if (!(await confirm(context, output, options))) return exitCodes.interrupted;
 
@@ -112,13 +119,16 @@ async function repairOutage(run: Run, recovery: Recovery): Promise<ExitCode> {
   return report([promotion, ...fixes.map(fixJson)], await applyFixes(run, fixes, state.snapshot), output);
 }
 
-/** Polls until the deployment is stable, or until there is an outage to end if `mayPromote` is set. */
+/**
+ * Polls until the deployment is stable and can be repaired. If `mayPromote` is set, also returns as soon as there is an
+ * outage that a promotion can end.
+ */
 async function awaitState({ connection, context, output }: Run, mayPromote: boolean): Promise<State> {
   const { signal } = context;
-  let reported: string | undefined;
+  let lastPrintedReason: string | undefined;
   for (const deadline = performance.now() + settleTimeoutMs; ;) {
     const snapshot = await takeSnapshot(connection, signal);
-    const pause = reported === undefined && mayPromote ? pauseOf(snapshot) : undefined;
+    const pause = lastPrintedReason === undefined && mayPromote ? pauseOf(snapshot) : undefined;
     if (pause) output.note(formatPause(pause));
     const recovery = mayPromote ? recoveryFor(snapshot) : undefined;
     if (recovery) return { kind: 'outage', recovery };
@@ -126,25 +136,31 @@ async function awaitState({ connection, context, output }: Run, mayPromote: bool
     const reason =
       repairBlocker(snapshot) ?? (master && (await runningSwitchover(createServers(connection), master)));
     if (reason === undefined) return { kind: 'stable', snapshot };
-    // Waiting does not fix an error reply.
+    // The master replied with an error, such as a rejected password. Waiting would not help.
     if (master && !isQueryable(master) && !isUnresponsive(master))
       return { kind: 'blocked', reason: describeMasterFailure(master) ?? reason };
     if (performance.now() > deadline)
       return { kind: 'blocked', reason: `${reason}. Run "switchmaster doctor"` };
-    if (reason !== reported) output.note(`Waiting: ${reason}.`);
-    reported = reason;
+    if (reason !== lastPrintedReason) output.note(`Waiting: ${reason}.`);
+    lastPrintedReason = reason;
     await sleep(200, undefined, { signal });
   }
 }
 
-/** A running switchover still needs its write pause and its temporary settings. */
+/**
+ * Describes the switchover that is running, if any. Repair must wait for it, because it still needs its write pause and
+ * its temporary settings.
+ */
 async function runningSwitchover(servers: Servers, { address }: NodeSnapshot): Promise<string | undefined> {
   using node = new ReconnectingConnection(servers, 'node', address);
   const holder = await findLockHolder(node).catch(() => undefined);
   return holder && `a switchover is running from ${holder}`;
 }
 
-/** Demotes a second master first, while its writes are still paused. Returns the failures. */
+/**
+ * Applies the fixes, then runs `CLIENT UNPAUSE` on the nodes. In this order, a second master is demoted before it can
+ * accept writes again. Returns a message for each failure.
+ */
 async function applyFixes(
   { connection }: Run,
   fixes: readonly Fix[],
@@ -180,15 +196,15 @@ function refuse(reason: string, output: Output): ExitCode {
   return exitCodes.failed;
 }
 
-function reportDryRun(remedies: readonly object[], output: Output): ExitCode {
-  output.json({ verdict: 'dry-run', remedies });
+function reportDryRun(fixesJson: readonly object[], output: Output): ExitCode {
+  output.json({ verdict: 'dry-run', remedies: fixesJson });
   output.text('Nothing was changed (--dry-run).');
   return exitCodes.ok;
 }
 
-function report(remedies: readonly object[], failures: readonly string[], output: Output): ExitCode {
+function report(fixesJson: readonly object[], failures: readonly string[], output: Output): ExitCode {
   const isRepaired = failures.length === 0;
-  output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies, reasons: failures });
+  output.json({ verdict: isRepaired ? 'repaired' : 'unfinished', remedies: fixesJson, reasons: failures });
   output.text(
     isRepaired
       ? output.colors.green('Repaired: there is one master, and the original settings are restored.')
@@ -197,11 +213,10 @@ function report(remedies: readonly object[], failures: readonly string[], output
   return isRepaired ? exitCodes.ok : exitCodes.failed;
 }
 
+/** In the `--json` output, `now` is a setting's current value and `right` is the value to restore. */
 function fixJson(fix: Fix): object {
-  const { at, ...rest } = fix;
-  return {
-    ...rest,
-    at: formatAddress(at),
-    ...('master' in fix && { master: formatAddress(fix.master) }),
-  };
+  const { kind } = fix;
+  const at = formatAddress(fix.at);
+  if (fix.kind === 'demote') return { kind, master: formatAddress(fix.master), at };
+  return { kind, now: fix.current, right: fix.original, at };
 }

@@ -31,8 +31,8 @@ export async function takeSnapshot(options: ConnectionOptions, signal: AbortSign
 }
 
 /**
- * Runs the commands, and returns the failures. Before the first command and after each wait, it checks that the same
- * promotion is still right: the master may have returned. Temporary settings are restored in any case.
+ * Runs the commands, and returns the failures. Before the first command and after each wait, checks that the same node
+ * should still be promoted, because the master may have recovered. Temporary settings are restored in any case.
  */
 export async function endOutage(
   options: ConnectionOptions,
@@ -41,7 +41,8 @@ export async function endOutage(
 ): Promise<string[]> {
   const recheck = async (): Promise<Recovery> => {
     const current = recoveryFor(await takeSnapshot(options, signal));
-    // The commands may settle one of several questions, such as the one about replica-priority 0.
+    // The commands that have already run may make a question obsolete, such as the one about `replica-priority 0`. So
+    // only check that no new question has come up.
     const questions = current?.question?.split(/(?<=\?) /) ?? [];
     const isConfirmed = questions.every((question) => confirmed.question?.includes(question));
     if (current && isConfirmed && sameAddress(current.newMaster, confirmed.newMaster)) return current;
@@ -61,7 +62,8 @@ export async function endOutage(
       if (command.afterMs !== undefined) await sleep(command.afterMs, undefined, { signal }).then(recheck);
       const failure = await send(options, command, password);
       if (failure !== undefined) failures.push(failure);
-      // Later commands rely on the nodes' state. But stopping between REMOVE and MONITOR would disable the sentinels.
+      // Stop if a command on a node fails, because later commands depend on it. Continue if a command on a sentinel
+      // fails: stopping between `SENTINEL REMOVE` and `SENTINEL MONITOR` would leave the master unmonitored.
       if (failure !== undefined && command.args[0] !== 'SENTINEL') break;
     }
   } catch (error) {

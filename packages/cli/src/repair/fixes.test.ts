@@ -25,7 +25,7 @@ describe('repair', () => {
     [
       'restores priorities',
       nodes({ '10.0.0.2': { config: config({ 'replica-priority': 1_000_007 }) } }),
-      [{ kind: 'priority', at: replica, now: 1_000_007, right: 7 }],
+      [{ kind: 'priority', at: replica, current: 1_000_007, original: 7 }],
     ],
     [
       'keeps a priority that the user set',
@@ -35,7 +35,7 @@ describe('repair', () => {
     [
       'copies down-after-milliseconds from another sentinel',
       sentinels({ 2: { master: temporary } }),
-      [{ kind: 'down-after', at: aSentinel(2).address, now: 20_001, right: 5000 }],
+      [{ kind: 'down-after', at: aSentinel(2).address, current: 20_001, original: 5000 }],
     ],
     [
       'restores the value that a switchover saved on the only sentinel',
@@ -46,22 +46,22 @@ describe('repair', () => {
           }),
         ],
       },
-      [{ kind: 'down-after', at: aSentinel(1).address, now: 20_001, right: 8000 }],
+      [{ kind: 'down-after', at: aSentinel(1).address, current: 20_001, original: 8000 }],
     ],
     [
       'ends a pause of the sentinels',
       sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 1_800_500 }) } }),
-      [{ kind: 'down-after', at: aSentinel(2).address, now: 1_800_500, right: 5000 }],
+      [{ kind: 'down-after', at: aSentinel(2).address, current: 1_800_500, original: 5000 }],
     ],
     [
       'restores a value that a guard raised',
       sentinels({ 2: { master: masterRow({ 'down-after-milliseconds': 2601 }) } }),
-      [{ kind: 'down-after', at: aSentinel(2).address, now: 2601, right: 600 }],
+      [{ kind: 'down-after', at: aSentinel(2).address, current: 2601, original: 600 }],
     ],
     [
       'cannot restore the value of a single sentinel if it was not saved',
       { sentinels: [aSentinel(1, { master: temporary })] },
-      [{ kind: 'down-after', at: aSentinel(1).address, now: 20_001, right: undefined }],
+      [{ kind: 'down-after', at: aSentinel(1).address, current: 20_001, original: undefined }],
     ],
   ])('%s', (_, change, expected) => {
     expect(planFixes(healthySnapshot(change))).toEqual(expected);

@@ -14,19 +14,24 @@ import { hasSwitchoverSetting } from '../pause/state.ts';
 import { toNumber } from '../replies.ts';
 import { originalPriority, temporaryDownAfterMs } from '../switchover/temporary-settings.ts';
 
-/** A change that undoes what an interrupted command left behind. `now` and `right` are keys of the JSON output. */
+/** A change that undoes what an interrupted command left behind. `at` is the server to change. */
 export type Fix =
   | { readonly kind: 'demote'; readonly at: NodeAddress; readonly master: NodeAddress }
   | SettingFix;
 
 type SettingFix =
-  | { readonly kind: 'priority'; readonly at: NodeAddress; readonly now: number; readonly right: number }
+  | {
+      readonly kind: 'priority';
+      readonly at: NodeAddress;
+      readonly current: number;
+      readonly original: number;
+    }
   | {
       readonly kind: 'down-after';
       readonly at: NodeAddress;
-      readonly now: number;
+      readonly current: number;
       /** `undefined` if the original value is unknown. */
-      readonly right: number | undefined;
+      readonly original: number | undefined;
     };
 
 /** All fixes, including the end of `switchmaster pause`. `CLIENT PAUSE` is not listed, because it is always ended. */
@@ -65,25 +70,26 @@ export function repairBlocker(snapshot: Snapshot): string | undefined {
 }
 
 function priorityFix({ address, config, info }: NodeSnapshot): SettingFix[] {
-  const now = toNumber(config.get('replica-priority') ?? info.get('slave_priority')) ?? 0;
-  const right = originalPriority(now);
-  return right === now ? [] : [{ kind: 'priority', at: address, now, right }];
+  const current = toNumber(config.get('replica-priority') ?? info.get('slave_priority')) ?? 0;
+  const original = originalPriority(current);
+  return original === current ? [] : [{ kind: 'priority', at: address, current, original }];
 }
 
 /** Earlier versions did not save the original value. It is then copied from another sentinel. */
 function temporaryDownAfterFix(sentinel: SentinelSnapshot, snapshot: Snapshot): SettingFix[] {
   if (!hasSwitchoverSetting(sentinel)) return [];
   const other = monitoringSentinels(snapshot).find((one) => !hasSwitchoverSetting(one));
-  const right = savedSettings(sentinel.master)?.downAfterMs ?? (other && configuredDownAfter(other.master));
-  return [{ kind: 'down-after', at: sentinel.address, now: temporaryDownAfterMs, right }];
+  const original =
+    savedSettings(sentinel.master)?.downAfterMs ?? (other && configuredDownAfter(other.master));
+  return [{ kind: 'down-after', at: sentinel.address, current: temporaryDownAfterMs, original }];
 }
 
 /** A value left by a pause, by a killed `resume`, or by a guard that was killed during a failover. */
 function raisedDownAfterFix(sentinel: SentinelSnapshot): Fix[] {
   const { address, master } = sentinel;
-  const [now, right] = [currentDownAfter(master), configuredDownAfter(master)];
-  const isRestored = right === now && !savedSettings(master);
+  const [current, original] = [currentDownAfter(master), configuredDownAfter(master)];
+  const isRestored = original === current && !savedSettings(master);
   return isRestored || hasSwitchoverSetting(sentinel)
     ? []
-    : [{ kind: 'down-after', at: address, now, right }];
+    : [{ kind: 'down-after', at: address, current, original }];
 }

@@ -6,18 +6,20 @@ import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
 
 /**
- * Waits until every reachable sentinel reports the new master; at the deadline, one is enough. Clients that were
- * disconnected earlier would be sent back to the old master.
+ * Waits until every reachable sentinel reports the new master. If that times out, one such sentinel is enough. This
+ * step comes before the old master's clients are disconnected, because the sentinels would otherwise send them back to
+ * the old master.
  */
 export async function awaitAnnouncement(context: SwitchoverContext): Promise<string> {
   const { sentinels, candidate, limits } = context;
   const deadline = performance.now() + limits.announcementMs;
   const what = `the sentinels to report ${candidate.label} as the master`;
-  const views = (): Promise<View[]> => Promise.all(sentinels.map((sentinel) => viewOf(sentinel, context)));
+  const queryAll = (): Promise<ReportedMaster[]> =>
+    Promise.all(sentinels.map((sentinel) => queryReportedMaster(sentinel, context)));
   const countWhenAllUpdated = async (): Promise<number | undefined> => {
-    const all = await views();
-    const unreachable = all.filter((view) => view === 'unreachable').length;
-    const updated = all.filter((view) => view === 'new').length;
+    const all = await queryAll();
+    const unreachable = all.filter((reported) => reported === 'unreachable').length;
+    const updated = all.filter((reported) => reported === 'new').length;
     if (updated === 0 && all[0] === 'unreachable') await retryWithNextSentinel(context);
     return updated > 0 && updated + unreachable === all.length ? updated : undefined;
   };
@@ -25,16 +27,19 @@ export async function awaitAnnouncement(context: SwitchoverContext): Promise<str
     const updated = await pollUntil(countWhenAllUpdated, { deadline, intervalMs: 10, what });
     return `${updated} of ${sentinels.length} sentinels report ${candidate.label} as the master`;
   } catch (error) {
-    const updated = (await views()).filter((view) => view === 'new').length;
+    const updated = (await queryAll()).filter((reported) => reported === 'new').length;
     if (updated === 0) throw error;
     // A config epoch only grows, so all sentinels will adopt the highest one.
     return `${updated} of ${sentinels.length} sentinels report ${candidate.label} as the master so far`;
   }
 }
 
-type View = 'new' | 'old' | 'unreachable';
+type ReportedMaster = 'new' | 'old' | 'unreachable';
 
-async function viewOf(sentinel: ReconnectingConnection, { plan }: SwitchoverContext): Promise<View> {
+async function queryReportedMaster(
+  sentinel: ReconnectingConnection,
+  { plan }: SwitchoverContext,
+): Promise<ReportedMaster> {
   try {
     const reply = await sentinel.request('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', plan.name);
     const [host, port] = toStrings(reply);
@@ -46,8 +51,9 @@ async function viewOf(sentinel: ReconnectingConnection, { plan }: SwitchoverCont
 }
 
 /**
- * If the leader dies after the promotion, the other sentinels never learn of it. So the next sentinel fails over
- * to the same replica, without `COORDINATED`: the old master cannot hand over twice.
+ * If the leader dies after the promotion, the other sentinels never learn of it. So the next sentinel fails over to the
+ * same replica, without `COORDINATED`: the old master has already run its part of a coordinated failover, and cannot
+ * repeat it.
  */
 async function retryWithNextSentinel(context: SwitchoverContext): Promise<void> {
   const next = context.sentinels.find((sentinel) => !context.progress.leaders.includes(sentinel));

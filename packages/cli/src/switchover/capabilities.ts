@@ -3,10 +3,12 @@ import { type SentinelSnapshot, type Snapshot, monitoringSentinels } from '../do
 import { currentDownAfter } from '../pause/down-after.ts';
 import { toNumber } from '../replies.ts';
 
+/** Whether a sentinel can lead a failover: it reaches a quorum and is not in TILT mode. */
 export function canLead({ info, quorumError }: SentinelSnapshot): boolean {
   return quorumError === undefined && info.get('sentinel_tilt') !== '1';
 }
 
+/** Whether a sentinel supports `SENTINEL FAILOVER … COORDINATED`, which was added in Valkey 9. */
 export function canCoordinate({ info }: SentinelSnapshot): boolean {
   return (toNumber(info.get('valkey_version')?.split('.', 1)[0]) ?? 0) >= 9;
 }

@@ -83,7 +83,10 @@ async function switchOver(command: Command, options: Options, context: Context):
   return await execute(deployment, plan, maxPauseMs, context, output);
 }
 
-/** Blocking problems refuse the switchover. Others are printed as warnings before the confirmation. */
+/**
+ * Checks the deployment and plans the switchover. Problems that would break the switchover stop it. Other problems are
+ * printed as warnings before the confirmation.
+ */
 async function preflight(
   deployment: Deployment,
   options: Options,

@@ -6,8 +6,9 @@ import type { DownAfterOverride, Plan, PriorityOverride } from './plan.ts';
 export interface Limits {
   /** From pausing writes to the promotion. */
   readonly maxPauseMs: number;
-  /** For every sentinel to see the new priorities. Each polls `INFO` every ten seconds. */
+  /** How long to wait until every sentinel has seen the new priorities. Sentinels poll `INFO` every ten seconds. */
   readonly prioritiesMs: number;
+  /** How long to wait for the point in the leader's polling cycle that keeps the write pause shortest. */
   readonly timingMs: number;
   readonly announcementMs: number;
   readonly verifyMs: number;
@@ -32,7 +33,10 @@ export interface Progress {
   promotedAt?: number;
   demotedAt?: number;
   resumedAt?: number;
-  /** The `down-after-milliseconds` that was overridden. A pause may have changed it since the plan was made. */
+  /**
+   * The `down-after-milliseconds` that was overridden. `switchmaster pause` may have changed it since the plan was
+   * made.
+   */
   replacedDownAfterMs?: number;
 }
 

@@ -6,9 +6,9 @@ import { type NodeAddress, ReplyError } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
 
 /**
- * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients
- * query the sentinels again. It is one transaction, as in Sentinel: a client blocked in `BLPOP` then sees a closed
- * connection instead of `-UNBLOCKED`.
+ * Turns a master into a replica and disconnects its clients, so paused writes are never acknowledged and clients query
+ * the sentinels again. The commands run in one transaction, as they do when Sentinel sends them: a client blocked in
+ * `BLPOP` then sees a closed connection instead of `-UNBLOCKED`.
  */
 export async function demoteAndKillClients(
   connection: ReconnectingConnection,
@@ -40,7 +40,7 @@ export async function demote(context: SwitchoverContext): Promise<string> {
   return `${master.label} is now a replica of ${candidate.label}`;
 }
 
-/** If we cannot demote the old master, the sentinels do so when the write pause expires. */
+/** If this process cannot demote the old master, the sentinels demote it when the write pause expires. */
 async function awaitDemotionBySentinels(context: SwitchoverContext, { message }: Error): Promise<void> {
   const isDemoted = async (): Promise<true | undefined> => {
     return (await queryRole(context.master)).kind === 'replica' ? true : undefined;

@@ -37,7 +37,10 @@ export async function applyOverrides(context: SwitchoverContext, signal: AbortSi
     .join('; ');
 }
 
-/** Restores the original settings. A failover makes replicas rewrite their config files, so those are rewritten too. */
+/**
+ * Restores the original settings. A failover makes the replicas save the temporary priority in their config files, so
+ * the files are rewritten too.
+ */
 export async function restoreSettings(context: SwitchoverContext): Promise<string> {
   const { priorityOverrides, downAfterOverride, progress, plan } = context;
   const failures: string[] = [];
@@ -58,7 +61,8 @@ export async function restoreSettings(context: SwitchoverContext): Promise<strin
         await setDownAfter(connection, plan.name, before);
     });
   }
-  if (failures.length > 0) throw new Error(`could not restore ${failures.join('; ')}`);
+  if (failures.length > 0)
+    throw new Error(`could not restore ${failures.join('; ')}. Run "switchmaster repair" to try again`);
   return priorityOverrides.length === 0 && !downAfterOverride ? 'nothing to restore' : 'settings restored';
 }
 
@@ -68,10 +72,15 @@ async function setPriority(node: ReconnectingConnection, priority: number): Prom
     .catch(rethrowAs(`${node.label} rejected CONFIG SET`));
 }
 
-/** Error replies do not name the server or the command. */
+/** Adds `prefix` to an error reply, which does not name the server or the command, and appends a hint. */
 function rethrowAs(prefix: string): (cause: unknown) => never {
   return (cause) => {
-    throw cause instanceof ReplyError ? new Error(`${prefix}: ${cause.message}`, { cause }) : cause;
+    throw cause instanceof ReplyError
+      ? new Error(
+          `${prefix}: ${cause.message.replace(/\.$/, '')}. Run "switchmaster doctor" to check the server and the ACL permissions`,
+          { cause },
+        )
+      : cause;
   };
 }
 

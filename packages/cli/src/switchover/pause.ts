@@ -11,9 +11,9 @@ export const failoverMs = 1000;
 export const minPauseMs = 1500;
 
 /**
- * The length of the write pause once the failover starts. If this process dies, the pause must last until the
- * sentinels demote the old master: see `demotesAfterPause()`. They send that command 16 to 18 s after the
- * failover, and keep its connection open for 15 s.
+ * The length of the write pause once the failover starts. If this process dies, the pause must last until the sentinels
+ * demote the old master: see `demotesAfterPause()`. The sentinels send `REPLICAOF` to the old master 16 to 18 s after
+ * the failover, and keep that connection open for 15 s.
  */
 const untilDemotedMs = 25_000;
 
@@ -21,16 +21,16 @@ const untilDemotedMs = 25_000;
 const graceMs = 5000;
 
 /**
- * `CLIENT PAUSE WRITE` also blocks the hello messages that sentinels `PUBLISH`, and the `PING`s queued behind
- * them. So a pause longer than `down-after-milliseconds` makes them mark the master as down.
+ * `CLIENT PAUSE WRITE` also blocks the hello messages that sentinels `PUBLISH`, and the `PING`s queued behind them. So
+ * a pause longer than `down-after-milliseconds` makes the sentinels mark the master as down.
  */
 export function effectiveMaxPause(wantedMs: number, downAfterMs: number): number {
   return Math.min(wantedMs, Math.max(minPauseMs, downAfterMs));
 }
 
 /**
- * Before the failover, the pause is a short lease that is renewed continuously. If this process dies, writes
- * resume before the sentinels can mark the master as down and promote a replica next to it.
+ * Before the failover, the pause is a short lease that is renewed continuously. If this process dies, writes resume
+ * before the sentinels can mark the master as down and promote a replica, which would leave two masters.
  */
 function leaseMs({ plan }: SwitchoverContext): number {
   return Math.min(1000, plan.downAfterMs);
@@ -61,8 +61,9 @@ export async function catchUp(context: SwitchoverContext, signal: AbortSignal): 
       offset = await masterOffset(context);
     }
     const role = await queryRole(candidate);
-    const follows = role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.master);
-    return follows && role.isLinkUp && role.offset >= offset ? true : undefined;
+    const replicatesMaster =
+      role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.master);
+    return replicatesMaster && role.isLinkUp && role.offset >= offset ? true : undefined;
   };
   const what = `${candidate.label} to catch up with the master`;
   await pollUntil(hasCaughtUp, { deadline: pauseDeadline - failoverMs, intervalMs: 2, what, signal });

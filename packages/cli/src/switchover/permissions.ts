@@ -59,11 +59,11 @@ async function forbiddenAt(
   alsoSentinels: boolean,
 ): Promise<string[]> {
   const forbidden: string[] = [];
-  const check = async (user: string, whose: string, command: Command): Promise<void> => {
+  const check = async (user: string, userLabel: string, command: Command): Promise<void> => {
     const reply = await connection.request('ACL', 'DRYRUN', user, ...command);
     if (reply !== 'OK')
       forbidden.push(
-        `${whose} ${user} lacks the ACL permission for ${titleOf(command)} on ${connection.label}`,
+        `${userLabel} ${user} lacks the ACL permission for ${commandName(command)} on ${connection.label}`,
       );
   };
   try {
@@ -78,6 +78,6 @@ async function forbiddenAt(
   return forbidden;
 }
 
-function titleOf([name, second]: Command): string {
+function commandName([name, second]: Command): string {
   return name === 'CLIENT' || name === 'CONFIG' ? `${name} ${second}` : name;
 }

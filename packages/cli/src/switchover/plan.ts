@@ -53,8 +53,12 @@ export interface Plan {
   readonly candidate: NodeAddress;
   /** The reachable sentinels. The first leads the failover, and the second takes over if the first dies. */
   readonly sentinels: readonly NodeAddress[];
+  /** The temporary priorities of the other replicas, which make Sentinel select the candidate. */
   readonly preferences: readonly PriorityOverride[];
-  /** Only set if no sentinel would demote the old master after a crash of this process: see `demotesAfterPause()`. */
+  /**
+   * A temporary `down-after-milliseconds` for one sentinel. It is needed if, with the current settings, no sentinel
+   * would demote the old master should this process crash. See `demotesAfterPause()`.
+   */
   readonly patience: DownAfterOverride | undefined;
   /** The shortest `down-after-milliseconds` of the sentinels. */
   readonly downAfterMs: number;
@@ -167,8 +171,9 @@ function rankOf(replica: NodeSnapshot): ReplicaRank {
 }
 
 /**
- * Sentinel prefers the lowest priority and skips 0. The other replicas get a high number instead of 0, so they can
- * still be promoted if this process dies.
+ * Makes Sentinel select the candidate. Sentinel prefers the replica with the lowest `replica-priority`, and never
+ * promotes one with priority 0. The other replicas get a high value instead of 0, so that they can still be promoted if
+ * this process dies.
  */
 function priorityOverrides(candidate: NodeSnapshot, replicas: readonly NodeSnapshot[]): PriorityOverride[] {
   const competitors = replicas.filter(
@@ -184,7 +189,10 @@ function priorityOverrides(candidate: NodeSnapshot, replicas: readonly NodeSnaps
   });
 }
 
-/** Prefers the second sentinel, because the first one leads the failover and may crash doing so. */
+/**
+ * Picks the sentinel that gets a temporary `down-after-milliseconds`, if one is needed. The second sentinel is
+ * preferred, because the first one leads the failover and may crash during it.
+ */
 function downAfterOverride(sentinels: readonly SentinelSnapshot[]): DownAfterOverride | undefined {
   const usable = sentinels.filter(({ info }) => info.get('sentinel_tilt') !== '1');
   if (usable.some((sentinel) => demotesAfterPause(currentDownAfter(sentinel.master)))) return undefined;

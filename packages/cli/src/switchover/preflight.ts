@@ -12,9 +12,9 @@ import { leftoverSettings } from '../repair/fixes.ts';
 import { canCoordinate, canLead, minDownAfter, isSameAddress } from './capabilities.ts';
 
 /**
- * How long a coordinated failover can delay the sentinels' pings: the old master blocks their `PUBLISH` for a
- * second or two, and the new master closes their connections. If they mark a master as down in that time, they
- * fail over again and acknowledged writes are lost.
+ * How long a coordinated failover can delay the sentinels' pings: the old master blocks their `PUBLISH` for a second or
+ * two, and the new master closes their connections. If the sentinels mark either master as down in that time, they
+ * start a second failover, and acknowledged writes are lost.
  */
 const coordinatedMs = 3000;
 
@@ -36,17 +36,22 @@ function checkSentinels(snapshot: Snapshot, master: NodeSnapshot): string[] {
     .filter(({ masterAddress }) => !isSameAddress(masterAddress, master.address))
     .map(({ address, masterAddress }) => {
       const other = masterAddress ? formatAddress(masterAddress) : 'no server';
-      return `sentinel ${formatAddress(address)} reports ${other} as the master, but others report ${formatAddress(master.address)}`;
+      return `sentinel ${formatAddress(address)} reports ${other} as the master, but others report ${formatAddress(master.address)}. Try again when they agree, or run "switchmaster doctor"`;
     });
   const busy = reachable.find((one) => hasFlag(one.master, 'failover_in_progress'));
-  if (busy) reasons.push(`sentinel ${formatAddress(busy.address)} is already running a failover`);
+  if (busy)
+    reasons.push(
+      `sentinel ${formatAddress(busy.address)} is already running a failover. Try again when it has finished`,
+    );
   if (reachable.length * 2 <= sentinels.length) {
     reasons.push(
-      `only ${reachable.length} of ${sentinels.length} sentinels are reachable, and a majority is needed`,
+      `only ${reachable.length} of ${sentinels.length} sentinels are reachable, and a majority is needed. Start the missing sentinels, or check the network`,
     );
   } else if (!reachable.some(canLead)) {
     const quorumError = reachable.find((one) => one.quorumError !== undefined)?.quorumError;
-    reasons.push(`no sentinel can lead a failover: ${quorumError ?? 'all of them are in TILT mode'}`);
+    reasons.push(
+      `no sentinel can lead a failover: ${quorumError ?? 'all of them are in TILT mode'}. Run "switchmaster doctor" for details`,
+    );
   }
   return reasons;
 }
@@ -56,7 +61,7 @@ function checkOtherSwitchover(snapshot: Snapshot): string[] {
   const left = leftoverSettings(snapshot).map(({ at }) => formatAddress(at));
   if (left.length === 0) return [];
   return [
-    `another switchover is in progress or was killed, and has temporary settings on ${left.join(', ')}. If none is running, run "switchmaster repair"`,
+    `another switchover is in progress or was killed, and has temporary settings on ${left.join(', ')}. If no switchover is running, run "switchmaster repair"`,
   ];
 }
 
@@ -70,11 +75,13 @@ function checkOtherNames(snapshot: Snapshot): string[] {
 function checkCoordination(snapshot: Snapshot): string[] {
   const reasons: string[] = [];
   if (!monitoringSentinels(snapshot).some((one) => canLead(one) && canCoordinate(one)))
-    reasons.push('--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover');
+    reasons.push(
+      '--coordinated needs a sentinel with Valkey 9.0 or later that can lead a failover. Upgrade the sentinels, or omit --coordinated',
+    );
   const downAfterMs = minDownAfter(snapshot);
   if (downAfterMs < coordinatedMs)
     reasons.push(
-      `--coordinated needs a down-after-milliseconds of at least ${coordinatedMs}, but it is ${downAfterMs}`,
+      `--coordinated needs a down-after-milliseconds of at least ${coordinatedMs}, but it is ${downAfterMs}. Raise the setting, or omit --coordinated`,
     );
   return reasons;
 }
@@ -83,11 +90,14 @@ function checkMaster(master: NodeSnapshot): string[] {
   const where = formatAddress(master.address);
   const problem = describeMasterFailure(master);
   if (problem) return [problem];
-  if (master.role !== 'master') return [`the sentinels report ${where} as the master, but it is a replica`];
+  if (master.role !== 'master')
+    return [`the sentinels report ${where} as the master, but it is a replica. Run "switchmaster doctor"`];
   const version = master.info.get('redis_version') ?? 'unknown';
   return canPauseWrites(version)
     ? []
-    : [`the master ${where} runs version ${version}, but CLIENT PAUSE WRITE needs 6.2 or later`];
+    : [
+        `the master ${where} runs version ${version}, but CLIENT PAUSE WRITE needs 6.2 or later. Upgrade the master to use switchover`,
+      ];
 }
 
 function canPauseWrites(version: string): boolean {

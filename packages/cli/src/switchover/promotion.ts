@@ -9,27 +9,31 @@ import type { SwitchoverContext } from './context.ts';
 import { FatalError, pollUntil } from './poll.ts';
 
 /**
- * Starts the failover and extends the write pause at the same moment. If they were sequential, a crash between
- * them would leave a failover without a pause, or a long pause without a failover.
+ * Starts the failover and extends the write pause at the same moment. If the two commands were sent one after the
+ * other, a crash of this process between them would leave a failover without a pause, or a long pause without a
+ * failover.
  */
 export async function failOver(context: SwitchoverContext, signal: AbortSignal): Promise<string> {
   await catchUp(context, signal);
   const leftMs = context.pauseDeadline - performance.now();
   if (leftMs < failoverMs) {
     throw new Error(
-      `only ${Math.round(leftMs)} ms of --max-pause-ms are left, and a failover needs ${failoverMs} ms`,
+      `only ${Math.round(leftMs)} ms of --max-pause-ms are left, and a failover needs ${failoverMs} ms. Try again, or raise --max-pause-ms`,
     );
   }
-  const [paused, asked] = await Promise.allSettled([
+  const [paused, requested] = await Promise.allSettled([
     extendPause(context),
     requestFailover(context.leader, context),
   ]);
   if (paused.status === 'rejected') throw paused.reason;
-  if (asked.status === 'rejected') throw asked.reason;
-  return asked.value;
+  if (requested.status === 'rejected') throw requested.reason;
+  return requested.value;
 }
 
-/** The sentinel starts immediately, or with `COORDINATED` once the others have elected it. */
+/**
+ * Sends `SENTINEL FAILOVER`. The sentinel starts the failover immediately or, with `COORDINATED`, after the other
+ * sentinels have elected it.
+ */
 export async function requestFailover(
   leader: ReconnectingConnection,
   { plan, progress }: SwitchoverContext,
@@ -40,7 +44,8 @@ export async function requestFailover(
     await leader.request('SENTINEL', 'FAILOVER', plan.name, ...(coordinated ? ['COORDINATED'] : []));
     return `sentinel ${leader.label} started a ${coordinated ? 'coordinated ' : ''}failover`;
   } catch (error) {
-    // The sentinel rejected the command, so any failover that it is running is not ours to abort.
+    // The sentinel rejected the command. If it is running a failover, someone else started it, so a rollback must not
+    // abort it.
     if (error instanceof ReplyError) progress.leaders.pop();
     throw error;
   }
@@ -82,8 +87,8 @@ export async function abortFailover(context: SwitchoverContext): Promise<string 
     await abortOnMaster(context);
     if (progress.promotedAt === undefined && (await isMaster(candidate))) return promotedAfterAll(context);
   }
-  const asked = progress.leaders.map(({ label }) => label).join(', ');
-  return asked === '' ? 'no failover was started' : `no failover is in progress on ${asked}`;
+  const leaders = progress.leaders.map(({ label }) => label).join(', ');
+  return leaders === '' ? 'no failover was started' : `no failover is in progress on ${leaders}`;
 }
 
 function promotedAfterAll({ candidate, progress }: SwitchoverContext): Promoted {

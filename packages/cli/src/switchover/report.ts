@@ -101,10 +101,10 @@ export function stepLine({ action, outcome, detail, tookMs }: StepResult, { colo
 
 /** Describes the result, with a hint for each failed cleanup step. */
 export function conclusion({ verdict, from, to, pausedMs, steps }: Report, { colors }: Output): string {
-  const waited = pausedMs === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
-  const left = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => cleanupHints[action]);
-  const rest = left.filter((text) => text !== undefined).map((text) => ` ${text(from, to)}`);
-  return `${headline(verdict, from, to, colors)}${waited}${rest.join('')}`;
+  const pauseNote = pausedMs === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
+  const hints = steps.filter(({ outcome }) => outcome === 'failed').map(({ action }) => cleanupHints[action]);
+  const hintTexts = hints.filter((text) => text !== undefined).map((text) => ` ${text(from, to)}`);
+  return `${headline(verdict, from, to, colors)}${pauseNote}${hintTexts.join('')}`;
 }
 
 function headline(verdict: Verdict, from: string, to: string, colors: Output['colors']): string {
@@ -135,6 +135,6 @@ const cleanupHints: Readonly<Partial<Record<Action, (from: string, to: string) =
     `The write pause on ${from} expires within 25 s; run CLIENT UNPAUSE on it to lift it now.`,
   restore: () => 'A temporary setting was not restored.',
   'call-off': (_, to) =>
-    `The leading sentinel may still promote ${to}; run SENTINEL RESET on it to prevent that.`,
+    `The leading sentinel may still promote ${to}; run SENTINEL RESET on that sentinel to prevent that.`,
   'take-back': (from, to) => `${to} may still be a master; the sentinels will make it a replica of ${from}.`,
 };

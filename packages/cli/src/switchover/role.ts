@@ -8,6 +8,7 @@ export type Role =
   | {
       readonly kind: 'replica';
       readonly offset: bigint;
+      /** The address of the replica's master. */
       readonly of: NodeAddress | undefined;
       readonly isLinkUp: boolean;
     };
@@ -16,10 +17,13 @@ export async function queryRole(connection: ReconnectingConnection): Promise<Rol
   return parseRole(await connection.request('ROLE'), connection.label);
 }
 
-export function parseRole(reply: Reply, where: string): Role {
+export function parseRole(reply: Reply, label: string): Role {
   const [kind, ...rest] = toStrings(reply);
   if (kind === 'master') return { kind, offset: toOffset(rest[0]) };
-  if (kind !== 'slave') throw new Error(`${where} is not a Redis data node`);
+  if (kind !== 'slave')
+    throw new Error(
+      `${label} is not a Redis data node: its reply to ROLE is neither "master" nor "slave". Check --map-address and the addresses that the sentinels report`,
+    );
   const [host, port, state, offset] = rest;
   return {
     kind: 'replica',
@@ -29,7 +33,7 @@ export function parseRole(reply: Reply, where: string): Role {
   };
 }
 
-/** -1 while a replica has no offset. */
+/** Parses a replication offset. Returns -1 for a replica that has not synchronized yet. */
 function toOffset(text: string | undefined): bigint {
   return text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : -1n;
 }

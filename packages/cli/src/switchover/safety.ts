@@ -22,9 +22,9 @@ const blockingRules: ReadonlySet<string> = new Set([
 ]);
 
 export interface Problems {
-  /** These refuse a switchover unless `--force` is passed. */
+  /** Problems that stop a switchover unless `--force` is passed. */
   readonly blockers: readonly Diagnosis[];
-  /** These are printed as warnings before the confirmation. */
+  /** Problems that are only printed as warnings before the confirmation. */
   readonly others: readonly Diagnosis[];
 }
 

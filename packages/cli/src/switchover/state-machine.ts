@@ -3,7 +3,8 @@
  *
  * - `claim`: lock the master against other switchovers.
  * - `prefer`: change `replica-priority` so that Sentinel chooses the candidate.
- * - `await-moment`: wait until the leader's next poll would see the promotion soonest.
+ * - `await-moment`: wait until shortly before the leading sentinel polls the candidate, which keeps the write pause
+ *   short.
  * - `pause`: pause writes on the master.
  * - `catch-up`: wait until the candidate is in sync.
  * - `fail-over`: send `SENTINEL FAILOVER`.
@@ -40,7 +41,7 @@ export interface Attempt {
   readonly outcome: Outcome;
 }
 
-/** The actions that have run, in order. None runs twice, so a switchover always ends. */
+/** The actions that have run, in order. No action runs twice, so a switchover always ends. */
 export type History = readonly Attempt[];
 
 const forward: readonly Action[] = [

@@ -5,9 +5,10 @@ import type { SwitchoverContext } from './context.ts';
 import { pollUntil } from './poll.ts';
 
 /**
- * During a failover, the leader polls the candidate's `INFO` once a second, and learns of the promotion that way.
- * The promotion happens within 300 ms of `SENTINEL FAILOVER`. Starting `bestAgeMs` after a poll gets it announced
- * in 0.5 s instead of 1.2 s. Starting after `latestAgeMs` may miss the next poll.
+ * During a failover, the leader polls the candidate's `INFO` once a second, and learns of the promotion that way. The
+ * promotion happens within 300 ms of `SENTINEL FAILOVER`. If the failover starts `bestAgeMs` after a poll, the sentinel
+ * announces the new master within 0.5 s instead of 1.2 s. If it starts more than `latestAgeMs` after a poll, the
+ * promotion may come too late for the next poll.
  */
 const ordinary = {
   bestAgeMs: 650,

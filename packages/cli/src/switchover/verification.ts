@@ -17,17 +17,18 @@ export async function verify(context: SwitchoverContext): Promise<string> {
   });
   await waitFor(`${master.label} to replicate ${candidate.label}`, async () => {
     const role = await queryRole(master);
-    const follows = role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.candidate);
-    return follows && role.isLinkUp;
+    const replicatesNewMaster =
+      role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.candidate);
+    return replicatesNewMaster && role.isLinkUp;
   });
   await waitFor('the sentinels to finish the failover', async () => {
-    const ready = await Promise.all(context.sentinels.map((sentinel) => isReady(sentinel, plan.name)));
+    const ready = await Promise.all(context.sentinels.map((sentinel) => queryReadiness(sentinel, plan.name)));
     return ready.every((state) => state !== 'busy') && ready.includes('ready');
   });
   return `${master.label} replicates ${candidate.label}, and the sentinels can fail over again`;
 }
 
-async function isReady(
+async function queryReadiness(
   sentinel: ReconnectingConnection,
   name: string,
 ): Promise<'ready' | 'busy' | 'unavailable'> {

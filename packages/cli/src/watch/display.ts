@@ -20,11 +20,11 @@ export interface Display {
   close(): void;
 }
 
-export function createDisplay(context: Context, output: Output, areSeveral: boolean): Display {
+export function createDisplay(context: Context, output: Output, hasSeveralMasters: boolean): Display {
   if (output.format === 'json') return jsonDisplay(output);
   return output.live
     ? liveDisplay(context.stdout as NodeJS.WriteStream, output)
-    : plainDisplay(output, areSeveral);
+    : plainDisplay(output, hasSeveralMasters);
 }
 
 /** Prints one JSON object per event, plus a `failover` object whenever a failover reaches a new phase. */
@@ -60,14 +60,14 @@ function failoverJson(failover: Failover): object {
 }
 
 /** For files and pipes: one line per event, plus a summary when a failover ends. */
-function plainDisplay(output: Output, areSeveral: boolean): Display {
+function plainDisplay(output: Output, hasSeveralMasters: boolean): Display {
   const before = new Map<string, Failover | undefined>();
   const printed = new Map<string, string>();
   return {
     show: (_, { topology: { name }, failover }, event) => {
       if (isDuplicate(event, name, printed)) return;
       const { source, text } = formatEvent(event);
-      const time = `${new Date(event.at).toISOString()}${areSeveral ? ` ${quote(name, 'terminal')}:` : ''}`;
+      const time = `${new Date(event.at).toISOString()}${hasSeveralMasters ? ` ${quote(name, 'terminal')}:` : ''}`;
       // Most topology changes do not affect the summary line.
       if (event.type !== 'topology' || text !== printed.get(name))
         output.text(`${time} ${source} ${quote(text, 'terminal')}`);

@@ -62,9 +62,9 @@ function followEvent(
 ): Failover | undefined {
   const args = payload.split(' ');
   if (channel === '+switch-master') {
-    const [of, fromHost, fromPort, toHost, toPort] = args;
-    if (of !== name) return failover;
-    return mark(failover, at, { announced: at }, `${fromHost}:${fromPort}`, `${toHost}:${toPort}`);
+    const [masterName, fromHost, fromPort, toHost, toPort] = args;
+    if (masterName !== name) return failover;
+    return recordPhases(failover, at, { announced: at }, `${fromHost}:${fromPort}`, `${toHost}:${toPort}`);
   }
   const { master, isMaster, node } = readInstance(args, name);
   if (master === undefined) return failover;
@@ -73,13 +73,13 @@ function followEvent(
     case '+odown':
       // Other sentinels may report the master down after the leader has given up.
       if (failover?.state === 'called-off' && failover.from === master && failover.reason) return failover;
-      return isMaster ? mark(failover, at, { down: at }, master) : failover;
+      return isMaster ? recordPhases(failover, at, { down: at }, master) : failover;
     case '-sdown':
       return isMaster && failover?.times.elected === undefined ? markAborted(failover) : failover;
     case '+elected-leader':
-      return mark(failover, at, { elected: at }, master);
+      return recordPhases(failover, at, { elected: at }, master);
     case '+selected-slave':
-      return mark(failover, at, { selected: at }, master, node);
+      return recordPhases(failover, at, { selected: at }, master, node);
     case '-failover-abort-not-elected':
     case '-failover-abort-no-good-slave':
     case '-failover-abort-slave-timeout':
@@ -101,7 +101,9 @@ function followHold(
   failover: Failover | undefined,
   { reason, master, at }: Extract<WatchEvent, { type: 'hold' }>,
 ): Failover | undefined {
-  return failoverHoldReasons.has(reason) ? mark(failover, at, { hold: at }, formatAddress(master)) : failover;
+  return failoverHoldReasons.has(reason)
+    ? recordPhases(failover, at, { hold: at }, formatAddress(master))
+    : failover;
 }
 
 function followSwitch(
@@ -114,11 +116,14 @@ function followSwitch(
     ...(seen.promotedAt !== undefined && { promoted: seen.promotedAt }),
     moved: at,
   };
-  return mark(failover, at, times, formatAddress(from), formatAddress(to));
+  return recordPhases(failover, at, times, formatAddress(from), formatAddress(to));
 }
 
-/** Adds phases to this master's failover, or starts a new one. The first report of each phase wins. */
-function mark(
+/**
+ * Adds phases to this master's failover, or starts a new one. If a phase is reported more than once, the time of the
+ * first report is kept.
+ */
+function recordPhases(
   failover: Failover | undefined,
   at: number,
   times: Failover['times'],
@@ -135,7 +140,10 @@ function mark(
   return { from, to: to ?? before?.to, startedAt, times: merged, state: isDone ? 'done' : 'under-way' };
 }
 
-/** If `watch` started in the middle of a failover, it saw neither the promotion nor the move. */
+/**
+ * Handles the release of held commands. Without a promotion or an announcement, the failover was aborted. An
+ * announcement alone means that `watch` started in the middle of a failover that succeeded.
+ */
 function endHold(failover: Failover | undefined): Failover | undefined {
   if (failover?.times.promoted !== undefined) return failover;
   if (failover?.times.announced === undefined) return markAborted(failover);
@@ -163,10 +171,10 @@ interface Instance {
 
 /** Parses Sentinel's instance format: `<type> <name> <host> <port>[ @ <master name> <host> <port>]`. */
 function readInstance(args: readonly string[], name: string): Instance {
-  const [type, own, host, port, , masterName, masterHost, masterPort] = args;
+  const [type, ownName, host, port, , masterName, masterHost, masterPort] = args;
   const isMaster = type === 'master';
   const node = `${host}:${port}`;
-  const of = isMaster ? own : masterName;
+  const monitoredName = isMaster ? ownName : masterName;
   const master = isMaster ? node : `${masterHost}:${masterPort}`;
-  return { isMaster, node, master: of === name ? master : undefined };
+  return { isMaster, node, master: monitoredName === name ? master : undefined };
 }

@@ -60,7 +60,10 @@ export class Feed implements AsyncDisposable {
     return { ...topology, replicas };
   }
 
-  /** Overrides the sentinels' view of replicas. During a pause, they do not mark a dead replica as down. */
+  /**
+   * Shows these replicas as unhealthy, whatever the sentinels report. During `switchmaster pause`, the sentinels do not
+   * mark a dead replica as down.
+   */
   markDown(nodes: readonly NodeAddress[]): void {
     const hasChanged = nodes.map(addressKey).join(',') !== this.#downNodes.map(addressKey).join(',');
     this.#downNodes = nodes;
@@ -96,7 +99,7 @@ export class Feed implements AsyncDisposable {
     }
   }
 
-  /** Keeps a subscription open until the feed is closed or the resolver forgets the sentinel. */
+  /** Keeps a subscription open until the feed is closed or the resolver no longer lists the sentinel. */
   async #listen(address: NodeAddress): Promise<void> {
     const { signal } = this.#closing;
     const isKnown = (): boolean => this.#resolver.topology.sentinels.some((one) => sameAddress(one, address));

@@ -1,14 +1,44 @@
-import { formatAddress, type LossEvent } from '@switchmaster/core';
+import {
+  formatAddress,
+  type HoldReason,
+  type LossEvent,
+  type ReleaseReason,
+  type SwitchEvent,
+} from '@switchmaster/core';
 import { type Failover, phases } from './failover.ts';
 import type { WatchEvent } from './event.ts';
 
 /** `19:40:03.123`, in the machine's time zone. */
 export function clockTime(at: number): string {
   const date = new Date(at);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map(two).join(':');
+  const twoDigits = (value: number): string => String(value).padStart(2, '0');
+  const time = [date.getHours(), date.getMinutes(), date.getSeconds()].map(twoDigits).join(':');
   return `${time}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }
+
+const holdReasons: Readonly<Record<HoldReason, string>> = {
+  failover: 'the leading sentinel is about to promote a replica',
+  announced: 'the sentinels report a new master that has not confirmed its role yet',
+  'leader-lost': 'the leading sentinel disconnected after the promotion',
+  demoted: 'the master has become a replica',
+  'few-replicas': 'the new master has fewer replicas than min-replicas-to-write',
+  minority: 'a majority of the sentinels is unreachable',
+};
+
+const releaseReasons: Readonly<Record<ReleaseReason, string>> = {
+  aborted: 'the failover was aborted',
+  confirmed: 'the current master was confirmed',
+  deadline: 'the hold timed out',
+  majority: 'a majority of the sentinels is reachable again',
+};
+
+const switchReasons: Readonly<Record<SwitchEvent['reason'], string>> = {
+  discovery: 'the master was discovered',
+  promotion: 'the replica was promoted',
+  announcement: 'the sentinels announced the new master',
+  undone: 'the promotion was abandoned',
+  demotion: 'the old master became a replica of this node',
+};
 
 /** One line for an event: its source and its text. */
 export function formatEvent(event: WatchEvent): { readonly source: string; readonly text: string } {
@@ -16,16 +46,19 @@ export function formatEvent(event: WatchEvent): { readonly source: string; reado
     case 'event':
       return { source: formatAddress(event.sentinel), text: `${event.channel} ${event.payload}` };
     case 'hold':
-      return { source: 'switchmaster', text: `hold: ${event.reason}` };
+      return { source: 'switchmaster', text: `holding commands: ${holdReasons[event.reason]}` };
     case 'release':
       return {
         source: 'switchmaster',
-        text: `release after ${Math.round(event.heldMs)} ms: ${event.reason}`,
+        text: `resuming commands after ${Math.round(event.heldMs)} ms: ${releaseReasons[event.reason]}`,
       };
     case 'switch': {
       const { from, to, reason } = event;
-      const left = from ? `${formatAddress(from)} → ` : '';
-      return { source: 'switchmaster', text: `switch ${left}${formatAddress(to)}: ${reason}` };
+      const fromPart = from ? `${formatAddress(from)} → ` : '';
+      return {
+        source: 'switchmaster',
+        text: `switch ${fromPart}${formatAddress(to)}: ${switchReasons[reason]}`,
+      };
     }
     case 'loss':
       return { source: 'switchmaster', text: formatLoss(event) };

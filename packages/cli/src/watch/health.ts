@@ -52,7 +52,7 @@ export async function pollHealth(
     });
   let hasHeadline = false;
   while (!signal.aborted) {
-    // The feed reports the error itself.
+    // A failed check is not reported here, because the feed's resolver emits the same connection errors.
     const health = await checkHealth(options, signal).catch(() => undefined);
     if (signal.aborted) return;
     if (health) {

@@ -59,8 +59,8 @@ function headlineLines({ headline, topology }: WatchState, { width, colors }: Ca
 
 export function topologyLines(topology: TopologySnapshot, now: number, colors: Colors): string[] {
   const { name, master, verified, configEpoch, minority, replicas, sentinels } = topology;
-  const alarm = minority ? colors.red('  most sentinels are unreachable') : '';
-  const head = `${colors.bold(quote(name, 'terminal'))}  ${phaseLabel(topology, colors)}  config epoch ${configEpoch}  ${colors.dim(clockTime(now))}${alarm}`;
+  const minorityWarning = minority ? colors.red('  most sentinels are unreachable') : '';
+  const head = `${colors.bold(quote(name, 'terminal'))}  ${phaseLabel(topology, colors)}  config epoch ${configEpoch}  ${colors.dim(clockTime(now))}${minorityWarning}`;
   const masterStatus = verified ? colors.green('role verified') : colors.yellow('not verified');
   const masterRow = master ? [row('master', formatAddress(master), masterStatus)] : [];
   return [
@@ -101,17 +101,17 @@ function sentinelStatus(sentinel: SentinelStatus, { master }: TopologySnapshot, 
 function failoverLines({ failover }: WatchState, colors: Colors): string[] {
   if (!failover) return [colors.dim('no failover so far')];
   const { from, to, state, startedAt, reason } = failover;
-  const sign = {
+  const stateLabels = {
     'under-way': colors.yellow('in progress'),
     done: colors.green('done'),
     'called-off': reason ? colors.red(`aborted: ${reason}`) : 'aborted',
   };
   const times = phaseTimes(failover).map(({ phase, ms }) => `${phase} ${colors.bold(`+${ms}`)}`);
   return [
-    `failover  ${from} → ${to ?? '?'}  ${sign[state]}  ${colors.dim(clockTime(startedAt))}`,
+    `failover  ${from} → ${to ?? '?'}  ${stateLabels[state]}  ${colors.dim(clockTime(startedAt))}`,
     // Four phases fit into 80 columns.
     ...[times.slice(0, 4), times.slice(4)].map(
-      (some) => `  ${some.join('  ')}${some.length > 0 ? ' ms' : ''}`,
+      (lineTimes) => `  ${lineTimes.join('  ')}${lineTimes.length > 0 ? ' ms' : ''}`,
     ),
   ];
 }

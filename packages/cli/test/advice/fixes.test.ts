@@ -240,7 +240,7 @@ describe('following the advice clears each finding, and a failover still works a
     await announce(1);
     await eventually(async () => {
       const [finding] = ofRule('unreachable-address', await findings(cluster));
-      expect(finding?.todo).toMatch(/replica-announce-port there.* CLIENT KILL TYPE master/);
+      expect(finding?.todo).toMatch(/replica-announce-port on the replica.* CLIENT KILL TYPE master/);
     });
     await announce(port);
     await forget('node-down', 2);

@@ -31,7 +31,9 @@ import {
   replicasByRecency,
 } from './newest-data.ts';
 
-/** An operator would not end the outage faster than this. */
+/**
+ * If an automatic failover starts within this time, the advice is to wait, because a manual one would not be faster.
+ */
 const soonMs = 8000;
 /** An automatic failover that is overdue by this long has failed. */
 const overdueMs = 10_000;
@@ -56,7 +58,7 @@ export function recoveryAdvice(snapshot: Snapshot): Advice | string {
     return `Run the doctor again in a few seconds: the sentinels are reconnecting to ${formatAddress(target.address)}.`;
   const questions = [
     newer.length > 0 && `Is the data of ${list(addressesOf(newer))} lost or unavailable?`,
-    ...doubts(snapshot, target, replicas),
+    ...confirmationQuestions(snapshot, target, replicas),
     promotion.question,
   ];
   const action = newer.length > 0 ? startNewerFirst(snapshot, newer, target) : describeTarget(target);
@@ -68,7 +70,10 @@ export function recoveryAdvice(snapshot: Snapshot): Advice | string {
   };
 }
 
-/** The master that the sentinels' master replicates, after a manual failover or a restored `sentinel.conf`. */
+/**
+ * If the node that the sentinels report as the master is really a replica, returns the master that it replicates. This
+ * happens after a manual failover, or after an old `sentinel.conf` was restored.
+ */
 function upstreamMaster(snapshot: Snapshot): NodeSnapshot | undefined {
   const upstream = masterOf(snapshot)?.replicates;
   return [...snapshot.nodes, ...snapshot.unmonitored].find(
@@ -84,7 +89,11 @@ function sentinelsWillSelect(snapshot: Snapshot, target: NodeSnapshot): boolean 
   });
 }
 
-/** Prefers a failover by the sentinels. `undefined` if that will be possible in a moment. */
+/**
+ * Builds the commands that promote `target`, with `SENTINEL FAILOVER` if possible and with `REPLICAOF` otherwise.
+ * Returns `undefined` if the sentinels are reconnecting to `target`, because `SENTINEL FAILOVER` will then work in a
+ * few seconds.
+ */
 function promote(
   snapshot: Snapshot,
   target: NodeSnapshot,
@@ -115,8 +124,8 @@ function whyNotAutomatic(snapshot: Snapshot, target: NodeSnapshot): string {
   return ' The sentinels will not promote it on their own, because its replication link has been down too long.';
 }
 
-/** What the snapshot cannot show, and the user has to confirm. */
-function doubts(
+/** Questions that the user must answer before the promotion, because the snapshot does not contain the answers. */
+function confirmationQuestions(
   snapshot: Snapshot,
   target: NodeSnapshot,
   replicas: readonly NodeSnapshot[],
@@ -128,14 +137,14 @@ function doubts(
   const sizes = withData.map(
     (node) => `${formatAddress(node.address)} has ${count(keyCount(node) ?? 0, 'key')}`,
   );
-  const belongs =
+  const belongsToDeployment =
     (master && target.replicates && sameAddress(target.replicates, master.address)) === true ||
     snapshot.nodes.some((node) => node === target || sharesReplicationId(node, target));
   return [
     // A master that is only cut off may still serve other clients.
     state === 'unreachable' && `Is the host of ${oldMaster} down, and not just unreachable from here?`,
     state === 'hung' && `Has ${oldMaster} been unresponsive for longer than a slow command takes?`,
-    !belongs && `Does ${newMaster} hold the data of this deployment?`,
+    !belongsToDeployment && `Does ${newMaster} hold the data of this deployment?`,
     target.role === 'replica' &&
       priorityOf(snapshot, target) === '0' &&
       `May ${newMaster} become the master, despite its replica-priority 0?`,
@@ -163,7 +172,10 @@ function withoutReplica(snapshot: Snapshot): string {
   return `Run the doctor again with --node <host:port> for each replica: the sentinels know none, so they cannot fail over. The doctor then says which replica to promote (REPLICAOF NO ONE) and how to reconfigure the sentinels (SENTINEL MONITOR). Restart the master only if there are no replicas.`;
 }
 
-/** A master's append-only file has every write that a replica can have. Its persistence is unknown while it is down. */
+/**
+ * Explains which nodes to start first. A master with an append-only file has every write that its replicas have.
+ * Whether it has such a file cannot be queried while it is down, so the text covers both cases.
+ */
 function startOrder(snapshot: Snapshot, nodes: readonly NodeSnapshot[]): string {
   const master = nodes.find((node) => node === masterOf(snapshot) && isUnresponsive(node));
   const replicas = nodes.filter((node) => node !== masterOf(snapshot) && isUnresponsive(node));

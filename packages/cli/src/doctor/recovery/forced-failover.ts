@@ -32,15 +32,18 @@ const defaultPriority = 100;
 type Priorities = ReadonlyMap<ListedReplica, number>;
 
 /**
- * Commands that make `SENTINEL FAILOVER` promote `target`, or a replica with the same data. That command needs no
- * majority, and the sentinels keep their settings and their list of nodes. `undefined` if no sentinel can do it.
+ * Commands that make `SENTINEL FAILOVER` promote `target`, or a replica with the same data. `SENTINEL FAILOVER` needs
+ * no majority, and the sentinels keep their settings and their list of nodes. Returns `undefined` if no sentinel can be
+ * made to promote `target`.
  */
 export function forcedFailover(snapshot: Snapshot, target: NodeSnapshot): Command[] | undefined {
-  const named = masterOf(snapshot)?.address;
+  const masterToReplace = masterOf(snapshot)?.address;
   const isBusy = ({ master, info }: SentinelSnapshot): number =>
     Number(hasFlag(master, 'failover_in_progress') || info.get('sentinel_tilt') === '1');
   return monitoringSentinels(snapshot)
-    .filter(({ masterAddress }) => named && masterAddress && sameAddress(masterAddress, named))
+    .filter(
+      ({ masterAddress }) => masterToReplace && masterAddress && sameAddress(masterAddress, masterToReplace),
+    )
     .toSorted((a, b) => isBusy(a) - isBusy(b))
     .map((leader) => failoverAt(snapshot, leader, target))
     .find((commands) => commands !== undefined);
@@ -58,18 +61,21 @@ function failoverAt(
   if (downMs === undefined && selects(target, replicas, { downAfterMs, downMs })) return failover;
 
   const raised = { downAfterMs: Math.max(downAfterMs, raisedDownAfter(replicas)), downMs: undefined };
-  const priorities: Priorities = selects(target, replicas, raised) ? new Map() : preferring(target, replicas);
-  const steered = replicas.map((replica) => withPriority(replica, priorities.get(replica)));
-  if (!selects(target, steered, raised)) return undefined;
+  const priorities: Priorities = selects(target, replicas, raised)
+    ? new Map()
+    : prioritiesThatPrefer(target, replicas);
+  const reprioritized = replicas.map((replica) => withPriority(replica, priorities.get(replica)));
+  if (!selects(target, reprioritized, raised)) return undefined;
 
-  // Raised at every sentinel, so that none of them starts a failover of its own in the meantime.
+  // `down-after-milliseconds` is raised on every sentinel, so that none of them starts a failover of its own in the
+  // meantime.
   const sentinels = monitoringSentinels(snapshot).filter((one) => downAfterOf(one) < raised.downAfterMs);
   const setDownAfter = (sentinel: SentinelSnapshot, ms: number): Command[] =>
     runAt([sentinel], ['SENTINEL', 'SET', snapshot.name, 'down-after-milliseconds', ms]);
   const setPriority = ['CONFIG', 'SET', 'replica-priority'];
   const changed = [...priorities.keys()];
   const cleanup = [
-    // The failover makes the nodes save the temporary priority.
+    // The failover makes the nodes write the temporary priority to their config files, so rewrite the files too.
     ...changed.flatMap(({ node, current }) => persist([node], [...setPriority, current.priority])),
     ...sentinels.flatMap((sentinel) => setDownAfter(sentinel, configuredDownAfter(sentinel.master))),
   ];
@@ -81,7 +87,10 @@ function failoverAt(
   ];
 }
 
-/** Whether the sentinel selects the data of `target`, whichever of its `INFO` replies are refreshed in time. */
+/**
+ * Whether the sentinel will select `target` or a replica with the same data. The sentinel may or may not refresh each
+ * replica's `INFO` before it selects, so the best, the worst and the unrefreshed case are all checked.
+ */
 function selects(
   target: NodeSnapshot,
   replicas: readonly ListedReplica[],
@@ -102,14 +111,18 @@ function selects(
   });
 }
 
-/** Sentinel skips a replica whose link has been down for ten times this value. Whole minutes do not look like a pause. */
+/**
+ * A `down-after-milliseconds` that keeps all replicas eligible: Sentinel skips a replica whose link has been down for
+ * ten times that setting. The result is a whole number of minutes, so that it is not mistaken for the encoded value of
+ * `switchmaster pause`.
+ */
 function raisedDownAfter(replicas: readonly ListedReplica[]): number {
   const longestMs = Math.max(0, ...replicas.map(({ current }) => current.linkDownMs));
   return (Math.ceil(longestMs / 10 / 60_000) + 1) * 60_000;
 }
 
 /** Uses the same temporary priorities as a switchover, so that `repair` can restore them after an interruption. */
-function preferring(target: NodeSnapshot, replicas: readonly ListedReplica[]): Priorities {
+function prioritiesThatPrefer(target: NodeSnapshot, replicas: readonly ListedReplica[]): Priorities {
   const adjustable = replicas.filter(({ node }) => isQueryable(node) && node.role === 'replica');
   const changes = adjustable.flatMap((replica): [ListedReplica, number][] => {
     const { node, cached, current } = replica;

@@ -21,7 +21,7 @@ import {
 } from '../snapshot.ts';
 import { linkDownMs } from './newest-data.ts';
 
-/** Sentinels retry a connection every second. */
+/** How long a sentinel may need to reconnect to a replica. It retries every second. */
 const reconnectMs = 5000;
 
 /** A replica that a sentinel lists. */
@@ -74,7 +74,10 @@ export function msUntilFailover(snapshot: Snapshot): number {
   return canElectLeader(snapshot) ? Math.max(...monitoringSentinels(snapshot).map(msUntilDown)) : Infinity;
 }
 
-/** Whether a failover has started and can succeed. Sentinels also start ones that lack the votes or a replica. */
+/**
+ * Whether a failover has started and can succeed. Sentinels also start failovers that cannot succeed, because there are
+ * too few votes or no eligible replica.
+ */
 export function isFailoverProgressing(snapshot: Snapshot): boolean {
   return monitoringSentinels(snapshot)
     .filter(({ master }) => hasFlag(master, 'failover_in_progress'))

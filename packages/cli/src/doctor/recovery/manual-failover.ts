@@ -7,32 +7,33 @@ import { oldMasterWarnings } from './old-master-warnings.ts';
 
 /**
  * Promotes `target` with `REPLICAOF`, and points the sentinels at it. This is the last resort, because the sentinels
- * forget every node that is down. `text` is empty or starts with a space.
+ * drop every node that is down from their lists. The returned `text` is appended to another sentence, so it is either
+ * empty or starts with a space.
  */
 export function manualFailover(
   snapshot: Snapshot,
   target: NodeSnapshot,
   replicas: readonly NodeSnapshot[],
 ): Pick<Advice, 'text' | 'question' | 'commands' | 'newMaster'> {
-  const rivals = snapshot.unmonitored.filter(
+  const otherMasters = snapshot.unmonitored.filter(
     (node) => node.role === 'master' && sharesReplicationId(node, target),
   );
-  const strays = [...replicas, ...rivals].filter(
+  const nodesToReconfigure = [...replicas, ...otherMasters].filter(
     ({ replicates }) => !replicates || !sameAddress(replicates, target.address),
   );
   const sentinels = monitoringSentinels(snapshot).filter(
     ({ masterAddress }) => masterAddress && !sameAddress(masterAddress, target.address),
   );
-  const reconfigures = target !== masterOf(snapshot);
-  const monitor = monitorMaster(snapshot, reconfigures ? sentinels : [], target.address);
-  const isComplete = !reconfigures || monitor.commands.length > 0;
-  const warnings = oldMasterWarnings(snapshot, target, reconfigures);
+  const reconfiguresSentinels = target !== masterOf(snapshot);
+  const monitor = monitorMaster(snapshot, reconfiguresSentinels ? sentinels : [], target.address);
+  const isComplete = !reconfiguresSentinels || monitor.commands.length > 0;
+  const warnings = oldMasterWarnings(snapshot, target, reconfiguresSentinels);
   return {
     text: `${isComplete ? '' : monitor.text}${warnings.text}`,
     question: warnings.question,
     commands: [
       ...(target.role === 'master' ? [] : runAt([target], ['REPLICAOF', 'NO', 'ONE'])),
-      ...replicate(strays, target),
+      ...replicate(nodesToReconfigure, target),
       ...monitor.commands,
     ],
     newMaster: isComplete ? target.address : undefined,

@@ -16,7 +16,7 @@ import {
 /** Replicas report the time since their link went down in whole seconds. */
 const toleranceMs = 1500;
 
-/** The nodes that respond and have the role of a replica, the one with the newest data first. */
+/** The responding replicas, sorted so that the replica with the newest data comes first. */
 export function replicasByRecency(snapshot: Snapshot): NodeSnapshot[] {
   const master = masterOf(snapshot);
   const upstreams = [...snapshot.nodes, ...snapshot.unmonitored].filter(
@@ -73,7 +73,10 @@ function replicaDataAgeMs(replica: NodeSnapshot): number {
   return linkDownMs(replica) < 0 ? Infinity : linkDownMs(replica);
 }
 
-/** A lower bound: a sentinel that restarted counts from its own start. */
+/**
+ * The minimum age of a node's data, according to the sentinels. The real age may be higher, because a sentinel that has
+ * restarted measures from its own start.
+ */
 function minDataAgeMs(snapshot: Snapshot, node: NodeSnapshot): number {
   const ages = viewsOf(snapshot, node).map((row) => {
     const silentMs = toNumber(row.get('last-ok-ping-reply')) ?? 0;

@@ -4,11 +4,13 @@ import { isProcessDown } from '../outage.ts';
 import { isLoading, isQueryable, type NodeSnapshot, type Snapshot } from '../snapshot.ts';
 
 /**
- * Warnings for a manual failover to `newMaster`. Sentinels demote only nodes that they know, so an unknown old master
- * returns as a second master. A sentinel that is down returns with the old master and a higher config epoch, which the
- * other sentinels then adopt. `text` is empty or starts with a space.
+ * Warnings for a manual failover to `newMaster`. Sentinels demote only nodes that they know, so an old master that they
+ * do not know restarts as a second master. A sentinel that is down now restarts with the old master's address and a
+ * higher config epoch, and the other sentinels then adopt that address. The returned `text` is appended to another
+ * sentence, so it is either empty or starts with a space.
  *
- * @param reconfiguresSentinels Whether `SENTINEL REMOVE` is used, which makes them forget every node that is down.
+ * @param reconfiguresSentinels Whether `SENTINEL REMOVE` is used, which drops every node that is down from the
+ * sentinels' lists.
  */
 export function oldMasterWarnings(
   snapshot: Snapshot,

@@ -8,12 +8,14 @@ export const configEpoch: Rule = {
   check(snapshot) {
     const groups = groupBy(monitoringSentinels(snapshot), ({ master }) => master.get('config-epoch') ?? '');
     if (groups.size < 2) return [];
-    const views = [...groups].map(([epoch, sentinels]) => `${epoch} at ${list(addressesOf(sentinels))}`);
+    const descriptions = [...groups].map(
+      ([epoch, sentinels]) => `${epoch} at ${list(addressesOf(sentinels))}`,
+    );
     const newest = Math.max(...[...groups.keys()].map(Number));
     return [
       {
         severity: 'warning',
-        what: `The sentinels have different config epochs: ${list(views)}.`,
+        what: `The sentinels have different config epochs: ${list(descriptions)}.`,
         why: 'A sentinel with a lower epoch has missed a failover, so it is not receiving updates from the others.',
         todo: 'Check that every sentinel can reach every node and every other sentinel. They normally exchange their configuration every 2 s.',
         about: addressesOf(

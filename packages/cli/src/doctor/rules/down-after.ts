@@ -7,7 +7,8 @@ import { addressesOf, type SentinelSnapshot, monitoringSentinels } from '../snap
 import { duration } from '../format.ts';
 
 /**
- * A sentinel may take a second to connect to a new master. With a shorter timeout, it marks that master as down first.
+ * A sentinel may take a second to connect to a new master. With a shorter `down-after-milliseconds`, it marks the new
+ * master as down before it has connected.
  */
 const tooShortMs = 1000;
 const longMs = 30_000;

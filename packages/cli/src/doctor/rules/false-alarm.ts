@@ -19,14 +19,17 @@ export const falseAlarm: Rule = {
   check(snapshot) {
     const marked = snapshot.nodes
       .filter((node) => isQueryable(node) && !hasKnownCause(snapshot, node))
-      .map((node) => ({ node, by: monitoringSentinels(snapshot).filter((one) => marksAsDown(one, node)) }))
-      .filter(({ by }) => by.length > 0);
-    const groups = groupBy(marked, ({ by }) => list(addressesOf(by)));
+      .map((node) => ({
+        node,
+        reporters: monitoringSentinels(snapshot).filter((one) => marksAsDown(one, node)),
+      }))
+      .filter(({ reporters }) => reporters.length > 0);
+    const groups = groupBy(marked, ({ reporters }) => list(addressesOf(reporters)));
     return [...groups.values()].flatMap((group) => {
-      const by = group[0]?.by ?? [];
+      const reporters = group[0]?.reporters ?? [];
       return describe(
         snapshot,
-        by,
+        reporters,
         group.map(({ node }) => node),
       );
     });
@@ -37,7 +40,7 @@ function marksAsDown({ master, replicas }: SentinelSnapshot, { address }: NodeSn
   return [master, ...replicas].some((row) => isRowOf(row, address) && hasFlag(row, 's_down', 'o_down'));
 }
 
-/** Sentinels rightly mark such nodes as down, and other rules report the cause. */
+/** Whether the sentinels have a valid reason to mark a responding node as down. Other rules report those reasons. */
 function hasKnownCause(snapshot: Snapshot, node: NodeSnapshot): boolean {
   if (node.pingError === 'MISCONF' || node.writesPaused || isLoading(node)) return true;
   return node === masterOf(snapshot) && node.role !== 'master';
@@ -45,22 +48,22 @@ function hasKnownCause(snapshot: Snapshot, node: NodeSnapshot): boolean {
 
 function describe(
   snapshot: Snapshot,
-  by: readonly SentinelSnapshot[],
+  reporters: readonly SentinelSnapshot[],
   nodes: readonly NodeSnapshot[],
 ): Finding[] {
   const master = masterOf(snapshot);
-  const isMajority = by.length > monitoringSentinels(snapshot).length / 2;
+  const isMajority = reporters.length > monitoringSentinels(snapshot).length / 2;
   const requiresAuth = snapshot.nodes.some(({ allowsAnonymous }) => allowsAnonymous === false);
-  const credentials = `SENTINEL SET ${snapshot.name} auth-pass <password>, and auth-user for any user but the default`;
+  const credentials = `SENTINEL SET ${snapshot.name} auth-pass <password> (also set auth-user if the sentinels do not log in as the default user)`;
   return [
     {
       severity: isMajority && nodes.some((node) => node === master) ? 'problem' : 'warning',
-      what: `${plural(by, 'Sentinel', 'Sentinels')} ${list(addressesOf(by))} ${plural(by, 'marks', 'mark')} ${list(addressesOf(nodes))} as down, but ${plural(nodes, 'it responds', 'they respond')} from here.`,
-      why: 'Such a sentinel votes to replace a healthy master, and cannot promote a replica that it considers down.',
+      what: `${plural(reporters, 'Sentinel', 'Sentinels')} ${list(addressesOf(reporters))} ${plural(reporters, 'marks', 'mark')} ${list(addressesOf(nodes))} as down, but ${plural(nodes, 'it responds', 'they respond')} from here.`,
+      why: 'A sentinel that wrongly marks the master as down votes for a needless failover. A sentinel that wrongly marks a replica as down cannot promote that replica.',
       todo: requiresAuth
-        ? `Set the password of the nodes there: ${credentials}. If it is already correct, check firewalls and tls-replication.`
+        ? `Give each of these sentinels the password of the nodes: ${credentials}. If the password is already correct, check firewalls and tls-replication.`
         : 'Check firewalls and tls-replication between the sentinels and the nodes. If a node has just restarted, run the doctor again.',
-      about: addressesOf(by),
+      about: addressesOf(reporters),
     },
   ];
 }

@@ -12,7 +12,7 @@ export const masterAddress: Rule = {
       one.masterAddress ? formatAddress(one.masterAddress) : '',
     );
     if (groups.size < 2) return [];
-    const views = [...groups].map(
+    const descriptions = [...groups].map(
       ([master, sentinels]) => `${master} (according to ${list(addressesOf(sentinels))})`,
     );
     const master = masterOf(snapshot);
@@ -23,10 +23,10 @@ export const masterAddress: Rule = {
     return [
       {
         severity: 'problem',
-        what: `The sentinels report ${groups.size} masters: ${list(views)}.`,
+        what: `The sentinels report ${groups.size} masters: ${list(descriptions)}.`,
         why: 'Clients write to different masters, depending on the sentinel they query. Only the writes to one of them will survive.',
         todo: {
-          text: `After a failover, they agree within seconds, so run the doctor again. If they still differ, reconfigure those with an outdated master.${fix?.text ?? ''}`,
+          text: `After a failover, the sentinels agree within seconds, so run the doctor again. If they still disagree, reconfigure the sentinels that report an outdated master.${fix?.text ?? ''}`,
           commands: fix?.commands ?? [],
         },
         about: addressesOf([...groups.values()].flat()),

@@ -43,7 +43,10 @@ function disabled(nodes: readonly NodeSnapshot[]): Finding {
   };
 }
 
-/** With 1, the only replica would reject all writes after its promotion, because it has no replica itself. */
+/**
+ * With `min-replicas-to-write 1`, the only replica would reject all writes after its promotion, because it would have
+ * no replica of its own.
+ */
 function disabledWithOneReplica(nodes: readonly NodeSnapshot[]): Finding {
   return {
     severity: 'note',
@@ -58,7 +61,7 @@ function tooHigh(nodes: readonly NodeSnapshot[], replicas: number): Finding {
   return {
     severity: 'problem',
     what: `min-replicas-to-write at ${list(addressesOf(nodes))} requires more than the ${count(replicas, 'replica')} in the deployment.`,
-    why: 'As a master, such a node rejects every write (NOREPLICAS).',
+    why: 'Whenever one of these nodes is the master, it rejects every write (NOREPLICAS).',
     todo: setMinimum(
       'Add replicas, or lower it to less than the number of replicas, so that one of them can fail.',
       nodes,

@@ -17,9 +17,9 @@ export const nameUnknown: Rule = {
       {
         severity: 'problem',
         what: `${list(addressesOf(affected))} ${plural(affected, 'does', 'do')} not monitor a master named '${snapshot.name}'.`,
-        why: 'Such a sentinel cannot vote in a failover, and tells clients that there is no such master.',
+        why: 'A sentinel that does not monitor the master cannot vote in a failover, and tells clients that there is no such master.',
         todo: {
-          text: `Add the master there, or remove the sentinel from the clients' configuration.${fix?.text ?? ''}`,
+          text: `Add the master to each of these sentinels, or remove them from the clients' configuration.${fix?.text ?? ''}`,
           commands: fix?.commands ?? [],
         },
         about: addressesOf(affected),

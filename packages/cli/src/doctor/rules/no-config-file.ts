@@ -4,7 +4,7 @@ import { addressesOf } from '../snapshot.ts';
 
 export const noConfigFile: Rule = {
   name: 'no-config-file',
-  summary: 'Nodes without a config file, which forget their role at a restart.',
+  summary: 'Nodes without a config file, which cannot save a role change across a restart.',
   check({ nodes }) {
     const affected = nodes.filter(({ info }) => info.get('config_file') === '');
     if (affected.length === 0) return [];
@@ -12,8 +12,8 @@ export const noConfigFile: Rule = {
       {
         severity: 'warning',
         what: `${list(addressesOf(affected))} ${plural(affected, 'runs', 'run')} without a config file.`,
-        why: 'Sentinel cannot save a role change. After a failover, the old master restarts as a master and accepts writes that are lost when it is demoted.',
-        todo: 'Start each node with a writable config file that survives a restart, and keep replicaof out of its command line.',
+        why: 'A node without a config file cannot save the role that Sentinel assigns to it. If the old master restarts after a failover, it starts as a master again. The writes that it accepts are lost when Sentinel demotes it.',
+        todo: 'Start each node with a writable config file that survives a restart, and do not pass --replicaof on its command line.',
         about: addressesOf(affected),
       },
     ];

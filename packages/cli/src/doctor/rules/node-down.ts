@@ -40,7 +40,7 @@ function replicaDown(node: NodeSnapshot, snapshot: Snapshot): Finding {
   return {
     severity: 'warning',
     what: `Replica ${formatAddress(node.address)} is down: ${failureReason(node.failure)}.`,
-    why: 'There is one copy of the data less, and one replica less to promote.',
+    why: 'The deployment has one fewer copy of the data, and one fewer replica that can be promoted.',
     todo: resetSentinels('Restart it, or make the sentinels forget it.', snapshot, 'Was it decommissioned?', [
       node,
     ]),

@@ -9,12 +9,12 @@ export const ownRights: Rule = {
   summary: "Servers that reject the doctor's credentials or one of its commands.",
   check({ nodes, sentinels }) {
     const servers = [...nodes, ...sentinels];
-    const locked = servers.filter(({ failure }) => failure?.reason === 'refused');
+    const rejecting = servers.filter(({ failure }) => failure?.reason === 'refused');
     const limited = groupBy(
       servers.filter(({ deniedCommands }) => deniedCommands.length > 0),
       ({ kind, deniedCommands }) => `${kind} ${list(deniedCommands)}`,
     );
-    return [...locked.map(rejected), ...[...limited.values()].map(partlyDenied)];
+    return [...rejecting.map(rejected), ...[...limited.values()].map(partlyDenied)];
   },
 };
 

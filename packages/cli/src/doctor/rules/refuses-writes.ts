@@ -31,7 +31,7 @@ function problem({ address }: NodeSnapshot, state: string, why: string, todo: Ad
 
 function checkAvailability(master: NodeSnapshot, snapshot: Snapshot): Finding[] {
   const state = masterState(snapshot);
-  const why = 'It accepts no writes until it has finished.';
+  const why = 'The master accepts no writes until this operation has finished.';
   if (state === 'busy') return [problem(master, 'is busy running a script', why, killScript(master))];
   if (state === 'loading')
     return [problem(master, 'is loading its data from disk', why, whileLoading(master, snapshot))];
@@ -55,7 +55,10 @@ function killScript(master: NodeSnapshot): Advice {
   };
 }
 
-/** An RDB file may be older than the replicas' data, which they would discard to match it. */
+/**
+ * The master's RDB file may be older than the replicas' data. The replicas would discard their newer data when they
+ * resync.
+ */
 function whileLoading(master: NodeSnapshot, snapshot: Snapshot): Advice | string {
   const hasAllWrites = master.config.get('appendonly') === 'yes';
   if (!hasAllWrites && replicasByRecency(snapshot).length > 0) return recoveryAdvice(snapshot);
@@ -63,7 +66,7 @@ function whileLoading(master: NodeSnapshot, snapshot: Snapshot): Advice | string
 }
 
 function checkPause(master: NodeSnapshot): Finding[] {
-  const why = 'Write commands block until that ends.';
+  const why = 'Write commands block until the master resumes writes.';
   if (master.info.get('master_failover_state') === 'waiting-for-sync') {
     const text = 'Abort the FAILOVER, unless the replica is about to catch up.';
     const todo = { text, commands: runAt([master], ['FAILOVER', 'ABORT']) };
@@ -102,11 +105,12 @@ function canEvict({ info }: NodeSnapshot): boolean {
   return databases.some(([, value]) => (toNumber(parseFields(value).get('expires')) ?? 0) > 0);
 }
 
-const diskHint = 'Its log has the cause, usually a full disk or a read-only directory.';
+const diskHint = 'The server log shows the cause, usually a full disk or a read-only directory.';
 
 function checkDisk(master: NodeSnapshot): Finding[] {
   const { info, config } = master;
-  const why = 'Until it can, it rejects every write, and the sentinels treat it as down.';
+  const why =
+    'Until the disk error is fixed, the master rejects every write, and the sentinels treat it as down.';
   if (info.get('aof_enabled') === '1' && info.get('aof_last_write_status') === 'err') {
     const todo = `Fix the disk error. ${diskHint} The server retries every second.`;
     return [problem(master, 'cannot write its append-only file (MISCONF)', why, todo)];
@@ -130,7 +134,7 @@ function replicaDiskError({ address }: NodeSnapshot): Finding {
     severity: 'warning',
     what: `Replica ${formatAddress(address)} cannot write to its disk (MISCONF).`,
     why: 'It rejects PING, so the sentinels treat it as down and do not promote it.',
-    todo: `Fix the disk error, then run BGSAVE there. ${diskHint}`,
+    todo: `Fix the disk error, then run BGSAVE on the replica. ${diskHint}`,
     about: [formatAddress(address)],
   };
 }

@@ -29,8 +29,8 @@ export const replicaLink: Rule = {
         what: `${all ? 'No replica is' : `${list(addressesOf(disconnected))} ${plural(disconnected, 'is', 'are')} not`} connected to the master.`,
         why: all
           ? 'New writes exist only on the master, so any failover loses data.'
-          : 'Such a replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
-        todo: "Check the replica's log. Common causes: masterauth or masteruser is wrong, the master is unreachable from there, or the full resync keeps failing (client-output-buffer-limit replica).",
+          : 'A disconnected replica misses all new writes. Sentinel does not promote it once its link has been down too long.',
+        todo: "Check the replica's log. Common causes: masterauth or masteruser is wrong, the master is unreachable from the replica, or the full resync keeps failing (client-output-buffer-limit replica).",
         about: addressesOf(disconnected),
       },
     ];

@@ -17,26 +17,28 @@ export const sentinelPeers: Rule = {
 };
 
 const discoveryHint =
-  'Sentinels discover each other through the nodes within 2 s, so run the doctor again. If some are still missing, check that each can log in to the nodes and use the channel __sentinel__:hello.';
+  'Sentinels discover each other through the nodes within 2 s, so run the doctor again. If some sentinels are still missing, check that every sentinel can log in to the nodes and use the channel __sentinel__:hello.';
 
 function differentLists(snapshot: Snapshot): Finding[] {
   const sentinels = monitoringSentinels(snapshot);
   const groups = groupBy(sentinels, ({ peers }) => String(peers.length));
-  const missing = sentinels.some(({ peers }) => peers.length + 1 < sentinels.length);
-  const surplus = sentinels.some(({ peers }) => peers.length + 1 > sentinels.length);
-  if (groups.size < 2 && !missing) return [];
-  const views = [...groups].map(
+  const knowsTooFew = sentinels.some(({ peers }) => peers.length + 1 < sentinels.length);
+  const knowsTooMany = sentinels.some(({ peers }) => peers.length + 1 > sentinels.length);
+  if (groups.size < 2 && !knowsTooFew) return [];
+  const descriptions = [...groups].map(
     ([number, group]) =>
       `${list(addressesOf(group))} ${plural(group, 'knows', 'know')} ${number === '0' ? 'none' : number}`,
   );
   return [
     {
       severity: 'warning',
-      what: `The sentinels know different numbers of other sentinels: ${views.join(', ')}.`,
-      why: 'A leader needs votes from a majority of the sentinels that it knows, so they disagree on what a majority is.',
-      todo: surplus
+      what: `The sentinels know different numbers of other sentinels: ${descriptions.join(', ')}.`,
+      why: 'A leader needs votes from a majority of the sentinels that it knows, so these sentinels require different numbers of votes.',
+      todo: knowsTooMany
         ? resetSentinels(
-            missing ? discoveryHint : 'Make them forget the sentinels that no longer exist.',
+            knowsTooFew
+              ? discoveryHint
+              : 'Reset the sentinels to remove the entries of sentinels that no longer exist.',
             snapshot,
             'Were the extra sentinels decommissioned?',
           )
@@ -56,14 +58,17 @@ function markedDownByPeers(snapshot: Snapshot): Finding[] {
     {
       severity: 'problem',
       what: `Other sentinels mark ${list(addressesOf(marked))} as down, but ${plural(marked, 'it responds', 'they respond')} from here.`,
-      why: 'They get no votes from such a sentinel, and a failover needs a majority.',
+      why: 'Sentinels cannot get a vote from a sentinel that they cannot reach, and a failover needs votes from a majority.',
       todo: 'If the sentinels require a password, use the same requirepass everywhere, or set sentinel-user and sentinel-pass in each sentinel.conf. Otherwise check firewalls and tls-replication.',
       about: addressesOf(marked),
     },
   ];
 }
 
-/** A sentinel ignores messages that carry its own id. */
+/**
+ * Reports sentinels that share an ID. They never discover each other, because a sentinel ignores hello messages that
+ * carry its own ID.
+ */
 function sharedIds({ sentinels }: Snapshot): Finding[] {
   const known = sentinels.filter(({ id }) => id !== undefined);
   const groups = [...groupBy(known, ({ id }) => id ?? '').values()];
@@ -74,8 +79,8 @@ function describeSharedId(group: readonly SentinelSnapshot[]): Finding {
   return {
     severity: 'problem',
     what: `The sentinels ${list(addressesOf(group))} have the same ID.`,
-    why: 'They ignore each other, and the other sentinels count them as one, so there are fewer votes than sentinels.',
-    todo: `Their sentinel.conf was copied. Stop ${list(addressesOf(group.slice(1)))}, delete the line "sentinel myid" from its sentinel.conf, and restart it to generate a new ID.`,
+    why: 'Sentinels with the same ID ignore each other, and the other sentinels count them as one, so there are fewer votes than sentinels.',
+    todo: `This happens when a sentinel.conf is copied. Stop ${list(addressesOf(group.slice(1)))}, delete the line "sentinel myid" from its sentinel.conf, and restart it to generate a new ID.`,
     about: addressesOf(group),
   };
 }

@@ -54,7 +54,7 @@ function describe(missingPermissions: readonly Denied[]): Finding[] {
       why: descriptions[purpose].why,
       todo:
         aclRules.length === 0
-          ? 'The user does not exist there. Create it as on the other nodes.'
+          ? 'The user does not exist on these servers. Create it as on the other nodes.'
           : {
               text: 'Grant the permissions.',
               commands: servers.flatMap((one) => grant(one, user, aclRules)),

@@ -14,14 +14,15 @@ export const staleMaster: Rule = {
     const master = masterOf(snapshot);
     const state = masterState(snapshot);
     // In an outage, an unmonitored node may be the real master.
-    const seconds = [...replicasOf(snapshot), ...(state === 'healthy' ? snapshot.unmonitored : [])].filter(
-      (node) => node.role === 'master' && !(master && isSameProcess(node, master)),
-    );
+    const otherMasters = [
+      ...replicasOf(snapshot),
+      ...(state === 'healthy' ? snapshot.unmonitored : []),
+    ].filter((node) => node.role === 'master' && !(master && isSameProcess(node, master)));
     const aliases = snapshot.nodes.filter((node) => master && node !== master && isSameProcess(node, master));
     return [
       ...(master && state === 'replica' ? [masterIsReplica(master, snapshot)] : []),
       ...aliases.map((alias) => masterAlias(alias, snapshot)),
-      ...seconds.map((node) => secondMaster(node, master)),
+      ...otherMasters.map((node) => secondMaster(node, master)),
     ];
   },
 };

@@ -19,7 +19,7 @@ export const unconfirmedReplica: Rule = {
         severity: 'warning',
         what: `The master lists ${list(addresses)} as online, but has received no acknowledgement yet.`,
         why: 'After a diskless sync (repl-diskless-sync), a replica receives new writes only after its first acknowledgement, up to a second later. A failover before that loses those writes.',
-        todo: 'Run the doctor again in a second, especially before a planned failover. If this persists, restart that replica: one that connected without the PSYNC permission never acknowledges.',
+        todo: 'Run the doctor again in a second, especially before a planned failover. If this persists, restart that replica: a replica that connected without the PSYNC permission never acknowledges.',
         about: addresses,
       },
     ];

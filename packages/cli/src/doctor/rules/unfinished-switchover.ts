@@ -9,8 +9,8 @@ export const unfinishedSwitchover: Rule = {
   check(snapshot) {
     const left = leftoverSettings(snapshot);
     if (left.length === 0) return [];
-    const settings = left.map(({ at, kind, now }) => {
-      return `${kind === 'priority' ? 'replica-priority' : 'down-after-milliseconds'} ${now} at ${formatAddress(at)}`;
+    const settings = left.map(({ at, kind, current }) => {
+      return `${kind === 'priority' ? 'replica-priority' : 'down-after-milliseconds'} ${current} at ${formatAddress(at)}`;
     });
     return [
       {

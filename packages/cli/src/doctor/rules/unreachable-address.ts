@@ -40,13 +40,15 @@ function nodes(snapshot: Snapshot): Finding[] {
   });
 }
 
-/** The replica runs, since it is connected to the master. */
+/**
+ * For a replica that is connected to the master, and therefore running, but whose announced address nobody can reach.
+ */
 function unreachableForAll({ address }: NodeSnapshot, failure: ConnectionFailure): Finding {
   return {
     severity: 'warning',
     what: `A connected replica announces ${formatAddress(address)}, which is unreachable from here and for the sentinels: ${failureReason(failure)}.`,
     why: 'It cannot be promoted, and clients cannot read from it.',
-    todo: 'CLIENT LIST TYPE replica on the master shows its real address. Run CONFIG SET replica-announce-ip and replica-announce-port there with a reachable one, then CONFIG REWRITE and CLIENT KILL TYPE master. To remove the old address afterwards, see the rule node-down.',
+    todo: 'CLIENT LIST TYPE replica on the master shows its real address. Run CONFIG SET replica-announce-ip and replica-announce-port on the replica with a reachable address, then CONFIG REWRITE and CLIENT KILL TYPE master. To remove the old address afterwards, see the rule node-down.',
     about: [formatAddress(address)],
   };
 }

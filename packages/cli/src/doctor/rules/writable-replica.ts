@@ -13,7 +13,7 @@ export const writableReplica: Rule = {
       {
         severity: 'warning',
         what: `${list(addressesOf(writable))} ${plural(writable, 'accepts', 'accept')} writes as a replica (replica-read-only no).`,
-        why: 'A client that writes there by mistake gets OK, but the write exists only on that replica and is lost at the next full resync.',
+        why: 'A client that writes to a replica by mistake gets OK, but the write exists only on that replica and is lost at the next full resync.',
         todo: {
           text: 'Make the replicas read-only.',
           commands: persist(writable, ['CONFIG', 'SET', 'replica-read-only', 'yes']),

@@ -52,7 +52,7 @@ function checkUnmonitored(node: NodeSnapshot, master: NodeSnapshot, snapshot: Sn
       what: `${formatAddress(address)} is a replica of the replica ${formatAddress(upstream.address)}.`,
       why: 'The sentinels do not know it, so they never promote or reconfigure it.',
       todo: {
-        text: 'Make it replicate the master, unless this is intended, as for a backup.',
+        text: 'Make it replicate the master, unless the chain is intended (for example, for a backup replica).',
         commands: replicate([node], master),
         preconditions: [masterIsHealthy, sentinelsAgree],
       },

@@ -86,13 +86,13 @@ class CoreClient implements Client {
 
   #attach(socket: Socket): void {
     if (this.#closed) return void socket.destroy();
-    const naming: Command = {
+    const setName: Command = {
       bytes: encode(['CLIENT', 'SETNAME', this.#connectionName]),
       resolve: () => {},
       reject: () => {},
     };
-    this.#inFlight = [naming];
-    socket.write(naming.bytes);
+    this.#inFlight = [setName];
+    socket.write(setName.bytes);
     let rest = '';
     socket.setEncoding('utf8').on('data', (text: string) => {
       const lines = (rest + text).split('\r\n');

@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { UsageError } from '../../errors.ts';
 
-/** Imports an optional package from `folder`, or else with `fallback` from the CLI's own dependencies. */
+/**
+ * Imports an optional package from `folder`. If it is not installed there, calls `fallback`, which imports it from the
+ * CLI's own dependencies.
+ */
 export async function loadOptional<T>(
   name: string,
   fallback: () => Promise<T>,

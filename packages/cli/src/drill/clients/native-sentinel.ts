@@ -19,7 +19,7 @@ export function tlsOf(tls: ConnectionOptions['node']['tls']): object | undefined
   return typeof tls === 'object' ? tls : undefined;
 }
 
-/** An option that is set to `undefined` would override the client's default. */
+/** Removes options that are `undefined`, because they would override the client's defaults. */
 export function withoutUndefined(options: Readonly<Record<string, unknown>>): Record<string, unknown> {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
