@@ -34,7 +34,7 @@ export class Connection {
   readonly #lease: ResolverLease;
   readonly #listener: PrivateListener;
   readonly #closing = new AbortController();
-  #stream: FailoverStream | undefined;
+  #streams: FailoverStream[] = [];
   #isStarting = false;
   #retry: NodeJS.Timeout | undefined;
 
@@ -58,7 +58,7 @@ export class Connection {
 
   /** Whether a command would have to wait for a master. */
   get isHeld(): boolean {
-    return this.#stream?.isHeld ?? true;
+    return this.#streams.every(({ isHeld }) => isHeld);
   }
 
   /** Creates the client, unless that is done or in progress. */
@@ -125,9 +125,13 @@ export class Connection {
   }
 
   #createStream(options: AdapterStreamOptions): FailoverStream {
-    const stream = (this.#stream = createFailoverStream(this.resolver, options));
+    const stream = createFailoverStream(this.resolver, options);
+    this.#streams.push(stream);
     this.#lease.acquire(stream);
-    stream.on('close', () => this.#lease.release(stream));
+    stream.on('close', () => {
+      this.#streams = this.#streams.filter((other) => other !== stream);
+      this.#lease.release(stream);
+    });
     stream.on('connect', () => this.#events.onReady()).on('release', () => this.#events.onReady());
     return stream.on('auth', (credentials: Credentials) => (this.credentials = credentials));
   }

@@ -19,6 +19,8 @@ const greeting =
   /^\*\d\r\n(\$5\r\nHELLO\r\n\$1\r\n3\r\n)?\$4\r\nAUTH\r\n(?:\$\d+\r\n.*\r\n)??\$\d+\r\n(.*)\r\n(?=\*|$)/;
 const maxGreetingBytes = 16_384;
 const greetingTimeoutMs = 10_000;
+/** How long the last commands of a closed connection have to complete. */
+const lingerMs = 1000;
 
 /**
  * A loopback listener that connects GLIDE to a failover stream, because GLIDE opens its sockets in native code. Any
@@ -31,7 +33,7 @@ export class PrivateListener {
     this.#accept(socket),
   ).unref();
   readonly #owner: ListenerOwner;
-  readonly #sockets = new Map<Socket, FailoverStream | undefined>();
+  readonly #sockets = new Set<Socket>();
 
   constructor(owner: ListenerOwner) {
     this.#owner = owner;
@@ -48,14 +50,11 @@ export class PrivateListener {
   /** Ends all connections, also those of blocked commands, which GLIDE would leave open. */
   close(): void {
     this.#server.close();
-    for (const [socket, stream] of this.#sockets) {
-      socket.destroy();
-      stream?.end();
-    }
+    for (const socket of this.#sockets) socket.destroy();
   }
 
   #accept(socket: Socket): void {
-    this.#sockets.set(socket, undefined);
+    this.#sockets.add(socket);
     socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
     if (!this.#owner.requiresSecret) return void this.#connect(socket);
     let received = '';
@@ -92,13 +91,16 @@ export class PrivateListener {
 
   #connect(socket: Socket): FailoverStream {
     const stream = this.#owner.createStream();
-    this.#sockets.set(socket, stream);
     socket.on('data', (chunk: Buffer) => {
       stream.cork();
       stream.write(chunk);
       stream.uncork();
     });
-    socket.on('end', () => stream.end()).on('close', () => stream.end());
+    const finish = (): void => {
+      stream.end();
+      setTimeout(() => stream.destroy(), lingerMs).unref();
+    };
+    socket.on('end', finish).on('close', finish);
     // GLIDE reports a closed connection by itself, and reconnects.
     stream.on('error', () => {}).on('close', () => socket.destroySoon());
     return stream.on('data', (chunk: Buffer) => socket.writable && socket.write(chunk));
