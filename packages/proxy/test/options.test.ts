@@ -1,3 +1,4 @@
+import { connect as connectTo } from 'node:net';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import {
@@ -85,6 +86,17 @@ describe('`maxHeldBytes`', () => {
     for (const socket of sockets) socket.write(incomplete);
     await eventually(() => expect(proxy.stats.refused).toBeGreaterThanOrEqual(17));
     expect(proxy.stats.heldBytes).toBeLessThanOrEqual(maxHeldBytes + incomplete.length);
+  });
+
+  it('serves other clients while one command exceeds the limit', async () => {
+    const proxy = await startTestProxy({ maxHeldBytes });
+    const uploader = await connectSocket(proxy);
+    uploader.write('PING\r\n');
+    await eventually(() => expect(proxy.stats.commands).toBe(1));
+    uploader.write(`*3\r\n$3\r\nSET\r\n$1\r\na\r\n$4000000\r\n${'x'.repeat(3_000_000)}`);
+    await eventually(() => expect(proxy.stats.heldBytes).toBeGreaterThan(3_000_000));
+    const other = connectTo(portOf(proxy.address)).end('PING\r\n');
+    expect(String((await once(other, 'data'))[0])).toBe('+PONG\r\n');
   });
 
   it('closes a client that keeps sending scripts without reading the replies', async () => {

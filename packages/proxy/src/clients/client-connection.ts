@@ -20,6 +20,8 @@ export interface ListenerContext {
 
 /** An incomplete command counts against `maxHeldBytes` from this size on. */
 const largeCommandBytes = 64 * 1024;
+/** The default `client-query-buffer-limit` of Redis. */
+const maxCommandBytes = 1024 ** 3;
 const lingerMs = 1000;
 
 /** Connects one client's socket to a failover stream, within the proxy's memory limit. */
@@ -103,7 +105,10 @@ export class ClientConnection {
     // A single command may exceed the limit while a server is available to receive it.
     const counted =
       isHeld || isNotReading ? stats.heldBytes : isUploading ? stats.heldBytes - this.#heldBytes : 0;
-    if (counted > settings.maxHeldBytes)
+    // A client within its share of the limit is not refused because of other clients.
+    const exceedsShare = this.#heldBytes > settings.maxHeldBytes / settings.maxClients;
+    if (isUploading && this.#heldBytes > maxCommandBytes) this.#refuse('The command is larger than 1 GiB.');
+    else if (counted > settings.maxHeldBytes && exceedsShare)
       this.#refuse(`More than ${settings.maxHeldBytes} bytes are waiting for a server (maxHeldBytes).`);
     else if (isFull && !isNotReading) this.#socket.pause();
   }
