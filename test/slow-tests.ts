@@ -24,6 +24,9 @@ export const slowTests: readonly string[] = [
   'packages/node-redis/test/register.test.ts',
   'packages/proxy/test/third-party-clients.test.ts',
 
+  // A cluster for each test.
+  'packages/core/test/engine/faults.test.ts',
+
   // The same suites with other client versions and options.
   'packages/core/test/tls-cluster.test.ts',
   'packages/ioredis/test/conformance-ioredis5.test.ts',

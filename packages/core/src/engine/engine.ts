@@ -44,8 +44,6 @@ const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
 export class Engine {
   readonly session: Session;
   readonly requests: RequestQueue = new RequestQueue();
-  /** Set on close: the number of commands at the front of `requests` that were sent and may have run. */
-  inDoubt = 0;
   readonly #resolver: Resolver;
   readonly #options: EngineOptions;
   readonly #client: EngineClient;
@@ -196,12 +194,14 @@ export class Engine {
     reads.endWrite();
     const lost = reads.takeLost();
     if (!lost || lost.length === 0) return;
-    if (this.#replies.takeAll().some(({ isStreaming }) => isStreaming)) return this.close();
+    if (this.#replies.take(true).some(({ isStreaming }) => isStreaming)) return this.close();
     this.requests.requeue(lost.map(({ request }) => Object.assign(request, { masterOnly: true })));
   }
 
   #finish(): void {
     const { master } = this;
+    // The server runs these if the blocking command returns at once.
+    if (master?.isBlocked && master === this.#link.ready) this.#sender.flush(master);
     const hasQueued = this.requests.peek() !== undefined;
     // Half-close the socket: the server then cancels the blocked command and still sends all earlier replies.
     if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.socket?.end();
@@ -288,10 +288,7 @@ export class Engine {
         this.#reads?.endWrite(true);
         this.advance();
       },
-      onClose: (error, inDoubt) => {
-        this.inDoubt = inDoubt;
-        this.close(error, true);
-      },
+      onClose: (error) => this.close(error, true),
     };
   }
 }

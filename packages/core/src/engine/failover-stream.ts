@@ -8,6 +8,7 @@ import { pushChunk } from '../wire/push-chunk.ts';
 import { Engine } from './engine.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
 import type { Args } from './protocol/request.ts';
+import { mayHaveRun } from './recovery/settle.ts';
 import { WriteBuffer } from './sending/write-buffer.ts';
 
 /**
@@ -114,7 +115,8 @@ class EngineStream extends Duplex implements FailoverStream {
 
   get unsent(): number {
     this.#enqueue();
-    return this.#engine.requests.held.commands - this.#engine.inDoubt;
+    const requests = this.#engine.requests.toArray();
+    return requests.length - 1 - requests.findLastIndex(mayHaveRun);
   }
 
   get queuedBytes(): number {
@@ -142,9 +144,10 @@ class EngineStream extends Duplex implements FailoverStream {
   ): boolean {
     if (this.writableEnded) return super.write(chunk, encoding as BufferEncoding, callback);
     const done = typeof encoding === 'function' ? encoding : callback;
-    this.#writes.add(
-      typeof chunk === 'string' && typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk,
-    );
+    if (typeof chunk === 'string')
+      this.#writes.add(typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk);
+    // The caller may reuse its buffer after the callback, but the bytes are kept for a resend.
+    else this.#writes.add(done ? Buffer.from(chunk) : chunk);
     if (done) nextTick(done);
     return !this.writableNeedDrain;
   }

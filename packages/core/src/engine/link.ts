@@ -17,7 +17,7 @@ export interface LinkOwner extends DialerOwner, Shared {
   /** Called when a connection is ready for commands. `hasMoved` is false for the first connection of the stream. */
   readonly onReady: (upstream: Upstream, hasMoved: boolean) => void;
   readonly onSettled: () => void;
-  readonly onClose: (error: Error | undefined, inDoubt: number) => void;
+  readonly onClose: (error: Error | undefined) => void;
 }
 
 /**
@@ -113,7 +113,7 @@ export class Link implements ReplyChecks {
       },
     });
     if (outcome.type === 'continue') this.#use(outcome.next, true);
-    else owner.onClose(outcome.error, outcome.inDoubt);
+    else owner.onClose(outcome.error);
   }
 
   #use(upstream: Upstream | undefined, hasMoved: boolean): void {

@@ -97,10 +97,13 @@ export class Upstream implements ConnectionOwner {
     return this.#builder?.hasQuit === true;
   }
 
+  get acceptsCommands(): boolean {
+    return !this.hasEnded && !this.isHeld && !this.hasQuit && this.socket?.writable === true;
+  }
+
   /** How many commands may be sent now. */
   get capacity(): number {
-    if (this.hasEnded || this.isHeld || this.hasQuit || !this.socket || this.socket.writableNeedDrain)
-      return 0;
+    if (!this.acceptsCommands || this.socket?.writableNeedDrain) return 0;
     return this.#flow.capacity(this.reader, this.isPassthrough);
   }
 

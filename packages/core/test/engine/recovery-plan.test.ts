@@ -4,8 +4,9 @@ import { Reply, type Exchange } from '../../src/engine/exchange.ts';
 import { parseHeader } from '../../src/engine/protocol/header.ts';
 import { ReplyQueue } from '../../src/engine/receiving/reply-queue.ts';
 import { planRecovery, type Evidence } from '../../src/engine/recovery/plan.ts';
-import { settle, type SettleOptions } from '../../src/engine/recovery/settle.ts';
-import { createSession, exchangeOf, resp } from './support.ts';
+import { failQueuedWaits } from '../../src/engine/recovery/queued-waits.ts';
+import { mayHaveRun, settle, type SettleOptions } from '../../src/engine/recovery/settle.ts';
+import { createSession, exchangeOf, request, resp } from './support.ts';
 
 const readonly = "-READONLY You can't write against a read only replica.";
 
@@ -53,6 +54,8 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
 
   ['SET a 1 [50 100] => +OK', promoted, 'deliver'],
   ['SET a 1 [50 101] => +OK', promoted, 'in-doubt'],
+  ['SET a 1 => +OK, SET a 2 [50 80] => +OK', promoted, 'deliver deliver'],
+  ['SET a 1 [100 130] => +OK, SET a 2 => +OK', promoted, 'resend resend'],
   ['SET a 1 [100 130] => +OK, SET b 1 [100 130]', promoted, 'resend resend'],
   ['SET a 1 [50 100] => +OK', { promotedAt: { id: 'another', offset: 100 } }, 'in-doubt'],
   ['SET a 1 => +OK', { ...promoted, finalOffset: { id: 'a', offset: 100 } }, 'deliver'],
@@ -83,13 +86,13 @@ test('a durable write that has run is never resent', () => {
 function settled(exchanges: readonly Exchange[], policy: SettleOptions['policy']) {
   const replies = new ReplyQueue(createSession());
   const options = { policy, isDurable: false, reason: 'The master changed' };
-  const { requests, notRun } = settle(exchanges, planRecovery(exchanges, idle, crash), replies, options);
+  const requests = settle(exchanges, planRecovery(exchanges, idle, crash), replies, options);
   const short = (reply: Buffer | undefined): string =>
     String(reply ?? '').replaceAll(/ switchmaster.*|\r\n/g, '');
   return {
     now: short(replies.takeOutput()),
     later: requests.map(({ command, retry }) => short(retry?.reply) || command.name),
-    notRun,
+    notRun: requests.length - 1 - requests.findLastIndex(mayHaveRun),
   };
 }
 
@@ -107,4 +110,16 @@ test('a command that loses its connection again and again is rejected in the end
   const exchanges = parse('INCR a');
   const outcomes = Array.from({ length: 17 }, () => settled(exchanges, 'resend').now);
   expect(outcomes.indexOf('-IN_DOUBT')).toBe(16);
+});
+
+test.each([
+  ['WAIT 1 0, WAITAOF 1 0 0', true, [':0', '*2|:0|:0']],
+  ['SET a 1, WAIT 1 0', false, ['', '']],
+  ['MULTI, WAIT 1 0, EXEC, WAIT 1 0', true, ['', '', '', ':0']],
+])('after a possible loss, %s with earlier writes: %s', (lines, hasWrittenSinceWait, expected) => {
+  const requests = lines.split(', ').map(request);
+  failQueuedWaits(requests, { inTransaction: false, hasWrittenSinceWait });
+  expect(requests.map(({ retry }) => String(retry?.reply ?? ''))).toEqual(
+    expected.map((text) => text && resp(text)),
+  );
 });

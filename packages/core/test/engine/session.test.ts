@@ -111,11 +111,14 @@ describe('after a move', () => {
     expect(next.send(['MULTI', 'SET a 2', 'EXEC', 'MULTI', 'EXEC'])).toEqual([
       'MULTI',
       'SET a 2',
-      'DISCARD',
+      'GET',
+      'EXEC',
       'MULTI',
       'EXEC',
     ]);
-    expect(next.receive(resp('+OK|+QUEUED|+OK'))).toBe(resp(`+OK|+QUEUED|${reply}`));
+    expect(next.receive(resp('+OK|+QUEUED|-ERR wrong number of arguments|-EXECABORT previous errors'))).toBe(
+      resp(`+OK|+QUEUED|${reply}`),
+    );
   });
 
   test.each([[['WATCH a', 'UNWATCH']], [['WATCH a', 'MULTI', 'EXEC => *0']]])(

@@ -1,17 +1,16 @@
 import { once } from 'node:events';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { restoreError } from '../../src/adapter/index.ts';
-import { MessageCounter } from '../../src/wire/resp/message-counter.ts';
 import {
   confirmWrite,
-  createFailoverStream,
   createResolver,
   isSwitchmasterError,
   type AdapterStreamOptions,
   type Resolver,
 } from '../../src/index.ts';
 import { deadAddress } from '../support.ts';
+import { rawClient } from './raw-client.ts';
 
 let cluster: Cluster;
 let resolver: Resolver;
@@ -30,31 +29,8 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-/** A client that resolves each command to its raw reply, with `|` for CRLF. */
-function connect(options: AdapterStreamOptions = {}, source: Resolver = resolver) {
-  const stream = createFailoverStream(source, options);
-  const counter = new MessageCounter();
-  const waiting: ((reply: string) => void)[] = [];
-  const pushes: string[] = [];
-  let message = '';
-  stream.on('data', (chunk: Buffer) => {
-    for (let at = 0; at < chunk.length;) {
-      message += chunk.toString('latin1', at, (at = counter.readOne(chunk, at)));
-      if (!counter.isBetween) continue;
-      const text = message.trim().replaceAll('\r\n', '|');
-      if (text.startsWith('>')) pushes.push(text);
-      else waiting.shift()?.(text);
-      message = '';
-    }
-  });
-  stream.on('error', () => {}).on('close', () => waiting.splice(0).forEach((resolve) => resolve('closed')));
-  onTestFinished(() => void stream.destroy());
-  const send = (line: string): Promise<string> => {
-    stream.write(`${line}\r\n`);
-    return new Promise((resolve) => waiting.push(resolve));
-  };
-  return { stream, pushes, send, all: (...lines: string[]) => Promise.all(lines.map(send)) };
-}
+const connect = (options: AdapterStreamOptions = {}, source: Resolver = resolver) =>
+  rawClient(source, options);
 
 /** A second failover within ten seconds may wait for the announcement, which takes a second. */
 async function failOver(): Promise<ClusterNode> {
@@ -263,4 +239,21 @@ test("`replicas: 'all'` waits for every replica that the sentinels could promote
   const [replica] = await cluster.replicas();
   expect(await connect({ durable: { replicas: 'all', timeoutMs: 30_000 } }).send('SET all 1')).toBe('+OK');
   expect(await replica?.command('GET', 'all')).toBe('1');
+});
+
+test('a buffer may be reused after the callback of write()', async () => {
+  const { stream } = connect();
+  const buffer = Buffer.from('ECHO one\r\n');
+  await new Promise((resolve) => stream.write(buffer, resolve));
+  buffer.write('ECHO two');
+  expect(String((await once(stream, 'data'))[0])).toContain('one');
+});
+
+test('end() sends the commands behind a blocking command that returns at once', async () => {
+  const { stream, send, all } = connect();
+  await send('RPUSH filled a');
+  const replies = all('BLPOP filled 1', ...Array<string>(3000).fill('INCR after-pop'));
+  stream.end();
+  await replies;
+  await eventually(async () => expect(await connect().send('GET after-pop')).toBe('$4|3000'));
 });

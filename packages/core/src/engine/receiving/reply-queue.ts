@@ -86,9 +86,12 @@ export class ReplyQueue {
     return this.#replies.toArray();
   }
 
-  /** Removes and returns the messages that are still held back. */
-  takeAll(): Reply[] {
-    return this.#replies.takeAll();
+  /** Removes and returns the held-back messages of either the replica connection or the main connection. */
+  take(isReplica: boolean): Reply[] {
+    const replies = this.#replies.takeAll();
+    const isTaken = ({ exchange }: Reply): boolean => (exchange?.batch.isReplica ?? isReplica) === isReplica;
+    this.#replies.prepend(replies.filter((reply) => !isTaken(reply)));
+    return replies.filter(isTaken);
   }
 
   /** Removes and returns the output for the client. */

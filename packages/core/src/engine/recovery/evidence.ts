@@ -6,11 +6,13 @@ import type { FailoverPhases } from '../../topology/topology.ts';
 import type { Upstream } from '../upstream.ts';
 
 /**
- * How long to wait for a reply from the old master after a promotion. Redis writes replies and the replication stream
- * in the same event-loop iteration, so a command without a reply after this time was not replicated before the
- * promotion. The wait is shorter for a blocking command, which has already been waiting.
+ * How long to wait for a reply from the old master after a promotion. The wait is shorter for a blocking command, which
+ * has already been waiting.
  */
 const silenceMs = { usual: 100, blocked: 25 } as const;
+
+/** How long the old master has to close a half-closed connection. */
+const closeTimeoutMs = 500;
 
 /** How long recovery waits for the replication offset of the new master. */
 const offsetTimeoutMs = 2000;
@@ -53,6 +55,21 @@ export async function drain(old: Upstream, nextChange: () => Promise<void>): Pro
     if (hasNoProgress()) return true;
   }
   return false;
+}
+
+/**
+ * Checks that the old master has sent no reply that is delayed in the network: half-closes the connection, and expects
+ * the server's end of stream with no data before it. Redis writes replies and the replication stream in the same
+ * event-loop iteration, so the unanswered commands were then not replicated before the promotion.
+ */
+export async function confirmSilence(old: Upstream, nextChange: () => Promise<void>): Promise<boolean> {
+  const { socket, lastReadAt } = old;
+  socket?.end();
+  const timer = timeout(closeTimeoutMs + 2 * old.slowestMs);
+  while (!old.isClosed && !timer.hasExpired) await Promise.race([nextChange(), timer.expired]);
+  timer.cancel();
+  if (!old.isClosed) await fullPoll();
+  return socket?.readableEnded === true && old.lastReadAt === lastReadAt;
 }
 
 /**

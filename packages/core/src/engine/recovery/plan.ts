@@ -28,6 +28,9 @@ export interface Evidence {
  */
 export type Action = 'deliver' | 'resend' | 'in-doubt' | 'reject';
 
+/** Whether the new master has received a command. `too-late`: the old master ran it after the promotion. */
+type Replication = 'replicated' | 'too-late' | 'unknown';
+
 interface TransactionState {
   readonly inTransaction: boolean;
   readonly isWatching: boolean;
@@ -44,6 +47,13 @@ export function planRecovery(
     (exchange, index) =>
       exchange.reply && acknowledgesWrite(exchange, exchange.reply, states[index]?.inTransaction === true),
   );
+  // Replication preserves order, so the offsets of one batch also apply to the commands before or after it.
+  const lastReplicated = exchanges.findLastIndex(
+    ({ reply, batch }) => reply?.isComplete && wasReplicated(batch, evidence),
+  );
+  const firstLate = exchanges.findIndex(({ batch }) => ranAfterPromotion(batch, evidence));
+  const replicationAt = (index: number): Replication =>
+    index <= lastReplicated ? 'replicated' : firstLate !== -1 && index >= firstLate ? 'too-late' : 'unknown';
   let isResending = false;
   let wasDemoted = false;
   return exchanges.map((exchange, index) => {
@@ -52,7 +62,9 @@ export function planRecovery(
     // Resending a refused command after a later write has succeeded would reorder the two.
     const isRefused = error !== undefined && index > lastWrite && evidence.willResend(exchange, error);
     wasDemoted ||= isRefused && classifyServerError(error ?? '') === 'not-master';
-    let action = isRefused ? 'resend' : actionFor(exchange, state, evidence, wasDemoted);
+    let action = isRefused
+      ? 'resend'
+      : actionFor(exchange, state, evidence, replicationAt(index), wasDemoted);
     // A later command may depend on a resent command, so resend it too, unless it has already had a side effect.
     if (action === 'deliver' && isResending && !hasSideEffect(exchange, state)) action = 'resend';
     // The WATCH is lost with the connection, so a resent EXEC would return null although the first EXEC may have run.
@@ -66,19 +78,19 @@ function actionFor(
   exchange: Exchange,
   state: TransactionState,
   evidence: Evidence,
+  replication: Replication,
   wasDemoted: boolean,
 ): Action {
-  const { reply, batch, sent } = exchange;
+  const { reply, sent } = exchange;
   if (!reply?.isComplete) {
     const isWrite = sent.command.effect === 'write';
     const wasNotRun =
-      (!reply && (evidence.wasSilent || (wasDemoted && isWrite))) ||
-      (isWrite && ranAfterPromotion(batch, evidence));
+      (!reply && (evidence.wasSilent || (wasDemoted && isWrite))) || (isWrite && replication === 'too-late');
     return wasNotRun || !mayHaveSideEffect(exchange, state) ? 'resend' : 'in-doubt';
   }
   if (!acknowledgesWrite(exchange, reply, state.inTransaction)) return 'deliver';
-  if (evidence.isSafe(reply.readAt) || wasReplicated(batch, evidence)) return 'deliver';
-  if (ranAfterPromotion(batch, evidence)) return 'resend';
+  if (evidence.isSafe(reply.readAt) || replication === 'replicated') return 'deliver';
+  if (replication === 'too-late') return 'resend';
   return exchange.durable ? 'reject' : 'in-doubt';
 }
 

@@ -13,8 +13,9 @@ import type { ReplyQueue } from '../receiving/reply-queue.ts';
 import type { RequestQueue } from '../sending/request-queue.ts';
 import type { Session } from '../session/session.ts';
 import type { Upstream } from '../upstream.ts';
-import { drain, lastFailover, promotionOffset, wasPlanned } from './evidence.ts';
+import { confirmSilence, drain, lastFailover, promotionOffset, wasPlanned } from './evidence.ts';
 import { planRecovery, type Evidence } from './plan.ts';
+import { failQueuedWaits } from './queued-waits.ts';
 import { settle } from './settle.ts';
 
 /** The parts of an engine that a recovery works on. */
@@ -39,8 +40,7 @@ export interface RecoveryContext {
 
 export type Outcome =
   | { readonly type: 'continue'; readonly next: Upstream | undefined }
-  /** `inDoubt` is the number of requests at the front of the queue that may have run. */
-  | { readonly type: 'close'; readonly error: Error | undefined; readonly inDoubt: number };
+  | { readonly type: 'close'; readonly error: Error | undefined };
 
 /**
  * - `moved`: another server has taken over.
@@ -68,7 +68,7 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
   const next = mayContinue ? dialNext(cause, dialer) : Promise.resolve(undefined);
   const evidence = await gatherEvidence(old, cause, next, context);
   old.close();
-  const { exchanges, hasPartialReply } = takeUnsettled(old, replies);
+  const { exchanges, hasPartialReply } = takeUnsettled(old, replies, options.role === 'replica');
   const actions = planRecovery(exchanges, session, evidence);
   const isStrict = options.inFlight === 'close';
   const cannotResendSafely = isStrict && (actions.includes('in-doubt') || exchanges.some(readsEndOfStream));
@@ -78,14 +78,16 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
     isDurable: options.durable !== undefined,
     reason: cause === 'moved' ? 'The master changed' : 'The connection was lost',
   });
-  requests.requeue(settled.requests);
-  const inDoubt = settled.requests.length - settled.notRun;
-  if (!continues || !session.canMove || context.isEnding()) return { type: 'close', error, inDoubt };
+  requests.requeue(settled);
+  if (!continues || !session.canMove || context.isEnding()) return { type: 'close', error };
   session.hasMoved = true;
   context.onSettled();
   const upstream = await next;
-  if (isStrict && upstream && !isLossless(old, upstream, context)) return { type: 'close', error, inDoubt };
-  return { type: 'continue', next: await dialer.restore(upstream) };
+  const mayHaveLostWrites = upstream !== undefined && !isLossless(old, upstream, context);
+  if (isStrict && mayHaveLostWrites) return { type: 'close', error };
+  const restored = await dialer.restore(upstream);
+  if (mayHaveLostWrites || cause === 'lost') failQueuedWaits(requests.toArray(), session);
+  return { type: 'continue', next: restored };
 }
 
 async function causeOf(old: Upstream, { resolver, options, nextChange }: RecoveryContext): Promise<Cause> {
@@ -128,16 +130,20 @@ async function gatherEvidence(
   if (isMove && !old.isBlocked && (replies.length > 0 || !old.isIdle))
     old.probe((offset) => (finalOffset = offset));
   const fellSilent = await drain(old, nextChange);
-  const evidence: Evidence = {
+  let evidence: Evidence = {
     isSafe: (readAt) => old.isSafe(readAt),
     willResend,
-    wasSilent: isMove && fellSilent && lastFailover(resolver).phases.downAt === undefined,
+    wasSilent: false,
     promotedAt: undefined,
-    finalOffset,
+    finalOffset: undefined,
   };
-  const actions = planRecovery(unsettled(old, replies.toArray()), session, evidence);
-  const needsOffset = isMove && (actions.includes('in-doubt') || actions.includes('reject'));
-  if (!needsOffset) return evidence;
+  const hasDoubt = (): boolean =>
+    planRecovery(unsettled(old, replies.toArray()), session, evidence).some(
+      (action) => action === 'in-doubt' || action === 'reject',
+    );
+  if (isMove && fellSilent && lastFailover(resolver).phases.downAt === undefined && hasDoubt())
+    evidence = { ...evidence, wasSilent: await confirmSilence(old, nextChange) };
+  if (!isMove || !hasDoubt()) return evidence;
   const promotedAt = await promotionOffset(next);
   return { ...evidence, promotedAt, finalOffset };
 }
@@ -157,8 +163,9 @@ function unsettled(
 function takeUnsettled(
   old: Upstream,
   queue: ReplyQueue,
+  isReplica: boolean,
 ): { exchanges: Exchange[]; hasPartialReply: boolean } {
-  const replies = queue.takeAll();
+  const replies = queue.take(isReplica);
   const hasPartialReply = replies.some(({ isStreaming }) => isStreaming);
   // A push that follows a subscription must not overtake its confirmation.
   const end = replies.findIndex(({ exchange }) => exchange && exchange.sent.command.kind !== 'data');

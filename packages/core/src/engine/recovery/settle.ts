@@ -7,13 +7,6 @@ import type { Action } from './plan.ts';
 /** A command that crashes its server must not be resent indefinitely. */
 const maxAttempts = 16;
 
-export interface Settlement {
-  /** The requests for the next connection, in order. */
-  readonly requests: Request[];
-  /** How many requests at the end of `requests` are known not to have run. */
-  readonly notRun: number;
-}
-
 export interface SettleOptions {
   /**
    * What to do with a command whose outcome is unknown. `keep` requeues it without a reply, for a stream that is about
@@ -27,16 +20,15 @@ export interface SettleOptions {
 
 /**
  * Applies a recovery plan. Replies are delivered up to the first command that must be resent. That command and all
- * later ones are requeued, which preserves the order of replies.
+ * later ones are returned for the next connection, which preserves the order of replies.
  */
 export function settle(
   exchanges: readonly Exchange[],
   actions: readonly Action[],
   replies: ReplyQueue,
   { policy, isDurable, reason }: SettleOptions,
-): Settlement {
+): Request[] {
   const requests: Request[] = [];
-  let notRun = 0;
   for (const [index, exchange] of exchanges.entries()) {
     const { request, reply, batch } = exchange;
     const action = actions[index];
@@ -57,10 +49,14 @@ export function settle(
             : request.retry?.reply,
       };
       requests.push(request);
-      notRun = action === 'resend' ? notRun + 1 : 0;
     }
   }
-  return { requests, notRun };
+  return requests;
+}
+
+/** Whether a queued request was sent on an earlier connection and may have taken effect there. */
+export function mayHaveRun({ retry }: Request): boolean {
+  return (retry?.attempts ?? 0) > 0 || retry?.reply !== undefined;
 }
 
 function storedReply({ request, reply, durable }: Exchange, reason: string): Buffer {

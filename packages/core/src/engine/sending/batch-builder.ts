@@ -3,9 +3,9 @@ import type { History } from '../../topology/replication.ts';
 import { internalExchange, type Batch, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, createRequest, type Request } from '../protocol/request.ts';
-import type { Session } from '../session/session.ts';
+import { invalidCommand, type Session } from '../session/session.ts';
 import { advanceWaitOffset, withWaits, type WaitSettings } from './durable.ts';
-import { Rewriter } from './rewriter.ts';
+import { abortingExec, Rewriter } from './rewriter.ts';
 
 const infoReplication = createRequest(['INFO', 'replication']);
 /** Matches only on a master. A demoted server would report the offset of the new master. */
@@ -85,12 +85,14 @@ export class BatchBuilder {
     const { kind, isKnown, name } = request.command;
     if (kind !== 'data' && startsPassthrough(request, this.#rewriter.inTransaction)) {
       if (isDurable && kind !== 'invalid') request.retry = { firstSentAt: 0, reply: unsupported(name) };
-      else this.isPassthrough = true;
+      else this.isPassthrough = this.#session.isPassthrough = true;
     }
     if (!isKnown) exchanges.push(...this.#lookUp(name, batch));
     const needsOffset = kind === 'wait' && this.#session.hasMoved && this.#acceptsInternal;
     const exchange = this.#rewriter.rewrite(request, batch);
-    if (needsOffset) exchanges.push(advanceWaitOffset(batch, (reason) => failWait(exchange, reason)));
+    if (exchange.sent === abortingExec) exchanges.push(internalExchange(invalidCommand, batch, () => {}));
+    if (needsOffset && exchange.sent.command.kind === 'wait')
+      exchanges.push(advanceWaitOffset(batch, (reason) => failWait(exchange, reason)));
     exchanges.push(
       this.isPassthrough ? { ...exchange, sent: { ...request, command: passthrough(request) } } : exchange,
     );

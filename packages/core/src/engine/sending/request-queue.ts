@@ -19,10 +19,16 @@ export class RequestQueue {
   /** After a protocol error, everything goes to the server as it is. The server reports the error. */
   #isInvalid = false;
 
-  /** The complete commands. Parses all of them. */
+  /** Counts the complete commands. Parses all of them. */
   get held(): HeldCommands {
     while (this.#parse());
     return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
+  }
+
+  /** The complete commands, in order. Parses all of them. */
+  toArray(): Request[] {
+    while (this.#parse());
+    return this.#parsed.toArray();
   }
 
   /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */

@@ -3,11 +3,16 @@ import { blockingTimeout, withRemainingTimeout } from '../../commands/blocking-t
 import type { SwitchmasterError } from '../../errors.ts';
 import { createExchange, type Batch, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
-import { argsOf, createRequest, type Request } from '../protocol/request.ts';
+import { argsOf, createRequest, type Args, type Request } from '../protocol/request.ts';
+import { digestOf } from '../session/scripts.ts';
 import type { Session } from '../session/session.ts';
 
 const ping = createRequest(['PING']);
-const discard = createRequest(['DISCARD']);
+/** Follows an invalid command, and so acts like `DISCARD`, which the user's permissions may not include. */
+export const abortingExec: Request = {
+  ...createRequest(['EXEC']),
+  command: createRequest(['DISCARD']).command,
+};
 
 /**
  * A blocking command is not resent if its timeout expired more than this long ago, because the client may no longer be
@@ -64,11 +69,11 @@ export class Rewriter {
   }
 
   /**
-   * Sends `PING` (or `DISCARD` for `EXEC`) instead of the request and replaces its reply with `reply`, which preserves
+   * Sends `PING` (or `abortingExec` for `EXEC`) instead of the request and replaces its reply with `reply`, which preserves
    * the order of replies.
    */
   #substitute(request: Request, batch: Batch, reply: Buffer): Exchange {
-    const substitute = request.command.kind === 'exec' ? discard : ping;
+    const substitute = request.command.kind === 'exec' ? abortingExec : ping;
     return { ...createExchange(request, batch, substitute), rewriteReply: () => reply };
   }
 
@@ -92,12 +97,17 @@ export class Rewriter {
   /** Turns `EVALSHA` into `EVAL` if the server may lack the script. */
   #withScriptText(request: Request, { server }: Batch): Request {
     const { name } = request.command;
+    if (name === 'script' && !this.inTransaction) this.#noteLoad(argsOf(request, 3));
     const script = name.startsWith('evalsha') && this.#session.scripts.get(argsOf(request, 2)[1] ?? '');
     if (!script || this.#loaded.has(script.digest)) return request;
     if (script.server === server && !this.#session.hasMoved) return request;
     // A queued EVAL loads nothing if its transaction is discarded.
     if (!this.inTransaction) this.#loaded.add(script.digest);
     return createRequest([name.replace('sha', ''), script.text, ...argsOf(request).slice(2)]);
+  }
+
+  #noteLoad([, subcommand, text]: Args): void {
+    if (subcommand?.toLowerCase() === 'load' && text !== undefined) this.#loaded.add(digestOf(text));
   }
 
   #scan(request: Request, batch: Batch): Exchange {

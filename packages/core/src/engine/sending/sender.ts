@@ -48,6 +48,11 @@ export class Sender {
     }
   }
 
+  /** Sends all requests regardless of flow control, before the connection is half-closed. */
+  flush(master: Upstream): void {
+    while (master.acceptsCommands && this.#sendBatch(master, undefined, Infinity));
+  }
+
   /**
    * Whether a `WAIT` is in flight. Later commands would block behind it anyway, so they stay queued and share the next
    * `WAIT`.
@@ -57,8 +62,12 @@ export class Sender {
   }
 
   /** Returns whether it sent anything. */
-  #sendBatch(upstream: Upstream, accepts: ((request: Request) => boolean) | undefined): boolean {
-    const batch = this.#take(upstream.capacity, accepts);
+  #sendBatch(
+    upstream: Upstream,
+    accepts: ((request: Request) => boolean) | undefined,
+    capacity: number = upstream.capacity,
+  ): boolean {
+    const batch = this.#take(capacity, accepts);
     if (batch.length === 0) return false;
     const exchanges = upstream.send(batch, accepts ? undefined : this.#waitSettings());
     if (this.#reads || this.#options.durable) {

@@ -42,11 +42,15 @@ export class Scripts {
   }
 
   #create(text: string, server: string): Script {
-    const script = { text, server, digest: createHash('sha1').update(text, 'latin1').digest('hex') };
+    const script = { text, server, digest: digestOf(text) };
     this.#byText.set(text, script);
     this.#bytes += text.length;
     return script;
   }
+}
+
+export function digestOf(text: string): string {
+  return createHash('sha1').update(text, 'latin1').digest('hex');
 }
 
 /** Shared by all clients in the process, because one client may call a script that another client loaded. */

@@ -10,7 +10,7 @@ const multi = createRequest(['MULTI']);
 /**
  * A deliberately invalid command (`GET` without a key). Queuing it makes the server abort the transaction at `EXEC`.
  */
-const invalidCommand = createRequest(['GET']);
+export const invalidCommand: Request = createRequest(['GET']);
 
 /** The connection state to restore after a failover. It is updated only when a reply is delivered to the client. */
 export class Session {
@@ -23,6 +23,9 @@ export class Session {
   sharesCredentials: boolean;
   hasMoved = false;
   hasQuit = false;
+  hasWrittenSinceWait = false;
+  /** Replies are no longer matched to commands, so later changes to the session are unknown. */
+  isPassthrough = false;
   readonly #isStrict: boolean;
   /** `MULTI` and the commands that the server has queued. */
   #transaction: Request[] | undefined;
@@ -63,7 +66,7 @@ export class Session {
    * Whether there is no transaction, `WATCH`, subscription, `MONITOR` or tracking. Only then may a replica serve reads.
    */
   get isPlain(): boolean {
-    return !this.inTransaction && !this.isWatching && !this.receivesPushes;
+    return !this.inTransaction && !this.isWatching && !this.receivesPushes && !this.isPassthrough;
   }
 
   /** Whether the server may send messages that answer no command. */
@@ -73,7 +76,8 @@ export class Session {
 
   /** Applies a request that `server` has run or queued. */
   succeeded(request: Request, server: string): void {
-    const { kind } = request.command;
+    const { kind, effect } = request.command;
+    if (effect === 'write' || kind === 'wait') this.hasWrittenSinceWait = kind !== 'wait';
     if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
     if (kind === 'data' && !this.#transaction) return;
     if (kind === 'quit') this.hasQuit = true;

@@ -1,0 +1,146 @@
+import { once } from 'node:events';
+import { connect as dial, createServer, type AddressInfo, type Socket } from 'node:net';
+import { eventually, startCluster, type ClusterOptions } from '@switchmaster/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { createResolver, type AdapterStreamOptions } from '../../src/index.ts';
+import { rawClient } from './raw-client.ts';
+
+/** Once armed, a request that contains `trigger` limits the replies on its connection to `passBytes` until `resume()`. */
+async function startRelay(port: number, trigger: string, passBytes: number) {
+  const sockets: Socket[] = [];
+  const state = { isArmed: false, hasWithheld: false, resume: (): void => {} };
+  const server = createServer({ noDelay: true, allowHalfOpen: true }, (client) => {
+    const upstream = dial({ port, host: '127.0.0.1', noDelay: true });
+    const withheld: Buffer[] = [];
+    let budget = Infinity;
+    sockets.push(client, upstream);
+    client.on('data', (chunk: Buffer) => {
+      if (state.isArmed && chunk.includes(trigger)) {
+        [state.isArmed, budget] = [false, passBytes];
+        state.resume = () => {
+          budget = Infinity;
+          client.write(Buffer.concat(withheld.splice(0)));
+        };
+      }
+      upstream.write(chunk);
+    });
+    upstream.on('data', (chunk: Buffer) => {
+      const length = Math.min(budget, chunk.length);
+      budget -= length;
+      client.write(chunk.subarray(0, length));
+      if (length < chunk.length) state.hasWithheld = withheld.push(chunk.subarray(length)) > 0;
+    });
+    client.on('error', () => {}).on('end', () => upstream.end());
+    upstream.on('error', () => {}).on('close', () => budget === Infinity && client.destroy());
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  });
+  return Object.assign(state, { port: (server.address() as AddressInfo).port });
+}
+
+async function setUp(options: ClusterOptions = {}) {
+  const cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000, ...options });
+  onTestFinished(() => cluster.stop());
+  const master = await cluster.settled();
+  const [replica = master] = await cluster.replicas();
+  const ports = new Map<number, number>();
+  const connect = (streamOptions: AdapterStreamOptions = {}) => {
+    const resolver = createResolver({
+      name: cluster.name,
+      sentinels: cluster.sentinels,
+      mapAddress: ({ host, port }) => ({ host, port: ports.get(port) ?? port }),
+    });
+    onTestFinished(() => resolver.close());
+    return rawClient(resolver, streamOptions);
+  };
+  const untilBlocked = () =>
+    eventually(async () => expect(await master.command('INFO', 'clients')).toContain('blocked_clients:1'));
+  return { cluster, master, replica, ports, connect, untilBlocked };
+}
+
+test('a partly read reply of the replica survives the loss of the master connection', async () => {
+  const { master, replica, ports, connect } = await setUp();
+  await master.command('MSET', 'large', 'L'.repeat(1000), 'small', 'S');
+  await eventually(async () => expect(await replica.command('GET', 'small')).toBe('S'));
+  const relay = await startRelay(replica.port, 'GET large', 100);
+  ports.set(replica.port, relay.port);
+  const { stream, send } = connect({ readReplicas: true });
+  await send('CLIENT SETNAME reader');
+  await eventually(async () => {
+    await send('GET small');
+    expect(await replica.command('CLIENT', 'LIST')).toContain('name=reader');
+  });
+  relay.isArmed = true;
+  const large = send('GET large');
+  await eventually(() => expect(relay.hasWithheld).toBe(true));
+  const [, id = ''] =
+    /^id=(\d+) .* name=reader /m.exec((await master.command('CLIENT', 'LIST')) as string) ?? [];
+  await Promise.all([once(stream, 'move'), master.command('CLIENT', 'KILL', 'ID', id)]);
+  relay.resume();
+  expect(await Promise.all([large, send('GET small')])).toEqual([`$1000|${'L'.repeat(1000)}`, '$1|S']);
+});
+
+test('a replicated write whose reply is delayed in the network does not run twice', async () => {
+  const { cluster, master, replica, ports, connect } = await setUp();
+  const relay = await startRelay(master.port, 'INCR', 0);
+  ports.set(master.port, relay.port);
+  const { send } = connect({ inFlight: 'reject' });
+  await send('PING');
+  relay.isArmed = true;
+  const reply = send('INCR n');
+  await eventually(async () => expect(await replica.command('GET', 'n')).toBe('1'));
+  await cluster.failover();
+  expect(await reply).toContain('IN_DOUBT');
+  expect(await replica.command('GET', 'n')).toBe('1');
+});
+
+test('WAIT does not confirm a write that was lost in a crash', async () => {
+  const { cluster, master, connect, untilBlocked } = await setUp({ replicas: 2, downAfterMs: 1000 });
+  const { send } = connect({ reconnect: true });
+  await send('PING');
+  // Without these permissions, the replicas cannot resynchronize.
+  await master.command('ACL', 'SETUSER', 'default', '-psync', '-sync');
+  await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
+  expect(await send('SET k v')).toBe('+OK');
+  const wait = send('WAIT 1 0');
+  await untilBlocked();
+  await cluster.kill(master);
+  expect([await wait, await send('GET k')]).toEqual([':0', '$-1']);
+}, 60_000);
+
+test('after CLIENT REPLY OFF, reads go to the master', async () => {
+  const { master, replica, connect } = await setUp();
+  await master.command('SET', 'k', 'db0');
+  await eventually(async () => expect(await replica.command('GET', 'k')).toBe('db0'));
+  const { stream, send } = connect({ readReplicas: true });
+  await send('PING');
+  stream.write('CLIENT REPLY OFF\r\n');
+  await send('CLIENT REPLY ON');
+  expect([await send('SELECT 1'), await send('GET k')]).toEqual(['+OK', '$-1']);
+});
+
+test('a write in doubt is not counted as unsent when the session cannot be restored', async () => {
+  const { master, connect, untilBlocked } = await setUp({ nodeUsers: ['user app on >old ~* +@all'] });
+  const { stream, send, all } = connect({ reconnect: true, inFlight: 'reject' });
+  await send('AUTH app old');
+  stream.cork();
+  const replies = all('XREAD BLOCK 0 STREAMS s 0', 'INCR n');
+  stream.uncork();
+  await untilBlocked();
+  await master.command('ACL', 'SETUSER', 'app', 'resetpass', '>new');
+  await master.command('CLIENT', 'KILL', 'USER', 'app');
+  expect([await replies, stream.unsent]).toEqual([['closed', 'closed'], 0]);
+});
+
+test('WATCH and EVALSHA survive a failover without permission for DISCARD and EVAL', async () => {
+  const { cluster, connect } = await setUp({ nodeUsers: ['user app on >pw ~* &* +@all -discard -eval'] });
+  const { stream, all } = connect();
+  const load = 'SCRIPT LOAD return(1)';
+  const [, loaded = ''] = await all('AUTH app pw', load, 'WATCH k');
+  await Promise.all([once(stream, 'move'), cluster.failover()]);
+  const replies = await all('MULTI', 'SET k 1', 'EXEC', 'EXISTS k', load, `EVALSHA ${loaded.slice(-40)} 0`);
+  expect(replies).toEqual(['+OK', '+QUEUED', '*-1', ':0', loaded, ':1']);
+});
