@@ -1,9 +1,21 @@
 import { onTestFinished } from 'vitest';
-import { createFailoverStream, type AdapterStreamOptions, type Resolver } from '../../src/index.ts';
+import {
+  createFailoverStream,
+  type AdapterStreamOptions,
+  type FailoverStream,
+  type Resolver,
+} from '../../src/index.ts';
 import { MessageCounter } from '../../src/wire/resp/message-counter.ts';
 
+interface RawClient {
+  readonly stream: FailoverStream;
+  readonly pushes: string[];
+  readonly send: (line: string) => Promise<string>;
+  readonly all: (...lines: string[]) => Promise<string[]>;
+}
+
 /** A client that resolves each command to its raw reply, with `|` for CRLF. */
-export function rawClient(source: Resolver, options: AdapterStreamOptions = {}) {
+export function rawClient(source: Resolver, options: AdapterStreamOptions = {}): RawClient {
   const stream = createFailoverStream(source, options);
   const counter = new MessageCounter();
   const waiting: ((reply: string) => void)[] = [];
