@@ -253,7 +253,8 @@ export class InvariantChecker {
     if (limitMs === undefined) return this.fail('holds end', 'holds are disabled');
     const since = this.#heldSince.get(hold.id) ?? now;
     this.#heldSince.set(hold.id, since);
-    if (now - since > limitMs) this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
+    if (now - this.#afterLastStop(since) > limitMs)
+      this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
   }
 
   /** Readers stay on a replica that is linked to its master. */
@@ -295,7 +296,12 @@ export class InvariantChecker {
   #dueAt({ hold, settings }: Topology): number {
     const since = hold && this.#heldSince.get(hold.id);
     if (hold === undefined || since === undefined || unlimited.has(hold.reason)) return Infinity;
-    return since + (limitOf(hold.reason, settings) ?? 0);
+    return this.#afterLastStop(since) + (limitOf(hold.reason, settings) ?? 0);
+  }
+
+  /** Time in which the client was stopped does not count against the timeout of a hold. */
+  #afterLastStop(since: number): number {
+    return Math.max(since, this.#resumedAt());
   }
 
   #checkClient(client: Client, { after }: Transition): void {
