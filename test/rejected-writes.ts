@@ -19,11 +19,12 @@ export function expectLossless(
   { lost, hung = 0, failed, errors = [] }: WriteCounts,
   label: string = 'writes',
 ): void {
-  expect({ lost, hung }, label).toEqual({ lost: 0, hung: 0 });
+  expect({ label, lost, hung }).toEqual({ label, lost: 0, hung: 0 });
   if (failed > 0) throw new RejectedWrites([`${label}: ${failed} rejected`, ...errors].join('\n'));
 }
 
 /** Runs a test, and retries it if the event loop stalled and `expectLossless()` found rejected writes. */
 export function retryIfRejected(run: () => Promise<void>): Promise<void> {
-  return retryOnStall(run, { shouldRetry: (error) => error instanceof RejectedWrites });
+  // The hold begins `hold.leadMs` before the promotion, so a stall of that length can delay a reply past it.
+  return retryOnStall(run, { stallMs: 10, shouldRetry: (error) => error instanceof RejectedWrites });
 }

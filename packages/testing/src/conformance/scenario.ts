@@ -74,6 +74,8 @@ export class ScenarioRun {
     options: ConformanceOptions,
   ): Promise<void> {
     await retryOnStall(() => ScenarioRun.#once(scenario, harness, options), {
+      // The default of `hold.leadMs`: a stall of this length can delay a reply past the promotion.
+      stallMs: 10,
       shouldRetry: (error) => error instanceof RejectedWrites,
       onRetry: (_, stoodStillMs) =>
         options.report?.({ harness: harness.name, scenario: scenario.title, stoodStillMs }),
