@@ -88,7 +88,7 @@ test('reports why there is no master', async () => {
 
 test('a PING timeout is degraded during a failover, and down after it', async () => {
   const resolver = new FakeResolver();
-  resolver.know({
+  resolver.setTopology({
     sentinels: [
       { host: 's', port: 1, state: 'connected', origin: 'configured', master: undefined, configEpoch: 0 },
     ],
@@ -118,7 +118,7 @@ test('a connection without a client reports the state of its resolver', async ()
 
 test('Terminus 11 gets the status from degradedAs', async () => {
   const resolver = new FakeResolver();
-  resolver.know({ phase: 'provisional' });
+  resolver.setTopology({ phase: 'provisional' });
   await using started = await start([SwitchmasterTestingModule.forRoot({ resolver })]);
   const session = (key: string): object => ({
     up: (data: object) => ({ [key]: { ...data, status: 'up' } }),

@@ -35,7 +35,10 @@ export class SettingsPoller implements Disposable {
     const { name, topology } = this.#resolver;
     const failures = await endPause(this.#servers, name, status.pause.changes, topology.verified);
     for (const failure of failures)
-      this.#log.error('FAILED', `Could not end the expired pause on ${failure}`);
+      this.#log.error(
+        'FAILED',
+        `The pause has expired, but automatic failover could not be enabled again on ${failure}. If this persists, run "switchmaster resume".`,
+      );
     if (failures.length === 0)
       this.#log.event('resumed', {}, 'The pause has expired. Automatic failover is on again.');
   }

@@ -12,7 +12,7 @@ import {
   settings,
 } from '../../test/healthy-snapshot.ts';
 import type { Snapshot } from '../doctor/snapshot.ts';
-import { planFailover, planPause, resumeGaps } from './plan.ts';
+import { planFailover, planPause, remainingFailoverBlockers } from './plan.ts';
 import { pauseOf } from './state.ts';
 
 const changesTo = (snapshot: Partial<Snapshot>, minutes: number): number[] => {
@@ -106,7 +106,7 @@ it.each<[string, Partial<Snapshot>, number]>([
     1,
   ],
 ])('a resume is %s', (_, change, gaps) => {
-  expect(resumeGaps(healthySnapshot(change))).toHaveLength(gaps);
+  expect(remainingFailoverBlockers(healthySnapshot(change))).toHaveLength(gaps);
 });
 
 describe('after a pause with down-after-milliseconds 5000', () => {

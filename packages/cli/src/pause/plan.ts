@@ -25,7 +25,7 @@ export type PausePlan =
     }
   | { readonly kind: 'stop'; readonly reasons: readonly string[] };
 
-/** Plans a pause of whole minutes. A pause that is already in effect gets the new length. */
+/** Plans a pause of automatic failover, in whole minutes. A pause that is already in effect gets the new length. */
 export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
   const sentinels = monitoringSentinels(snapshot);
   const reasons = [...sentinels.flatMap((one) => checkSentinel(one, minutes)), ...checkCoverage(snapshot)];
@@ -52,7 +52,7 @@ function checkSentinel(sentinel: SentinelSnapshot, minutes: number): string[] {
   const downAfterMs = configuredDownAfter(sentinel.master);
   if (encodePause(downAfterMs, minutes) !== undefined) return [];
   return [
-    `${label} has down-after-milliseconds ${downAfterMs}, but a pause can only restore a multiple of 10 below 100000`,
+    `${label} has down-after-milliseconds ${downAfterMs}, but "pause" can restore this setting afterwards only if it is a multiple of 10 below 100000 (change it with SENTINEL SET)`,
   ];
 }
 
@@ -89,7 +89,7 @@ function restartWarnings(snapshot: Snapshot): string[] {
 }
 
 /** The reasons why automatic failover will still not work after the reachable sentinels have been resumed. */
-export function resumeGaps(snapshot: Snapshot): string[] {
+export function remainingFailoverBlockers(snapshot: Snapshot): string[] {
   const reachable = monitoringSentinels(snapshot);
   const unreachable = snapshot.sentinels.filter((sentinel) => !isQueryable(sentinel));
   const needed = Math.max(Math.floor(snapshot.sentinels.length / 2) + 1, ...quorums(snapshot));

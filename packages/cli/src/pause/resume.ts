@@ -13,7 +13,7 @@ import { type ExitCode, exitCodes } from '../exit-code.ts';
 import type { Output } from '../output.ts';
 import { bulletList } from '../wrap.ts';
 import { endPause } from './apply.ts';
-import { planFailover, resumeGaps } from './plan.ts';
+import { planFailover, remainingFailoverBlockers } from './plan.ts';
 import { type Change, pauseOf } from './state.ts';
 
 /** Ends the pause that `snapshot` shows, and prints the result. */
@@ -24,7 +24,7 @@ export async function resume(
 ): Promise<ExitCode> {
   const changes = pauseOf(snapshot)?.changes ?? [];
   const failures = await endPause(servers, name, changes, isMasterUp(snapshot));
-  const reasons = [...failures, ...resumeGaps(snapshot)];
+  const reasons = [...failures, ...remainingFailoverBlockers(snapshot)];
   const unreachable = addressesOf(snapshot.sentinels.filter((one) => !isQueryable(one)));
   const verdict = reasons.length > 0 ? 'unfinished' : 'resumed';
   output.json({ verdict, name, changes: changes.map(changeJson), reasons, unreachable });

@@ -70,6 +70,7 @@ export function planLines(
   ];
 }
 
+/** The displayed name of each step. The keys appear in the `--json` output. */
 const titles: Readonly<Record<Action, string>> = {
   claim: 'lock',
   prefer: 'set priorities',

@@ -278,7 +278,7 @@ export class Engine {
       onChange: this.advance,
       onWaiting,
       isEnding: () => this.#state !== 'open' || this.session.hasQuit,
-      mayOutliveLoss: () =>
+      staysOpenAfterDisconnect: () =>
         this.#reads !== undefined && inFlight !== 'close' && this.session.isPlain && this.#isMasterDrained,
       onDisconnect: (error) =>
         reconnect ? this.#client.onDisconnect(error) : void (this.#deferredLoss = error),

@@ -10,7 +10,7 @@ import type { Upstream } from './upstream.ts';
 
 type Shared = Pick<
   RecoveryContext,
-  'session' | 'requests' | 'replies' | 'isEnding' | 'mayOutliveLoss' | 'onDisconnect'
+  'session' | 'requests' | 'replies' | 'isEnding' | 'staysOpenAfterDisconnect' | 'onDisconnect'
 >;
 
 export interface LinkOwner extends DialerOwner, Shared {

@@ -22,7 +22,7 @@ export interface SentinelEntry {
   /** The master names with a query in flight. `again`: an event arrived meanwhile, so the query must be repeated. */
   readonly pendingQueries: Map<string, 'once' | 'again'>;
   /** Rate limits by master name, because each event triggers a topology update and a query. */
-  readonly notices: Map<string, RateLimiter>;
+  readonly eventLimiters: Map<string, RateLimiter>;
   /** The master names whose last report was partial. Such servers only emulate Sentinel and publish no events. */
   readonly incomplete: Set<string>;
   /** When each kind of error was last reported to listeners. */
@@ -39,7 +39,7 @@ export function newEntry(
     error: undefined,
     peers: new Map(),
     pendingQueries: new Map(),
-    notices: new Map(),
+    eventLimiters: new Map(),
     incomplete: new Set(),
     errorReportedAt: new Map(),
   };
@@ -52,17 +52,17 @@ const forgetAfterMs = 60_000;
 const reportAgainAfterMs = 60_000;
 
 /** A failover publishes a few dozen events. */
-const maxNoticesPerSecond = 500;
+const maxEventsPerSecond = 500;
 
 /** Counts an event. Returns an error if the sentinel exceeds the rate limit. */
 export function countNotice(
-  { address, notices }: SentinelEntry,
+  { address, eventLimiters }: SentinelEntry,
   name: string,
 ): SwitchmasterError | undefined {
-  const limiter = notices.get(name) ?? new RateLimiter(maxNoticesPerSecond);
-  notices.set(name, limiter);
+  const limiter = eventLimiters.get(name) ?? new RateLimiter(maxEventsPerSecond);
+  eventLimiters.set(name, limiter);
   if (limiter.take(now())) return undefined;
-  const message = `Sentinel ${formatAddress(address)} sent more than ${maxNoticesPerSecond} events for master '${name}' in one second. Reconnecting.`;
+  const message = `Sentinel ${formatAddress(address)} sent more than ${maxEventsPerSecond} events for master '${name}' in one second. Reconnecting.`;
   return new SwitchmasterError('PROTOCOL_ERROR', message);
 }
 

@@ -54,7 +54,7 @@ const addressMark = Symbol.for('switchmaster.address');
  */
 export class FakeResolver implements Resolver {
   readonly name: string;
-  /** The arguments of every `suspect()` call. */
+  /** The connection failures that clients have reported with `suspect()`. */
   readonly suspicions: { readonly address: NodeAddress; readonly error: unknown }[] = [];
   readonly #followers = new Set<Follower>();
   readonly #listeners = new Map<string, Set<(event: never) => void>>();
@@ -88,7 +88,7 @@ export class FakeResolver implements Resolver {
     return this.#topology;
   }
 
-  /** Simulates the start of a failover: followers hold their commands. */
+  /** Simulates the start of a failover: clients queue their commands. */
   hold(reason: HoldReason = 'failover'): void {
     if (this.#hold || this.#isClosed) return;
     const [candidate] = this.#topology.replicas;
@@ -110,7 +110,7 @@ export class FakeResolver implements Resolver {
   }
 
   /**
-   * Simulates the end of a failover: followers move to the new master.
+   * Simulates the end of a failover: clients move to the new master.
    *
    * @param to Default: the first replica. The old master becomes the last replica.
    */
@@ -145,7 +145,7 @@ export class FakeResolver implements Resolver {
     return master;
   }
 
-  /** Simulates an aborted failover: followers resume on the same master. */
+  /** Simulates an aborted failover: clients resume on the same master. */
   release(reason: ReleaseReason = 'aborted'): void {
     if (!this.#hold) return;
     const heldMs = Date.now() - this.#hold.at;
@@ -163,8 +163,13 @@ export class FakeResolver implements Resolver {
   }
 
   /** Overrides fields of `topology`, such as `{ minority: true }`. Only the `topology` event is emitted. */
-  know(topology: Partial<TopologySnapshot>): void {
+  setTopology(topology: Partial<TopologySnapshot>): void {
     this.#change(topology);
+  }
+
+  /** @deprecated Use {@link setTopology}. */
+  know(topology: Partial<TopologySnapshot>): void {
+    this.setTopology(topology);
   }
 
   diagnose(): SwitchmasterError | undefined {
@@ -255,7 +260,7 @@ export class FakeResolver implements Resolver {
 
   #master(): NodeAddress {
     const { master } = this.#topology;
-    if (!master) throw new Error('The FakeResolver has no master. Set one with know({ master }).');
+    if (!master) throw new Error('The FakeResolver has no master. Set one with setTopology({ master }).');
     return master;
   }
 

@@ -18,7 +18,7 @@ import { planRecovery, type Evidence } from './plan.ts';
 import { failQueuedWaits } from './queued-waits.ts';
 import { settle } from './settle.ts';
 
-/** The parts of an engine that a recovery works on. */
+/** The state and callbacks of the client's connection that a recovery needs. */
 export interface RecoveryContext {
   readonly resolver: Resolver;
   readonly options: EngineOptions;
@@ -29,7 +29,7 @@ export interface RecoveryContext {
   /** Whether the client has closed its side. */
   readonly isEnding: () => boolean;
   /** Whether the stream may stay open after the loss of an idle connection. */
-  readonly mayOutliveLoss: () => boolean;
+  readonly staysOpenAfterDisconnect: () => boolean;
   readonly willResend: Evidence['willResend'];
   readonly nextChange: () => Promise<void>;
   /** Called when the server connection is lost but the stream stays open. */
@@ -110,7 +110,7 @@ function wasPromoted({ address }: Upstream, { topology: { candidate } }: Resolve
 
 function mayContinueAfter(cause: Cause, old: Upstream, context: RecoveryContext): boolean {
   if (context.isEnding() || old.isPassthrough || !context.session.canMove) return false;
-  return cause !== 'lost' || context.options.reconnect === true || context.mayOutliveLoss();
+  return cause !== 'lost' || context.options.reconnect === true || context.staysOpenAfterDisconnect();
 }
 
 async function dialNext(cause: Cause, dialer: Dialer): Promise<Upstream | undefined> {
@@ -129,7 +129,7 @@ async function gatherEvidence(
   old.socket?.resume();
   if (isMove && !old.isBlocked && (replies.length > 0 || !old.isIdle))
     old.probe((offset) => (finalOffset = offset));
-  const fellSilent = await drain(old, nextChange);
+  const stoppedReplying = await drain(old, nextChange);
   let evidence: Evidence = {
     isSafe: (readAt) => old.isSafe(readAt),
     willResend,
@@ -137,13 +137,13 @@ async function gatherEvidence(
     promotedAt: undefined,
     finalOffset: undefined,
   };
-  const hasDoubt = (): boolean =>
+  const hasUnknownOutcome = (): boolean =>
     planRecovery(unsettled(old, replies.toArray()), session, evidence).some(
       (action) => action === 'in-doubt' || action === 'reject',
     );
-  if (isMove && fellSilent && lastFailover(resolver).phases.downAt === undefined && hasDoubt())
+  if (isMove && stoppedReplying && lastFailover(resolver).phases.downAt === undefined && hasUnknownOutcome())
     evidence = { ...evidence, wasSilent: await confirmSilence(old, nextChange) };
-  if (!isMove || !hasDoubt()) return evidence;
+  if (!isMove || !hasUnknownOutcome()) return evidence;
   const promotedAt = await promotionOffset(next);
   return { ...evidence, promotedAt, finalOffset };
 }
