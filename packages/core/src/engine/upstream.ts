@@ -6,7 +6,7 @@ import {
 } from '../adapter/following-connection.ts';
 import { ReplyGate } from '../adapter/reply-gate.ts';
 import type { NodeAddress } from '../address.ts';
-import { now } from '../clock.ts';
+import { nextTick, now } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { notePollAfter } from '../resolver/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
@@ -208,6 +208,7 @@ export class Upstream implements ConnectionOwner {
       server: this.#server,
       isReplica: this.#isReplica,
       sentAt: now(),
+      yieldedAt: -Infinity,
       before: undefined,
       after: undefined,
     };
@@ -225,7 +226,7 @@ export class Upstream implements ConnectionOwner {
     });
   }
 
-  #write(exchanges: readonly Exchange[], { sentAt }: Batch): void {
+  #write(exchanges: readonly Exchange[], batch: Batch): void {
     const output = new ByteRanges();
     let blocker: Exchange | undefined;
     for (const exchange of exchanges) {
@@ -236,7 +237,8 @@ export class Upstream implements ConnectionOwner {
     }
     const bytes = output.take();
     if (bytes) this.socket?.write(bytes);
-    this.#flow.sent(exchanges.length, sentAt, blocker);
+    this.#flow.sent(exchanges.length, batch.sentAt, blocker);
+    nextTick(() => (batch.yieldedAt = now()));
   }
 
   #receive(chunk: Buffer): void {
@@ -247,7 +249,7 @@ export class Upstream implements ConnectionOwner {
       this.reader.isBetweenMessages && !this.#mayReadAgain && !this.#session.receivesPushes;
     this.#mayReadAgain = chunk.length >= fullChunkBytes;
     this.reader.read(chunk, readAt);
-    if (startsMessage && first?.reply) notePollAfter(first.batch.sentAt);
+    if (startsMessage && first?.reply) notePollAfter(first.batch.yieldedAt);
     this.#flow.received(this.reader.answered, readAt, first);
     this.#owner.onChange();
   }

@@ -3,7 +3,7 @@ import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
 import { now } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
 import { applyDueHolds } from './due-holds.ts';
-import { polledThrough, refreshPollClock } from './poll-clock.ts';
+import { notePollAfter, polledThrough, refreshPollClock } from './poll-clock.ts';
 
 /*
  * Estimates how long sentinel events may have been waiting unread in their sockets, so that clients do not write right
@@ -132,6 +132,7 @@ export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolea
 
 function sampleBeforePoll(): void {
   state.beforeRead = takeSample();
+  notePollAfter(now());
 }
 
 /** To be called at each event of a failover whose promotion is still to come. */

@@ -11,7 +11,7 @@ export const request = (line: string): Request => createRequest(line.split(' '))
 export const lineOf = ({ sent }: Exchange): string => argsOf(sent).join(' ');
 
 export function batchAt(server: string, sentAt: number = 0): Batch {
-  return { server, isReplica: false, sentAt, before: undefined, after: undefined };
+  return { server, isReplica: false, sentAt, yieldedAt: sentAt, before: undefined, after: undefined };
 }
 
 export function exchangeOf(line: string): Exchange {
