@@ -62,7 +62,10 @@ interface LagState {
   late: 'write' | 'wait' | 'excused';
 }
 
-const takeSample = (): Sample => ({ at: performance.now(), idleMs: performance.nodeTiming.idleTime });
+/** Deno does not report the idle time, so all time counts as busy there. */
+const idleTime = (): number => performance.nodeTiming.idleTime || 0;
+
+const takeSample = (): Sample => ({ at: performance.now(), idleMs: idleTime() });
 const state = shared('news', (): LagState => {
   const start = takeSample();
   return {
@@ -158,7 +161,7 @@ export function msSinceLastPoll(): number {
   if (!state.isWatching) return 0;
   const { at, idleMs } = state.readUntil;
   const sinceMs = performance.now() - at;
-  return sinceMs < 1 ? sinceMs : Math.max(0, sinceMs - (performance.nodeTiming.idleTime - idleMs));
+  return sinceMs < 1 ? sinceMs : Math.max(0, sinceMs - (idleTime() - idleMs));
 }
 
 /** Whether unread sentinel events may be too old to write without reading them first. */
@@ -175,12 +178,16 @@ export function mustWait(hasWaited: boolean): boolean {
   return isLagging() && (!hasWaited || isPromotionExpected());
 }
 
+/** Deno delivers socket data only some iterations after a stall, so `setImmediate()` is too early there. */
+const scheduleAfterPoll: (run: () => void) => void =
+  'deno' in process.versions ? (run) => setTimeout(run, 2) : (run) => setImmediate(run);
+
 /**
  * Calls `run` after the next I/O poll. If the lag persists, waits up to `retries` more iterations, or for as long as a
  * promotion is expected.
  */
 export function afterNextPoll(run: () => void, retries: number = 1): void {
-  setImmediate(() => {
+  scheduleAfterPoll(() => {
     applyDueHolds();
     if (isLagging() && (retries > 0 || isPromotionExpected())) afterNextPoll(run, retries - 1);
     else run();
