@@ -25,7 +25,7 @@ export interface UpstreamOwner {
   readonly held?: () => HeldCommands;
   /** Called when the header of a message for the client has been read. */
   readonly onMessage: (reply: Reply) => void;
-  /** Called when replies arrive, capacity changes, a hold starts or ends, or the connection ends. */
+  /** Called when replies arrive, capacity changes, sending is paused or resumed, or the connection ends. */
   readonly onChange: () => void;
   readonly onWaiting?: ((reason: SwitchmasterError) => void) | undefined;
 }
@@ -249,6 +249,7 @@ export class Upstream implements ConnectionOwner {
       this.reader.isBetweenMessages && !this.#mayReadAgain && !this.#session.receivesPushes;
     this.#mayReadAgain = chunk.length >= fullChunkBytes;
     this.reader.read(chunk, readAt);
+    // This reply shows that the event loop has polled for I/O since the batch was written.
     if (startsMessage && first?.reply) notePollAfter(first.batch.yieldedAt);
     this.#flow.received(this.reader.answered, readAt, first);
     this.#owner.onChange();

@@ -8,7 +8,7 @@ import type { Observation, Topology } from './topology.ts';
 export function finishWithinMs({ hold, settings }: Topology, observation: Observation): number | undefined {
   if (observation.type !== 'notice' || hold || settings.holdTimeoutMs === undefined) return undefined;
   if (observation.notice.kind === 'begun') return 40;
-  // The hold begins about 10 ms before the promotion.
+  // Clients start to queue commands about 10 ms before the promotion.
   return observation.notice.kind === 'failover' && observation.notice.stage === 'selected' ? 10 : undefined;
 }
 

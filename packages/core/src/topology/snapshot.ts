@@ -9,7 +9,7 @@ import type { Topology } from './topology.ts';
  *
  * - `discovering`: no master is known yet.
  * - `following`: the master is known, and traffic flows to it.
- * - `holding`: traffic is held.
+ * - `holding`: clients queue their commands.
  * - `provisional`: clients moved to a promoted replica, and a majority of the sentinels has not confirmed it yet.
  * - `closed`: the resolver was closed.
  */
