@@ -118,7 +118,11 @@ test('a planned failover fails no request, even if the other side moves later', 
   const results: Promise<unknown>[] = [];
   try {
     expect(await double(proxy, 1)).toBe(2);
-    const timer = setInterval(() => results.push(double(proxy, 21, 10_000).catch(String)), 2);
+    const timer = setInterval(() => {
+      // A busy process makes it likely that the hold begins between a message's check and its write.
+      for (const end = performance.now() + 3; performance.now() < end;);
+      results.push(double(proxy, 21, 10_000).catch(String));
+    }, 1);
     onTestFinished(() => clearInterval(timer));
     const old = await cluster.master();
     await cluster.failover();

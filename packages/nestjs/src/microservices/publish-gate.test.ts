@@ -11,7 +11,12 @@ async function gateAfterMove(
   const gate = new PublishGate(client);
   const sent: string[] = [];
   const publish = (message: string): void =>
-    gate.publish('channel', Promise.resolve(2), () => sent.push(message));
+    gate.publish(
+      'channel',
+      Promise.resolve(2),
+      () => sent.push(message),
+      () => {},
+    );
   publish('before');
   await Promise.resolve();
   client.emit('ready');
@@ -42,4 +47,28 @@ test.each([
   publish('after');
   expect(sent).toEqual(['before']);
   await vi.waitUntil(() => sent.includes('after'), 10_000);
+});
+
+test.each([
+  ['after a failover', true, ['before', 'raced', 'raced again', 'later']],
+  ['without a failover', false, ['before', 'raced', 'later']],
+])('a message that reaches no subscriber %s', async (_, hasMoved, expected) => {
+  const call = async (): Promise<unknown> => ['channel', 1];
+  const client = Object.assign(new EventEmitter(), { status: 'ready', call });
+  const gate = new PublishGate(client);
+  const sent: string[] = [];
+  const publish = (message: string, receivers: number): void =>
+    gate.publish(
+      'channel',
+      Promise.resolve(receivers),
+      () => sent.push(message),
+      () => sent.push(`${message} again`),
+    );
+  publish('before', 1);
+  await Promise.resolve();
+  publish('raced', 0);
+  if (hasMoved) client.emit('ready');
+  publish('later', 1);
+  await vi.waitUntil(() => sent.includes('later'), 10_000);
+  expect(sent).toEqual(expected);
 });

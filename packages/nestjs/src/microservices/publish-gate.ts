@@ -19,6 +19,9 @@ export interface Publisher {
   on(event: 'ready', listener: () => void): unknown;
 }
 
+/** Missed messages are older than delayed ones, so they are sent first. */
+type Queue = Readonly<Record<'missed' | 'delayed', (() => void)[]>>;
+
 /**
  * Delays messages after a failover until their subscribers have reached the new master too. Each process
  * reconnects independently, and Redis drops a message that is published before its subscriber has
@@ -28,7 +31,7 @@ export class PublishGate {
   readonly #client: Publisher;
   /** How many subscribers received the last message of each channel. */
   readonly #receivers = new Map<string, number>();
-  #queue: (() => void)[] | undefined;
+  #queue: Queue | undefined;
   #waitUntil = 0;
 
   constructor(client: Publisher) {
@@ -38,23 +41,35 @@ export class PublishGate {
     });
   }
 
-  /** Calls `send` now or after the failover, in order. `reply` is the result of the `PUBLISH`. */
-  publish(channel: string, reply: Promise<unknown>, send: () => void): void {
-    reply.then((count) => this.#record(channel, Number(count))).catch(() => {});
-    if (this.#queue) this.#queue.push(send);
-    else if (!this.#isMoving()) send();
-    else {
-      this.#queue = [send];
-      void this.#flushWhenSubscribed();
-    }
+  /**
+   * Calls `send` now or after the failover, in order. `reply` is the result of the `PUBLISH`. `resend` is called if the
+   * message was sent just before a failover, and reached the new master before any of its subscribers.
+   */
+  publish(channel: string, reply: Promise<unknown>, send: () => void, resend: () => void): void {
+    const isDelayed = this.#queue !== undefined || this.#isMoving();
+    const onReply = (count: number): void => {
+      const wasMissed = count === 0 && !isDelayed && this.#receivers.has(channel) && this.#isMoving();
+      if (wasMissed) this.#startQueue().missed.push(resend);
+      else this.#record(channel, count);
+    };
+    reply.then((count) => onReply(Number(count))).catch(() => {});
+    if (isDelayed) this.#startQueue().delayed.push(send);
+    else send();
   }
 
   /** Sends the delayed messages at once. */
   flush(): void {
-    const queue = this.#queue ?? [];
+    const { missed = [], delayed = [] } = this.#queue ?? {};
     this.#queue = undefined;
     this.#waitUntil = 0;
-    for (const send of queue) send();
+    for (const send of [...missed, ...delayed]) send();
+  }
+
+  #startQueue(): Queue {
+    if (this.#queue) return this.#queue;
+    const queue = (this.#queue = { missed: [], delayed: [] });
+    void this.#flushWhenSubscribed();
+    return queue;
   }
 
   #isMoving(): boolean {

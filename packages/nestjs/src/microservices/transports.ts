@@ -132,7 +132,9 @@ function patchClient(client: TransportClient): TransportClient {
     sendCommand: (command: Command, ...rest: unknown[]) => {
       command.promise?.catch(() => {});
       if (command.name !== 'publish' || !command.promise) return sendCommand(command, ...rest);
-      gate.publish(String(command.args[0]), command.promise, () => sendCommand(command, ...rest));
+      // The name in upper case bypasses the gate.
+      const resend = (): void => void client.call('PUBLISH', ...(command.args as string[])).catch(() => {});
+      gate.publish(String(command.args[0]), command.promise, () => sendCommand(command, ...rest), resend);
       return command.promise;
     },
     quit: async () => {
