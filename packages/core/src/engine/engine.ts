@@ -202,10 +202,13 @@ export class Engine {
     const { master } = this;
     // The server runs these if the blocking command returns at once.
     if (master?.isBlocked && master === this.#link.ready) this.#sender.flush(master);
-    const hasQueued = this.requests.peek() !== undefined;
+    const first = this.requests.peek();
+    const hasQueued = first !== undefined;
+    // The client may have exited, so a blocking command must not wait for a server and take an item later.
+    const mayWait = !this.#hasConnected && first?.command.isBlocking === false;
     // Half-close the socket: the server then cancels the blocked command and still sends all earlier replies.
     if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.socket?.end();
-    else if (this.#isDrained && (!hasQueued || (this.#hasConnected && this.isHeld))) this.close();
+    else if (this.#isDrained && (!hasQueued || (this.isHeld && !mayWait))) this.close();
   }
 
   /** Limits how long queued commands wait for a server. */

@@ -257,3 +257,12 @@ test('end() sends the commands behind a blocking command that returns at once', 
   await replies;
   await eventually(async () => expect(await connect().send('GET after-pop')).toBe('$4|3000'));
 });
+
+test('a blocking command is not sent if the client ends before a server is reached', async () => {
+  const { send } = connect();
+  await send('RPUSH kept a');
+  const gone = connect();
+  const reply = gone.send('BLPOP kept 0');
+  gone.stream.end();
+  expect([await reply, await send('LLEN kept')]).toEqual(['closed', ':1']);
+});
