@@ -182,7 +182,11 @@ describe('passwords for servers that require none', () => {
       await using resolver = fastResolver({ ...options, roleIntervalMs: 100 + times });
       expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     }
-    expect(warn.mock.calls.map(([message]) => message)).toEqual([
+    // An earlier test may already have caused the process's one warning about sentinels.
+    const messages = warn.mock.calls.map(([message]) => String(message));
+    const ofSentinels = messages.filter((message) => message.startsWith('Sentinel '));
+    expect(ofSentinels.length).toBeLessThanOrEqual(1);
+    expect(messages.filter((message) => !ofSentinels.includes(message))).toEqual([
       expect.stringMatching(/^Node \S+ does not require a password, so the configured one is not used\.$/),
     ]);
     warn.mockRestore();
