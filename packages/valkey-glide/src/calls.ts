@@ -86,7 +86,7 @@ export class Calls {
       if (change < 0) cancel?.();
     };
     count(1);
-    new Promise((settle) => settle(call())).then(
+    attempt(call).then(
       (reply) => (count(-1), resolve(reply)),
       (error: unknown) => (count(-1), reject(this.#translate(error))),
     );
@@ -116,6 +116,15 @@ export class Calls {
 
   #rejectWaiting(error: unknown): void {
     for (const call of this.#waiting) call.reject(error);
+  }
+}
+
+/** Some methods of GLIDE throw synchronously. */
+function attempt(call: () => unknown): Promise<unknown> {
+  try {
+    return Promise.resolve(call());
+  } catch (error) {
+    return Promise.reject(error);
   }
 }
 

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers';
 import { after, now } from '../clock.ts';
+import { isNode } from '../runtime.ts';
 
 /*
  * Tracks the time up to which all incoming data, including sentinel events, has been processed. Node.js polls all
@@ -8,11 +9,6 @@ import { after, now } from '../clock.ts';
  */
 
 const scheduleImmediate = setImmediate;
-
-/**
- * Bun and Deno only emulate the event-loop phases of Node.js, so only a full iteration proves that a poll has happened.
- */
-const hasNodePhases = !('deno' in process.versions) && !('bun' in process.versions);
 
 /** How often the bound is refreshed while a promotion is expected. */
 const refreshMs = 2;
@@ -31,10 +27,10 @@ export function polledThrough(): number {
 
 /**
  * Records that the current I/O poll started after `at`, for example because it delivered the reply to a command sent at
- * that time.
+ * that time. On Bun and Deno, only a full iteration proves that a poll has happened.
  */
 export function notePollAfter(at: number): void {
-  if (hasNodePhases && at > beforePoll) beforePoll = at;
+  if (isNode && at > beforePoll) beforePoll = at;
 }
 
 /** Advances {@link polledThrough} in the next check phase, and then calls `callback`. */

@@ -5,6 +5,7 @@ import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from './permissions.ts';
+import { sharedReadBuffer } from './read-buffer.ts';
 import type { CredentialsSource } from './credentials.ts';
 
 /** The validated connection options for either the sentinels or the nodes. */
@@ -113,8 +114,11 @@ function ignore(): void {}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFunction): Socket {
   const { address, tls } = endpoint;
-  if (!tls) return connectTcp({ host, port, lookup });
-  return connectTls({ host, port, ...serverName(host, address.host), ...tls, lookup });
+  const target = { host, port, ...sharedReadBuffer(() => socket) };
+  const socket: Socket = tls
+    ? connectTls({ ...target, ...serverName(host, address.host), ...tls, lookup })
+    : connectTcp({ ...target, lookup });
+  return socket;
 }
 
 /** The first host that is not an IP address, since SNI allows only host names. */

@@ -1,4 +1,5 @@
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
+import { commandAt } from './command-name.ts';
 
 /** Command arguments, decoded as Latin-1 so that binary data is preserved. */
 export type Args = readonly string[];
@@ -57,16 +58,21 @@ export function parseRequest(source: Buffer, from: number): Request | Incomplete
   const count = numberAt(source, from + 1, maxArgs);
   if (count < 0) return invalidOrIncomplete(count, source, from);
   let at = lineEnd(source, from);
-  let name = '';
+  let nameFrom = at;
+  let nameLength = 0;
   for (let index = 0; index < count; index++) {
     if (at >= source.length) return { minLength: at - from + (count - index) * shortestArg };
     const length = source[at] === dollar ? numberAt(source, at + 1, maxArgLength) : malformed;
     if (length < 0) return invalidOrIncomplete(length, source, from);
     at = lineEnd(source, at);
-    if (index === 0) name = source.toString('latin1', at, at + Math.min(length, maxNameLength));
+    if (index === 0) {
+      nameFrom = at;
+      nameLength = Math.min(length, maxNameLength);
+    }
     at += length + 2;
   }
-  return at > source.length ? { minLength: at - from } : requestAt(commandInfo(name), source, from, at);
+  if (at > source.length) return { minLength: at - from };
+  return requestAt(commandAt(source, nameFrom, nameLength), source, from, at);
 }
 
 /** Returns the rest of `source` as one invalid request. Used after a protocol error. */

@@ -74,14 +74,15 @@ export class RequestQueue {
     this.#unparsedBytes -= length;
     this.#minLength = 1;
     this.#at = request.to;
-    if (this.#at === this.#source.length) [this.#source, this.#at] = [empty, 0];
+    if (this.#at === this.#source.length) this.#setSource(empty);
     if (isBlank(request)) this.bytes -= length;
     else this.#parsed.push(request);
   }
 
   #refill(): void {
     let length = this.#source.length - this.#at;
-    const parts = length > 0 ? [this.#source.subarray(this.#at)] : [];
+    if (length === 0) return this.#setSource(this.#chunks.shift() ?? empty);
+    const parts = [this.#source.subarray(this.#at)];
     // Doubling keeps the copying linear for a command with very many arguments.
     const wanted = Math.max(this.#minLength, 2 * length);
     while (length < wanted && this.#chunks.length > 0) {
@@ -89,7 +90,11 @@ export class RequestQueue {
       parts.push(chunk);
       length += chunk.length;
     }
-    this.#source = parts.length === 1 ? (parts[0] ?? empty) : Buffer.concat(parts, length);
+    this.#setSource(Buffer.concat(parts, length));
+  }
+
+  #setSource(source: Buffer): void {
+    this.#source = source;
     this.#at = 0;
   }
 }

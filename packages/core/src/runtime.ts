@@ -1,0 +1,2 @@
+/** `false` on Bun and Deno, which only emulate the event loop and the sockets of Node.js. */
+export const isNode: boolean = !('deno' in process.versions) && !('bun' in process.versions);
