@@ -16,6 +16,8 @@ import {
 } from './selectors.ts';
 import type { Change, Failover, HoldCause, Topology } from './topology.ts';
 
+const promotionReasons: ReadonlySet<HoldReason> = new Set(['failover', 'announced']);
+
 /** Holds traffic while there is a cause whose timeout has not expired, and releases it otherwise. */
 export function holdOrRelease(t: Topology, now: number, emit: (change: Change) => void): Topology {
   const { hold, master } = t;
@@ -28,12 +30,13 @@ export function holdOrRelease(t: Topology, now: number, emit: (change: Change) =
   }
   // This hold has no timeout, so the application needs an error that explains the wait.
   if (cause?.id === replacedId && hold?.id !== replacedId) emit({ type: 'fault' });
-  if (cause && hold) return { ...next, hold: { ...cause, heldSince: hold.heldSince } };
+  const awaitsPromotion = causes.some(({ reason, until }) => until > now && promotionReasons.has(reason));
+  if (cause && hold) return { ...next, hold: { ...cause, heldSince: hold.heldSince, awaitsPromotion } };
   if (cause) {
     emit({ type: 'hold', reason: cause.reason, master, candidate: t.failover?.candidate });
     // Waiting for replicas belongs to the failover that has just ended.
     const phases = cause.reason === 'few-replicas' ? t.phases : { ...currentPhases(t), heldAt: now };
-    return { ...next, hold: { ...cause, heldSince: now }, phases };
+    return { ...next, hold: { ...cause, heldSince: now, awaitsPromotion }, phases };
   }
   if (hold) {
     const reason = releaseReason(t, now >= hold.until);

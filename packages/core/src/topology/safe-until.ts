@@ -12,7 +12,7 @@ const marginMs = 3;
  */
 export function safeUntil(t: Topology): number {
   const { hold, failover } = t;
-  if (hold?.reason !== 'failover' && hold?.reason !== 'announced') return Infinity;
+  if (!hold?.awaitsPromotion) return Infinity;
   if (failover?.selectedAt === undefined) return -Infinity;
   const dueAt = promotionDueAt(t, failover);
   // If the leader's tick interval is unknown, `dueAt` is only the time at which this process read the event. Assume the

@@ -158,6 +158,13 @@ export interface HoldCause {
   readonly until: number;
 }
 
+/** The current hold, with the cause that has precedence. */
+export interface Hold extends HoldCause {
+  readonly heldSince: number;
+  /** Whether any of the causes is a promotion that is pending, or may have happened. */
+  readonly awaitsPromotion?: boolean;
+}
+
 /** A node's last reply. `at` is when it arrived, and `since` is when the role last changed. */
 export type RoleReport = (NodeRole | Unreachable) & {
   readonly address: NodeAddress;
@@ -226,7 +233,7 @@ export interface Topology {
   readonly failoverStart: { readonly leader: string; readonly at: number } | undefined;
   readonly failover: Failover | undefined;
   readonly provisional: Provisional | undefined;
-  readonly hold: (HoldCause & { readonly heldSince: number }) | undefined;
+  readonly hold: Hold | undefined;
   /** All current causes for a hold, including those whose timeout has expired. */
   readonly holdCauses: readonly HoldCause[];
   /** When the rules were last applied. */

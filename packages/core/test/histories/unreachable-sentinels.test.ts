@@ -1,3 +1,5 @@
+import { expect, test } from 'vitest';
+import { safeUntil } from '../../src/topology/safe-until.ts';
 import {
   A,
   B,
@@ -17,6 +19,8 @@ import {
   start,
   promoted,
   promotedChanges,
+  runHistory,
+  type ObservationAt,
 } from './history.ts';
 
 cases('stale masters', [
@@ -173,3 +177,13 @@ cases('minority', [
     ],
   },
 ]);
+
+test('a minority hold does not hide a failover from the reply check', () => {
+  const safeUntilAfter = (...events: ObservationAt[]): number =>
+    safeUntil(
+      runHistory([...settled, [100, lost('s1'), lost('s2')], [2000, tick, ...events]], { onMinority: 'hold' })
+        .end,
+    );
+  expect(safeUntilAfter()).toBe(Infinity);
+  expect(safeUntilAfter(reports('s3', B, 2))).toBe(-Infinity);
+});
