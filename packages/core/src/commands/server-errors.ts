@@ -9,14 +9,16 @@ export type Refusal = 'not-master' | 'no-replicas';
 /** Matches the prefix that `EXEC`, or a script on an older server, adds to the original error. */
 const wrapped = String.raw`^(?:EXECABORT Transaction discarded because of: |ERR Error running script .* -)?`;
 
-/**
- * Matches the server's `READONLY` messages and not only the code, because a script can return that code after it has
- * written.
- */
-const notMaster = new RegExp(
-  `${wrapped}(?:READONLY (?:You can't write|Can ?not run script)|REDIRECT |MASTERDOWN |LOADING |UNBLOCKED .*instance state changed)`,
-);
-const noReplicas = new RegExp(`${wrapped}NOREPLICAS `);
+/** The server's messages are matched, and not only their codes, because a script can return any code after it has written. */
+const notMasterMessages = [
+  "READONLY (?:You can't write|Can ?not run script)",
+  String.raw`REDIRECT \S*:\d+\b`,
+  'MASTERDOWN Link with',
+  String.raw`LOADING \w+ is loading`,
+  'UNBLOCKED .*instance state changed',
+];
+const notMaster = new RegExp(`${wrapped}(?:${notMasterMessages.join('|')})`);
+const noReplicas = new RegExp(`${wrapped}NOREPLICAS Not enough good`);
 
 /** Classifies the text of an error reply. Returns `undefined` if the error is unrelated to a failover. */
 export function classifyServerError(text: string): Refusal | undefined {

@@ -47,7 +47,12 @@ test.each([
   ['LOADING Redis is loading the dataset in memory', 'not-master'],
   ['NOREPLICAS Not enough good replicas to write.', 'no-replicas'],
   ['UNBLOCKED client unblocked via CLIENT UNBLOCK', undefined],
+  ["MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.", 'not-master'],
   ['READONLY by choice', undefined],
+  ['LOADING the entry, try again', undefined],
+  ['REDIRECT to the login page', undefined],
+  ['MASTERDOWN says the script', undefined],
+  ['NOREPLICAS of this document', undefined],
   ['WRONGPASS invalid username-password pair', undefined],
   ['WRONGTYPE Operation against a key holding the wrong kind of value', undefined],
 ])('%s is classified as %s', (error, refusal) => {

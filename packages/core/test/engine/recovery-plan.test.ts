@@ -63,8 +63,8 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
 
   [`SET a 1 => ${readonly}, GET a => $-1, SET b 1`, {}, 'resend resend resend'],
   ['SET a 1 => -REDIRECT 10.0.0.2:6379', {}, 'resend'],
-  ['SET a 1 => -NOREPLICAS no, SET b 1', {}, 'resend in-doubt'],
-  ['SET a 1 => -NOREPLICAS no, SET a 2 => +OK!', {}, 'deliver deliver'],
+  ['SET a 1 => -NOREPLICAS Not enough good replicas, SET b 1', {}, 'resend in-doubt'],
+  ['SET a 1 => -NOREPLICAS Not enough good replicas, SET a 2 => +OK!', {}, 'deliver deliver'],
   ['EVAL script 0 => -READONLY by choice', {}, 'deliver'],
 
   ['MULTI => +OK, SET a 1 => +QUEUED, SET b 1', {}, 'deliver deliver resend'],
