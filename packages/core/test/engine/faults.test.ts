@@ -144,3 +144,21 @@ test('WATCH and EVALSHA survive a failover without permission for DISCARD and EV
   const replies = await all('MULTI', 'SET k 1', 'EXEC', 'EXISTS k', load, `EVALSHA ${loaded.slice(-40)} 0`);
   expect(replies).toEqual(['+OK', '+QUEUED', '*-1', ':0', loaded, ':1']);
 });
+
+test('a transaction aborts if one of its commands times out while it is being restored', async () => {
+  const { master, ports, connect } = await setUp({ replicas: 0 });
+  const relay = await startRelay(master.port, 'MULTI', 0);
+  ports.set(master.port, relay.port);
+  const { stream, send, all } = connect({ reconnect: true, masterTimeoutMs: 1000 });
+  await once(stream, 'connect');
+  await all('CLIENT SETNAME writer', 'MULTI', 'SET first 1');
+  relay.isArmed = true;
+  const [, id = ''] =
+    /^id=(\d+) .* name=writer /m.exec((await master.command('CLIENT', 'LIST')) as string) ?? [];
+  await master.command('CLIENT', 'KILL', 'ID', id);
+  await eventually(() => expect(relay.hasWithheld).toBe(true));
+  expect(await send('SET second 1')).toMatch(/^-TIMED_OUT/);
+  relay.resume();
+  await once(stream, 'move');
+  expect(await all('EXEC', 'EXISTS first')).toEqual([expect.stringMatching(/^-EXECABORT/), ':0']);
+});

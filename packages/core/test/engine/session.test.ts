@@ -41,6 +41,19 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
     ],
   ],
   [
+    'settings that fail inside a transaction',
+    [
+      'SELECT 2',
+      'MULTI',
+      'LRANGE a 0 1',
+      'SELECT 99',
+      'CLIENT SETNAME a',
+      'AUTH wrong',
+      'EXEC => *4|*1|$2|-1|-ERR range|+OK|-WRONGPASS',
+    ],
+    ['SELECT 2', 'CLIENT SETNAME a'],
+  ],
+  [
     'HELLO with options',
     ['HELLO 3 AUTH app secret SETNAME worker', 'HELLO'],
     ['AUTH app secret', 'HELLO 3', 'CLIENT SETNAME worker'],

@@ -1,5 +1,6 @@
 import { ByteRanges } from '../byte-ranges.ts';
 import type { Exchange, Reply } from '../exchange.ts';
+import { elementErrors } from '../protocol/element-errors.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
 import { Queue } from '../queue.ts';
@@ -60,15 +61,7 @@ export class ReplyQueue {
     if (failure) this.#output.add(unconfirmed(exchange.request, failure));
     else if (exchange?.rewriteReply) this.#output.add(exchange.rewriteReply(reply));
     else this.#copy(reply);
-    if (!exchange) return;
-    if (reply.header.type === 'error') this.#session.failed(exchange.request);
-    else if (exchange.sent.command.kind === 'exec' && reply.header.type === 'null')
-      this.#session.failed(exchange.sent);
-    else
-      this.#session.succeeded(
-        exchange.rewriteReply ? exchange.sent : exchange.request,
-        exchange.batch.server,
-      );
+    if (exchange) this.#updateSession(exchange, reply);
   }
 
   /** Outputs a locally generated reply. Call it only when all earlier requests have been answered. */
@@ -99,6 +92,15 @@ export class ReplyQueue {
     return this.#output.take();
   }
 
+  #updateSession({ request, sent, batch, rewriteReply }: Exchange, reply: Reply): void {
+    const session = this.#session;
+    const isExec = sent.command.kind === 'exec';
+    if (reply.header.type === 'error') return session.failed(request);
+    if (isExec && reply.header.type === 'null') return session.failed(sent);
+    const errors = isExec && session.hasQueuedChanges ? elementErrors(reply.toBuffer()) : undefined;
+    session.succeeded(rewriteReply ? sent : request, batch.server, errors);
+  }
+
   #canDeliver(reply: Reply, checks: ReplyChecks): boolean {
     const { exchange, header, readAt } = reply;
     if (!exchange) return !checks.isPassthrough || checks.isSafe(readAt);
@@ -125,7 +127,7 @@ export class ReplyQueue {
   #forwardPartial(reply: Reply, { isDurable }: ReplyChecks): void {
     const { exchange, earlier = [] } = reply;
     if (exchange?.rewriteReply || (isDurable && exchange?.sent.command.effect === 'write')) return;
-    if (!reply.isStreaming && earlier.length < maxBufferedChunks) return;
+    if (!reply.isStreaming && (earlier.length < maxBufferedChunks || this.#session.hasQueuedChanges)) return;
     reply.isStreaming = true;
     this.#copy(reply);
     reply.earlier = undefined;

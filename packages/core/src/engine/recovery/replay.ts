@@ -8,7 +8,8 @@ import type { Upstream } from '../upstream.ts';
 export type CurrentCredentials = () => Credentials | undefined | Promise<Credentials | undefined>;
 
 /**
- * Restores a session on a new connection.
+ * Restores a session on a new connection. Closes the connection if a timeout has meanwhile rejected a command of the
+ * open transaction, because the server would otherwise run the transaction without that command.
  *
  * @throws SwitchmasterError If the server rejects a required command, such as `AUTH` or `SELECT`.
  */
@@ -17,12 +18,16 @@ export async function replaySession(
   session: Session,
   credentials: CurrentCredentials | undefined,
 ): Promise<void> {
+  const { transactionVersion } = session;
   let refusal = await replay(upstream, session);
   if (refusal?.name === 'AUTH' && (await renewPassword(session, credentials)))
     refusal = await replay(upstream, session);
   if (refusal) throw replayError(refusal);
   const error = await upstream.reopenTransaction();
   if (error !== undefined) throw replayError({ name: 'MULTI', error });
+  if (session.transactionVersion === transactionVersion) return;
+  upstream.close();
+  throw new Error('The transaction changed while it was being restored.');
 }
 
 interface ReplayRefusal {

@@ -24,6 +24,8 @@ export class Session {
   hasMoved = false;
   hasQuit = false;
   hasWrittenSinceWait = false;
+  /** Incremented whenever a rejected command changes the transaction. */
+  transactionVersion = 0;
   /** Replies are no longer matched to commands, so later changes to the session are unknown. */
   isPassthrough = false;
   readonly #isStrict: boolean;
@@ -74,8 +76,13 @@ export class Session {
     return this.isMonitoring || !this.subscriptions.isEmpty || this.settings.isTracking;
   }
 
-  /** Applies a request that `server` has run or queued. */
-  succeeded(request: Request, server: string): void {
+  /** Whether the open transaction contains a command that changes the session. */
+  get hasQueuedChanges(): boolean {
+    return this.transaction.some(({ command: { kind } }) => kind === 'setting' || kind === 'client');
+  }
+
+  /** Applies a request that `server` has run or queued. For `EXEC`, `errors` says which queued commands have failed. */
+  succeeded(request: Request, server: string, errors?: readonly boolean[]): void {
     const { kind, effect } = request.command;
     if (effect === 'write' || kind === 'wait') this.hasWrittenSinceWait = kind !== 'wait';
     if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
@@ -83,7 +90,7 @@ export class Session {
     if (kind === 'quit') this.hasQuit = true;
     if (kind === 'script') this.#recordScript(request, server);
     if (kind === 'exec' || kind === 'discard' || kind === 'reset')
-      this.#endTransaction(kind === 'exec', server);
+      this.#endTransaction(kind === 'exec', server, errors);
     if (this.#transaction) this.#queue(request);
     else this.#apply(request);
   }
@@ -101,6 +108,7 @@ export class Session {
    */
   rejected(request: Request): void {
     const { kind } = request.command;
+    if (kind === 'multi' || this.#transaction) this.transactionVersion++;
     if (kind === 'multi') this.#transaction ??= [multi, invalidCommand];
     else if (kind === 'discard') this.#endTransaction(false, '');
     else this.failed(request);
@@ -164,14 +172,15 @@ export class Session {
     else if (request.command.kind !== 'data') this.#isTiedToServer = true;
   }
 
-  #endTransaction(hasRun: boolean, server: string): void {
+  #endTransaction(hasRun: boolean, server: string, errors?: readonly boolean[]): void {
     const queued = this.#transaction;
     if (!queued) return;
     this.#transaction = undefined;
     this.#transactionBytes = 0;
     this.isWatching = false;
     this.#caching = undefined;
-    if (hasRun) for (const request of queued.slice(1)) this.succeeded(request, server);
+    const succeeded = hasRun ? queued.slice(1).filter((_, index) => !errors?.[index]) : [];
+    for (const request of succeeded) this.succeeded(request, server);
   }
 
   #reset(): void {
