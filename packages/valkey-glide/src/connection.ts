@@ -72,6 +72,11 @@ export class Connection {
     );
   }
 
+  /** GLIDE reconnects with the password of the application's last `AUTH` or `HELLO`, but the listener requires its secret. */
+  async restoreSecret(): Promise<void> {
+    if (!usesIam(this.#options)) await this.client?.updateConnectionPassword(this.#listener.secret);
+  }
+
   /** Commands that GLIDE has already taken get `graceMs` to reach the server. */
   close(message: string, graceMs: number): void {
     this.#closing.abort();

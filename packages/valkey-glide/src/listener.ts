@@ -77,16 +77,8 @@ export class PrivateListener {
       .setTimeout(greetingTimeoutMs, () => socket.destroy());
   }
 
-  /**
-   * Accepts the secret, and also the client's own password, with which GLIDE reconnects after the application has sent
-   * `AUTH`.
-   */
   #accepts(password: string): boolean {
-    const digest = (bytes: Buffer): Buffer => createHash('sha256').update(bytes).digest();
-    const given = digest(Buffer.from(password, 'latin1'));
-    return [this.secret, this.#owner.credentials()?.password].some(
-      (known) => known && timingSafeEqual(given, digest(Buffer.from(known))),
-    );
+    return timingSafeEqual(hash(password), hash(this.secret));
   }
 
   #connect(socket: Socket): FailoverStream {
@@ -105,6 +97,10 @@ export class PrivateListener {
     stream.on('error', () => {}).on('close', () => socket.destroySoon());
     return stream.on('data', (chunk: Buffer) => socket.writable && socket.write(chunk));
   }
+}
+
+function hash(text: string): Buffer {
+  return createHash('sha256').update(text).digest();
 }
 
 function greetingFor(isResp3: boolean, { username, password }: Credentials = {}): string | undefined {

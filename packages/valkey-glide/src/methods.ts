@@ -19,7 +19,14 @@ export function createFacade(calls: Calls): GlideClient {
   return Object.create(methods, { [callsOf]: { value: calls } }) as GlideClient;
 }
 
+const customCommand = forward('customCommand');
+
 const ownMethods = {
+  customCommand(this: Facade, command: readonly unknown[], ...rest: unknown[]): unknown {
+    const reply = customCommand.call(this, command, ...rest) as Promise<unknown>;
+    if (!/^(?:auth|hello)$/i.test(String(command[0]))) return reply;
+    return reply.then((result) => this[callsOf].connection.restoreSecret().then(() => result));
+  },
   close(this: Facade, message?: string): void {
     this[callsOf].close(message);
   },

@@ -1,10 +1,9 @@
 import { once } from 'node:events';
 import { connect as connectSocket } from 'node:net';
 import { issueCertificate, selfSignedCertificate, startCluster, type Cluster } from '@switchmaster/testing';
-import { GlideClient } from '@valkey/valkey-glide';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
-import { connect } from './support.ts';
+import { connect, watchListener } from './support.ts';
 
 const tls = issueCertificate(selfSignedCertificate());
 const { ca } = tls;
@@ -53,22 +52,22 @@ test('a wrong password fails the first command', async () => {
   client.close();
 });
 
-/** Connects a client that uses its resolver's credentials, and returns the address and secret of its private listener. */
+/** Connects a client that has credentials and a certificate, and returns the address and secret of its private listener. */
 async function connectWithListener() {
-  const createClient = vi.spyOn(GlideClient, 'createClient');
-  onTestFinished(() => createClient.mockRestore());
+  const listener = watchListener();
   const { name, sentinels } = cluster;
-  const client = connect({
-    name,
-    sentinels,
-    sentinel: { tls: { ca } },
-    node: { ...credentials, tls: { ca } },
-  });
+  const client = connect(
+    {
+      name,
+      sentinels,
+      sentinel: { tls: { ca } },
+      node: { tls: { ca } },
+    },
+    { credentials },
+  );
   await client.del(['intruder']);
-  const config = createClient.mock.lastCall?.[0];
-  const { host = '', port = 0 } = config?.addresses[0] ?? {};
-  const { password: secret = '' } = { ...config?.credentials } as { password?: string };
-  return { client, address: { host, port }, secret };
+  const { secret, ...address } = listener();
+  return { client, address, secret };
 }
 
 const encode = (...args: string[]): string =>
@@ -78,6 +77,7 @@ test.each([
   ['no password', ''],
   ['an empty password', encode('AUTH', '')],
   ['a wrong password', encode('AUTH', 'default', 'wrong')],
+  ["the client's own password", encode('AUTH', credentials.username, credentials.password)],
   ['a wrong password in HELLO', encode('HELLO', '3', 'AUTH', 'default', 'wrong')],
 ])('the private listener forwards nothing for a connection with %s', async (_, greeting) => {
   const { client, address } = await connectWithListener();

@@ -1,7 +1,7 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
 import type { Cluster } from '@switchmaster/testing';
-import type { GlideClient } from '@valkey/valkey-glide';
-import { onTestFinished } from 'vitest';
+import { GlideClient } from '@valkey/valkey-glide';
+import { onTestFinished, vi } from 'vitest';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
 import './quiet.ts';
 
@@ -20,4 +20,16 @@ export function connect(
   const client = createGlideClient(source, { requestTimeout: 10_000, masterTimeoutMs: 60_000, ...options });
   onTestFinished(() => client.close());
   return client;
+}
+
+/** Returns a function that describes the private listener of the client that connected last. */
+export function watchListener(): () => { host: string; port: number; secret: string } {
+  const createClient = vi.spyOn(GlideClient, 'createClient');
+  onTestFinished(() => createClient.mockRestore());
+  return () => {
+    const config = createClient.mock.lastCall?.[0];
+    const { host = '', port = 0 } = config?.addresses[0] ?? {};
+    const { password: secret = '' } = { ...config?.credentials } as { password?: string };
+    return { host, port, secret };
+  };
 }
