@@ -1,5 +1,6 @@
 import { createResolver, isResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
+import { diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 
@@ -315,7 +316,7 @@ export class SwitchmasterStore {
   #report(error: SwitchmasterError): void {
     const rejection = rejectionCodeOf(error.cause);
     if (rejection) this.#warn(error, rejection);
-    const cause = error instanceof NotSentError && this.#resolver?.diagnose();
+    const cause = error instanceof NotSentError && diagnose(this.#resolver);
     if (!cause) return this.#emitter.emit('error', error);
     const explained = new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, {
       cause,

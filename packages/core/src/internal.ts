@@ -27,3 +27,4 @@ export {
   type SentinelReplicaView,
 } from './replica-selection.ts';
 export { commandInfo } from './commands/table.ts';
+export { diagnose } from './resolver/diagnose.ts';

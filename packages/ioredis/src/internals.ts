@@ -100,6 +100,15 @@ export function offlineCommands(client: Client): readonly QueuedCommand[] {
   return (Reflect.get(client, 'offlineQueue') as { toArray(): QueuedCommand[] }).toArray();
 }
 
+/** Runs `send`, and puts the commands that it queues ahead of those that are already waiting for the next connection. */
+export function queueFirst(client: Client, send: () => void): void {
+  const queue = Reflect.get(client, 'offlineQueue') as { clear(): void; push(item: QueuedCommand): void };
+  const later = offlineCommands(client);
+  queue.clear();
+  send();
+  for (const item of later) queue.push(item);
+}
+
 /** Rejects all queued commands, as ioredis does when a server refuses the password. */
 export function rejectQueued(client: Client, error: Error): void {
   Reflect.apply(Reflect.get(client, 'flushQueue') as () => void, client, [error]);

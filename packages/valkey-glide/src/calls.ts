@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
 import { restoreError } from '@switchmaster/core/adapter';
+import { diagnose } from '@switchmaster/core/internal';
 import { ClosingError, ConnectionError, TimeoutError, type GlideClient } from '@valkey/valkey-glide';
 import { Connection } from './connection.ts';
 import { streamOptionsOf, type GlideOptions } from './options.ts';
@@ -98,7 +99,7 @@ export class Calls {
   }
 
   #wait(kind: CallKind, start: WaitingCall['start'], reject: WaitingCall['reject']): void {
-    const expire = (): void => call.reject(this.connection.resolver.diagnose() ?? noMaster());
+    const expire = (): void => call.reject(diagnose(this.connection.resolver) ?? noMaster());
     const cancel = kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
     const dequeue = (): void => (cancel?.(), void this.#waiting.delete(call));
     const call: WaitingCall = {

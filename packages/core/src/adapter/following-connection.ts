@@ -4,6 +4,7 @@ import { after, every } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
+import { diagnose } from '../resolver/diagnose.ts';
 import type { ConnectOptions, Resolver } from '../resolver/resolver.ts';
 import { GiveUpError } from '../waiters.ts';
 import { addressOf } from '../wire/socket-address.ts';
@@ -142,9 +143,8 @@ export class FollowingConnection {
   }
 
   #giveUpIfFatal(): void {
-    // A resolver from an older copy of this package has no `diagnose()`.
-    if (this.#resolver.topology.verified || typeof this.#resolver.diagnose !== 'function') return;
-    const reason = this.#resolver.diagnose();
+    if (this.#resolver.topology.verified) return;
+    const reason = diagnose(this.#resolver);
     if (reason && (this.#isWrongServerType(reason) || this.#isOnlyServerDown(reason))) this.giveUp();
   }
 

@@ -1,6 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import { after, nextTick } from '../clock.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
+import { diagnose } from '../resolver/diagnose.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
@@ -71,6 +72,7 @@ export class Engine {
       sharesCredentials,
       isStrict: inFlight === 'close',
     });
+    if (options.clientName) this.session.settings.apply(['CLIENT', 'SETNAME', options.clientName]);
     this.#replies = new ReplyQueue(this.session);
     const owner = this.#linkOwner();
     this.#link = new Link(resolver, options, owner);
@@ -237,7 +239,7 @@ export class Engine {
     // If a connection attempt is in progress, abort it and report its error, which is more specific than a timeout.
     if (this.#link.dialer.giveUp()) return;
     const reason =
-      this.#resolver.diagnose() ??
+      diagnose(this.#resolver) ??
       new SwitchmasterError('TIMED_OUT', `No server accepted commands within ${timeoutMs} ms.`);
     this.#rejectQueued(reason);
     // Replace the connection: its state no longer matches the session if a rejected command was, for example, MULTI.

@@ -31,6 +31,8 @@ export interface FailoverStream extends Duplex {
   readonly remotePort: number | undefined;
   /** Whether the connection uses TLS. */
   readonly encrypted: boolean;
+  /** The name that the client has set with `CLIENT SETNAME` or `HELLO`. */
+  readonly clientName: string | undefined;
   /** How many commands have no reply yet. */
   readonly pending: number;
   /**
@@ -106,6 +108,10 @@ class EngineStream extends Duplex implements FailoverStream {
 
   get isHeld(): boolean {
     return this.#engine.isHeld;
+  }
+
+  get clientName(): string | undefined {
+    return this.#engine.session.settings.name;
   }
 
   get pending(): number {

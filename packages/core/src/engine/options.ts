@@ -61,6 +61,8 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * Default: `true`.
    */
   readonly shareCredentials?: boolean | undefined;
+  /** The connection's initial name, such as the `clientName` of an earlier stream. */
+  readonly clientName?: string | undefined;
   /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
   /** Called with the number of commands that were just sent. */

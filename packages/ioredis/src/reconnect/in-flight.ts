@@ -1,5 +1,5 @@
 import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
-import type { Client, QueuedCommand } from '../internals.ts';
+import { queueFirst, type Client, type QueuedCommand } from '../internals.ts';
 
 /**
  * With `autoResendUnfulfilledCommands: false`, ioredis drops or rejects every in-flight command when a connection
@@ -9,10 +9,13 @@ export function settleInFlight(client: Client): void {
   const { options, stream, prevCommandQueue: queue } = client;
   if (!queue || Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
   const { unsent = 0 } = stream as Partial<FailoverStream>;
-  for (let item = queue.shift(); item; item = queue.shift()) {
-    if (queue.length < unsent || isSubscription(item) || item.command.name === 'quit') requeue(client, item);
-    else item.command.reject(inDoubt(item));
-  }
+  queueFirst(client, () => {
+    for (let item = queue.shift(); item; item = queue.shift()) {
+      if (queue.length < unsent || isSubscription(item) || item.command.name === 'quit')
+        requeue(client, item);
+      else item.command.reject(inDoubt(item));
+    }
+  });
 }
 
 /** A subscription ends with its connection, so it is safe to resend. */

@@ -1,5 +1,6 @@
 import { sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
+import { diagnose } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
 import type { Client, Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
@@ -127,7 +128,7 @@ export class Connections {
   #add(type: NodeType, client: Client): NodeConnection {
     const connection = new NodeConnection(client, {
       masterTimeoutMs: this.#options.config.masterTimeoutMs,
-      diagnose: () => this.#options.lease.current?.diagnose(),
+      diagnose: () => diagnose(this.#options.lease.current),
       onError: (error, isLoss) => {
         if (!this.#ended.signal.aborted) this.#options.onError(type, error, isLoss);
       },

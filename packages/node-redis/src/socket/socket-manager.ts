@@ -4,6 +4,7 @@ import type { Duplex, DuplexOptions } from 'node:stream';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { createFailoverStream, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
+import { diagnose } from '@switchmaster/core/internal';
 import type { ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
 import { defaultCommandTimeoutMs, type Client, type Library } from '../library.ts';
@@ -192,7 +193,7 @@ export class SocketManager {
       else this.#owner?.emit('error', cause);
       const attemptMs = decision + (this.#config.stream.connectTimeoutMs || 5000);
       await sleep(attemptMs, undefined, { signal: over.signal, ref: this.isRef }).catch(() => {});
-      cause = this.#context.lease.current?.diagnose?.() ?? cause;
+      cause = diagnose(this.#context.lease.current) ?? cause;
     }
     bridge.stream.off('move', end).off('close', end);
   }

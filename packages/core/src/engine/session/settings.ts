@@ -21,6 +21,10 @@ export class Settings {
     return this.#commands.get('hello')?.[1] === '3';
   }
 
+  get name(): string | undefined {
+    return this.#commands.get('setname')?.[2];
+  }
+
   get auth(): Args | undefined {
     return this.#commands.get('auth');
   }
