@@ -17,6 +17,8 @@ export const harnesses: Readonly<Record<string, DifferentialHarness>> = {
   glide: {
     name: 'valkey-glide',
     options: ['durable', 'readReplicas', 'repeat', 'database', 'protocol'],
+    // With RESP2, GLIDE never sees the confirmation, and repeats SUBSCRIBE in a tight loop.
+    canSubscribe: ({ protocol }) => protocol !== 2,
     plain: (deployment) => ({ connect: (options) => plain(deployment, options) }),
     subject: ({ name, sentinels }) => ({
       connect: async ({ durable, readReplicas, repeat, ...options }) =>

@@ -18,10 +18,13 @@ export function makeProgram(
   seed: number,
   kinds: readonly Kind[],
   optionNames: readonly ClientOptionName[] = [],
+  canSubscribe: (options: ClientOptions) => boolean = () => true,
 ): Program {
   const random = seededRandom(seed);
   const options = drawOptions(random, optionNames);
-  const allowed = kinds.filter((kind) => !excludedKinds(options).includes(kind));
+  const excluded = new Set(excludedKinds(options));
+  if (!canSubscribe(options)) excluded.add('messages');
+  const allowed = kinds.filter((kind) => !excluded.has(kind));
   const steps = random.array(12, 28, () => generateStep(random, allowed));
   const program = { steps, faultAt: random.below(steps.length >> 1), options };
   return options.readReplicas ? forReplicaReads(program) : program;

@@ -45,9 +45,12 @@ return all`;
 export async function readState(server: RedisClient, prefix: string): Promise<unknown> {
   const keys = sharedKeys.map((name) => prefix + name);
   return await Promise.all(
-    databases.map((db) => {
-      void server.command('SELECT', db);
-      return server.command('EVAL', readAll, keys.length, ...keys);
+    databases.map(async (db) => {
+      const [, state] = await Promise.all([
+        server.command('SELECT', db),
+        server.command('EVAL', readAll, keys.length, ...keys),
+      ]);
+      return state;
     }),
   );
 }

@@ -1,4 +1,3 @@
-import type { ClientOptionName } from './client-options.ts';
 import { regressions } from './regressions.ts';
 import type { Mismatch } from './program-runner.ts';
 import { makeProgram, upTo, type Program } from './program.ts';
@@ -77,7 +76,8 @@ export async function runDifferential(options: DifferentialOptions): Promise<Dif
   const kinds = kindsFor(fixture.client, without);
   // After a crash, `repeat` may run a command twice by design, which no reference can predict.
   const optionNames = (client.options ?? []).filter((name) => name !== 'repeat' || fault !== 'crash');
-  const runs = [...regressionRuns(kinds), ...randomRuns(kinds, optionNames, seed, programs)];
+  const generate = (one: number): Program => makeProgram(one, kinds, optionNames, client.canSubscribe);
+  const runs = [...regressionRuns(kinds), ...randomRuns(generate, seed, programs)];
   const failures: DifferentialFailure[] = [];
   for (let rest = runs; rest.length > 0; rest = rest.slice(concurrency)) {
     failures.push(...(await runBatch(fixture, rest.slice(0, concurrency), fault)));
@@ -97,16 +97,11 @@ function regressionRuns(kinds: readonly Kind[]): NamedRun[] {
   );
 }
 
-function randomRuns(
-  kinds: readonly Kind[],
-  optionNames: readonly ClientOptionName[],
-  first: number,
-  count: number,
-): NamedRun[] {
+function randomRuns(generate: (seed: number) => Program, first: number, count: number): NamedRun[] {
   const seeds = Array.from({ length: count }, (_, i) => first + i);
   return seeds.map((seed) => ({
     name: `seed ${seed}`,
-    program: makeProgram(seed, kinds, optionNames),
+    program: generate(seed),
     pace: seed,
   }));
 }

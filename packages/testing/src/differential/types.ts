@@ -56,6 +56,8 @@ export interface DifferentialHarness {
   readonly name: string;
   /** The options that `connect()` can apply. Each random program draws some of them. Default: none. */
   readonly options?: readonly ClientOptionName[] | undefined;
+  /** Whether the plain client supports Pub/Sub with these options. Default: always, if it has `subscribe`. */
+  readonly canSubscribe?: ((options: ClientOptions) => boolean) | undefined;
   /** The plain client, for a single server that never fails. */
   plain(deployment: DifferentialDeployment): DifferentialSide | Promise<DifferentialSide>;
   /** The client under test, for a Sentinel deployment that fails. */
