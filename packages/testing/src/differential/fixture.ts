@@ -33,6 +33,12 @@ interface Side {
   readonly context: SideContext;
 }
 
+/**
+ * Longer than Sentinel's ping interval of one second. Otherwise Sentinel sometimes declares a new master down before its
+ * first ping and fails over again, and the programs would be compared with a former master.
+ */
+const downAfterMs = 1500;
+
 /** The two deployments of a differential test, and their clients. The reference deployment never fails. */
 export class Fixture implements AsyncDisposable {
   /** The count of each accepted error. */
@@ -55,7 +61,7 @@ export class Fixture implements AsyncDisposable {
     const needsReplica = harness.options?.some((name) => name === 'durable' || name === 'readReplicas');
     const [single, cluster] = await Promise.all([
       startCluster({ replicas: 0, sentinels: 1 }),
-      startCluster({ replicas: needsReplica ? 2 : 1, sentinels: 3, failoverTimeoutMs: 3000 }),
+      startCluster({ replicas: needsReplica ? 2 : 1, sentinels: 3, downAfterMs, failoverTimeoutMs: 3000 }),
     ]);
     const plain = await openSide(single, (deployment) => harness.plain(deployment), true);
     const subject = await openSide(cluster, (deployment) => harness.subject(deployment), false);
