@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { SwitchmasterError, type DiagnosticMessages } from '@switchmaster/core';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
+import { preloadSettings } from '@switchmaster/core/internal';
 import { Hook } from 'require-in-the-middle';
 import { isRedisClass } from '../internals.ts';
 import { exportedClass, loadedClasses } from '../library.ts';
@@ -20,10 +21,7 @@ const unusedWarning =
   'no client was created from the class passed to register(). A bundler such as Next.js may have included a second ' +
   'copy of ioredis. Call register() in the file that creates the clients.';
 
-/** `off` disables the hook, and `quiet` its log lines. */
-const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase();
-const isEnabled = !['off', '0', 'false', 'no'].includes(setting ?? '');
-const logged = new Set<string>();
+const { isEnabled, log } = preloadSettings();
 
 /**
  * Applies the preload hook to one client class. Use it for a bundled ioredis, which the hook cannot see.
@@ -60,11 +58,4 @@ function libraryIn(folder: string): string {
     string
   >;
   return `${name} ${version}`;
-}
-
-/** Uses stderr, because another program may parse the application's stdout. */
-function log(line: string): void {
-  if (logged.has(line) || setting === 'quiet') return;
-  logged.add(line);
-  process.stderr.write(`switchmaster: ${line}\n`);
 }

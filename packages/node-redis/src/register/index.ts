@@ -7,14 +7,12 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Hook } from 'require-in-the-middle';
 import { SwitchmasterError } from '@switchmaster/core';
+import { preloadSettings } from '@switchmaster/core/internal';
 import { isSentinelClass, sentinelFile } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { patchClass } from './hook.ts';
 
-/** `off` disables the hook, and `quiet` its log lines. */
-const setting = process.env['SWITCHMASTER_REGISTER']?.trim().toLowerCase();
-const isEnabled = !['off', '0', 'false', 'no'].includes(setting ?? '');
-const logged = new Set<string>();
+const { isEnabled, log } = preloadSettings();
 const load = createRequire(import.meta.url);
 
 /**
@@ -57,11 +55,4 @@ function onLoad(exports: unknown, file: string, folder: string): void {
   const { default: Class } = { ...(exports as { readonly default?: unknown }) };
   if (isSentinelClass(Class)) patchClass(Class, () => load(folder) as Library, name, log);
   else log(`${name} is not supported and keeps its own Sentinel support. Update @switchmaster/node-redis.`);
-}
-
-/** Writes to stderr, because another program may parse the application's stdout. */
-function log(line: string): void {
-  if (logged.has(line) || setting === 'quiet') return;
-  logged.add(line);
-  process.stderr.write(`switchmaster: ${line}\n`);
 }
