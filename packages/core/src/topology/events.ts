@@ -3,6 +3,7 @@ import type { SwitchmasterError } from '../errors.ts';
 import type { Restriction } from '../wire/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
 import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
+import { isLossless } from './lossless.ts';
 import type { TopologySnapshot } from './snapshot.ts';
 import type { Change, FailoverPhases } from './topology.ts';
 
@@ -143,13 +144,6 @@ export function toEvent(change: EmittedChange, name: string, configEpoch: number
   const emitted = eventOf(change, name, configEpoch, at);
   Object.freeze(emitted.event);
   return emitted;
-}
-
-/** After an event-loop stall, the hold and the promotion are seen together, although commands were sent in between. */
-const minHoldMs = 5;
-
-function isLossless({ downAt, heldAt = Infinity, promotedAt = -Infinity }: FailoverPhases): boolean {
-  return downAt === undefined && promotedAt - heldAt >= minHoldMs;
 }
 
 function eventOf(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {

@@ -30,14 +30,6 @@ export function lastFailover(resolver: Resolver): { readonly phases: FailoverPha
 }
 
 /**
- * Whether the failover was planned: the old master was up, and traffic was held when the leader sentinel selected a
- * replica.
- */
-export function wasPlanned({ downAt, heldAt, selectedAt }: FailoverPhases): boolean {
-  return downAt === undefined && heldAt !== undefined && selectedAt !== undefined;
-}
-
-/**
  * Waits for the remaining replies on a connection that is being replaced. Resolves to `true` if the server stops
  * replying while commands are still in flight. `nextChange` resolves at the next activity on the connection.
  */

@@ -4,6 +4,7 @@ import { microtask } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { fullPoll } from '../../resolver/poll-clock.ts';
 import type { Resolver } from '../../resolver/types.ts';
+import { keepsCheckedWrites } from '../../topology/lossless.ts';
 import type { History } from '../../topology/replication.ts';
 import type { Dialer } from '../dialer.ts';
 import type { Exchange } from '../exchange.ts';
@@ -13,7 +14,7 @@ import type { ReplyQueue } from '../receiving/reply-queue.ts';
 import type { RequestQueue } from '../sending/request-queue.ts';
 import type { Session } from '../session/session.ts';
 import type { Upstream } from '../upstream.ts';
-import { confirmSilence, drain, lastFailover, promotionOffset, wasPlanned } from './evidence.ts';
+import { confirmSilence, drain, lastFailover, promotionOffset } from './evidence.ts';
 import { planRecovery, type Evidence } from './plan.ts';
 import { failQueuedWaits } from './queued-waits.ts';
 import { settle } from './settle.ts';
@@ -83,7 +84,7 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
   session.hasMoved = true;
   context.onSettled();
   const upstream = await next;
-  const mayHaveLostWrites = upstream !== undefined && !isLossless(old, upstream, context);
+  const mayHaveLostWrites = upstream !== undefined && !keepsWrites(old, upstream, context);
   if (isStrict && mayHaveLostWrites) return { type: 'close', error };
   const restored = await dialer.restore(upstream);
   if (mayHaveLostWrites || cause === 'lost') failQueuedWaits(requests.toArray(), session);
@@ -186,9 +187,9 @@ function readsEndOfStream({ request, reply }: Exchange): boolean {
   );
 }
 
-function isLossless(old: Upstream, next: Upstream, { resolver, options }: RecoveryContext): boolean {
+function keepsWrites(old: Upstream, next: Upstream, { resolver, options }: RecoveryContext): boolean {
   const isSame = !old.isReplaced && old.address && next.address && sameAddress(old.address, next.address);
-  return options.role === 'replica' || isSame === true || wasPlanned(lastFailover(resolver).phases);
+  return options.role === 'replica' || isSame === true || keepsCheckedWrites(lastFailover(resolver).phases);
 }
 
 function connectionLost({ address, socket }: Upstream): SwitchmasterError {
