@@ -2,6 +2,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Restriction } from '../wire/permissions.ts';
 import type { SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
+import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { isMaster, currentPhases, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
@@ -133,7 +134,7 @@ function recordNotice(t: Topology, key: string, notice: Notice, now: number, lat
     case 'switched':
       return { ...t, phases: { announcedAt: now, ...t.phases } };
     case 'down':
-      return { ...t, phases: { downAt: now, ...currentPhases(t) } };
+      return beginOutage(t, now, key);
     case 'begun':
       return { ...t, failoverStart: { leader: key, at: now - lateMs - oneWayLatencyMs(t, key) } };
     case 'changed':
@@ -202,8 +203,8 @@ function recordRole(
     emit({ type: 'ask', sentinel: undefined });
     emit({ type: 'fault' });
   }
-  if (role.kind === 'unreachable') return { ...t, verified, phases: { downAt: now, ...currentPhases(t) } };
-  return recordMasterInstance({ ...t, verified }, address, role, now, emit);
+  if (role.kind === 'unreachable') return beginOutage({ ...t, verified }, now);
+  return recordMasterInstance({ ...(verified ? endOutage(t) : t), verified }, address, role, now, emit);
 }
 
 function lastWriteOffset(before: RoleReport | undefined, role: NodeRole | Unreachable): number | undefined {

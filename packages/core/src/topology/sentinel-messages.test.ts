@@ -160,10 +160,15 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
     peers: Reply[] = [],
   ): ReturnType<typeof parseReport> => parseReport([address, masterRow, replicas, peers]);
 
+  it('reads whether the sentinel has marked the master as down', () => {
+    expect(report({ flags: 's_down,master' }, [], [])).toMatchObject({ isMasterDown: true });
+  });
+
   it('reads the master, its config epoch, replicas and sentinels', () => {
     expect(report({}, [replica(B.host)], [peer()])).toEqual({
       runIds: [{ ...B, runId: 'b'.repeat(40), infoAgeMs: 0 }],
       master: A,
+      isMasterDown: false,
       configEpoch: 7,
       isComplete: true,
       leading: false,

@@ -62,6 +62,8 @@ export interface Report {
   readonly master: NodeAddress | undefined;
   /** 0 if `SENTINEL MASTER` is denied. */
   readonly configEpoch: number;
+  /** Whether this sentinel has marked the master as down. `undefined` if `SENTINEL MASTER` is denied. */
+  readonly isMasterDown?: boolean;
   /** Whether this sentinel is leading a failover. */
   readonly leading: boolean;
   /** Whether that failover is Valkey's `SENTINEL FAILOVER … COORDINATED`. */
@@ -175,6 +177,7 @@ export function parseReport(replies: readonly (Reply | undefined)[]): Report {
   return {
     master: toAddress(host, port),
     configEpoch: toNumber(row.get('config-epoch')),
+    ...(row.has('flags') && { isMasterDown: isDown(row) }),
     leading: flagsOf(row).has('failover_in_progress'),
     ...(flagsOf(row).has('coordinated_failover') && { isCoordinated: true }),
     failover: failoverIn(row, replicaRows),
@@ -259,17 +262,21 @@ function replicaHealth(
   maxOffset: number,
 ): Omit<ReportedReplica, keyof NodeAddress> {
   const flags = flagsOf(row);
-  const isDown = flags.has('s_down') || flags.has('o_down');
   const offset = toNumber(row.get('slave-repl-offset'));
   return {
-    healthy: !isDown && !flags.has('disconnected') && row.get('master-link-status') === 'ok',
-    isDown,
+    healthy: !isDown(row) && !flags.has('disconnected') && row.get('master-link-status') === 'ok',
+    isDown: isDown(row),
     ...((flags.has('disconnected') || row.get('role-reported') === 'master') && { isExcluded: true }),
     masterLinkDownMs: toNumber(row.get('master-link-down-time')),
     offset,
     lagBytes: maxOffset - offset,
     priority: toNumber(row.get('slave-priority')),
   };
+}
+
+function isDown(row: Map<string, string>): boolean {
+  const flags = flagsOf(row);
+  return flags.has('s_down') || flags.has('o_down');
 }
 
 function toRunId(row: Map<string, string>): ReportedRunId[] {

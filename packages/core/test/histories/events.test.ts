@@ -119,8 +119,57 @@ describe('changes', () => {
 describe('the phases of a failover', () => {
   const phases = (history: History): object => runHistory(history).end.phases;
 
+  const down = publishes('s1', { kind: 'down' });
+
+  test.each<[title: string, history: History, downAt: number | undefined]>([
+    [
+      'the master replies again',
+      [
+        [50, isDown(A)],
+        [900, isMaster(A)],
+      ],
+      undefined,
+    ],
+    [
+      'a sentinel has not reported since its event',
+      [
+        [50, down],
+        [900, isMaster(A)],
+      ],
+      50,
+    ],
+    [
+      'a sentinel still cannot reach the master',
+      [
+        [50, down],
+        [60, reports('s1', A, 1, { isMasterDown: true })],
+        [900, isMaster(A)],
+      ],
+      50,
+    ],
+    [
+      'that sentinel reaches it again',
+      [
+        [50, down],
+        [800, reports('s1', A)],
+        [900, isMaster(A)],
+      ],
+      undefined,
+    ],
+    [
+      'a failover has begun',
+      [
+        [50, isDown(A)],
+        [800, publishes('s1', { kind: 'begun' })],
+        [900, isMaster(A)],
+      ],
+      50,
+    ],
+  ])('include an outage only while it lasts: %s', (_, history, downAt) => {
+    expect(runHistory([...settled, ...history]).end.phases.downAt).toBe(downAt);
+  });
+
   test('record when each was first observed', () => {
-    const down = publishes('s1', { kind: 'down' });
     const switched = publishes('s2', { kind: 'switched', from: A, to: B });
     expect(
       phases([

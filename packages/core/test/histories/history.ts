@@ -59,6 +59,7 @@ export const lost = (sentinel: string, lastSeenAt?: number): ObservationAt =>
 
 interface ReportFields {
   readonly leading?: boolean;
+  readonly isMasterDown?: boolean;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
   readonly undemoted?: readonly NodeAddress[];
@@ -86,6 +87,7 @@ export const reports =
     report: {
       master,
       configEpoch,
+      isMasterDown: fields.isMasterDown ?? false,
       leading: fields.leading ?? fields.failover !== undefined,
       failover: fields.failover,
       replicas: fields.replicas ?? [],
