@@ -59,3 +59,18 @@ test('only the commands that were queued at the time are pinned to the master', 
   queue.append(Buffer.from('GET c\r\n'));
   expect([1, 2, 3].map(() => queue.shift()?.masterOnly)).toEqual([true, true, false]);
 });
+
+test.each<[line: string, args: string[] | undefined]>([
+  ['  SET  a\tb ', ['SET', 'a', 'b']],
+  ['SET "a b" \'c d\' ""', ['SET', 'a b', 'c d', '']],
+  [String.raw`"SET" k"e y" "\x41\n\"\\" 'it\'s \n'`, ['SET', 'ke y', 'A\n"\\', String.raw`it's \n`]],
+  ['GET \u00C3\u00A0', ['GET', '\u00C3\u00A0']],
+  ['""', ['']],
+  ['GET "a', undefined],
+  ['GET "a"b', undefined],
+])('the inline command %s is split as Redis does', (line, args) => {
+  const queue = new RequestQueue();
+  queue.append(Buffer.from(`${line}\r\n`, 'latin1'));
+  const parsed = queue.shift();
+  expect(parsed?.command.kind === 'invalid' ? undefined : parsed && argsOf(parsed)).toEqual(args);
+});

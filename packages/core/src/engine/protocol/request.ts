@@ -1,5 +1,6 @@
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
 import { commandAt } from './command-name.ts';
+import { splitInline } from './inline.ts';
 
 /** Command arguments, decoded as Latin-1 so that binary data is preserved. */
 export type Args = readonly string[];
@@ -81,17 +82,15 @@ export function invalidRequest(source: Buffer, from: number): Request {
 }
 
 /** Whether the server ignores the request and sends no reply. */
-export function isBlank({ command, source, from, to }: Request): boolean {
+export function isBlank(request: Request): boolean {
+  const { command } = request;
   if (command.name !== '' || command.kind === 'invalid') return false;
-  return source[from] !== star || to - from === '*0\r\n'.length;
+  return argsOf(request, 1).length === 0;
 }
 
-/** The first `limit` arguments, including the name. Empty for an inline command with quotes. */
+/** The first `limit` arguments, including the name. */
 export function argsOf({ source, from, to }: Request, limit: number = Infinity): Args {
-  if (source[from] !== star) {
-    const line = source.toString('latin1', from, to).trim();
-    return /["']/.test(line) ? [] : line.split(/\s+/);
-  }
+  if (source[from] !== star) return splitInline(source.toString('latin1', from, to))?.slice(0, limit) ?? [];
   const args: string[] = [];
   for (let at = lineEnd(source, from); at < to && args.length < limit;) {
     const start = lineEnd(source, at);
@@ -120,8 +119,8 @@ function parseInline(source: Buffer, from: number): Request | Incomplete {
   const end = source.indexOf(LF, from);
   if (end === -1)
     return invalidOrIncomplete(source.length - from > maxLineLength ? malformed : truncated, source, from);
-  const name = /^\s*(\S*)/.exec(source.toString('latin1', from, end))?.[1] ?? '';
-  return requestAt(commandInfo(name), source, from, end + 1);
+  const args = end - from <= maxLineLength && splitInline(source.toString('latin1', from, end));
+  return args ? requestAt(commandInfo(args[0] ?? ''), source, from, end + 1) : invalidRequest(source, from);
 }
 
 function invalidOrIncomplete(code: number, source: Buffer, from: number): Request | Incomplete {
