@@ -148,7 +148,7 @@ class EngineStream extends Duplex implements FailoverStream {
     encoding?: BufferEncoding | Callback,
     callback?: Callback,
   ): boolean {
-    if (this.writableEnded) return super.write(chunk, encoding as BufferEncoding, callback);
+    if (this.writableEnded || this.destroyed) return super.write(chunk, encoding as BufferEncoding, callback);
     const done = typeof encoding === 'function' ? encoding : callback;
     if (typeof chunk === 'string')
       this.#writes.add(typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk);

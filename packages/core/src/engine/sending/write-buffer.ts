@@ -4,6 +4,9 @@ import { isPromotionExpected } from '../../resolver/event-loop-lag.ts';
 /** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
 const flushLength = 16_384;
 
+/** At this size they are always flushed, so that backpressure applies to a client that writes without yielding. */
+const maxLength = 1024 * 1024;
+
 /** Combines the writes of one tick, because one system call per command would dominate the cost. */
 export class WriteBuffer {
   length = 0;
@@ -33,6 +36,7 @@ export class WriteBuffer {
     this.length += chunk.length;
     if (typeof chunk === 'string') this.#text += chunk;
     else this.#encodeText().push(chunk);
+    if (this.length >= maxLength) return this.#flush();
     if (this.#corks > 0) return;
     const isAlone = ++this.#writesSinceReply === 1 && !this.#expectsMore && !this.#isScheduled;
     // When a promotion is imminent, wait for the end of the tick. Otherwise an event-loop stall later in this tick
