@@ -3,14 +3,14 @@ import { withRemainingTimeout } from './index.ts';
 
 it.each([
   ['BLPOP a b 5', 'BLPOP a b 3.5'],
-  ['brpop a 0.5', 'brpop a 0.001'],
+  ['brpop a 0.5', 'brpop a 0.002'],
   ['BZPOPMIN a 0', 'BZPOPMIN a 0'],
   ['BLMOVE a b LEFT RIGHT 2', 'BLMOVE a b LEFT RIGHT 0.5'],
   ['BRPOPLPUSH a b 2', 'BRPOPLPUSH a b 0.5'],
   ['BLMPOP 2 1 a LEFT', 'BLMPOP 0.5 1 a LEFT'],
   ['BZMPOP 2 1 a MIN', 'BZMPOP 0.5 1 a MIN'],
   ['WAIT 1 2000', 'WAIT 1 500'],
-  ['WAIT 1 100', 'WAIT 1 1'],
+  ['WAIT 1 100', 'WAIT 1 2'],
   ['WAITAOF 1 0 2000', 'WAITAOF 1 0 500'],
   ['XREAD COUNT 2 BLOCK 5000 STREAMS a $', 'XREAD COUNT 2 BLOCK 3500 STREAMS a $'],
   ['XREADGROUP GROUP g c BLOCK 0 STREAMS a >', 'XREADGROUP GROUP g c BLOCK 0 STREAMS a >'],

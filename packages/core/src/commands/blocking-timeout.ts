@@ -22,6 +22,9 @@ const positions: ReadonlyMap<string, Position> = new Map<string, Position>([
   ['WAITAOF', [3, 1]],
 ]);
 
+/** Redis 6.2 rounds 0.001 seconds down to 0, which blocks indefinitely. */
+const minTimeoutMs = 2;
+
 /** The timeout of a blocking command. Returns `undefined` if the command does not block with these arguments. */
 export function blockingTimeout(command: readonly Argument[]): BlockingTimeout | undefined {
   const position = positionIn(command);
@@ -46,7 +49,7 @@ export function withRemainingTimeout(
   const timeout = blockingTimeout(command);
   if (!timeout) return undefined;
   if (timeout.timeoutMs === 0) return [...command];
-  const remainingMs = Math.max(1, Math.round(timeout.timeoutMs - elapsedMs));
+  const remainingMs = Math.max(minTimeoutMs, Math.round(timeout.timeoutMs - elapsedMs));
   return command.with(timeout.index, `${remainingMs / timeout.unitMs}`);
 }
 

@@ -65,6 +65,7 @@ export class Reply {
   isStreaming = false;
   /** The parts of the message that arrived before `chunk`. */
   earlier: Buffer[] | undefined;
+  #earlierBytes = 0;
   chunk: Buffer;
   from: number;
   to: number;
@@ -85,9 +86,23 @@ export class Reply {
     return reply;
   }
 
+  /** The number of bytes that are buffered. */
+  get length(): number {
+    return this.#earlierBytes + this.to - this.from;
+  }
+
+  /** Drops the buffered bytes, which have been forwarded to the client. */
+  markStreamed(): void {
+    this.isStreaming = true;
+    this.earlier = undefined;
+    this.#earlierBytes = 0;
+    this.from = this.to;
+  }
+
   extend(chunk: Buffer, to: number): void {
     if (chunk !== this.chunk) {
       (this.earlier ??= []).push(this.chunk.subarray(this.from, this.to));
+      this.#earlierBytes = this.length;
       this.chunk = chunk;
       this.from = 0;
     }

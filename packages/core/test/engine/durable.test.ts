@@ -13,6 +13,7 @@ test.each([
   ],
   ['SET a 1, MULTI, INCR a', 'SET a 1, WAIT, MULTI, INCR a'],
   ['MULTI, INCR a, DISCARD', 'MULTI, INCR a, DISCARD'],
+  ['SET a 1, CLIENT CACHING YES', 'SET a 1, WAIT, CLIENT CACHING YES'],
   ['SET a 1, QUIT', 'SET a 1, WAIT, QUIT'],
   ['SET a 1, SUBSCRIBE a', 'SET a 1, WAIT, SUBSCRIBE a'],
   ['SET a 1, BLPOP a 0', `SET a 1, WAIT, BLPOP a 0, ${noOp}, WAIT`],
@@ -52,4 +53,19 @@ test("the client's own WAIT after a move covers its earlier writes", () => {
   const [next] = pipeline.move();
   expect(next.send(['WAIT 1 0', 'WAIT 1 0'])).toEqual([noOp, 'WAIT 1 0', noOp, 'WAIT 1 0']);
   expect(next.receive(resp(':0|:1|-NOPERM no|:1'))).toMatch(/^:1\r\n-IN_DOUBT /);
+});
+
+test('after a move, WAIT needs no channel permission once the client has written', () => {
+  const [next] = new Pipeline().move();
+  next.send(['SET a 1', 'WAIT 1 0']);
+  expect(next.receive(resp('+OK|-NOPERM no|:1'))).toBe(resp('+OK|:1'));
+});
+
+test('no offset is queried between CLIENT CACHING and the next command', () => {
+  const pipeline = new Pipeline();
+  const send = (...commands: string[]): string[] => pipeline.send(commands, { recordsOffsets: true });
+  expect([...send('SET a 1', 'CLIENT CACHING YES'), ...send('GET a', 'SET a 2')]).toEqual([
+    ...['INFO replication', 'SET a 1', 'CLIENT CACHING YES'],
+    ...['GET a', 'SET a 2', 'INFO replication'],
+  ]);
 });

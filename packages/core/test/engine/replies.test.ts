@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Pipeline, resp } from './support.ts';
+import { createSession, Pipeline, resp } from './support.ts';
 
 const message = '*3|$7|message|$1|a|$2|hi';
 const confirmation = '*3|$9|subscribe|$1|a|:1';
@@ -60,12 +60,16 @@ describe.each([Infinity, 1, 7])('in chunks of %d bytes', (chunkSize) => {
   });
 });
 
-test('a small reply is passed on only when it is complete, and a large one as it arrives', () => {
-  const pipeline = new Pipeline();
+test.each([
+  [true, 256 * 1024],
+  [false, 32 * 1024 * 1024],
+])('strict: %s. A reply is passed on before it is complete only from %i bytes', (isStrict, limit) => {
+  const pipeline = new Pipeline(createSession(isStrict));
+  const head = `$${limit + 3}\r\n`;
   pipeline.send(['GET a']);
-  expect(pipeline.receive('$100\r\nhel')).toBe('');
-  expect(pipeline.receive('x'.repeat(50), {}, 1)).toBe(`$100\r\nhel${'x'.repeat(50)}`);
-  expect(pipeline.receive(`${'y'.repeat(47)}\r\n`)).toBe(`${'y'.repeat(47)}\r\n`);
+  expect(pipeline.receive(head + 'x'.repeat(limit - 20), {}, 65_536)).toBe('');
+  expect(pipeline.receive('x'.repeat(20))).toHaveLength(head.length + limit);
+  expect(pipeline.receive('yyy\r\n')).toBe('yyy\r\n');
 });
 
 test.each<[title: string, commands: string[], received: string, passed: string]>([

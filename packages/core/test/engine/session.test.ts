@@ -110,6 +110,11 @@ test.each([
   ],
   [['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES', 'GET a'], ['CLIENT TRACKING ON OPTIN']],
   [['CLIENT TRACKING ON REDIRECT 7'], []],
+  [
+    ['CLIENT TRACKING ON BCAST PREFIX a', 'CLIENT TRACKING ON BCAST PREFIX b'],
+    ['CLIENT TRACKING ON BCAST PREFIX a', 'CLIENT TRACKING ON BCAST PREFIX b'],
+  ],
+  [['CLIENT TRACKING ON BCAST PREFIX a', 'CLIENT TRACKING OFF'], ['CLIENT TRACKING OFF']],
 ])('client-side caching: %j is restored as %j', (steps, replayed) => {
   expect(after(steps, new Pipeline()).move()[1]).toEqual(replayed);
 });
@@ -149,13 +154,16 @@ describe('after a move', () => {
     expect(pipeline.move()[0].send([`HSCAN key ${cursor} COUNT 9`])).toEqual(['HSCAN key 0 COUNT 9']);
   });
 
-  test.each(['SCRIPT LOAD return', 'EVAL return 0'])('the script of %s is sent in full once', (load) => {
-    const call = `EVALSHA ${digest} 0`;
-    const pipeline = after([load]);
-    expect(pipeline.send([call])).toEqual([call]);
-    const sent = pipeline.move()[0].send(['MULTI', call, 'DISCARD', call, call]);
-    expect(sent).toEqual(['MULTI', 'eval return 0', 'DISCARD', 'eval return 0', call]);
-  });
+  test.each(['SCRIPT LOAD return', 'EVAL return 0', 'EVAL return 0 => -ERR in the script'])(
+    'the script of %s is sent in full once',
+    (load) => {
+      const call = `EVALSHA ${digest} 0`;
+      const pipeline = after([load]);
+      expect(pipeline.send([call])).toEqual([call]);
+      const sent = pipeline.move()[0].send(['MULTI', call, 'DISCARD', call, call]);
+      expect(sent).toEqual(['MULTI', 'eval return 0', 'DISCARD', 'eval return 0', call]);
+    },
+  );
 
   test('a new client gets the script that another one loaded on the old master', () => {
     const scripts = new Scripts();
@@ -167,7 +175,7 @@ describe('after a move', () => {
 
   test.each([
     ['BLPOP list 5', 2000, 'BLPOP list 3'],
-    ['BLPOP list 5', 5100, 'BLPOP list 0.001'],
+    ['BLPOP list 5', 5100, 'BLPOP list 0.002'],
     ['BLPOP list 5', 6000, 'PING'],
     ['BLPOP list 0', 9000, 'BLPOP list 0'],
     ['XREAD BLOCK 5000 STREAMS s 0', 2000, 'XREAD BLOCK 3000 STREAMS s 0'],

@@ -81,7 +81,7 @@ describe('a blocking command', () => {
     ['blpop key other 5', 'blpop key other 3.5'],
     ['blmpop 5 1 key LEFT', 'blmpop 3.5 1 key LEFT'],
     ['xread COUNT 1 BLOCK 5000 STREAMS s $', 'xread COUNT 1 BLOCK 3500 STREAMS s $'],
-    ['bzpopmin key 1', 'bzpopmin key 0.001'],
+    ['bzpopmin key 1', 'bzpopmin key 0.002'],
     ['bzpopmin key 0', 'bzpopmin key 0'],
     ['xread STREAMS s 0', 'xread STREAMS s 0'],
   ])('%s is resent as %s after 1.5 s', (line, later) => {

@@ -6,8 +6,11 @@ import type { Request } from '../protocol/request.ts';
 import { Queue } from '../queue.ts';
 import type { Session } from '../session/session.ts';
 
-/** A reply that spans more chunks than this is passed on before it is complete. */
-const maxBufferedChunks = 16;
+/**
+ * A larger reply is passed on before it is complete, and its command can then no longer be resent. A strict stream
+ * buffers less, because the proxy has thousands of them.
+ */
+const maxBufferedBytes = { strict: 256 * 1024, usual: 32 * 1024 * 1024 } as const;
 
 export interface ReplyChecks {
   /** Whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
@@ -34,6 +37,11 @@ export class ReplyQueue {
 
   get length(): number {
     return this.#replies.length;
+  }
+
+  /** The size of the messages that are held back. */
+  get bytes(): number {
+    return this.#replies.length === 0 ? 0 : this.toArray().reduce((sum, { length }) => sum + length, 0);
   }
 
   readonly add = (reply: Reply): void => this.#replies.push(reply);
@@ -95,6 +103,9 @@ export class ReplyQueue {
   #updateSession({ request, sent, batch, rewriteReply }: Exchange, reply: Reply): void {
     const session = this.#session;
     const isExec = sent.command.kind === 'exec';
+    // A client without permissions must not fill the process's script cache.
+    if (reply.header.type === 'error' && !/^NO(?:AUTH|PERM)/.test(reply.header.text))
+      session.scriptFailed(request, batch.server);
     if (reply.header.type === 'error') return session.failed(request);
     if (isExec && reply.header.type === 'null') return session.failed(sent);
     const errors = isExec && session.hasQueuedChanges ? elementErrors(reply.toBuffer()) : undefined;
@@ -125,13 +136,12 @@ export class ReplyQueue {
   }
 
   #forwardPartial(reply: Reply, { isDurable }: ReplyChecks): void {
-    const { exchange, earlier = [] } = reply;
+    const { exchange } = reply;
+    const maxBytes = maxBufferedBytes[this.#session.isStrict ? 'strict' : 'usual'];
     if (exchange?.rewriteReply || (isDurable && exchange?.sent.command.effect === 'write')) return;
-    if (!reply.isStreaming && (earlier.length < maxBufferedChunks || this.#session.hasQueuedChanges)) return;
-    reply.isStreaming = true;
+    if (!reply.isStreaming && (reply.length < maxBytes || this.#session.hasQueuedChanges)) return;
     this.#copy(reply);
-    reply.earlier = undefined;
-    reply.from = reply.to;
+    reply.markStreamed();
   }
 
   #copy({ earlier, chunk, from, to }: Reply): void {

@@ -35,11 +35,16 @@ export class BatchBuilder {
   readonly #lookedUp = new Set<string>();
   #mayRunInfo = true;
   #isSubscriber: boolean;
+  /** `CLIENT CACHING` applies to the next command, which must therefore be the client's. */
+  #isAfterCaching: boolean;
+  #hasWritten = false;
+  #coversEarlierWrites = false;
 
   constructor(session: Session, peer: ConstructorParameters<typeof Rewriter>[1]) {
     this.#session = session;
     this.#rewriter = new Rewriter(session, peer);
     this.#isSubscriber = !session.subscriptions.isEmpty;
+    this.#isAfterCaching = session.isAfterCaching;
   }
 
   build(requests: readonly Request[], batch: Batch, { wait, recordsOffsets }: BatchOptions): Exchange[] {
@@ -78,26 +83,44 @@ export class BatchBuilder {
   }
 
   get #acceptsInternal(): boolean {
-    return !this.#rewriter.inTransaction && !this.isPassthrough && !this.hasQuit && !this.#isSubscriber;
+    return (
+      !this.#rewriter.inTransaction &&
+      !this.isPassthrough &&
+      !this.hasQuit &&
+      !this.#isSubscriber &&
+      !this.#isAfterCaching
+    );
   }
 
   #add(exchanges: Exchange[], request: Request, batch: Batch, isDurable: boolean): void {
-    const { kind, isKnown, name } = request.command;
+    const { kind, isKnown, name, effect } = request.command;
     if (kind !== 'data' && startsPassthrough(request, this.#rewriter.inTransaction)) {
       if (isDurable && kind !== 'invalid') request.retry = { firstSentAt: 0, reply: unsupported(name) };
       else this.isPassthrough = this.#session.isPassthrough = true;
     }
     if (!isKnown) exchanges.push(...this.#lookUp(name, batch));
-    const needsOffset = kind === 'wait' && this.#session.hasMoved && this.#acceptsInternal;
+    const needsOffset =
+      kind === 'wait' && this.#session.hasMoved && !this.#coversEarlierWrites && this.#acceptsInternal;
     const exchange = this.#rewriter.rewrite(request, batch);
     if (exchange.sent === abortingExec) exchanges.push(internalExchange(invalidCommand, batch, () => {}));
     if (needsOffset && exchange.sent.command.kind === 'wait')
-      exchanges.push(advanceWaitOffset(batch, (reason) => failWait(exchange, reason)));
+      exchanges.push(this.#coverEarlierWrites(exchange));
     exchanges.push(
       this.isPassthrough ? { ...exchange, sent: { ...request, command: passthrough(request) } } : exchange,
     );
+    this.#hasWritten ||= effect === 'write';
+    this.#isAfterCaching = kind === 'client' && /^caching$/i.test(argsOf(request, 2)[1] ?? '');
     if (kind === 'quit') this.hasQuit = true;
     if (kind === 'subscription') this.#isSubscriber = !this.#session.settings.isResp3;
+  }
+
+  /** Makes `wait` cover the writes on earlier connections. A write on this connection has the same effect. */
+  #coverEarlierWrites(wait: Exchange): Exchange {
+    const hasWritten = this.#hasWritten;
+    return advanceWaitOffset(wait.batch, (failure) => {
+      if (failure === undefined) this.#coversEarlierWrites = true;
+      else if (!hasWritten) failWait(wait, failure);
+    });
   }
 
   #lookUp(name: string, batch: Batch): Exchange[] {
@@ -112,7 +135,7 @@ export class BatchBuilder {
 /** Whether the server's messages cannot be matched to commands after this request. */
 function startsPassthrough(request: Request, inTransaction: boolean): boolean {
   const { kind } = request.command;
-  if (kind === 'subscription') return inTransaction || argsOf(request, 1).length === 0;
+  if (kind === 'subscription') return inTransaction;
   if (kind === 'client') return /^reply,(?:off|skip)$/i.test(argsOf(request, 3).slice(1).join());
   return kind === 'replication' || kind === 'invalid';
 }

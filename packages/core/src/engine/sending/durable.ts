@@ -13,10 +13,12 @@ export interface WaitSettings {
 const replicatedNoOp = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
 
 /** Makes the next `WAIT` cover everything that the master has run so far. */
-export function advanceWaitOffset(batch: Batch, onFailure: (reason: string) => void): Exchange {
-  return internalExchange(replicatedNoOp, batch, (text) => {
-    if (text.startsWith('-')) onFailure(`PUBLISH to __switchmaster__:wait failed: ${text.slice(1).trim()}`);
-  });
+export function advanceWaitOffset(batch: Batch, onDone: (failure: string | undefined) => void): Exchange {
+  return internalExchange(replicatedNoOp, batch, (text) =>
+    onDone(
+      text.startsWith('-') ? `PUBLISH to __switchmaster__:wait failed: ${text.slice(1).trim()}` : undefined,
+    ),
+  );
 }
 
 /**
@@ -53,7 +55,7 @@ function endsTransaction({ sent: { command } }: Exchange): boolean {
 }
 
 function canPrecedeWait({ sent: { command } }: Exchange): boolean {
-  return !['quit', 'subscription', 'monitor', 'reset', 'invalid'].includes(command.kind);
+  return !['quit', 'subscription', 'monitor', 'reset', 'client', 'invalid'].includes(command.kind);
 }
 
 function waitFor(writes: readonly Exchange[], { replicas, timeoutMs }: WaitSettings): Exchange[] {
@@ -74,5 +76,5 @@ function waitFor(writes: readonly Exchange[], { replicas, timeoutMs }: WaitSetti
     },
   );
   const mayHaveBlocked = writes.some(({ sent }) => sent.command.isBlocking);
-  return mayHaveBlocked ? [advanceWaitOffset(batch, fail), wait] : [wait];
+  return mayHaveBlocked ? [advanceWaitOffset(batch, (failure) => failure && fail(failure)), wait] : [wait];
 }

@@ -28,7 +28,7 @@ export class Session {
   transactionVersion = 0;
   /** Replies are no longer matched to commands, so later changes to the session are unknown. */
   isPassthrough = false;
-  readonly #isStrict: boolean;
+  readonly isStrict: boolean;
   /** `MULTI` and the commands that the server has queued. */
   #transaction: Request[] | undefined;
   #transactionBytes = 0;
@@ -43,7 +43,7 @@ export class Session {
   constructor(options: { scripts: Scripts; sharesCredentials: boolean; isStrict: boolean }) {
     this.scripts = options.scripts;
     this.sharesCredentials = options.sharesCredentials;
-    this.#isStrict = options.isStrict;
+    this.isStrict = options.isStrict;
   }
 
   get inTransaction(): boolean {
@@ -56,7 +56,7 @@ export class Session {
   }
 
   get canMove(): boolean {
-    if (!this.#isStrict) return true;
+    if (!this.isStrict) return true;
     const isTooLarge =
       this.#transactionBytes > limits.transactionBytes ||
       this.subscriptions.bytes > limits.subscriptionBytes ||
@@ -69,6 +69,10 @@ export class Session {
    */
   get isPlain(): boolean {
     return !this.inTransaction && !this.isWatching && !this.receivesPushes && !this.isPassthrough;
+  }
+
+  get isAfterCaching(): boolean {
+    return this.#caching !== undefined;
   }
 
   /** Whether the server may send messages that answer no command. */
@@ -95,6 +99,11 @@ export class Session {
     else this.#apply(request);
   }
 
+  /** Records the script of an `EVAL` that got an error. The server has still loaded it, and client libraries assume so. */
+  scriptFailed(request: Request, server: string): void {
+    if (/^eval(?:_ro)?$/.test(request.command.name)) this.#recordScript(request, server);
+  }
+
   /** Applies a request that got an error reply from the server. */
   failed({ command: { kind } }: Request): void {
     if (!this.#transaction || kind === 'multi' || kind === 'watch') return;
@@ -108,6 +117,7 @@ export class Session {
    */
   rejected(request: Request): void {
     const { kind } = request.command;
+    this.scriptFailed(request, '');
     if (kind === 'multi' || this.#transaction) this.transactionVersion++;
     if (kind === 'multi') this.#transaction ??= [multi, invalidCommand];
     else if (kind === 'discard') this.#endTransaction(false, '');
@@ -158,16 +168,14 @@ export class Session {
   }
 
   #set(request: Request): void {
-    const args = argsOf(request);
-    this.#isTiedToServer ||= args.length === 0;
-    if (this.canMove || this.settings.size <= limits.settings) this.settings.apply(args);
+    if (this.canMove || this.settings.size <= limits.settings) this.settings.apply(argsOf(request));
   }
 
   #queue(request: Request): void {
     // A cursor inside an EXEC reply is not tagged with its server, so its use on another server could not be detected.
     this.#isTiedToServer ||= request.command.kind === 'scan';
     this.#transactionBytes += request.to - request.from;
-    if (!this.#isStrict) this.#transaction?.push(request);
+    if (!this.isStrict) this.#transaction?.push(request);
     else if (this.canMove) this.#transaction?.push(detach(request));
     else if (request.command.kind !== 'data') this.#isTiedToServer = true;
   }
@@ -179,8 +187,10 @@ export class Session {
     this.#transactionBytes = 0;
     this.isWatching = false;
     this.#caching = undefined;
-    const succeeded = hasRun ? queued.slice(1).filter((_, index) => !errors?.[index]) : [];
-    for (const request of succeeded) this.succeeded(request, server);
+    for (const [index, request] of queued.slice(1).entries()) {
+      if (hasRun && !errors?.[index]) this.succeeded(request, server);
+      else this.scriptFailed(request, '');
+    }
   }
 
   #reset(): void {

@@ -32,10 +32,10 @@ export class Settings {
   /** Applies a command that the server has run. Ignores commands that set nothing. */
   apply(args: Args): void {
     for (const [key, command] of settingsOf(args)) {
+      if (key.startsWith('tracking')) this.#setTracking(command[2]?.toLowerCase() === 'on');
       this.#commands.delete(key);
       this.#commands.set(key, command);
       this.version++;
-      if (key === 'tracking') this.isTracking = command[2]?.toLowerCase() === 'on';
     }
   }
 
@@ -51,6 +51,12 @@ export class Settings {
     const commands = keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
     // The client ID after REDIRECT belongs to the old server.
     return commands.filter((command) => !/^client,tracking,.*\bredirect,/i.test(command.join()));
+  }
+
+  #setTracking(isOn: boolean): void {
+    this.isTracking = isOn;
+    if (!isOn)
+      for (const key of this.#commands.keys()) if (key.startsWith('tracking')) this.#commands.delete(key);
   }
 }
 
@@ -69,6 +75,9 @@ function settingsOf(args: Args): [key: string, command: Args][] {
       return subcommand === 'set' ? [] : [[`himport ${args[2] ?? ''}`, args]];
     case 'client':
       if (subcommand === 'setinfo' || subcommand === 'capa') return [[`${subcommand} ${subject}`, args]];
+      // Each call in broadcasting mode adds its prefixes.
+      if (subcommand === 'tracking' && args.some((arg) => /^bcast$/i.test(arg)))
+        return [[`tracking ${args.slice(3).join(' ')}`, args]];
       return clientSettings.has(subcommand) ? [[subcommand, args]] : [];
     default:
       return [];
