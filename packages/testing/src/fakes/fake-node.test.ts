@@ -46,6 +46,7 @@ describe('FakeNode', () => {
     node.role = 'master';
     expect(await client.command('SET', 'key', 'value')).toBe('OK');
     expect(await client.command('GET', 'key')).toBe('value');
+    expect(await client.command('GET', 'missing')).toBeNull();
     await expect(client.command('LPUSH', 'key', 'x')).rejects.toThrow("unknown command 'LPUSH'");
   });
 

@@ -219,7 +219,8 @@ export abstract class FakeServer implements AsyncDisposable {
     if (command === 'PING') return ping(connection, args[1]);
     if (connection.protocol === 2 && connection.subscriptions > 0) return notWhileSubscribed(args);
     if (command === 'CLIENT') return client(connection, args);
-    return this.execute(args, connection) ?? unknownCommand(args);
+    const reply = this.execute(args, connection);
+    return reply === undefined ? unknownCommand(args) : reply;
   }
 
   #hello(connection: FakeConnection, args: readonly string[]): FakeReply {
