@@ -28,4 +28,5 @@ export {
   type SentinelReplicaView,
 } from './replica-selection.ts';
 export { commandInfo } from './commands/table.ts';
+export { MessageCounter } from './wire/resp/message-counter.ts';
 export { diagnose } from './resolver/diagnose.ts';

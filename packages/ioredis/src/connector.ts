@@ -58,7 +58,7 @@ export class FailoverConnector implements RetryPolicy {
   #lastOptions: CredentialOptions;
   /** The credentials that the application has sent with `AUTH` or `HELLO` since the credential options last changed. */
   #identity: Credentials | undefined;
-  #clientName: string | undefined;
+  #lastStream: FailoverStream | undefined;
 
   constructor(source: ResolverSource, options: ClientOptions) {
     const { lease } = source;
@@ -78,7 +78,7 @@ export class FailoverConnector implements RetryPolicy {
     const attempt = new Attempt(this.#source.lease.acquire(this));
     const options = {
       ...streamOptionsOf(this.#options),
-      clientName: this.#clientName,
+      previous: this.#lastStream,
       onWaiting: (reason: Error) => this.onWaiting(reason, emit),
     };
     this.#state = { kind: 'active', attempt };
@@ -149,10 +149,7 @@ export class FailoverConnector implements RetryPolicy {
       if (client?.status !== 'connect')
         for (const event of ['connect', 'ready'] as const) process.nextTick(emit, event);
     });
-    return stream.on('close', () => {
-      this.#clientName = stream.clientName;
-      this.#ended(attempt);
-    });
+    return (this.#lastStream = stream.on('close', () => this.#ended(attempt)));
   }
 
   #updateCredentials(): void {

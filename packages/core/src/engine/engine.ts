@@ -44,7 +44,7 @@ const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
 /** Forwards the commands of one client to the current master (or a replica), and returns the replies in order. */
 export class Engine {
   readonly session: Session;
-  readonly requests: RequestQueue = new RequestQueue();
+  readonly requests: RequestQueue;
   readonly #resolver: Resolver;
   readonly #options: EngineOptions;
   readonly #client: EngineClient;
@@ -54,7 +54,6 @@ export class Engine {
   readonly #sender: Sender;
   #state: 'open' | 'ending' | 'closed' = 'open';
   #advancing: 'no' | 'yes' | 'again' = 'no';
-  #hasConnected = false;
   /**
    * With `readReplicas`, reads continue after the master has crashed. The stream closes with this error when a command
    * needs the master.
@@ -62,7 +61,7 @@ export class Engine {
   #deferredLoss: Error | undefined;
   #cancelTimeout: (() => void) | undefined;
 
-  constructor(resolver: Resolver, options: EngineOptions, client: EngineClient) {
+  constructor(resolver: Resolver, options: EngineOptions, client: EngineClient, previous?: Engine) {
     this.#resolver = resolver;
     this.#options = options;
     this.#client = client;
@@ -72,15 +71,17 @@ export class Engine {
       sharesCredentials,
       isStrict: inFlight === 'close',
     });
-    if (options.clientName) this.session.settings.apply(['CLIENT', 'SETNAME', options.clientName]);
+    if (previous) this.session.inherit(previous.session);
+    this.requests = new RequestQueue(options.expiresBlockingCommands);
     this.#replies = new ReplyQueue(this.session);
     const owner = this.#linkOwner();
     this.#link = new Link(resolver, options, owner);
     const { onMessage, onChange } = owner;
+    const recentWrites = options.recentWrites ?? (previous && previous.#reads?.recentWrites);
     this.#reads =
       afterWriteMs === undefined
         ? undefined
-        : new ReplicaReads(resolver, this.session, options, { onMessage, onChange });
+        : new ReplicaReads(resolver, this.session, { ...options, recentWrites }, { onMessage, onChange });
     this.#sender = new Sender(resolver, options, this.requests, this.#reads);
     void this.#link.start();
   }
@@ -100,6 +101,11 @@ export class Engine {
 
   get replica(): Upstream | undefined {
     return this.#reads?.upstream;
+  }
+
+  /** The size of the replies that are held back. */
+  get heldReplyBytes(): number {
+    return this.#replies.bytes;
   }
 
   /** How many commands have no reply yet. */
@@ -143,7 +149,7 @@ export class Engine {
     }
   }
 
-  /** Handles a half-close by the client. The engine closes after the last reply, without waiting for a failover. */
+  /** Handles a half-close by the client. The engine closes after the last reply. */
   end(): void {
     if (this.#state !== 'open') return;
     this.#state = 'ending';
@@ -204,13 +210,15 @@ export class Engine {
     const { master } = this;
     // The server runs these if the blocking command returns at once.
     if (master?.isBlocked && master === this.#link.ready) this.#sender.flush(master);
-    const first = this.requests.peek();
-    const hasQueued = first !== undefined;
-    // The client may have exited, so a blocking command must not wait for a server and take an item later.
-    const mayWait = !this.#hasConnected && first?.command.isBlocking === false;
-    // Half-close the socket: the server then cancels the blocked command and still sends all earlier replies.
-    if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.socket?.end();
-    else if (this.#isDrained && (!hasQueued || (this.isHeld && !mayWait))) this.close();
+    const hasQueued = this.requests.peek() !== undefined;
+    if (master?.isBlocked || (master?.isPassthrough && !hasQueued)) master.halfClose();
+    else if (this.#isDrained && (!hasQueued || (this.isHeld && !this.#mayWaitAfterEnd))) this.close();
+  }
+
+  /** The client may have exited, so a blocking command must not wait for a server and take an item later. */
+  get #mayWaitAfterEnd(): boolean {
+    const queued = this.requests.toArray();
+    return queued.length > 0 && queued.every(({ command }) => !command.isBlocking);
   }
 
   /** Limits how long queued commands wait for a server. */
@@ -251,14 +259,16 @@ export class Engine {
     const { code, message } = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
     const reply = errorReply(code, message);
     const takeNext = () => (this.#isDrained ? this.requests.shift() : undefined);
-    for (let request = takeNext(); request; request = takeNext())
-      this.#replies.reject(request, request.retry?.reply ?? reply);
+    for (let request = takeNext(); request; request = takeNext()) {
+      // A client that waits for the reply to MULTI learns that there is no transaction, and will not end one.
+      if (request.command.kind === 'multi' && this.requests.bytes === 0) this.#replies.inject(reply);
+      else this.#replies.reject(request, request.retry?.reply ?? reply);
+    }
     this.advance();
   }
 
   #ready({ address }: Upstream, hasMoved: boolean): void {
     const { isTracking, isResp3 } = this.session.settings;
-    this.#hasConnected = true;
     this.#deferredLoss = undefined;
     if (isTracking && isResp3) this.#replies.inject(invalidateAll);
     this.#flush();
@@ -282,7 +292,7 @@ export class Engine {
       onMessage: this.#replies.add,
       onChange: this.advance,
       onWaiting,
-      isEnding: () => this.#state !== 'open' || this.session.hasQuit,
+      isEnding: () => this.session.hasQuit || (this.#state !== 'open' && !this.#mayWaitAfterEnd),
       staysOpenAfterDisconnect: () =>
         this.#reads !== undefined && inFlight !== 'close' && this.session.isPlain && this.#isMasterDrained,
       onDisconnect: (error) =>

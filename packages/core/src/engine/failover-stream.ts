@@ -21,6 +21,8 @@ import { WriteBuffer } from './sending/write-buffer.ts';
  * - `move` (address): the session continues on another connection.
  * - `disconnect` (error): with `reconnect`, the connection was lost. `move` follows.
  * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
+ *
+ * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking command.
  */
 export interface FailoverStream extends Duplex {
   /** Whether new commands would wait for a server. */
@@ -31,8 +33,6 @@ export interface FailoverStream extends Duplex {
   readonly remotePort: number | undefined;
   /** Whether the connection uses TLS. */
   readonly encrypted: boolean;
-  /** The name that the client has set with `CLIENT SETNAME` or `HELLO`. */
-  readonly clientName: string | undefined;
   /** How many commands have no reply yet. */
   readonly pending: number;
   /**
@@ -42,6 +42,8 @@ export interface FailoverStream extends Duplex {
   readonly unsent: number;
   /** The size of the commands that no server has received. */
   readonly queuedBytes: number;
+  /** The size of the replies that were received from a server, but not read from the stream. */
+  readonly unreadBytes: number;
   /** The connection error, if the stream closed because its server connection was lost. */
   readonly lostBy: Error | undefined;
   /** With `readReplicas`: sends the commands that are written in this tick to the master. */
@@ -97,21 +99,22 @@ class EngineStream extends Duplex implements FailoverStream {
     const parsed = parseStreamOptions(options);
     // With `durable`, always buffer until the end of the tick, so that the writes of one tick share a single WAIT.
     this.#writes = new WriteBuffer(() => this.#flush(), parsed.durable !== undefined);
-    this.#engine = new Engine(resolver, parsed, {
-      onData: (bytes) => this.#receive(bytes),
-      onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
-      onDisconnect: (error) => this.emit('disconnect', error),
-      onAdvanced: () => this.#emitStateChanges(),
-      onClose: (error, isLoss) => this.#closed(error, isLoss),
-    });
+    this.#engine = new Engine(
+      resolver,
+      parsed,
+      {
+        onData: (bytes) => this.#receive(bytes),
+        onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
+        onDisconnect: (error) => this.emit('disconnect', error),
+        onAdvanced: () => (this.#emitStateChanges(), parsed.onReceived?.()),
+        onClose: (error, isLoss) => this.#closed(error, isLoss),
+      },
+      options.previous instanceof EngineStream ? options.previous.#engine : undefined,
+    );
   }
 
   get isHeld(): boolean {
     return this.#engine.isHeld;
-  }
-
-  get clientName(): string | undefined {
-    return this.#engine.session.settings.name;
   }
 
   get pending(): number {
@@ -127,6 +130,10 @@ class EngineStream extends Duplex implements FailoverStream {
 
   get queuedBytes(): number {
     return this.#engine.requests.bytes + this.#writes.length;
+  }
+
+  get unreadBytes(): number {
+    return this.#engine.heldReplyBytes + this.readableLength;
   }
 
   // @ts-expect-error -- Declared as a property, but Node.js defines a getter.

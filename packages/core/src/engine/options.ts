@@ -29,7 +29,10 @@ export interface FailoverStreamOptions {
   readonly inFlight?: 'reject' | 'resend' | 'close' | undefined;
   /** Whether the stream also stays open when its connection is lost, as in a crash. Default: `false`. */
   readonly reconnect?: boolean | undefined;
-  /** How long commands wait for a server before they get an error reply, in milliseconds. Default: no limit. */
+  /**
+   * How long the oldest command may wait for a server, in milliseconds. Then all waiting commands get an error reply.
+   * Default: no limit.
+   */
   readonly masterTimeoutMs?: number | undefined;
   /** Delays the reply to each write until replicas have acknowledged the write. */
   readonly durable?: DurableOptions | undefined;
@@ -61,17 +64,27 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * Default: `true`.
    */
   readonly shareCredentials?: boolean | undefined;
-  /** The connection's initial name, such as the `clientName` of an earlier stream. */
-  readonly clientName?: string | undefined;
+  /**
+   * For a library that reconnects by itself: the closed stream that this one replaces. The connection keeps its name,
+   * and `readReplicas` and `WAIT` take the earlier writes into account.
+   */
+  readonly previous?: object | undefined;
+  /**
+   * Set this if the library gives up on a blocking command shortly after its timeout, but keeps the connection. Such a
+   * command is then not sent late, when it would take an item that the application never receives.
+   */
+  readonly expiresBlockingCommands?: boolean | undefined;
   /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
   /** Called with the number of commands that were just sent. */
   readonly onSent?: ((commands: number) => void) | undefined;
+  /** Called when the stream's `unreadBytes` may have changed. */
+  readonly onReceived?: (() => void) | undefined;
   /** Wraps each connection attempt, so that the caller can limit how many streams connect at once. */
   readonly scheduleDial?: ((dial: () => Promise<void>, isSubscriber: boolean) => Promise<void>) | undefined;
 }
 
-export interface EngineOptions extends Omit<AdapterStreamOptions, 'durable'> {
+export interface EngineOptions extends Omit<AdapterStreamOptions, 'durable' | 'previous'> {
   readonly role: 'master' | 'replica';
   readonly inFlight: 'reject' | 'resend' | 'close';
   readonly durable: ParsedDurable | undefined;
@@ -81,10 +94,11 @@ export interface EngineOptions extends Omit<AdapterStreamOptions, 'durable'> {
 
 /** @throws SwitchmasterError `INVALID_OPTION`. */
 export function parseStreamOptions(options: AdapterStreamOptions): EngineOptions {
+  const { previous: _, ...own } = options;
   const { durable, readReplicas, masterTimeoutMs } = options;
   const role = parseRole(options.role);
   return {
-    ...options,
+    ...own,
     role,
     inFlight: oneOf(options.inFlight, 'inFlight', ['reject', 'resend', 'close']),
     masterTimeoutMs:

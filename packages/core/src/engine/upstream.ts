@@ -6,7 +6,7 @@ import {
 } from '../adapter/following-connection.ts';
 import { ReplyGate } from '../adapter/reply-gate.ts';
 import type { NodeAddress } from '../address.ts';
-import { nextTick, now } from '../clock.ts';
+import { deadline, nextTick, now } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { notePollAfter } from '../resolver/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
@@ -36,6 +36,8 @@ const fullChunkBytes = 16_384;
 /** A connection that has read this recently is busy, and does not spend a tick per batch on measuring `yieldedAt`. */
 const busyWithinMs = 1;
 
+const roundTripMarginMs = 25;
+
 /** One connection to one server, from the dial until it is lost or another server replaces it. */
 export class Upstream implements ConnectionOwner {
   readonly reader: ReplyReader;
@@ -53,6 +55,7 @@ export class Upstream implements ConnectionOwner {
   #builder: BatchBuilder | undefined;
   #server = '';
   #mayReadAgain = false;
+  #isAwaitingGrace = false;
   #failRequest: ((error: Error) => void) | undefined;
 
   constructor(
@@ -169,6 +172,29 @@ export class Upstream implements ConnectionOwner {
     const batch = this.#newBatch();
     const exchange = this.socket?.writable && this.#batchBuilder.probe(batch, onOffset);
     if (exchange) this.#write([exchange], batch);
+  }
+
+  /** Sends `PING`, so that the connection is not idle until all earlier messages have been read. */
+  ping(): void {
+    const batch = this.#newBatch();
+    if (this.socket?.writable && !this.isPassthrough)
+      this.#write([internalExchange(createRequest(['PING']), batch, () => {})], batch);
+  }
+
+  /**
+   * Makes the server cancel the blocked command, and still send all earlier replies. That also cancels the `WAIT` of a
+   * durable write, so a command that was just sent first gets the time to return an item.
+   */
+  halfClose(): void {
+    const next = this.reader.inFlight.peek();
+    const graceMs = next?.durable ? next.batch.sentAt + roundTripMarginMs + 2 * this.slowestMs - now() : 0;
+    if (this.#isAwaitingGrace) return;
+    if (graceMs <= 0) return void this.socket?.end();
+    this.#isAwaitingGrace = true;
+    deadline(graceMs, () => {
+      this.#isAwaitingGrace = false;
+      this.#owner.onChange();
+    });
   }
 
   suspect(error: Error | undefined): void {

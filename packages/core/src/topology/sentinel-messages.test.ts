@@ -161,7 +161,7 @@ describe.each(shapes)('parseReport in $protocol', ({ row, absent }) => {
   ): ReturnType<typeof parseReport> => parseReport([address, masterRow, replicas, peers]);
 
   it('reads whether the sentinel has marked the master as down', () => {
-    expect(report({ flags: 's_down,master' }, [], [])).toMatchObject({ isMasterDown: true });
+    expect(report({ row: master({ flags: 's_down,master' }) })).toMatchObject({ isMasterDown: true });
   });
 
   it('reads the master, its config epoch, replicas and sentinels', () => {

@@ -162,3 +162,70 @@ test('a transaction aborts if one of its commands times out while it is being re
   await once(stream, 'move');
   expect(await all('EXEC', 'EXISTS first')).toEqual([expect.stringMatching(/^-EXECABORT/), ':0']);
 });
+
+test('commands that are held when the client ends still run', async () => {
+  const { cluster, replica, connect } = await setUp();
+  const { stream, send } = connect();
+  await send('PING');
+  await Promise.all([once(stream, 'hold'), cluster.failover()]);
+  const reply = send('SET last 1');
+  stream.end();
+  expect([await reply, await replica.command('GET', 'last')]).toEqual(['+OK', '1']);
+});
+
+test('with `durable`, end() does not cancel the confirmation of an item that was popped at once', async () => {
+  const { cluster, master, replica, connect } = await setUp();
+  await master.command('RPUSH', 'jobs', 'job');
+  const { stream, send } = connect({ durable: { timeoutMs: 30_000 } });
+  // One slow reply lengthens the time that the stream allows for the next, as on a busy machine.
+  await send('CLIENT PAUSE 400');
+  await send('SET a 1');
+  await cluster.freeze(replica);
+  const reply = send('BLPOP jobs 0');
+  stream.end();
+  await eventually(async () => expect(await master.command('LLEN', 'jobs')).toBe(0));
+  await cluster.thaw(replica);
+  expect(await reply).toBe('*2|$4|jobs|$3|job');
+});
+
+test('a slow subscriber gets the messages that were published before a planned failover', async () => {
+  const { cluster, master, connect } = await setUp();
+  const { stream, pushes, send } = connect();
+  await send('HELLO 3');
+  stream.write('SUBSCRIBE news\r\n');
+  await eventually(() => expect(pushes).toHaveLength(1));
+  stream.pause();
+  await master.command(
+    'EVAL',
+    "for i = 1, 20000 do redis.call('PUBLISH', 'news', string.rep('x', 1000)) end",
+    0,
+  );
+  await master.command('WAIT', 1, 0);
+  await Promise.all([once(stream, 'move'), cluster.failover()]);
+  stream.resume();
+  await send('PING');
+  expect(pushes.length).toBe(20_001);
+});
+
+test('a MULTI that has timed out leaves no transaction open', async () => {
+  const { cluster, master, connect } = await setUp({ replicas: 0 });
+  const { stream, send } = connect({ reconnect: true, masterTimeoutMs: 500 });
+  await once(stream, 'connect');
+  await Promise.all([once(stream, 'disconnect'), cluster.kill(master)]);
+  expect(await send('MULTI')).toMatch(/^-/);
+  await Promise.all([once(stream, 'move'), cluster.restart(master)]);
+  expect(await send('SET a 1')).toBe('+OK');
+});
+
+test('a planned failover after an outage resends a blocked command', async () => {
+  const { cluster, master, connect, untilBlocked } = await setUp();
+  const { stream, send } = connect({ reconnect: true });
+  await send('PING');
+  await Promise.all([once(stream, 'move'), cluster.restart(master)]);
+  await cluster.settled();
+  const popped = send('BLPOP jobs 0');
+  await untilBlocked();
+  await cluster.failover();
+  await (await cluster.masterAfter(master)).command('RPUSH', 'jobs', 'job');
+  expect(await popped).toBe('*2|$4|jobs|$3|job');
+});

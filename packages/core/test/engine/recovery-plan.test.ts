@@ -4,9 +4,8 @@ import { Reply, type Exchange } from '../../src/engine/exchange.ts';
 import { parseHeader } from '../../src/engine/protocol/header.ts';
 import { ReplyQueue } from '../../src/engine/receiving/reply-queue.ts';
 import { planRecovery, type Evidence } from '../../src/engine/recovery/plan.ts';
-import { failQueuedWaits } from '../../src/engine/recovery/queued-waits.ts';
 import { mayHaveRun, settle, type SettleOptions } from '../../src/engine/recovery/settle.ts';
-import { createSession, exchangeOf, request, resp } from './support.ts';
+import { createSession, exchangeOf, resp } from './support.ts';
 
 const readonly = "-READONLY You can't write against a read only replica.";
 
@@ -110,16 +109,4 @@ test('a command that loses its connection again and again is rejected in the end
   const exchanges = parse('INCR a');
   const outcomes = Array.from({ length: 17 }, () => settled(exchanges, 'resend').now);
   expect(outcomes.indexOf('-IN_DOUBT')).toBe(16);
-});
-
-test.each([
-  ['WAIT 1 0, WAITAOF 1 0 0', true, [':0', '*2|:0|:0']],
-  ['SET a 1, WAIT 1 0', false, ['', '']],
-  ['MULTI, WAIT 1 0, EXEC, WAIT 1 0', true, ['', '', '', ':0']],
-])('after a possible loss, %s with earlier writes: %s', (lines, hasWrittenSinceWait, expected) => {
-  const requests = lines.split(', ').map(request);
-  failQueuedWaits(requests, { inTransaction: false, hasWrittenSinceWait });
-  expect(requests.map(({ retry }) => String(retry?.reply ?? ''))).toEqual(
-    expected.map((text) => text && resp(text)),
-  );
 });

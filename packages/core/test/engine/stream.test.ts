@@ -266,3 +266,23 @@ test('a blocking command is not sent if the client ends before a server is reach
   gone.stream.end();
   expect([await reply, await send('LLEN kept')]).toEqual(['closed', ':1']);
 });
+
+test.each([{}, { durable: {} }])(
+  'with %j, a client that writes without yielding gets backpressure',
+  async (options) => {
+    const { stream, send } = connect(options);
+    await send('PING');
+    const command = `SET written ${'x'.repeat(10_000)}\r\n`;
+    let count = 0;
+    stream.cork();
+    while (count < 5000 && stream.write(command)) count++;
+    stream.destroy();
+    expect(count).toBeLessThan(2000);
+  },
+);
+
+test('a write after destroy() fails', async () => {
+  const { stream } = connect();
+  const error = await new Promise((resolve) => stream.destroy().write('PING\r\n', resolve));
+  expect(error).toMatchObject({ code: 'ERR_STREAM_DESTROYED' });
+});

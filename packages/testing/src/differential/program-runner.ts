@@ -146,8 +146,8 @@ export class ProgramRunner {
       await retry(() => session.client.command('UNWATCH'));
       await retry(() => session.select(session.db));
     }
-    // The commands of a destroyed client may still be in flight on its old connection.
-    await this.#context.scheduler.pause(100);
+    // The commands of a destroyed client may still be in flight, or wait up to 500 ms for a master.
+    await this.#context.scheduler.pause(this.#program.steps[at]?.kind === 'leave' ? 600 : 100);
     const state = await readState(await this.#context.currentMaster(), this.#prefix);
     const { reference, mayLose } = this.#context;
     const known = await findExplanation(reference, this.#prefix, this.#history, latest, state, mayLose);

@@ -35,7 +35,11 @@ export function lastFailover(resolver: Resolver): { readonly phases: FailoverPha
  */
 export async function drain(old: Upstream, nextChange: () => Promise<void>): Promise<boolean> {
   const { reader } = old;
-  const progress = (): string => `${reader.answered} ${reader.inFlight.peek()?.reply && old.lastReadAt}`;
+  const progress = (): string => {
+    // Push messages can arrive indefinitely while a client's command is blocked, so they do not count then.
+    const next = reader.inFlight.peek();
+    return `${reader.answered} ${(next?.reply ?? next?.onReply) && old.lastReadAt}`;
+  };
   while (!old.isIdle && !old.isClosed) {
     const before = progress();
     const hasNoProgress = (): boolean => progress() === before && !old.isClosed;

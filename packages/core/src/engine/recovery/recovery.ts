@@ -16,7 +16,6 @@ import type { Session } from '../session/session.ts';
 import type { Upstream } from '../upstream.ts';
 import { confirmSilence, drain, lastFailover, promotionOffset } from './evidence.ts';
 import { planRecovery, type Evidence } from './plan.ts';
-import { failQueuedWaits } from './queued-waits.ts';
 import { settle } from './settle.ts';
 
 /** The state and callbacks of the client's connection that a recovery needs. */
@@ -80,14 +79,18 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
     reason: cause === 'moved' ? 'The master changed' : 'The connection was lost',
   });
   requests.requeue(settled);
-  if (!continues || !session.canMove || context.isEnding()) return { type: 'close', error };
+  const noteLoss = (): void => session.unconfirmedWrites.lost(requests.toArray(), session.inTransaction);
+  if (!continues || !session.canMove || context.isEnding()) {
+    noteLoss();
+    return { type: 'close', error };
+  }
   session.hasMoved = true;
   context.onSettled();
   const upstream = await next;
   const mayHaveLostWrites = upstream !== undefined && !keepsWrites(old, upstream, context);
   if (isStrict && mayHaveLostWrites) return { type: 'close', error };
   const restored = await dialer.restore(upstream);
-  if (mayHaveLostWrites || cause === 'lost') failQueuedWaits(requests.toArray(), session);
+  if (mayHaveLostWrites || cause === 'lost') noteLoss();
   return { type: 'continue', next: restored };
 }
 
@@ -127,9 +130,12 @@ async function gatherEvidence(
 ): Promise<Evidence> {
   let finalOffset: History | undefined;
   const isMove = cause === 'moved';
+  const isOldMasterUp = lastFailover(resolver).phases.downAt === undefined;
   old.socket?.resume();
   if (isMove && !old.isBlocked && (replies.length > 0 || !old.isIdle))
     old.probe((offset) => (finalOffset = offset));
+  // Messages that a slow subscriber has not read yet come before this reply.
+  if (isMove && session.receivesPushes && old.isIdle && isOldMasterUp) old.ping();
   const stoppedReplying = await drain(old, nextChange);
   let evidence: Evidence = {
     isSafe: (readAt) => old.isSafe(readAt),
@@ -142,7 +148,7 @@ async function gatherEvidence(
     planRecovery(unsettled(old, replies.toArray()), session, evidence).some(
       (action) => action === 'in-doubt' || action === 'reject',
     );
-  if (isMove && stoppedReplying && lastFailover(resolver).phases.downAt === undefined && hasUnknownOutcome())
+  if (isMove && stoppedReplying && isOldMasterUp && hasUnknownOutcome())
     evidence = { ...evidence, wasSilent: await confirmSilence(old, nextChange) };
   if (!isMove || !hasUnknownOutcome()) return evidence;
   const promotedAt = await promotionOffset(next);

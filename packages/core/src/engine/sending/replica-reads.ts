@@ -16,11 +16,11 @@ const retryMs = 1000;
  */
 export class ReplicaReads {
   upstream: Upstream | undefined;
+  readonly recentWrites: RecentWrites;
   readonly #resolver: Resolver;
   readonly #session: Session;
   readonly #options: EngineOptions;
   readonly #owner: UpstreamOwner;
-  readonly #writes: RecentWrites;
   #pendingWrite: { last: Exchange; readonly done: () => void } | undefined;
   /** The version of the session's settings that was last replayed on the replica connection. */
   #settingsVersion = -1;
@@ -32,7 +32,7 @@ export class ReplicaReads {
     this.#session = session;
     this.#options = options;
     this.#owner = owner;
-    this.#writes = options.recentWrites ?? new RecentWrites(options.afterWriteMs ?? 0, now);
+    this.recentWrites = options.recentWrites ?? new RecentWrites(options.afterWriteMs ?? 0, now);
   }
 
   /** Whether reads of the client are in flight. */
@@ -45,7 +45,7 @@ export class ReplicaReads {
     const isRead =
       command.effect === 'read' || this.#options.replicaCommands?.includes(command.name) === true;
     if (!isRead || masterOnly || retry || !this.#session.isPlain) return false;
-    return !this.#writes.areRecent && now() >= this.#retryAt;
+    return !this.recentWrites.areRecent && now() >= this.#retryAt;
   }
 
   /**
@@ -62,7 +62,7 @@ export class ReplicaReads {
   /** Records that writes are in flight. `last` is the last write of the batch. */
   beginWrite(last: Exchange): void {
     if (this.#pendingWrite) this.#pendingWrite.last = last;
-    else this.#pendingWrite = { last, done: this.#writes.write() };
+    else this.#pendingWrite = { last, done: this.recentWrites.write() };
   }
 
   /**

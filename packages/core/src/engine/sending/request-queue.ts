@@ -1,3 +1,4 @@
+import { now } from '../../clock.ts';
 import type { HeldCommands } from '../../topology/follower.ts';
 import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
 import { Queue } from '../queue.ts';
@@ -18,6 +19,12 @@ export class RequestQueue {
   #masterOnlyBytes = 0;
   /** After a protocol error, everything goes to the server as it is. The server reports the error. */
   #isInvalid = false;
+  readonly #expiresBlocking: boolean;
+
+  /** With `expiresBlocking`, the timeout of a blocking command runs from its arrival, as for one that is resent. */
+  constructor(expiresBlocking: boolean = false) {
+    this.#expiresBlocking = expiresBlocking;
+  }
 
   /** Counts the complete commands. Parses all of them. */
   get held(): HeldCommands {
@@ -37,6 +44,7 @@ export class RequestQueue {
     this.#unparsedBytes += chunk.length;
     this.bytes += chunk.length;
     if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
+    if (this.#expiresBlocking) while (this.#parse());
   }
 
   /** Puts requests that must be resent at the front of the queue. */
@@ -70,6 +78,7 @@ export class RequestQueue {
     const length = request.to - request.from;
     request.masterOnly = this.#masterOnlyBytes > 0;
     if (request.masterOnly) this.#masterOnlyBytes -= length;
+    if (this.#expiresBlocking && request.command.isBlocking) request.retry = { firstSentAt: now() };
     this.#isInvalid = request.command.kind === 'invalid';
     this.#unparsedBytes -= length;
     this.#minLength = 1;

@@ -42,6 +42,9 @@ export class Rewriter {
 
   /** Must be called for every request, in order. */
   rewrite(request: Request, batch: Batch): Exchange {
+    const reply =
+      !this.inTransaction && !request.retry?.reply && this.#session.unconfirmedWrites.sending(request);
+    if (reply) request.retry = { firstSentAt: batch.sentAt, reply };
     if (request.command.kind === 'data' && !request.retry) return createExchange(request, batch);
     const exchange = this.#exchangeFor(request, batch);
     this.#track(request);

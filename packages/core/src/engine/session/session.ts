@@ -2,6 +2,7 @@ import { argsOf, createRequest, detach, type Args, type Request } from '../proto
 import type { Scripts } from './scripts.ts';
 import { Settings } from './settings.ts';
 import { Subscriptions } from './subscriptions.ts';
+import { UnconfirmedWrites } from './unconfirmed-writes.ts';
 
 /** With `inFlight: 'close'` (strict mode), a session that exceeds these limits is not restored on another server. */
 const limits = { transactionBytes: 1024 * 1024, subscriptionBytes: 4 * 1024 * 1024, settings: 1000 } as const;
@@ -23,7 +24,7 @@ export class Session {
   sharesCredentials: boolean;
   hasMoved = false;
   hasQuit = false;
-  hasWrittenSinceWait = false;
+  unconfirmedWrites: UnconfirmedWrites = new UnconfirmedWrites();
   /** Incremented whenever a rejected command changes the transaction. */
   transactionVersion = 0;
   /** Replies are no longer matched to commands, so later changes to the session are unknown. */
@@ -85,10 +86,16 @@ export class Session {
     return this.transaction.some(({ command: { kind } }) => kind === 'setting' || kind === 'client');
   }
 
+  /** Takes over the state of a closed stream that a client library does not restore by itself. */
+  inherit({ settings: { name }, unconfirmedWrites }: Session): void {
+    if (name) this.settings.apply(['CLIENT', 'SETNAME', name]);
+    this.unconfirmedWrites = unconfirmedWrites;
+  }
+
   /** Applies a request that `server` has run or queued. For `EXEC`, `errors` says which queued commands have failed. */
   succeeded(request: Request, server: string, errors?: readonly boolean[]): void {
-    const { kind, effect } = request.command;
-    if (effect === 'write' || kind === 'wait') this.hasWrittenSinceWait = kind !== 'wait';
+    const { kind } = request.command;
+    this.unconfirmedWrites.delivered(request);
     if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
     if (kind === 'data' && !this.#transaction) return;
     if (kind === 'quit') this.hasQuit = true;
