@@ -25,6 +25,7 @@ export interface QueuedCommand {
 interface CommandQueue<Item = QueuedCommand> {
   readonly length: number;
   shift(): Item | undefined;
+  toArray(): Item[];
 }
 
 /** The state of a connection. */

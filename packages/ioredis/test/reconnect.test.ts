@@ -1,18 +1,74 @@
 import { once } from 'node:events';
+import { eventually, type ClusterOptions } from '@switchmaster/testing';
 import { describe, expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { controlFailover, resolverOf, startTestCluster, track } from './support.ts';
 
+async function startWithMaster(options: ClusterOptions = {}) {
+  const cluster = await startTestCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000, ...options });
+  const master = await cluster.settled();
+  const untilBlocked = () =>
+    eventually(async () => expect(await master.command('INFO', 'clients')).toContain('blocked_clients:1'));
+  return { cluster, master, untilBlocked };
+}
+
 describe.each(libraries)('%s: after a lost connection', (_, client) => {
   test('the connection has the name that the application set', async () => {
-    const cluster = await startTestCluster({ replicas: 0, sentinels: 1 });
+    const { cluster, master } = await startWithMaster();
     const redis = track(createRedis(resolverOf(cluster), { client }));
     await redis.client('SETNAME', 'worker');
-    const master = await cluster.master();
     const id = await redis.client('ID');
     await Promise.all([once(redis, 'ready'), master.command('CLIENT', 'KILL', 'ID', id)]);
     expect(await redis.client('GETNAME')).toBe('worker');
+  });
+
+  test('the rest of a pipeline gets its own replies, without `autoResendUnfulfilledCommands`', async () => {
+    const { cluster, master, untilBlocked } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));
+    await redis.mset('a', 'A', 'b', 'B');
+    const id = await redis.client('ID');
+    const replies = redis.pipeline().blpop('nothing', 0).get('a').exec();
+    await untilBlocked();
+    await Promise.all([once(redis, 'ready'), master.command('CLIENT', 'KILL', 'ID', id)]);
+    expect(await redis.get('b')).toBe('B');
+    expect(await replies).toMatchObject([[{ code: 'IN_DOUBT' }], [null, 'A']]);
+  });
+
+  test('a watched transaction that was sent is in doubt, and not reported as aborted', async () => {
+    const { cluster, master } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    await redis.watch('n');
+    redis.stream.pause();
+    const result = redis
+      .multi()
+      .incr('n')
+      .exec()
+      .catch((error: unknown) => error);
+    await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+    redis.stream.destroy();
+    expect([await result, await redis.get('n')]).toMatchObject([{ code: 'IN_DOUBT' }, '1']);
+  });
+
+  test('WAIT does not confirm the writes of that connection', async () => {
+    const { cluster, master, untilBlocked } = await startWithMaster({ replicas: 1 });
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const id = await redis.client('ID');
+    await redis.set('paid', 'yes');
+    const confirmed = redis.wait(2, 0);
+    await untilBlocked();
+    await master.command('CLIENT', 'KILL', 'ID', id);
+    expect(await confirmed).toBe(0);
+  });
+
+  test('`readReplicas` still reads its own writes from the master', async () => {
+    const { cluster, master } = await startWithMaster({ replicas: 1 });
+    const redis = track(createRedis(resolverOf(cluster), { client, readReplicas: { afterWriteMs: 60_000 } }));
+    await redis.set('key', 'value');
+    redis.disconnect(true);
+    await once(redis, 'ready');
+    await redis.get('key');
+    expect(await master.command('INFO', 'commandstats')).toContain('cmdstat_get:calls=1,');
   });
 
   test('unsent commands run before later ones, without `autoResendUnfulfilledCommands`', async () => {

@@ -1,4 +1,5 @@
 import type { Command } from '../internals.ts';
+import { inDoubt, mayHaveRun } from './in-flight.ts';
 
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
 export type Rewriter = (connection: object) => string | undefined;
@@ -62,9 +63,10 @@ function open(client: object, transaction: Transaction, command: Command, connec
   transaction.openedOn = connection;
 }
 
+/** `null` means that nothing was run, which is unknown if this `EXEC` was sent before. */
 function discardInstead(command: Command): string {
   const resolve = command.resolve.bind(command);
-  command.resolve = () => resolve(null);
+  command.resolve = () => (mayHaveRun(command) ? command.reject(inDoubt(command)) : resolve(null));
   return '*1\r\n$7\r\ndiscard\r\n';
 }
 
