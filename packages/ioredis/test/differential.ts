@@ -8,7 +8,11 @@ import { patchClass } from '../src/register/patch-class.ts';
 
 type Library = typeof Redis;
 
-const optionsOf = ({ database: db = 0, ...others }: ClientOptions) => ({ db, ...others });
+const optionsOf = ({ database: db = 0, repeat, ...others }: ClientOptions) => ({
+  db,
+  autoResendUnfulfilledCommands: repeat === true,
+  ...others,
+});
 
 /** Compares a plain client with one from `createRedis()`. */
 function withCreateRedis(name: string, library: Library): DifferentialHarness {
@@ -17,6 +21,7 @@ function withCreateRedis(name: string, library: Library): DifferentialHarness {
     options: [
       'durable',
       'readReplicas',
+      'repeat',
       'database',
       'keyPrefix',
       ...(library === Redis ? ['protocol' as const] : []),
@@ -49,7 +54,7 @@ function withPreloadHook(name: string, library: Library): DifferentialHarness {
   patchClass(Registered as unknown as RedisClass, name, () => {});
   return {
     ...withCreateRedis(`${name} with the preload hook`, library),
-    options: ['database', 'keyPrefix'],
+    options: ['repeat', 'database', 'keyPrefix'],
     subject: (deployment) => ({
       connect: (options) =>
         ofIoredis(

@@ -74,8 +74,8 @@ export async function runDifferential(options: DifferentialOptions): Promise<Dif
     throw new RangeError(`concurrency must be a positive integer, but is ${concurrency}.`);
   await using fixture = await Fixture.open(client);
   const kinds = kindsFor(fixture.client, without);
-  // After a crash, `repeat` may run a command twice by design, which no reference can predict.
-  const optionNames = (client.options ?? []).filter((name) => name !== 'repeat' || fault !== 'crash');
+  // After a crash or a hang, `repeat` may run a command twice by design, which no reference can predict.
+  const optionNames = (client.options ?? []).filter((name) => name !== 'repeat' || fault === 'planned');
   const generate = (one: number): Program => makeProgram(one, kinds, optionNames, client.canSubscribe);
   const runs = [...regressionRuns(kinds), ...randomRuns(generate, seed, programs)];
   const failures: DifferentialFailure[] = [];

@@ -33,6 +33,9 @@ export async function ofIoredis(redis: IoredisLike): Promise<DifferentialClient>
   const run = async (chain: unknown, commands: readonly Args[]): Promise<readonly unknown[] | null> => {
     for (const command of commands) (chain as Chain).call(...command);
     const replies = await (chain as Chain).exec();
+    // The outcome of such a command is unknown, so the error must not be compared like a reply.
+    const inDoubt = replies?.find(([error]) => error && 'code' in error && error.code === 'IN_DOUBT')?.[0];
+    if (inDoubt) throw inDoubt;
     return replies?.map(([error, reply]) => error ?? reply) ?? null;
   };
   return {
