@@ -38,6 +38,17 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     return await result;
   }
 
+  test('close() resolves if the last held command is aborted', async () => {
+    const client = await connect();
+    const outcomes = await duringHold(() => {
+      const abort = new AbortController();
+      const calls = [client.withAbortSignal(abort.signal).get('key'), client.close()];
+      abort.abort();
+      return Promise.allSettled(calls);
+    });
+    expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'fulfilled']);
+  });
+
   test('held commands can be aborted, are counted, and run before close() and quit()', async () => {
     const [client, closing, quitting] = await Promise.all([
       connect(),

@@ -21,8 +21,9 @@ export interface Context {
 }
 
 /**
- * `close()` stops waiting for replies after one second without a connection, or after commands have been held
- * for two seconds. Each poll adds two strikes in the first case and one in the second.
+ * `close()` stops waiting for replies after one second without a connection, or after two seconds in which commands
+ * are held or none is in flight. node-redis would wait forever if its last command timed out or was aborted. Each poll
+ * adds two strikes in the first case and one in the second.
  */
 const closePollMs = 500;
 const maxCloseStrikes = 4;
@@ -102,7 +103,7 @@ export class SocketManager {
       for (let strikes = 0; strikes < maxCloseStrikes;) {
         await sleep(closePollMs, undefined, { signal: done.signal });
         const online = [...this.#bridges.values()].filter(({ state }) => state === 'online');
-        if (online.some(({ stream }) => !stream.isHeld)) strikes = 0;
+        if (online.some(({ stream }) => !stream.isHeld && (this.#isPool || stream.pending > 0))) strikes = 0;
         else strikes += online.length > 0 ? 1 : 2;
       }
       return false;
