@@ -22,6 +22,8 @@ export interface ListenerContext {
 const largeCommandBytes = 64 * 1024;
 /** The default `client-query-buffer-limit` of Redis. */
 const maxCommandBytes = 1024 ** 3;
+/** More than a stream buffers of a reply that flows normally. */
+const freeReplyBytes = 512 * 1024;
 const lingerMs = 1000;
 
 /** Connects one client's socket to a failover stream, within the proxy's memory limit. */
@@ -30,6 +32,7 @@ export class ClientConnection {
   readonly #stream: FailoverStream;
   readonly #context: ListenerContext;
   #heldBytes = 0;
+  #unreadBytes = 0;
   #isShuttingDown = false;
 
   constructor(socket: Socket, context: ListenerContext) {
@@ -43,6 +46,7 @@ export class ClientConnection {
       masterTimeoutMs: settings.waitMs,
       shareCredentials: settings.lendCredentials,
       scheduleDial: (dial, isSubscriber) => this.#scheduleDial(dial, isSubscriber),
+      onReceived: () => this.#limitReplies(),
       onSent: (commands) => {
         stats.commands += commands;
         this.#countHeldBytes();
@@ -59,6 +63,7 @@ export class ClientConnection {
     stream.on('close', () => {
       dialQueue.remove(this);
       this.#countHeldBytes();
+      this.#limitReplies();
       if (!socket.writableEnded && !socket.destroyed && stream.pending > stream.unsent) stats.cut++;
       closeClient(socket);
     });
@@ -71,10 +76,6 @@ export class ClientConnection {
     const stream = this.#stream;
     if (stream.isHeld && this.#heldBytes > 0) stream.once('release', () => stream.end());
     else stream.end();
-  }
-
-  destroy(): void {
-    this.#socket.destroy();
   }
 
   #scheduleDial(dial: () => Promise<void>, isSubscriber: boolean): Promise<void> {
@@ -113,8 +114,21 @@ export class ClientConnection {
     else if (isFull && !isNotReading) this.#socket.pause();
   }
 
+  /** Backpressure cannot stop replies that wait for a `WAIT`, or that must be read from a replaced master. */
+  #limitReplies(): void {
+    const { settings, stats } = this.#context;
+    const unread = this.#stream.destroyed ? 0 : Math.max(0, this.#stream.unreadBytes - freeReplyBytes);
+    stats.heldBytes += unread - this.#unreadBytes;
+    this.#unreadBytes = unread;
+    if (stats.heldBytes > settings.maxHeldBytes && unread > settings.maxHeldBytes / settings.maxClients)
+      this.#refuse(
+        `More than ${settings.maxHeldBytes} bytes of replies are waiting to be read (maxHeldBytes).`,
+      );
+  }
+
   #reply(chunk: Buffer): void {
-    if (this.#socket.write(chunk)) return;
+    if (this.#unreadBytes > 0) this.#limitReplies();
+    if (!this.#socket.writable || this.#socket.write(chunk)) return;
     this.#stream.pause();
     if (!this.#isShuttingDown) this.#socket.resume();
   }

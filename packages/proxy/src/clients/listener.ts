@@ -11,26 +11,34 @@ export class Listener {
   readonly server: Server;
   readonly #context: ListenerContext;
   readonly #clients = new Set<ClientConnection>();
+  /** Includes connections that have not completed the TLS handshake. */
+  readonly #sockets = new Set<Socket>();
 
   constructor(context: Omit<ListenerContext, 'dialQueue'>) {
     this.#context = { ...context, dialQueue: new DialQueue() };
     const { tls } = context.settings;
-    const options = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay };
+    const options = { noDelay: true, keepAlive: true, keepAliveInitialDelay };
     const accept = (socket: Socket): void => this.#accept(socket);
     this.server = tls ? createTlsServer({ ...tls, ...options }, accept) : createServer(options, accept);
+    this.server.on('connection', (socket) =>
+      this.#sockets.add(socket.on('close', () => this.#sockets.delete(socket))),
+    );
+    this.server.on('tlsClientError', (_: Error, socket: Socket) => socket.destroy());
   }
 
   /** Stops accepting clients. Resolves when the connected ones have their replies, or after `graceMs`. */
   async close(graceMs: number): Promise<void> {
     const closed = new Promise<void>((resolve) => void this.server.close(() => resolve()));
     for (const client of [...this.#clients]) client.shutDown();
-    const timer = setTimeout(() => this.#clients.forEach((client) => client.destroy()), graceMs);
+    const timer = setTimeout(() => this.#sockets.forEach((socket) => socket.destroy()), graceMs);
     await closed;
     clearTimeout(timer);
   }
 
   #accept(socket: Socket): void {
     const { stats, settings } = this.#context;
+    // Set only now, so that a connection closes if it ends during the TLS handshake.
+    socket.allowHalfOpen = true;
     socket.on('error', () => socket.destroy());
     if (stats.clients >= settings.maxClients) {
       stats.refused++;

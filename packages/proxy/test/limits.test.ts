@@ -1,0 +1,40 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { eventually, selfSignedCertificate, startCluster } from '@switchmaster/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import type { Proxy } from '../src/index.ts';
+import { portOf, startProxy } from './support.ts';
+
+async function dial(proxy: Proxy): Promise<Socket> {
+  const socket = connect(portOf(proxy.address)).on('error', () => {});
+  onTestFinished(() => void socket.destroy());
+  await once(socket, 'connect');
+  return socket;
+}
+
+test('a connection that ends or stays silent before the TLS handshake is closed', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  const { key, cert } = selfSignedCertificate();
+  const proxy = await startProxy(cluster, { tls: { key, cert } });
+  const [silent, probe] = [await dial(proxy), await dial(proxy)];
+  expect(await once(probe.resume().end(), 'close')).toEqual([false]);
+  await Promise.all([once(silent.resume(), 'close'), proxy.close({ graceMs: 0 })]);
+});
+
+test.each(['behind a durable write', 'in a planned failover'])(
+  'unread replies %s count against maxHeldBytes',
+  async (title) => {
+    const isDurable = title.includes('durable');
+    await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
+    const master = await cluster.settled();
+    await master.command('SETRANGE', 'large', 2 ** 20, 'x');
+    await using proxy = await startProxy(cluster, {
+      maxHeldBytes: 2 ** 21,
+      durable: isDurable ? {} : undefined,
+    });
+    (await dial(proxy)).pause().write(`SET a 1\r\n${'GET large\r\n'.repeat(40)}`);
+    await eventually(() => expect(proxy.stats.commands).toBe(41));
+    if (!isDurable) await cluster.failover();
+    await eventually(() => expect(proxy.stats).toMatchObject({ refused: 1, heldBytes: 0 }));
+  },
+);
