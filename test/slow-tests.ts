@@ -26,6 +26,7 @@ export const slowTests: readonly string[] = [
 
   // A cluster for each test.
   'packages/core/test/engine/faults.test.ts',
+  'packages/valkey-glide/test/outage.test.ts',
 
   // The same suites with other client versions and options.
   'packages/core/test/tls-cluster.test.ts',

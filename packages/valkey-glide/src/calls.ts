@@ -5,15 +5,17 @@ import { diagnose } from '@switchmaster/core/internal';
 import { ClosingError, ConnectionError, TimeoutError, type GlideClient } from '@valkey/valkey-glide';
 import { Connection } from './connection.ts';
 import { streamOptionsOf, type GlideOptions } from './options.ts';
+import { snapshot } from './snapshot.ts';
 import { Timeouts } from './timeouts.ts';
 
 /**
  * - `command`: `requestTimeout` applies.
+ * - `read`: the same, but a replica may answer while there is no master.
  * - `blocking`: blocks on the server, and has its own timeout argument.
  * - `untimed`: does not block, but GLIDE applies a separate timeout, so `requestTimeout` does not apply.
  * - `local`: needs no server.
  */
-export type CallKind = 'command' | 'blocking' | 'untimed' | 'local';
+export type CallKind = 'command' | 'read' | 'blocking' | 'untimed' | 'local';
 
 interface WaitingCall {
   readonly start: (client: GlideClient) => void;
@@ -24,7 +26,7 @@ interface WaitingCall {
 export const closedMessage = 'Unable to execute requests; the client is closed. Please create a new client.';
 
 const defaultRequestTimeoutMs = 250;
-const closeGraceMs = 50;
+const closeGraceMs = 1000;
 
 /**
  * Forwards calls to GLIDE in order. Calls are queued here while there is no master, so that the wait does not count
@@ -37,16 +39,18 @@ export class Calls {
   readonly #masterTimeouts: Timeouts;
   readonly #requestTimeouts: Timeouts;
   readonly #isDurable: boolean;
+  readonly #readsFromReplicas: boolean;
   #inFlight = 0;
   #blocking = 0;
 
   constructor(source: Resolver | Deployment, options: GlideOptions) {
     const streamOptions = streamOptionsOf(options);
     this.#isDurable = options.durable !== undefined;
+    this.#readsFromReplicas = streamOptions.readReplicas !== undefined;
     this.#masterTimeouts = new Timeouts(streamOptions.masterTimeoutMs, () => false);
     // For durable writes, add the timeout of WAIT to the request timeout.
     const timeoutMs =
-      (options.requestTimeout ?? defaultRequestTimeoutMs) + (streamOptions.durable?.timeoutMs ?? 0);
+      (options.requestTimeout || defaultRequestTimeoutMs) + (streamOptions.durable?.timeoutMs ?? 0);
     this.#requestTimeouts = new Timeouts(timeoutMs, () => this.connection.isHeld);
     this.connection = new Connection(source, options, streamOptions, {
       onReady: () => this.#startWaiting(),
@@ -55,13 +59,17 @@ export class Calls {
     if (!options.lazyConnect) this.connection.start();
   }
 
-  run(kind: CallKind, call: (client: GlideClient) => unknown): Promise<unknown> {
+  run(kind: CallKind, method: string, args: readonly unknown[]): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (this.isClosed) throw new ClosingError(closedMessage);
       const { client, isHeld } = this.connection;
-      const start = (ready: GlideClient): void => this.#start(kind, () => call(ready), resolve, reject);
-      if (client && (kind === 'local' || (!isHeld && this.#waiting.size === 0))) start(client);
-      else this.#wait(kind, AsyncResource.bind(start), reject);
+      const mayPass = this.#waiting.size === 0 && (!isHeld || (kind === 'read' && this.#readsFromReplicas));
+      if (client && (mayPass || kind === 'local'))
+        return this.#track(kind, invoke(client, method, args), resolve, reject);
+      const copy = snapshot(args);
+      const start = (ready: GlideClient): void =>
+        this.#track(kind, invoke(ready, method, copy), resolve, reject);
+      this.#wait(kind, AsyncResource.bind(start), reject);
     });
   }
 
@@ -70,24 +78,26 @@ export class Calls {
     this.isClosed = true;
     this.#rejectWaiting(new ClosingError(message));
     // Close immediately if a command is blocked: it could otherwise pop an item that the application never receives.
-    this.connection.close(message, this.#inFlight > 0 && this.#blocking === 0 ? closeGraceMs : 0);
+    void this.connection.close(message, this.#inFlight > 0 && this.#blocking === 0 ? closeGraceMs : 0);
   }
 
-  #start(
+  #track(
     kind: CallKind,
-    call: () => unknown,
+    result: Promise<unknown>,
     resolve: (reply: unknown) => void,
     reject: (error: unknown) => void,
   ): void {
     const cancel =
-      kind === 'command' ? this.#requestTimeouts.add(() => reject(new TimeoutError('timed out'))) : undefined;
+      kind === 'command' || kind === 'read'
+        ? this.#requestTimeouts.add(() => reject(new TimeoutError('timed out')))
+        : undefined;
     const count = (change: 1 | -1): void => {
       if (kind !== 'local') this.#inFlight += change;
       if (kind === 'blocking') this.#blocking += change;
       if (change < 0) cancel?.();
     };
     count(1);
-    attempt(call).then(
+    result.then(
       (reply) => (count(-1), resolve(reply)),
       (error: unknown) => (count(-1), reject(this.#translate(error))),
     );
@@ -121,9 +131,9 @@ export class Calls {
 }
 
 /** Some methods of GLIDE throw synchronously. */
-function attempt(call: () => unknown): Promise<unknown> {
+function invoke(client: GlideClient, method: string, args: readonly unknown[]): Promise<unknown> {
   try {
-    return Promise.resolve(call());
+    return Promise.resolve(Reflect.apply(Reflect.get(client, method) as () => unknown, client, args));
   } catch (error) {
     return Promise.reject(error);
   }

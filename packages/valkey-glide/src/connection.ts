@@ -1,3 +1,4 @@
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import {
   createFailoverStream,
   isSwitchmasterError,
@@ -22,6 +23,7 @@ export interface ConnectionEvents {
 }
 
 const retryMs = 500;
+const handshakeMs = 1000;
 const optionNames = { username: 'credentials.username', password: 'credentials.password' };
 
 /** Creates the underlying GLIDE client, and connects it to a failover stream through a loopback listener. */
@@ -35,7 +37,7 @@ export class Connection {
   readonly #listener: PrivateListener;
   readonly #closing = new AbortController();
   #streams: FailoverStream[] = [];
-  #isStarting = false;
+  #starting: Promise<void> | undefined;
   #retry: NodeJS.Timeout | undefined;
 
   constructor(
@@ -63,10 +65,9 @@ export class Connection {
 
   /** Creates the client, unless that is done or in progress. */
   start(): void {
-    if (this.client || this.#isStarting) return;
-    this.#isStarting = true;
+    if (this.#starting) return;
     clearTimeout(this.#retry);
-    this.#createClient().then(
+    this.#starting = this.#createClient().then(
       (client) => this.#created(client),
       (error: unknown) => this.#failed(error),
     );
@@ -77,18 +78,17 @@ export class Connection {
     if (!usesIam(this.#options)) await this.client?.updateConnectionPassword(this.#listener.secret);
   }
 
-  /** Commands that GLIDE has already taken get `graceMs` to reach the server. */
-  close(message: string, graceMs: number): void {
+  /** Commands that GLIDE has already taken get `graceMs` to complete. */
+  async close(message: string, graceMs: number): Promise<void> {
     this.#closing.abort();
     clearTimeout(this.#retry);
+    // If the listener closed during GLIDE's handshake, GLIDE would retry for seconds.
+    await Promise.race([this.#starting, sleep(handshakeMs, undefined, { ref: false })]);
     // GLIDE prints an error if it is closed in the tick in which it got a command.
-    setImmediate(() => this.client?.close(message));
-    const closeListener = (): void => {
-      this.#listener.close();
-      this.#lease.release(this);
-    };
-    if (graceMs > 0) setTimeout(closeListener, graceMs);
-    else closeListener();
+    await setImmediate();
+    this.client?.close(message);
+    this.#listener.close(graceMs);
+    this.#lease.release(this);
   }
 
   async #createClient(): Promise<GlideClient> {
@@ -96,7 +96,6 @@ export class Connection {
     await this.resolver.master({ signal });
     await this.#checkTls();
     const port = await this.#listener.listen();
-    if (signal.aborted) this.#listener.close();
     signal.throwIfAborted();
     removeSocketFileAtExit();
     return await GlideClient.createClient(
@@ -120,7 +119,7 @@ export class Connection {
   }
 
   #failed(error: unknown): void {
-    this.#isStarting = false;
+    this.#starting = undefined;
     if (this.#closing.signal.aborted) return;
     this.#events.onError(error);
     // Retry on a timer, because a subscriber sends no commands that would trigger another attempt.

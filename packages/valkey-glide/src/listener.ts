@@ -2,6 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import type { Credentials, FailoverStream } from '@switchmaster/core';
+import { Relay } from './relay.ts';
 
 export interface ListenerOwner {
   createStream(): FailoverStream;
@@ -19,8 +20,6 @@ const greeting =
   /^\*\d\r\n(\$5\r\nHELLO\r\n\$1\r\n3\r\n)?\$4\r\nAUTH\r\n(?:\$\d+\r\n.*\r\n)??\$\d+\r\n(.*)\r\n(?=\*|$)/;
 const maxGreetingBytes = 16_384;
 const greetingTimeoutMs = 10_000;
-/** How long the last commands of a closed connection have to complete. */
-const lingerMs = 1000;
 
 /**
  * A loopback listener that connects GLIDE to a failover stream, because GLIDE opens its sockets in native code. Any
@@ -29,11 +28,10 @@ const lingerMs = 1000;
  */
 export class PrivateListener {
   readonly secret: string = randomBytes(32).toString('hex');
-  readonly #server = createServer({ noDelay: true, allowHalfOpen: true }, (socket) =>
-    this.#accept(socket),
-  ).unref();
+  readonly #server = createServer({ noDelay: true }, (socket) => this.#accept(socket)).unref();
   readonly #owner: ListenerOwner;
-  readonly #sockets = new Set<Socket>();
+  /** A connection has no relay until it has presented the secret. */
+  readonly #connections = new Map<Socket, Relay | undefined>();
 
   constructor(owner: ListenerOwner) {
     this.#owner = owner;
@@ -47,15 +45,18 @@ export class PrivateListener {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Ends all connections, also those of blocked commands, which GLIDE would leave open. */
-  close(): void {
+  /** Commands in flight get `graceMs` to complete. */
+  close(graceMs: number): void {
     this.#server.close();
-    for (const socket of this.#sockets) socket.destroy();
+    for (const [socket, relay] of this.#connections) {
+      if (relay) relay.close(graceMs);
+      else socket.destroy();
+    }
   }
 
   #accept(socket: Socket): void {
-    this.#sockets.add(socket);
-    socket.on('error', () => {}).on('close', () => this.#sockets.delete(socket));
+    this.#connections.set(socket, undefined);
+    socket.on('error', () => {}).on('close', () => this.#connections.delete(socket));
     if (!this.#owner.requiresSecret) return void this.#connect(socket);
     let received = '';
     const authenticate = (chunk: Buffer): void => {
@@ -63,11 +64,11 @@ export class PrivateListener {
       const [command, hello, password = ''] = greeting.exec(received) ?? [];
       if (command === undefined || !this.#accepts(password))
         return void (received.length > maxGreetingBytes && socket.destroy());
-      socket.off('data', authenticate).setTimeout(0).ref();
-      const stream = this.#connect(socket);
+      socket.off('data', authenticate).setTimeout(0);
+      const relay = this.#connect(socket);
       const own = greetingFor(hello !== undefined, this.#owner.credentials());
       if (own === undefined) socket.write('+OK\r\n');
-      stream.write(
+      relay.forward(
         Buffer.concat([Buffer.from(own ?? ''), Buffer.from(received.slice(command.length), 'latin1')]),
       );
     };
@@ -81,21 +82,10 @@ export class PrivateListener {
     return timingSafeEqual(hash(password), hash(this.secret));
   }
 
-  #connect(socket: Socket): FailoverStream {
-    const stream = this.#owner.createStream();
-    socket.on('data', (chunk: Buffer) => {
-      stream.cork();
-      stream.write(chunk);
-      stream.uncork();
-    });
-    const finish = (): void => {
-      stream.end();
-      setTimeout(() => stream.destroy(), lingerMs).unref();
-    };
-    socket.on('end', finish).on('close', finish);
-    // GLIDE reports a closed connection by itself, and reconnects.
-    stream.on('error', () => {}).on('close', () => socket.destroySoon());
-    return stream.on('data', (chunk: Buffer) => socket.writable && socket.write(chunk));
+  #connect(socket: Socket): Relay {
+    const relay = new Relay(socket.ref(), this.#owner.createStream());
+    this.#connections.set(socket, relay);
+    return relay;
   }
 }
 

@@ -71,21 +71,24 @@ function forwardedMethods(): Record<string, Method> {
 function forward(name: string): Method {
   const kindOf = kindRule(name);
   return function method(...args) {
-    return this[callsOf].run(kindOf(args), (client) =>
-      Reflect.apply(Reflect.get(client, name) as Method, client, args),
-    );
+    return this[callsOf].run(kindOf(args), name, args);
   };
 }
 
 function kindRule(method: string): (args: readonly unknown[]) => CallKind {
   if (method === 'getPubSubMessage') return () => 'local';
   if (method === 'customCommand')
-    return ([command]) => (blocks(command as string[]) ? 'blocking' : 'command');
+    return ([command]) =>
+      blocks(command as string[]) ? 'blocking' : readOrCommand(String((command as string[])[0]));
   if (method === 'exec') return (args) => (hasOption(args, 'timeout') ? 'untimed' : 'command');
   if (method.startsWith('xread')) return (args) => (hasOption(args, 'block') ? 'blocking' : 'command');
   if (/subscribe/i.test(method)) return () => 'untimed';
-  const kind = commandInfo(method).isBlocking ? 'blocking' : 'command';
+  const kind = commandInfo(method).isBlocking ? 'blocking' : readOrCommand(method.replace(/With.*/, ''));
   return () => kind;
+}
+
+function readOrCommand(name: string): CallKind {
+  return commandInfo(name).effect === 'read' ? 'read' : 'command';
 }
 
 function blocks(command: readonly string[]): boolean {

@@ -49,6 +49,7 @@ export function streamOptionsOf(
   const { durable, readReplicas, readFrom = 'primary', clientAz } = options;
   return {
     reconnect: true,
+    expiresBlockingCommands: true,
     inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
     masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', 10_000),
     durable: durable && parseDurable(durable, 'master'),

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createResolver } from '@switchmaster/core';
 import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
-import { GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
+import { Batch, GlideClient, ProtocolVersion } from '@valkey/valkey-glide';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { GlideOptions } from '../src/index.ts';
 import { connect } from './support.ts';
@@ -59,4 +59,25 @@ test('a held command reaches GLIDE in its own AsyncLocalStorage context', async 
   const stores = Promise.all(['a', 'b'].map((store) => storage.run(store, () => client.set('key', 'value'))));
   abort();
   expect(await stores).toEqual(['a', 'b']);
+});
+
+test('the arguments of a held call may be reused', async () => {
+  const { client, master, abort } = await startHold({});
+  const [command, bytes, batch] = [
+    ['SET', 'a', 'first'],
+    Buffer.from('first'),
+    new Batch(false).set('c', 'first'),
+  ];
+  const calls = [client.customCommand(command), client.set('b', bytes), client.exec(batch, true)];
+  command[2] = 'later';
+  bytes.write('later');
+  batch.set('c', 'later');
+  abort();
+  await Promise.all(calls);
+  expect(Object.fromEntries(master.data)).toEqual({ a: 'first', b: 'first', c: 'first' });
+});
+
+test('with `readFrom`, reads continue while traffic is held', async () => {
+  const { client } = await startHold({ readFrom: 'preferReplica', masterTimeoutMs: 5000 });
+  expect(await client.get('key')).toBeNull();
 });
