@@ -1,5 +1,4 @@
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
-import { commandAt } from './command-name.ts';
 import { splitInline } from './inline.ts';
 
 /** Command arguments, decoded as Latin-1 so that binary data is preserved. */
@@ -59,21 +58,16 @@ export function parseRequest(source: Buffer, from: number): Request | Incomplete
   const count = numberAt(source, from + 1, maxArgs);
   if (count < 0) return invalidOrIncomplete(count, source, from);
   let at = lineEnd(source, from);
-  let nameFrom = at;
-  let nameLength = 0;
+  let name = '';
   for (let index = 0; index < count; index++) {
     if (at >= source.length) return { minLength: at - from + (count - index) * shortestArg };
     const length = source[at] === dollar ? numberAt(source, at + 1, maxArgLength) : malformed;
     if (length < 0) return invalidOrIncomplete(length, source, from);
     at = lineEnd(source, at);
-    if (index === 0) {
-      nameFrom = at;
-      nameLength = Math.min(length, maxNameLength);
-    }
+    if (index === 0) name = source.toString('latin1', at, at + Math.min(length, maxNameLength));
     at += length + 2;
   }
-  if (at > source.length) return { minLength: at - from };
-  return requestAt(commandAt(source, nameFrom, nameLength), source, from, at);
+  return at > source.length ? { minLength: at - from } : requestAt(commandInfo(name), source, from, at);
 }
 
 /** Returns the rest of `source` as one invalid request. Used after a protocol error. */
