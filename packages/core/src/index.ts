@@ -70,5 +70,6 @@ export { addressOf } from './wire/socket-address.ts';
 
 export * from './compat.ts';
 export { confirmWrite } from './adapter/reply-gate.ts';
-export { createFailoverStream, type FailoverStream } from './engine/failover-stream.ts';
+export { createFailoverStream } from './engine/failover-stream.ts';
+export type { FailoverStream } from './engine/types.ts';
 export type { AdapterStreamOptions, FailoverStreamOptions } from './engine/options.ts';

@@ -1,4 +1,3 @@
-import type { NodeAddress } from '../address.ts';
 import { after, nextTick } from '../clock.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import { diagnose } from '../resolver/diagnose.ts';
@@ -14,19 +13,8 @@ import { RequestQueue } from './sending/request-queue.ts';
 import { Sender } from './sending/sender.ts';
 import { processScripts } from './session/scripts.ts';
 import { Session } from './session/session.ts';
+import type { EngineClient } from './types.ts';
 import type { Upstream } from './upstream.ts';
-
-/** The callbacks through which the engine reports to its stream. */
-export interface EngineClient {
-  onData(bytes: Buffer): void;
-  onConnect(address: NodeAddress | undefined, hasMoved: boolean): void;
-  /** Called when the server connection is lost but the stream stays open. */
-  onDisconnect(error: Error): void;
-  /** Called at the end of each processing step. */
-  onAdvanced(): void;
-  /** `isLoss` is true if an established connection was lost, and false if connecting failed. */
-  onClose(error: Error | undefined, isLoss: boolean): void;
-}
 
 /**
  * How long queued commands wait for a server after the client has half-closed the stream. The client may have exited,
