@@ -43,8 +43,8 @@ export interface ProxyOptions {
   /** The maximum number of connected clients. Further clients get an error and are closed. Default: 10000. */
   readonly maxClients?: number | undefined;
   /**
-   * The maximum number of bytes queued for a server, across all clients. A client that exceeds the limit gets an error
-   * and is disconnected. Default: 268435456 (256 MiB).
+   * The maximum number of bytes in queued commands and unread replies, across all clients. A client that exceeds the
+   * limit gets an error and is disconnected. Default: 268435456 (256 MiB).
    */
   readonly maxHeldBytes?: number | undefined;
   /**

@@ -8,7 +8,7 @@ export interface ProxyStats {
   refused: number;
   /** Commands that were sent to a server. */
   commands: number;
-  /** Bytes that clients have sent and no server has received. */
+  /** Bytes that clients have sent and no server has received, and of replies that pile up unread. */
   heldBytes: number;
   /** Sessions that continued on another connection. */
   resumed: number;

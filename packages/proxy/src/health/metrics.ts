@@ -17,7 +17,7 @@ export function renderMetrics(stats: Readonly<ProxyStats>, topology: TopologySna
     counter('cut_total', 'Clients that were closed with a command in flight', stats.cut),
     counter('resumed_total', 'Sessions that continued on another server', stats.resumed),
     counter('commands_total', 'Commands sent to a server', stats.commands),
-    gauge('held_bytes', 'Bytes that wait for a server', stats.heldBytes),
+    gauge('held_bytes', 'Bytes of queued commands and unread replies', stats.heldBytes),
     gauge('master_known', '1 while a verified master is known', topology.master && topology.verified ? 1 : 0),
     gauge('config_epoch', 'Config epoch of the current master', topology.configEpoch ?? 0),
   ];
