@@ -9,6 +9,8 @@ export interface ClientOptions extends SentinelOptions, RetryHooks {
   readonly role?: 'master' | 'slave' | 'slave-master' | undefined;
   readonly connectTimeout?: number | undefined;
   readonly disconnectTimeout?: number | undefined;
+  readonly blockingTimeout?: number | undefined;
+  readonly blockingTimeoutGrace?: number | undefined;
   readonly enableReadyCheck?: boolean | undefined;
   readonly autoResendUnfulfilledCommands?: boolean | undefined;
   /** The options of this adapter. They are stored here so that `duplicate()` copies them. */
@@ -34,6 +36,7 @@ export function streamOptionsOf(options: ClientOptions): AdapterStreamOptions {
     ...(role === 'master' && options.switchmaster),
     prefer: options.preferredSlaves ? selectorOf(options.preferredSlaves) : undefined,
     inFlight: options.autoResendUnfulfilledCommands === false ? 'reject' : 'resend',
+    blockingGraceMs: options.blockingTimeout ? (options.blockingTimeoutGrace ?? 100) / 2 : undefined,
     failFast: true,
     connectTimeoutMs: options.connectTimeout,
     credentials: () => credentialsIn(options),

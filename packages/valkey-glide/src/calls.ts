@@ -26,7 +26,7 @@ interface WaitingCall {
 export const closedMessage = 'Unable to execute requests; the client is closed. Please create a new client.';
 
 const defaultRequestTimeoutMs = 250;
-const closeGraceMs = 1000;
+const closeGraceMs = 50;
 
 /**
  * Forwards calls to GLIDE in order. Calls are queued here while there is no master, so that the wait does not count
@@ -39,14 +39,17 @@ export class Calls {
   readonly #masterTimeouts: Timeouts;
   readonly #requestTimeouts: Timeouts;
   readonly #isDurable: boolean;
-  readonly #readsFromReplicas: boolean;
+  /** Set if reads go to a replica. They then bypass the queue, so this limits their time without a master. */
+  readonly #readTimeouts: Timeouts | undefined;
   #inFlight = 0;
   #blocking = 0;
 
   constructor(source: Resolver | Deployment, options: GlideOptions) {
     const streamOptions = streamOptionsOf(options);
     this.#isDurable = options.durable !== undefined;
-    this.#readsFromReplicas = streamOptions.readReplicas !== undefined;
+    this.#readTimeouts = streamOptions.readReplicas
+      ? new Timeouts(streamOptions.masterTimeoutMs, () => !this.connection.isHeld)
+      : undefined;
     this.#masterTimeouts = new Timeouts(streamOptions.masterTimeoutMs, () => false);
     // For durable writes, add the timeout of WAIT to the request timeout.
     const timeoutMs =
@@ -63,7 +66,8 @@ export class Calls {
     return new Promise((resolve, reject) => {
       if (this.isClosed) throw new ClosingError(closedMessage);
       const { client, isHeld } = this.connection;
-      const mayPass = this.#waiting.size === 0 && (!isHeld || (kind === 'read' && this.#readsFromReplicas));
+      const mayPass =
+        this.#waiting.size === 0 && (!isHeld || (kind === 'read' && this.#readTimeouts !== undefined));
       if (client && (mayPass || kind === 'local'))
         return this.#track(kind, invoke(client, method, args), resolve, reject);
       const copy = snapshot(args);
@@ -87,19 +91,18 @@ export class Calls {
     resolve: (reply: unknown) => void,
     reject: (error: unknown) => void,
   ): void {
-    const cancel =
-      kind === 'command' || kind === 'read'
-        ? this.#requestTimeouts.add(() => reject(new TimeoutError('timed out')))
-        : undefined;
+    const expire = (): void => reject(new TimeoutError('timed out'));
+    const cancelRead = kind === 'read' ? this.#readTimeouts?.add(expire) : undefined;
+    const cancel = kind === 'command' || kind === 'read' ? this.#requestTimeouts.add(expire) : undefined;
     const count = (change: 1 | -1): void => {
       if (kind !== 'local') this.#inFlight += change;
       if (kind === 'blocking') this.#blocking += change;
-      if (change < 0) cancel?.();
     };
+    const finish = (): void => (count(-1), cancel?.(), cancelRead?.());
     count(1);
     result.then(
-      (reply) => (count(-1), resolve(reply)),
-      (error: unknown) => (count(-1), reject(this.#translate(error))),
+      (reply) => (finish(), resolve(reply)),
+      (error: unknown) => (finish(), reject(this.#translate(error))),
     );
   }
 

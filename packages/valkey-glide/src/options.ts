@@ -49,7 +49,8 @@ export function streamOptionsOf(
   const { durable, readReplicas, readFrom = 'primary', clientAz } = options;
   return {
     reconnect: true,
-    expiresBlockingCommands: true,
+    // GLIDE allows 500 ms.
+    blockingGraceMs: 400,
     inFlight: validate.flag(options.repeat, 'repeat', false) ? 'resend' : 'reject',
     masterTimeoutMs: validate.duration(options.masterTimeoutMs, 'masterTimeoutMs', 10_000),
     durable: durable && parseDurable(durable, 'master'),

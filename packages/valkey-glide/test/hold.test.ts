@@ -27,7 +27,7 @@ async function startHold(options: GlideOptions) {
     group.fields = {};
     sentinel.publish('-failover-abort-slave-timeout', `master mymaster ${master.host} ${master.port}`);
   };
-  return { client, master, abort };
+  return { client, master, replica, abort };
 }
 
 test('`requestTimeout` does not count the time that a command is held', async () => {
@@ -80,4 +80,10 @@ test('the arguments of a held call may be reused', async () => {
 test('with `readFrom`, reads continue while traffic is held', async () => {
   const { client } = await startHold({ readFrom: 'preferReplica', masterTimeoutMs: 5000 });
   expect(await client.get('key')).toBeNull();
+});
+
+test('`masterTimeoutMs` applies to a read that its replica does not answer during a hold', async () => {
+  const { client, replica } = await startHold({ readFrom: 'preferReplica', masterTimeoutMs: 300 });
+  replica.hang('get');
+  await expect(client.get('key')).rejects.toThrow('timed out');
 });

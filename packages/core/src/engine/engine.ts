@@ -4,6 +4,7 @@ import { diagnose } from '../resolver/diagnose.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
+import { endTimeoutMs, mayWaitAfterEnd } from './ending.ts';
 import { Link, type LinkOwner } from './link.ts';
 import type { EngineOptions } from './options.ts';
 import { errorReply } from './protocol/error-reply.ts';
@@ -15,12 +16,6 @@ import { processScripts } from './session/scripts.ts';
 import { Session } from './session/session.ts';
 import type { EngineClient } from './types.ts';
 import type { Upstream } from './upstream.ts';
-
-/**
- * How long queued commands wait for a server after the client has half-closed the stream. The client may have exited,
- * so its commands must not run much later.
- */
-const halfCloseTimeoutMs = 500;
 
 const ok = Buffer.from('+OK\r\n');
 /**
@@ -41,6 +36,8 @@ export class Engine {
   readonly #reads: ReplicaReads | undefined;
   readonly #sender: Sender;
   #state: 'open' | 'ending' | 'closed' = 'open';
+  /** Whether commands had to wait for a server at the last attempt to send them. */
+  #wasHeld = false;
   #advancing: 'no' | 'yes' | 'again' = 'no';
   /**
    * With `readReplicas`, reads continue after the master has crashed. The stream closes with this error when a command
@@ -53,14 +50,15 @@ export class Engine {
     this.#resolver = resolver;
     this.#options = options;
     this.#client = client;
-    const { shareCredentials: sharesCredentials = true, inFlight, afterWriteMs } = options;
+    const { shareCredentials: sharesCredentials = true, inFlight, afterWriteMs, blockingGraceMs } = options;
     this.session = new Session({
       scripts: processScripts,
       sharesCredentials,
       isStrict: inFlight === 'close',
+      blockingGraceMs,
     });
     if (previous) this.session.inherit(previous.session);
-    this.requests = new RequestQueue(options.expiresBlockingCommands);
+    this.requests = new RequestQueue(blockingGraceMs !== undefined);
     this.#replies = new ReplyQueue(this.session);
     const owner = this.#linkOwner();
     this.#link = new Link(resolver, options, owner);
@@ -169,6 +167,9 @@ export class Engine {
 
   #send(): void {
     applyDueHolds();
+    const { isHeld } = this;
+    if (this.#wasHeld && !isHeld) this.requests.backdateBlocking();
+    this.#wasHeld = isHeld;
     this.#sender.send(this.#link.ready, this.#isMasterDrained);
   }
 
@@ -203,10 +204,8 @@ export class Engine {
     else if (this.#isDrained && (!hasQueued || (this.isHeld && !this.#mayWaitAfterEnd))) this.close();
   }
 
-  /** The client may have exited, so a blocking command must not wait for a server and take an item later. */
   get #mayWaitAfterEnd(): boolean {
-    const queued = this.requests.toArray();
-    return queued.length > 0 && queued.every(({ command }) => !command.isBlocking);
+    return mayWaitAfterEnd(this.requests.toArray());
   }
 
   /** Limits how long queued commands wait for a server. */
@@ -220,7 +219,7 @@ export class Engine {
       return this.close();
     }
     if (this.#isDrained && this.#deferredLoss) return this.close(this.#deferredLoss, true);
-    const timeoutMs = this.#state === 'ending' ? halfCloseTimeoutMs : this.#options.masterTimeoutMs;
+    const timeoutMs = this.#state === 'ending' ? endTimeoutMs : this.#options.masterTimeoutMs;
     if (timeoutMs !== undefined) this.#cancelTimeout ??= after(timeoutMs, () => this.#timeOut(timeoutMs));
   }
 

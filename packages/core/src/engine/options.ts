@@ -70,10 +70,10 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    */
   readonly previous?: object | undefined;
   /**
-   * Set this if the library gives up on a blocking command shortly after its timeout, but keeps the connection. Such a
-   * command is then not sent late, when it would take an item that the application never receives.
+   * For a library that gives up on a blocking command after its timeout, but keeps the connection. If a failover delays
+   * such a command by this many milliseconds more than its timeout, it returns null instead of taking an item.
    */
-  readonly expiresBlockingCommands?: boolean | undefined;
+  readonly blockingGraceMs?: number | undefined;
   /** Returns the number and size of the commands queued in the client library, for the resolver's `resume` event. */
   readonly waiting?: (() => HeldCommands | undefined) | undefined;
   /** Called with the number of commands that were just sent. */

@@ -13,6 +13,7 @@ import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import type { History } from '../topology/replication.ts';
 import { ByteRanges } from './byte-ranges.ts';
+import { cancelBlockedAt } from './ending.ts';
 import { internalExchange, type Batch, type Exchange, type Reply } from './exchange.ts';
 import { createRequest, type Args, type Request } from './protocol/request.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
@@ -35,8 +36,6 @@ const fullChunkBytes = 16_384;
 
 /** A connection that has read this recently is busy, and does not spend a tick per batch on measuring `yieldedAt`. */
 const busyWithinMs = 1;
-
-const roundTripMarginMs = 25;
 
 /** One connection to one server, from the dial until it is lost or another server replaces it. */
 export class Upstream implements ConnectionOwner {
@@ -181,14 +180,11 @@ export class Upstream implements ConnectionOwner {
       this.#write([internalExchange(createRequest(['PING']), batch, () => {})], batch);
   }
 
-  /**
-   * Makes the server cancel the blocked command, and still send all earlier replies. That also cancels the `WAIT` of a
-   * durable write, so a command that was just sent first gets the time to return an item.
-   */
+  /** Makes the server cancel the blocked command, and still send all earlier replies. */
   halfClose(): void {
     const next = this.reader.inFlight.peek();
-    const graceMs = next?.durable ? next.batch.sentAt + roundTripMarginMs + 2 * this.slowestMs - now() : 0;
-    if (this.#isAwaitingGrace) return;
+    const graceMs = next ? cancelBlockedAt(next, this.slowestMs) - now() : 0;
+    if (this.#isAwaitingGrace || graceMs === Infinity) return;
     if (graceMs <= 0) return void this.socket?.end();
     this.#isAwaitingGrace = true;
     deadline(graceMs, () => {

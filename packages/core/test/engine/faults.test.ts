@@ -229,3 +229,19 @@ test('a planned failover after an outage resends a blocked command', async () =>
   await (await cluster.masterAfter(master)).command('RPUSH', 'jobs', 'job');
   expect(await popped).toBe('*2|$4|jobs|$3|job');
 });
+
+test('streams to replicas stay open when Sentinel reconfigures their nodes', async () => {
+  const { cluster, master, connect } = await setUp({ replicas: 2 });
+  const readers = (await cluster.replicas()).map(({ port }) =>
+    connect({ role: 'replica', prefer: (replicas) => replicas.filter((one) => one.port === port) }),
+  );
+  await Promise.all(readers.map(({ send }) => send('PING')));
+  await cluster.failover();
+  await cluster.masterAfter(master);
+  await cluster.settled();
+  expect(
+    await Promise.all(
+      readers.map(({ stream, send }) => (stream.writable ? send('PING') : Promise.resolve('closed'))),
+    ),
+  ).toEqual(['+PONG', '+PONG']);
+});

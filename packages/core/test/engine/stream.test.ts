@@ -286,3 +286,17 @@ test('a write after destroy() fails', async () => {
   const error = await new Promise((resolve) => stream.destroy().write('PING\r\n', resolve));
   expect(error).toMatchObject({ code: 'ERR_STREAM_DESTROYED' });
 });
+
+test('end() before the first connection does not drop a pipeline with WAIT or XREAD', async () => {
+  const { stream, all } = connect();
+  const replies = all('INCR early', 'XREAD STREAMS nothing 0', 'WAIT 9 50');
+  stream.end();
+  expect(await replies).toEqual([':1', '*-1', expect.stringMatching(/^:\d/)]);
+});
+
+test('with `blockingGraceMs`, a blocking command does not expire while it waits behind other commands', async () => {
+  const { send, all } = connect({ blockingGraceMs: 0 });
+  await send('RPUSH late job');
+  const replies = await all('BLPOP nothing 0.3', ...Array<string>(3000).fill('PING'), 'BLPOP late 0.01');
+  expect(replies.at(-1)).toBe('*2|$4|late|$3|job');
+});

@@ -6,6 +6,7 @@ test.each<[before: string, pending: string, later: string, sent: string]>([
   ['SET a 1', 'SET b 1, WAIT 1 0', '', 'SET b 1, PING'],
   ['GET a', 'SET a 1, WAIT 1 0', '', 'SET a 1, WAIT 1 0'],
   ['SET a 1, WAIT 1 0', 'WAIT 1 0', '', 'WAIT 1 0'],
+  ['SET a 1, WAIT 2 9', 'WAIT 2 9', '', 'PING'],
   ['SET a 1', 'MULTI, WAIT 1 0, EXEC, WAIT 1 0', '', 'MULTI, WAIT 1 0, EXEC, PING'],
   ['SET a 1', '', 'GET a, WAIT 1 0, WAIT 1 0', 'GET a, PING, WAIT 1 0'],
   ['SET a 1', '', 'SET a 2, WAIT 1 0', 'SET a 2, WAIT 1 0'],
@@ -22,8 +23,9 @@ test.each<[before: string, pending: string, later: string, sent: string]>([
           .join('|'),
       ),
     );
-    pipeline.session.unconfirmedWrites.lost(list(pending).map(request), false);
-    expect(new Pipeline(pipeline.session).send([...list(pending), ...list(later)])).toEqual(list(sent));
+    const queued = list(pending).map(request);
+    pipeline.session.unconfirmedWrites.lost(queued);
+    expect(new Pipeline(pipeline.session).send([...queued, ...list(later)])).toEqual(list(sent));
   },
 );
 
@@ -32,7 +34,7 @@ test('a WAIT or WAITAOF that must fail reports no replicas', () => {
   pipeline.send(['SET a 1']);
   pipeline.receive(resp('+OK'));
   const waits = ['WAIT 1 0', 'WAITAOF 1 0 0'].map(request);
-  pipeline.session.unconfirmedWrites.lost(waits, false);
+  pipeline.session.unconfirmedWrites.lost(waits);
   pipeline.send(waits);
   expect(pipeline.receive(resp('+PONG|+PONG'))).toBe(resp(':0|*2|:0|:0'));
 });

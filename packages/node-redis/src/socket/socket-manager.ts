@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import { createFailoverStream, type Credentials } from '@switchmaster/core';
+import { createFailoverStream, type Credentials, type FailoverStream } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import type { ClientIdentity } from '../credentials.ts';
@@ -39,6 +39,8 @@ export class SocketManager {
   readonly #links = new WeakMap<Client, ClientLink>();
   #owner: EventEmitter | undefined;
   #isDestroyed = false;
+  /** Not set for a pool, whose sockets belong to different clients. */
+  #lastStream: FailoverStream | undefined;
   #abortConnect: ((error: Error) => void) | undefined;
   #canPause = true;
   /** The number of sockets that failed while their client could not be paused. See `#failOnce()`. */
@@ -114,6 +116,7 @@ export class SocketManager {
   /** Destroys all sockets, including those that are still connecting, which node-redis would leave open. */
   destroy(): void {
     this.#isDestroyed = true;
+    this.#lastStream = undefined;
     this.#abortConnect?.(new this.#context.library.ClientClosedError());
     for (const socket of this.#bridges.keys()) this.#abandon(socket);
   }
@@ -149,12 +152,14 @@ export class SocketManager {
     const { lease, identity } = this.#context;
     const stream = createFailoverStream(lease.acquire(socket), {
       ...this.#config.stream,
+      previous: this.#lastStream,
       masterTimeoutMs: this.#masterTimeoutMs,
       credentials: () => identity.current(),
       waiting: () => (bridge.listener as ClientLink | undefined)?.queued,
     });
     const bridge: SocketBridge = new SocketBridge(socket, stream, this.#config.socket.socketTimeout);
     this.#bridges.set(socket, bridge);
+    if (!this.#isPool) this.#lastStream = stream;
     if (!this.isRef) stream.unref();
     stream.on('auth', (credentials: Credentials) => identity.onAuth(credentials));
     stream.on('disconnect', (cause: Error) => void this.#reportOutage(bridge, cause));

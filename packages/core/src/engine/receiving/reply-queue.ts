@@ -108,6 +108,8 @@ export class ReplyQueue {
       session.scriptFailed(request, batch.server);
     if (reply.header.type === 'error') return session.failed(request);
     if (isExec && reply.header.type === 'null') return session.failed(sent);
+    if (sent.command.kind === 'wait')
+      session.unconfirmedWrites.waited(sent, rewriteReply?.(reply) ?? reply.toBuffer());
     const errors = isExec && session.hasQueuedChanges ? elementErrors(reply.toBuffer()) : undefined;
     session.succeeded(rewriteReply ? sent : request, batch.server, errors);
   }

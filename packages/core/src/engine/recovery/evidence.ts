@@ -25,7 +25,7 @@ export function lastFailover(resolver: Resolver): { readonly phases: FailoverPha
   if (known) return known;
   const last = { phases: {} };
   lastFailovers.set(resolver, last);
-  resolver.on('switch', ({ phases }) => (last.phases = phases));
+  resolver.on('switch', ({ from, phases }) => from && (last.phases = phases));
   return last;
 }
 

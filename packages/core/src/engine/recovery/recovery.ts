@@ -1,6 +1,6 @@
 import { safeUntil } from '../../adapter/reply-gate.ts';
 import { formatAddress, sameAddress } from '../../address.ts';
-import { microtask } from '../../clock.ts';
+import { microtask, now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { fullPoll } from '../../resolver/poll-clock.ts';
 import type { Resolver } from '../../resolver/types.ts';
@@ -53,6 +53,9 @@ type Cause = 'moved' | 'lost' | 'abandoned';
 /** The delay before reconnecting, which prevents a tight loop if the server keeps rejecting writes. */
 const refusalDelayMs = 20;
 
+/** After a failover, the old master is reconfigured last, usually within 20 s. */
+const reconfigurationMs = 30_000;
+
 /**
  * Resolves the in-flight commands of a connection that has ended. Then continues on a new connection, or reports that
  * the stream must close.
@@ -79,18 +82,15 @@ export async function recover(old: Upstream, context: RecoveryContext): Promise<
     reason: cause === 'moved' ? 'The master changed' : 'The connection was lost',
   });
   requests.requeue(settled);
-  const noteLoss = (): void => session.unconfirmedWrites.lost(requests.toArray(), session.inTransaction);
-  if (!continues || !session.canMove || context.isEnding()) {
-    noteLoss();
-    return { type: 'close', error };
-  }
+  if (!continues || !session.canMove || context.isEnding()) return { type: 'close', error };
   session.hasMoved = true;
   context.onSettled();
   const upstream = await next;
   const mayHaveLostWrites = upstream !== undefined && !keepsWrites(old, upstream, context);
   if (isStrict && mayHaveLostWrites) return { type: 'close', error };
   const restored = await dialer.restore(upstream);
-  if (mayHaveLostWrites || cause === 'lost') noteLoss();
+  if (mayHaveLostWrites || cause === 'lost')
+    session.unconfirmedWrites.lost(requests.toArray(), session.inTransaction);
   return { type: 'continue', next: restored };
 }
 
@@ -100,16 +100,15 @@ async function causeOf(old: Upstream, { resolver, options, nextChange }: Recover
   if (!old.isClosed) return old.isReplaced ? 'moved' : 'abandoned';
   // Process pending I/O first: unread sentinel events may show that a failover closed the connection.
   await fullPoll();
-  if (options.role === 'replica') return old.isReplaced || wasPromoted(old, resolver) ? 'moved' : 'lost';
+  if (options.role === 'replica') return old.isReplaced || isReconfiguring(resolver) ? 'moved' : 'lost';
   while (!old.isReplaced && old.isHeld && safeUntil(resolver) !== Infinity) await nextChange();
   return old.isReplaced ? 'moved' : 'lost';
 }
 
-/**
- * Whether the connection's replica is being promoted. Sentinel closes all client connections of the promoted replica.
- */
-function wasPromoted({ address }: Upstream, { topology: { candidate } }: Resolver): boolean {
-  return address !== undefined && candidate !== undefined && sameAddress(address, candidate);
+/** Sentinel closes the client connections of every node that it promotes, or points to the new master. */
+function isReconfiguring(resolver: Resolver): boolean {
+  const { movedAt = -Infinity } = lastFailover(resolver).phases;
+  return resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs;
 }
 
 function mayContinueAfter(cause: Cause, old: Upstream, context: RecoveryContext): boolean {

@@ -19,11 +19,12 @@ export class RequestQueue {
   #masterOnlyBytes = 0;
   /** After a protocol error, everything goes to the server as it is. The server reports the error. */
   #isInvalid = false;
-  readonly #expiresBlocking: boolean;
+  /** When each blocking command arrived. */
+  readonly #arrivals: WeakMap<Request, number> | undefined;
 
-  /** With `expiresBlocking`, the timeout of a blocking command runs from its arrival, as for one that is resent. */
-  constructor(expiresBlocking: boolean = false) {
-    this.#expiresBlocking = expiresBlocking;
+  /** `recordsArrivals` enables {@link backdateBlocking}. */
+  constructor(recordsArrivals: boolean = false) {
+    this.#arrivals = recordsArrivals ? new WeakMap() : undefined;
   }
 
   /** Counts the complete commands. Parses all of them. */
@@ -44,7 +45,15 @@ export class RequestQueue {
     this.#unparsedBytes += chunk.length;
     this.bytes += chunk.length;
     if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
-    if (this.#expiresBlocking) while (this.#parse());
+    if (this.#arrivals) while (this.#parse());
+  }
+
+  /** Makes the timeout of each queued blocking command run from its arrival, as if it had been sent then. */
+  backdateBlocking(): void {
+    for (const request of this.#arrivals ? this.toArray() : []) {
+      const firstSentAt = this.#arrivals?.get(request);
+      if (firstSentAt !== undefined) request.retry ??= { firstSentAt };
+    }
   }
 
   /** Puts requests that must be resent at the front of the queue. */
@@ -78,7 +87,7 @@ export class RequestQueue {
     const length = request.to - request.from;
     request.masterOnly = this.#masterOnlyBytes > 0;
     if (request.masterOnly) this.#masterOnlyBytes -= length;
-    if (this.#expiresBlocking && request.command.isBlocking) request.retry = { firstSentAt: now() };
+    if (request.command.isBlocking) this.#arrivals?.set(request, now());
     this.#isInvalid = request.command.kind === 'invalid';
     this.#unparsedBytes -= length;
     this.#minLength = 1;

@@ -15,12 +15,6 @@ export const abortingExec: Request = {
 };
 
 /**
- * A blocking command is not resent if its timeout expired more than this long ago, because the client may no longer be
- * waiting.
- */
-const overdueMs = 400;
-
-/**
  * Rewrites requests for one connection. After a failover, the new server lacks the client's scan cursors, scripts and
  * watched keys.
  */
@@ -42,9 +36,7 @@ export class Rewriter {
 
   /** Must be called for every request, in order. */
   rewrite(request: Request, batch: Batch): Exchange {
-    const reply =
-      !this.inTransaction && !request.retry?.reply && this.#session.unconfirmedWrites.sending(request);
-    if (reply) request.retry = { firstSentAt: batch.sentAt, reply };
+    if (!this.inTransaction) this.#session.unconfirmedWrites.sending(request);
     if (request.command.kind === 'data' && !request.retry) return createExchange(request, batch);
     const exchange = this.#exchangeFor(request, batch);
     this.#track(request);
@@ -88,7 +80,7 @@ export class Rewriter {
     const args = argsOf(request);
     const timeoutMs = blockingTimeout(args)?.timeoutMs;
     if (!timeoutMs) return createExchange(request, batch);
-    if (elapsedMs > timeoutMs + overdueMs && request.command.kind !== 'wait')
+    if (elapsedMs > timeoutMs + this.#session.blockingGraceMs && request.command.kind !== 'wait')
       return this.#substitute(request, batch, this.#nullReply);
     return createExchange(
       request,

@@ -30,6 +30,8 @@ export class Session {
   /** Replies are no longer matched to commands, so later changes to the session are unknown. */
   isPassthrough = false;
   readonly isStrict: boolean;
+  /** A blocking command is not resent if its timeout expired longer ago, because the client may no longer be waiting. */
+  readonly blockingGraceMs: number;
   /** `MULTI` and the commands that the server has queued. */
   #transaction: Request[] | undefined;
   #transactionBytes = 0;
@@ -41,7 +43,13 @@ export class Session {
    * With `isStrict`, the client is not notified of a failover, so the session moves only if all of its state can be
    * restored.
    */
-  constructor(options: { scripts: Scripts; sharesCredentials: boolean; isStrict: boolean }) {
+  constructor(options: {
+    scripts: Scripts;
+    sharesCredentials: boolean;
+    isStrict: boolean;
+    blockingGraceMs?: number | undefined;
+  }) {
+    this.blockingGraceMs = options.blockingGraceMs ?? 400;
     this.scripts = options.scripts;
     this.sharesCredentials = options.sharesCredentials;
     this.isStrict = options.isStrict;
@@ -90,12 +98,13 @@ export class Session {
   inherit({ settings: { name }, unconfirmedWrites }: Session): void {
     if (name) this.settings.apply(['CLIENT', 'SETNAME', name]);
     this.unconfirmedWrites = unconfirmedWrites;
+    unconfirmedWrites.lost();
   }
 
   /** Applies a request that `server` has run or queued. For `EXEC`, `errors` says which queued commands have failed. */
   succeeded(request: Request, server: string, errors?: readonly boolean[]): void {
-    const { kind } = request.command;
-    this.unconfirmedWrites.delivered(request);
+    const { kind, effect } = request.command;
+    if (effect === 'write') this.unconfirmedWrites.acknowledged();
     if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
     if (kind === 'data' && !this.#transaction) return;
     if (kind === 'quit') this.hasQuit = true;

@@ -1,4 +1,4 @@
-import type { Request } from '../protocol/request.ts';
+import { argsOf, type Request } from '../protocol/request.ts';
 
 const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
 
@@ -7,41 +7,46 @@ const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0
  * knows nothing of that write, and would confirm it regardless.
  */
 export class UnconfirmedWrites {
-  #hasWrittenSinceWait = false;
-  /** How many of the next `WAIT` commands were pending at the loss. */
-  #pendingWaits = 0;
+  #exist = false;
   /** Whether the client's latest write may have been lost, and no `WAIT` has reported that yet. */
   #isLatestLost = false;
 
-  /** Records a request whose reply the client has received. */
-  delivered({ command: { kind, effect } }: Request): void {
-    if (effect === 'write' || kind === 'wait') this.#hasWrittenSinceWait = kind !== 'wait';
+  /** Records that a write was acknowledged to the client. */
+  acknowledged(): void {
+    this.#exist = true;
   }
 
-  /** Records that acknowledged writes may have been lost. `queued` are the requests that have no reply yet. */
-  lost(queued: readonly Request[], inTransaction: boolean): void {
+  /** Records the reply to a `WAIT` or `WAITAOF`. It confirms the writes only if it has the requested counts. */
+  waited(wait: Request, reply: Buffer): void {
+    const counts = [...reply.toString('latin1').matchAll(/:(\d+)/g)].map(([, count]) => Number(count));
+    const requested = argsOf(wait).slice(1, -1).map(Number);
+    if (counts.some(Boolean) && requested.every((count, at) => (counts[at] ?? 0) >= count))
+      this.#exist = false;
+  }
+
+  /** Records that acknowledged writes may have been lost, and fails each queued `WAIT` that would cover one. */
+  lost(queued: readonly Request[] = [], inTransaction: boolean = false): void {
     let isOpen = inTransaction;
-    let isLost = this.#hasWrittenSinceWait;
-    let waits = 0;
-    for (const {
-      command: { kind, effect },
-      retry,
-    } of queued) {
+    let isLost = this.#exist;
+    this.#isLatestLost ||= isLost;
+    for (const request of queued) {
+      const { kind, effect } = request.command;
       if (kind === 'multi') isOpen = true;
       if (kind === 'exec' || kind === 'discard' || kind === 'reset') isOpen = false;
-      isLost ||= effect === 'write' && retry?.reply !== undefined;
-      if (kind === 'wait' && !isOpen && !retry?.reply) waits++;
+      isLost ||= effect === 'write' && request.retry?.reply !== undefined;
+      if (kind === 'wait' && isLost && !isOpen) fail(request);
     }
-    this.#pendingWaits = isLost ? waits : 0;
-    this.#isLatestLost = isLost;
   }
 
-  /** To be called for each request that is sent outside a transaction. Returns the reply of a `WAIT` that must fail. */
-  sending({ command: { kind, effect, name } }: Request): Buffer | undefined {
-    if (effect === 'write') this.#isLatestLost = false;
-    if (kind !== 'wait' || !(this.#isLatestLost || this.#pendingWaits > 0)) return undefined;
-    this.#isLatestLost = false;
-    this.#pendingWaits = Math.max(0, this.#pendingWaits - 1);
-    return noReplicas[name === 'waitaof' ? name : 'wait'];
+  /** To be called for each request that is sent outside a transaction. Fails a `WAIT` for a lost write. */
+  sending(request: Request): void {
+    if (!this.#isLatestLost) return;
+    const { kind, effect } = request.command;
+    if (kind === 'wait') fail(request);
+    this.#isLatestLost = kind !== 'wait' && effect !== 'write';
   }
+}
+
+function fail(wait: Request): void {
+  wait.retry = { firstSentAt: 0, reply: noReplicas[wait.command.name === 'waitaof' ? 'waitaof' : 'wait'] };
 }
