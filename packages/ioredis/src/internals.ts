@@ -50,7 +50,6 @@ export interface Client {
   connect(): Promise<void>;
   disconnect(reconnect?: boolean): void;
   duplicate(override?: object): Client;
-  select(database: number): Promise<unknown>;
   sendCommand(command: Command, stream?: unknown): unknown;
 }
 
@@ -101,13 +100,10 @@ export function offlineCommands(client: Client): readonly QueuedCommand[] {
   return (Reflect.get(client, 'offlineQueue') as { toArray(): QueuedCommand[] }).toArray();
 }
 
-/** Runs `send`, and puts the commands that it queues ahead of those that are already waiting for the next connection. */
-export function queueFirst(client: Client, send: () => void): void {
-  const queue = Reflect.get(client, 'offlineQueue') as { clear(): void; push(item: QueuedCommand): void };
-  const later = offlineCommands(client);
-  queue.clear();
-  send();
-  for (const item of later) queue.push(item);
+/** Queues commands for the next connection, ahead of those that are already waiting. */
+export function queueFirst(client: Client, items: readonly QueuedCommand[]): void {
+  const queue = Reflect.get(client, 'offlineQueue') as { unshift(item: QueuedCommand): void };
+  for (const item of items.toReversed()) queue.unshift(item);
 }
 
 /** Rejects all queued commands, as ioredis does when a server refuses the password. */

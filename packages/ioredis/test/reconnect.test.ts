@@ -35,19 +35,34 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(await replies).toMatchObject([[{ code: 'IN_DOUBT' }], [null, 'A']]);
   });
 
-  test('a watched transaction that was sent is in doubt, and not reported as aborted', async () => {
-    const { cluster, master } = await startWithMaster();
-    const redis = track(createRedis(resolverOf(cluster), { client }));
-    await redis.watch('n');
-    redis.stream.pause();
-    const result = redis
-      .multi()
-      .incr('n')
-      .exec()
-      .catch((error: unknown) => error);
-    await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+  test.each(['answered', 'in flight'])(
+    'a sent transaction is in doubt if its WATCH was %s',
+    async (watch) => {
+      const { cluster, master } = await startWithMaster();
+      const redis = track(createRedis(resolverOf(cluster), { client }));
+      await (watch === 'answered' ? redis.watch('n') : redis.ping());
+      redis.stream.pause();
+      if (watch === 'in flight') void redis.watch('n');
+      const result = redis
+        .multi()
+        .incr('n')
+        .exec()
+        .catch((error: unknown) => error);
+      await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+      redis.stream.destroy();
+      expect([await result, await redis.get('n')]).toMatchObject([{ code: 'IN_DOUBT' }, '1']);
+    },
+  );
+
+  test('a transaction that was sent in part runs whole, without `autoResendUnfulfilledCommands`', async () => {
+    const { cluster, untilBlocked } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));
+    await redis.ping();
+    redis.blpop('nothing', 0).catch(() => {});
+    const result = redis.multi(Array.from({ length: 3000 }, () => ['incr', 'n'])).exec();
+    await untilBlocked();
     redis.stream.destroy();
-    expect([await result, await redis.get('n')]).toMatchObject([{ code: 'IN_DOUBT' }, '1']);
+    expect([(await result)?.length, await redis.get('n')]).toEqual([3000, '3000']);
   });
 
   test('WAIT does not confirm the writes of that connection', async () => {
@@ -59,6 +74,8 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     await untilBlocked();
     await master.command('CLIENT', 'KILL', 'ID', id);
     expect(await confirmed).toBe(0);
+    await redis.set('paid', 'again');
+    expect(await redis.wait(1, 0)).toBe(1);
   });
 
   test('`readReplicas` still reads its own writes from the master', async () => {
@@ -79,7 +96,20 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     const first = redis.rpush('order', 'first');
     redis.stream.destroy();
     const second = redis.rpush('order', 'second');
+    const selected = redis.select(2);
     control.release();
-    expect(await Promise.all([first, second])).toEqual([1, 2]);
+    expect(await Promise.all([first, second, selected])).toEqual([1, 2, 'OK']);
+    expect(await redis.exists('order')).toBe(0);
   });
+});
+
+test('a held blocking command takes no item after `blockingTimeout` has ended it', async () => {
+  const { cluster } = await startWithMaster();
+  const control = controlFailover(resolverOf(cluster));
+  const redis = track(createRedis(control.resolver, { blockingTimeout: 10_000 }));
+  await redis.rpush('jobs', 'job');
+  control.hold();
+  expect(await redis.blpop('jobs', 0.05)).toBeNull();
+  control.release();
+  expect(await redis.llen('jobs')).toBe(1);
 });

@@ -12,16 +12,25 @@ export function settleInFlight(client: Client): void {
   const { options, stream, prevCommandQueue: queue } = client;
   if (!queue) return;
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
-  const sent = queue.toArray().slice(0, Math.max(0, queue.length - unsent));
-  for (const { command } of sent) possiblyRun.add(command);
+  for (const { command } of sentPart(queue.toArray(), unsent)) possiblyRun.add(command);
   if (Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
-  queueFirst(client, () => {
-    for (let item = queue.shift(); item; item = queue.shift()) {
-      const { command } = item;
-      if (!mayHaveRun(command) || isSubscription(item) || command.name === 'quit') requeue(client, item);
-      else command.reject(inDoubt(command));
-    }
-  });
+  const kept: QueuedCommand[] = [];
+  for (let item = queue.shift(); item; item = queue.shift()) {
+    const { command, select } = item;
+    // Separate the command from its pipeline, which ioredis writes only when it has all its commands.
+    if (!mayHaveRun(command) || isSubscription(item) || command.name === 'quit')
+      kept.push({ command, select });
+    else command.reject(inDoubt(command));
+  }
+  if (Reflect.get(options, 'enableOfflineQueue') !== false) queueFirst(client, kept);
+  else for (const { command } of kept) client.sendCommand(command);
+}
+
+/** The commands that may have taken effect. A transaction has had none if its `EXEC` was not sent. */
+function sentPart(items: readonly QueuedCommand[], unsent: number): readonly QueuedCommand[] {
+  const sent = items.slice(0, Math.max(0, items.length - unsent));
+  const last = sent.findLastIndex(({ command }) => /^(?:multi|exec|discard)$/i.test(command.name));
+  return sent[last]?.command.name.toLowerCase() === 'multi' ? sent.slice(0, last) : sent;
 }
 
 /** Whether a command may have taken effect on an earlier connection. */
@@ -37,10 +46,4 @@ export function isSubscription({ command, stream }: QueuedCommand): boolean {
 export function inDoubt({ name }: Command): Error {
   const message = `The connection was lost, so whether ${name.toUpperCase()} took effect is unknown. Check before you retry it.`;
   return new SwitchmasterError('IN_DOUBT', message);
-}
-
-/** The command is separated from its pipeline, because ioredis writes a pipeline only when it has all its commands. */
-function requeue(client: Client, { command, select }: QueuedCommand): void {
-  if (select !== client.condition?.select) client.select(select).catch(() => {});
-  client.sendCommand(command);
 }

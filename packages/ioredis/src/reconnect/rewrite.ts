@@ -1,7 +1,7 @@
 import { withRemainingTimeout } from '@switchmaster/core/adapter';
 import { commandInfo } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
-import { isInTransaction, transactionRewriter, type Rewriter } from './transactions.ts';
+import { isInTransaction, ping, transactionRewriter, type Rewriter } from './transactions.ts';
 
 /**
  * Adjusts a command when ioredis resends it after a crash. The new stream has no record of an open transaction, or of
@@ -12,10 +12,24 @@ export function attachRewriter(client: object, command: Command): void {
   if ((kind === 'data' && !isBlocking && !isInTransaction(client)) || Object.hasOwn(command, 'toWritable'))
     return;
   const rewrite =
-    transactionRewriter(client, command, name) ?? (isBlocking ? timeoutRewriter(command) : undefined);
+    transactionRewriter(client, command, name) ??
+    (kind === 'wait' ? waitRewriter(command, name) : isBlocking ? timeoutRewriter(command) : undefined);
   if (!rewrite) return;
   const toWritable = command.toWritable.bind(command);
   command.toWritable = (connection) => rewrite(connection) ?? toWritable(connection);
+}
+
+/** A `WAIT` that was pending reports no replicas, because the writes before it may have been lost with the connection. */
+function waitRewriter(command: Command, name: string): Rewriter {
+  const resolve = command.resolve.bind(command);
+  let wasSent = false;
+  return () => {
+    const isResent = wasSent && !command.inTransaction;
+    wasSent = true;
+    if (!isResent) return undefined;
+    command.resolve = () => resolve(name === 'wait' ? 0 : [0, 0]);
+    return ping;
+  };
 }
 
 /** A blocking command is resent with its remaining timeout, so that it ends when its caller expects. */

@@ -19,6 +19,9 @@ interface Owner {
   [transactionOf]?: Transaction | undefined;
 }
 
+/** Written in place of a command that must not run, because ioredis expects a reply. */
+export const ping = '*1\r\n$4\r\nping\r\n';
+
 const endCommands: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard', 'reset']);
 const transactionCommands: ReadonlySet<string> = new Set(['watch', 'multi', ...endCommands]);
 /** ioredis sends these by itself after each reconnect. */
@@ -48,7 +51,8 @@ export function transactionRewriter(client: object, command: Command, name: stri
     if (name === 'multi') open(client, transaction, command, connection);
     if (transaction.openedOn && transaction.openedOn !== connection) return abort(command);
     const isWatched = [...transaction.watches.values()].every((watchedOn) => watchedOn === connection);
-    return name === 'exec' && !isWatched ? discardInstead(command) : undefined;
+    const mayRunTwice = transaction.watches.size > 0 && mayHaveRun(command);
+    return name === 'exec' && (!isWatched || mayRunTwice) ? discardInstead(command) : undefined;
   };
 }
 
@@ -70,12 +74,11 @@ function discardInstead(command: Command): string {
   return '*1\r\n$7\r\ndiscard\r\n';
 }
 
-/** ioredis expects a reply, so a `PING` is written in place of the command. */
 function abort(command: Command): string {
   const reject = command.reject.bind(command);
   command.resolve = command.reject = () =>
     reject(new Error('EXECABORT Transaction discarded because its connection was lost'));
-  return '*1\r\n$4\r\nping\r\n';
+  return ping;
 }
 
 function current(client: Owner): Transaction {
