@@ -44,7 +44,7 @@ export interface ProxyOptions {
   readonly maxClients?: number | undefined;
   /**
    * The maximum number of bytes in queued commands and unread replies, across all clients. A client that exceeds the
-   * limit gets an error and is disconnected. Default: 268435456 (256 MiB).
+   * limit is disconnected. Default: 268435456 (256 MiB).
    */
   readonly maxHeldBytes?: number | undefined;
   /**

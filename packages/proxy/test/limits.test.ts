@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { eventually, selfSignedCertificate, startCluster } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Proxy } from '../src/index.ts';
@@ -38,3 +39,15 @@ test.each(['behind a durable write', 'in a planned failover'])(
     await eventually(() => expect(proxy.stats).toMatchObject({ refused: 1, heldBytes: 0 }));
   },
 );
+
+test('a client that reads late gets all replies before QUIT', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+  await (await cluster.master()).command('HSET', 'large', 'field', 'x'.repeat(20_000_000));
+  await using proxy = await startProxy(cluster);
+  const socket = (await dial(proxy)).pause();
+  socket.write('HSCAN large 0\r\nQUIT\r\n');
+  await eventually(() => expect(socket.readableLength).toBeGreaterThan(0));
+  const lingerEnd = performance.now() + 1500;
+  await eventually(() => expect(performance.now()).toBeGreaterThan(lingerEnd));
+  expect((await text(socket)).slice(-8)).toBe('x\r\n+OK\r\n');
+});

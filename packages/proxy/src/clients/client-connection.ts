@@ -74,7 +74,8 @@ export class ClientConnection {
     this.#isShuttingDown = true;
     this.#socket.pause();
     const stream = this.#stream;
-    if (stream.isHeld && this.#heldBytes > 0) stream.once('release', () => stream.end());
+    if (stream.isHeld && this.#heldBytes > 0)
+      for (const event of ['connect', 'release']) stream.once(event, () => stream.end());
     else stream.end();
   }
 
@@ -121,9 +122,15 @@ export class ClientConnection {
     stats.heldBytes += unread - this.#unreadBytes;
     this.#unreadBytes = unread;
     if (stats.heldBytes > settings.maxHeldBytes && unread > settings.maxHeldBytes / settings.maxClients)
-      this.#refuse(
-        `More than ${settings.maxHeldBytes} bytes of replies are waiting to be read (maxHeldBytes).`,
-      );
+      this.#disconnect();
+  }
+
+  /** Like Redis at its output buffer limit, this sends no error, which could end up inside an incomplete reply. */
+  #disconnect(): void {
+    if (this.#socket.destroyed) return;
+    this.#context.stats.refused++;
+    this.#socket.destroy();
+    this.#stream.destroy();
   }
 
   #reply(chunk: Buffer): void {
@@ -156,6 +163,11 @@ export function closeClient(socket: Socket, error?: string): void {
   if (!socket.writable) return;
   socket.end(error === undefined ? '' : `-ERR switchmaster: ${error.replaceAll(/\s+/g, ' ')}\r\n`);
   socket.resume();
-  const timer = setTimeout(() => socket.destroy(), lingerMs);
-  socket.once('close', () => clearTimeout(timer));
+  const linger = (): void => {
+    const timer = setTimeout(() => socket.destroy(), lingerMs);
+    socket.once('close', () => clearTimeout(timer));
+  };
+  // A client that was not refused gets all its replies, however slowly it reads.
+  if (error === undefined) socket.once('finish', linger);
+  else linger();
 }
