@@ -4,7 +4,8 @@ import { MessageCounter } from '@switchmaster/core/internal';
 
 /** How long the last commands of a closed connection have to complete. */
 const lingerMs = 1000;
-const abandonedMs = 10_000;
+/** How long a closed client's idle socket stays open if GLIDE does not close it. */
+const idleTimeoutMs = 10_000;
 
 /** Forwards between one connection of GLIDE and its failover stream. */
 export class Relay {
@@ -46,7 +47,7 @@ export class Relay {
    */
   #detach(): void {
     this.#isDetached = true;
-    this.#socket.setTimeout(abandonedMs, () => this.#socket.destroy());
+    this.#socket.setTimeout(idleTimeoutMs, () => this.#socket.destroy());
     this.#reject(this.#stream.pending);
     this.#endStream();
   }

@@ -12,7 +12,8 @@ import type { NodeAddress } from '../address.ts';
  * - `disconnect` (error): with `reconnect`, the connection was lost. `move` follows.
  * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
  *
- * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking command.
+ * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking write, such
+ * as `BLPOP`.
  */
 export interface FailoverStream extends Duplex {
   /** Whether new commands would wait for a server. */

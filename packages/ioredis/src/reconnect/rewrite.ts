@@ -11,9 +11,8 @@ export function attachRewriter(client: object, command: Command): void {
   const { name, kind, isBlocking } = commandInfo(command.name);
   if ((kind === 'data' && !isBlocking && !isInTransaction(client)) || Object.hasOwn(command, 'toWritable'))
     return;
-  const rewrite =
-    transactionRewriter(client, command, name) ??
-    (kind === 'wait' ? waitRewriter(command, name) : isBlocking ? timeoutRewriter(command) : undefined);
+  let rewrite = transactionRewriter(client, command, name);
+  if (isBlocking) rewrite ??= kind === 'wait' ? waitRewriter(command, name) : timeoutRewriter(command);
   if (!rewrite) return;
   const toWritable = command.toWritable.bind(command);
   command.toWritable = (connection) => rewrite(connection) ?? toWritable(connection);

@@ -103,10 +103,11 @@ export class ReplyQueue {
   #updateSession({ request, sent, batch, rewriteReply }: Exchange, reply: Reply): void {
     const session = this.#session;
     const isExec = sent.command.kind === 'exec';
-    // A client without permissions must not fill the process's script cache.
-    if (reply.header.type === 'error' && !/^NO(?:AUTH|PERM)/.test(reply.header.text))
-      session.scriptFailed(request, batch.server);
-    if (reply.header.type === 'error') return session.failed(request);
+    if (reply.header.type === 'error') {
+      // A client without permissions must not fill the process's script cache.
+      if (!/^NO(?:AUTH|PERM)/.test(reply.header.text)) session.scriptFailed(request, batch.server);
+      return session.failed(request);
+    }
     if (isExec && reply.header.type === 'null') return session.failed(sent);
     if (sent.command.kind === 'wait')
       session.unconfirmedWrites.waited(sent, rewriteReply?.(reply) ?? reply.toBuffer());
