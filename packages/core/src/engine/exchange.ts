@@ -8,10 +8,7 @@ export interface Batch {
   readonly isReplica: boolean;
   /** The time immediately before the socket write. */
   readonly sentAt: number;
-  /**
-   * When the callback that wrote the batch had returned, or `sentAt` if that was not measured. The I/O poll that
-   * delivers the replies starts later.
-   */
+  /** When the callback that wrote the batch had returned. The I/O poll that delivers the replies starts later. */
   yieldedAt: number;
   /** The master's replication offset before and after the batch, if it was queried. */
   before: History | undefined;

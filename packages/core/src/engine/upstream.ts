@@ -34,9 +34,6 @@ export interface UpstreamOwner {
 /** After a chunk of this size, Node.js may read from the socket again without polling the other sockets. */
 const fullChunkBytes = 16_384;
 
-/** A connection that has read this recently is busy, and does not spend a tick per batch on measuring `yieldedAt`. */
-const busyWithinMs = 1;
-
 /** One connection to one server, from the dial until it is lost or another server replaces it. */
 export class Upstream implements ConnectionOwner {
   readonly reader: ReplyReader;
@@ -229,12 +226,11 @@ export class Upstream implements ConnectionOwner {
   }
 
   #newBatch(): Batch {
-    const sentAt = now();
     return {
       server: this.#server,
       isReplica: this.#isReplica,
-      sentAt,
-      yieldedAt: sentAt,
+      sentAt: now(),
+      yieldedAt: -Infinity,
       before: undefined,
       after: undefined,
     };
@@ -264,7 +260,7 @@ export class Upstream implements ConnectionOwner {
     const bytes = output.take();
     if (bytes) this.socket?.write(bytes);
     this.#flow.sent(exchanges.length, batch.sentAt, blocker);
-    if (batch.sentAt - this.lastReadAt > busyWithinMs) nextTick(() => (batch.yieldedAt = now()));
+    nextTick(() => (batch.yieldedAt = now()));
   }
 
   #receive(chunk: Buffer): void {
