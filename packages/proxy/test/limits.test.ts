@@ -16,7 +16,7 @@ async function dial(proxy: Proxy): Promise<Socket> {
 test('a connection that ends or stays silent before the TLS handshake is closed', async () => {
   await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
   const { key, cert } = selfSignedCertificate();
-  const proxy = await startProxy(cluster, { tls: { key, cert } });
+  await using proxy = await startProxy(cluster, { tls: { key, cert } });
   const [silent, probe] = [await dial(proxy), await dial(proxy)];
   expect(await once(probe.resume().end(), 'close')).toEqual([false]);
   await Promise.all([once(silent.resume(), 'close'), proxy.close({ graceMs: 0 })]);
@@ -47,6 +47,7 @@ test('a client that reads late gets all replies before QUIT', async () => {
   const socket = (await dial(proxy)).pause();
   socket.write('HSCAN large 0\r\nQUIT\r\n');
   await eventually(() => expect(socket.readableLength).toBeGreaterThan(0));
+  // Outlast the second after which the proxy destroys the socket of a refused client.
   const lingerEnd = performance.now() + 1500;
   await eventually(() => expect(performance.now()).toBeGreaterThan(lingerEnd));
   expect((await text(socket)).slice(-8)).toBe('x\r\n+OK\r\n');

@@ -1,4 +1,4 @@
-import { BaseBatch } from '@valkey/valkey-glide';
+import { Batch } from '@valkey/valkey-glide';
 
 /** Copies the arguments of a call that has to wait. GLIDE reads them at once, so applications may reuse them. */
 export function snapshot<Value>(value: Value): Value {
@@ -8,7 +8,7 @@ export function snapshot<Value>(value: Value): Value {
   if (value instanceof Set) return new Set(snapshot([...value])) as Value;
   if (value instanceof Map) return new Map(snapshot([...value])) as Value;
   const prototype = Object.getPrototypeOf(value) as object | null;
-  if (prototype !== Object.prototype && prototype !== null && !(value instanceof BaseBatch)) return value;
+  if (prototype !== Object.prototype && prototype !== null && !(value instanceof Batch)) return value;
   const fields = Object.entries(value).map(([name, field]) => [name, snapshot(field as unknown)]);
   return Object.setPrototypeOf(Object.fromEntries(fields), prototype) as Value;
 }

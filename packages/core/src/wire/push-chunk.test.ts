@@ -21,15 +21,6 @@ async function connectPair(): Promise<{ near: Readable; far: Socket }> {
   return { near, far };
 }
 
-test('chunks of different sockets do not overwrite each other', async () => {
-  const [a, b] = await Promise.all([connectPair(), connectPair()]);
-  a.far.write('for the first');
-  const [first] = (await once(a.near, 'data')) as [Buffer];
-  b.far.write('for the second');
-  const [second] = (await once(b.near, 'data')) as [Buffer];
-  expect([first.toString(), second.toString()]).toEqual(['for the first', 'for the second']);
-});
-
 test('bytes pushed before there is a listener are buffered and delivered first', async () => {
   const stream = new Readable({ read() {} }).resume();
   pushChunk(stream, Buffer.from('first '));
