@@ -14,5 +14,5 @@ test.each<[title: string, phases: FailoverPhases, allWrites: boolean, checkedWri
   ['a failover that was only announced', { heldAt: 60 }, false, false],
   ['a crash', { downAt: -1000, selectedAt: 0, heldAt: 20, promotedAt: 60 }, false, false],
 ])('%s', (_, phases, allWrites, checkedWrites) => {
-  expect([isLossless(phases), keepsCheckedWrites(phases)]).toEqual([allWrites, checkedWrites]);
+  expect([isLossless(phases), keepsCheckedWrites({ phases })]).toEqual([allWrites, checkedWrites]);
 });

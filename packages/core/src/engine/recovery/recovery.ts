@@ -194,7 +194,7 @@ function readsEndOfStream({ request, reply }: Exchange): boolean {
 
 function keepsWrites(old: Upstream, next: Upstream, { resolver, options }: RecoveryContext): boolean {
   const isSame = !old.isReplaced && old.address && next.address && sameAddress(old.address, next.address);
-  return options.role === 'replica' || isSame === true || keepsCheckedWrites(lastFailover(resolver).phases);
+  return options.role === 'replica' || isSame === true || keepsCheckedWrites(lastFailover(resolver));
 }
 
 function connectionLost({ address, socket }: Upstream): SwitchmasterError {
