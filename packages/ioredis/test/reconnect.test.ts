@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { eventually, type ClusterOptions } from '@switchmaster/testing';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { controlFailover, resolverOf, startTestCluster, track } from './support.ts';
@@ -64,6 +64,25 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     redis.stream.destroy();
     expect([(await result)?.length, await redis.get('n')]).toEqual([3000, '3000']);
   });
+
+  test.each(['answered', 'in flight'])(
+    'nothing of a transaction runs if its MULTI was %s and an attempt to reconnect fails',
+    async (multi) => {
+      const { cluster, master } = await startWithMaster();
+      const resolver = resolverOf(cluster);
+      const redis = track(createRedis(resolver, { client }));
+      await redis.ping();
+      if (multi === 'in flight') redis.stream.pause();
+      const begun = Promise.allSettled([redis.multi({ pipeline: false }), redis.decrby('from', 100)]);
+      if (multi === 'answered') await begun;
+      vi.spyOn(resolver, 'connect').mockRejectedValueOnce(new Error('connect ECONNREFUSED'));
+      await new Promise((closed) => redis.once('reconnecting', closed).stream.destroy());
+      const rest = await Promise.allSettled([redis.incrby('to', 100), redis.exec()]);
+      expect(rest.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+      expect(await redis.set('later', 'stored')).toBe('OK');
+      expect(await master.command('MGET', 'from', 'to', 'later')).toEqual([null, null, 'stored']);
+    },
+  );
 
   test('WAIT does not confirm the writes of that connection', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster({ replicas: 1 });

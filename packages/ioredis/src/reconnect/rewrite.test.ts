@@ -11,7 +11,7 @@ interface FakeCommand extends Command {
   on(connection: object): string;
 }
 
-/** Like ioredis, attaches the rewriter before each write of a command, including resends. */
+/** Like ioredis, attaches the rewriter when a command is issued, and again before each write. */
 function createFakeClient(): (line: string, inTransaction?: boolean) => FakeCommand {
   const client = {};
   return (line, inTransaction = false) => {
@@ -29,6 +29,7 @@ function createFakeClient(): (line: string, inTransaction?: boolean) => FakeComm
       const text = String(command.toWritable(connection));
       return text.startsWith('*') ? (text.split('\r\n')[2] ?? '') : text;
     };
+    attachRewriter(client, command);
     return command;
   };
 }
@@ -63,9 +64,35 @@ describe('an unpipelined transaction', () => {
     const issue = createFakeClient();
     const multi = issue('multi');
     multi.on(connect());
-    multi.reject(new Error('NOPERM'));
+    multi.reject(Object.assign(new Error('NOPERM'), { name: 'ReplyError' }));
     await expect(multi.promise).rejects.toThrow('NOPERM');
     expect(issue('incr a').on(connect())).toBe('incr a');
+  });
+
+  test.each(['multi', 'decr a', 'exec'])('is not sent in part if ioredis has rejected its %s', (dropped) => {
+    const issue = createFakeClient();
+    const lines = ['multi', 'decr a', 'incr b', 'exec'];
+    const commands = lines.map((line) => issue(line));
+    const [rejected] = commands.splice(lines.indexOf(dropped), 1);
+    rejected?.promise.catch(() => {});
+    rejected?.reject(new Error('Command aborted due to connection close'));
+    const next = connect();
+    expect(commands.map((command) => command.on(next))).toEqual(['ping', 'ping', 'ping']);
+    expect(issue('set later 1').on(next)).toBe('set later 1');
+  });
+
+  test('does not include an earlier command that is resent', () => {
+    const issue = createFakeClient();
+    const [earlier] = ['incr a', 'multi'].map((line) => issue(line));
+    expect(earlier?.on(connect())).toBe('incr a');
+  });
+
+  test('is replaced by a pipelined transaction after its connection was lost', () => {
+    const issue = createFakeClient();
+    issue('multi').on(connect());
+    const next = connect();
+    const retry = [issue('multi', true), issue('incr a', true), issue('exec')];
+    expect(retry.map((command) => command.on(next))).toEqual(['multi', 'incr a', 'exec']);
   });
 
   test('does not affect a pipelined transaction', () => {

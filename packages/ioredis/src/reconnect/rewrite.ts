@@ -3,14 +3,18 @@ import { commandInfo } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 import { isInTransaction, ping, transactionRewriter, type Rewriter } from './transactions.ts';
 
+/** ioredis passes a command to `sendCommand()` again when it takes the command from a queue. */
+const wasIssued: unique symbol = Symbol('switchmaster.wasIssued');
+
 /**
  * Adjusts a command when ioredis resends it after a crash. The new stream has no record of an open transaction, or of
  * how long a blocking command has already waited.
  */
-export function attachRewriter(client: object, command: Command): void {
+export function attachRewriter(client: object, command: Command & { [wasIssued]?: true }): void {
+  if (command[wasIssued]) return;
+  command[wasIssued] = true;
   const { name, kind, isBlocking } = commandInfo(command.name);
-  if ((kind === 'data' && !isBlocking && !isInTransaction(client)) || Object.hasOwn(command, 'toWritable'))
-    return;
+  if (kind === 'data' && !isBlocking && !isInTransaction(client)) return;
   let rewrite = transactionRewriter(client, command, name);
   if (isBlocking) rewrite ??= kind === 'wait' ? waitRewriter(command, name) : timeoutRewriter(command);
   if (!rewrite) return;

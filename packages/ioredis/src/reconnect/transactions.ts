@@ -4,26 +4,38 @@ import { inDoubt, mayHaveRun } from './in-flight.ts';
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
 export type Rewriter = (connection: object) => string | undefined;
 
-/** A client's `WATCH` and `MULTI` state, which the server discards when the connection closes. */
+/**
+ * A client's `WATCH` and `MULTI` state, which the server discards when the connection closes. A command joins it when
+ * the application issues the command, because ioredis may reject a queued command without ever writing it.
+ */
 interface Transaction {
   /** The connection on which each `WATCH` was last written. */
   readonly watches: Map<Command, object>;
-  /** The connection on which `MULTI` was written outside a pipeline. */
-  openedOn?: object;
+  /** The `MULTI` that was issued outside a pipeline. */
+  readonly multi?: Multi;
+}
+
+interface Multi {
+  /** The connection on which it was last written. */
+  connection?: object;
+  /** Whether further commands were issued after it. */
+  hasCommands: boolean;
+  /** Whether it or one of its commands was rejected, so that the transaction can no longer be sent whole. */
+  isIncomplete: boolean;
 }
 
 /** The transaction is stored on the client and not in a `WeakMap`, because it is read for every command. */
 const transactionOf: unique symbol = Symbol('switchmaster.transaction');
+const onEnd: unique symbol = Symbol('switchmaster.onTransactionEnd');
 
 interface Owner {
   [transactionOf]?: Transaction | undefined;
+  [onEnd]?: (() => void) | undefined;
 }
 
 /** Written in place of a command that must not run, because ioredis expects a reply. */
 export const ping = '*1\r\n$4\r\nping\r\n';
 
-const endCommands: ReadonlySet<string> = new Set(['unwatch', 'exec', 'discard', 'reset']);
-const transactionCommands: ReadonlySet<string> = new Set(['watch', 'multi', ...endCommands]);
 /** ioredis sends these by itself after each reconnect. */
 const setupCommands: ReadonlySet<string> = new Set([
   ...['hello', 'auth', 'client', 'info', 'readonly', 'select'],
@@ -33,38 +45,89 @@ const setupCommands: ReadonlySet<string> = new Set([
 /**
  * Protects a transaction against a reconnect. On a new connection, the remaining commands would run outside the
  * transaction, and `EXEC` would run without its `WATCH`. The remaining commands are therefore rejected, and `EXEC`
- * after a lost `WATCH` returns `null`, as if a watched key had changed.
+ * after a lost `WATCH` returns `null`, as if a watched key had changed. Call this once for each command.
  */
-export function transactionRewriter(client: object, command: Command, name: string): Rewriter | undefined {
+export function transactionRewriter(client: Owner, command: Command, name: string): Rewriter | undefined {
+  if (name === 'multi') return begin(client, command);
   // A pipeline that contains MULTI and EXEC needs no rewrite: ioredis resends all of it or none of it.
-  if (command.inTransaction || setupCommands.has(name)) return undefined;
-  const isOpen = isInTransaction(client);
-  if (!isOpen && !transactionCommands.has(name)) return undefined;
-  const isLast = endCommands.has(name) && !(isOpen && name === 'unwatch');
-  let transaction: Transaction | undefined;
-  // ioredis may reject a queued EXEC without writing it, if its MULTI was sent on a lost connection. End the
-  // transaction in that case too.
-  if (isOpen && isLast) command.promise.catch(() => transaction ?? finish(client));
+  if (command.inTransaction || isSetup(command, name)) return undefined;
+  if (name === 'watch') client[transactionOf] ??= { watches: new Map() };
+  const transaction = client[transactionOf];
+  if (!transaction) return undefined;
+  const { watches, multi } = transaction;
+  if (['exec', 'discard', 'reset', 'quit'].includes(name) || (name === 'unwatch' && !multi))
+    endTransaction(client);
+  if (name === 'reset' || name === 'quit') return undefined;
+  if (multi) join(multi, command);
   return (connection) => {
-    transaction ??= isLast ? finish(client) : current(client);
-    if (name === 'watch') transaction.watches.set(command, connection);
-    if (name === 'multi') open(client, transaction, command, connection);
-    if (transaction.openedOn && transaction.openedOn !== connection) return abort(command);
-    const isWatched = [...transaction.watches.values()].every((watchedOn) => watchedOn === connection);
-    const mayRunTwice = transaction.watches.size > 0 && mayHaveRun(command);
-    return name === 'exec' && (!isWatched || mayRunTwice) ? discardInstead(command) : undefined;
+    if (multi && multi.connection !== connection) return abort(command);
+    if (name === 'watch') watches.set(command, connection);
+    if (name !== 'exec' || watches.size === 0) return undefined;
+    const isWatched = [...watches.values()].every((watchedOn) => watchedOn === connection);
+    return !isWatched || mayHaveRun(command) ? discardInstead(command) : undefined;
   };
 }
 
-/** Whether a client has written `MULTI` outside a pipeline, and no `EXEC` yet. */
+/** Whether a client has issued `MULTI` outside a pipeline, and no `EXEC` yet. */
 export function isInTransaction(client: object): boolean {
-  return (client as Owner)[transactionOf]?.openedOn !== undefined;
+  return (client as Owner)[transactionOf]?.multi !== undefined;
 }
 
-function open(client: object, transaction: Transaction, command: Command, connection: object): void {
-  // If the server refuses MULTI, there is no transaction.
-  if (!transaction.openedOn) command.promise.catch(() => finish(client));
-  transaction.openedOn = connection;
+/** Calls `callback` in a later tick, when the client is outside a transaction. Replaces a callback that still waits. */
+export function outsideTransaction(client: object, callback: () => void): void {
+  const check = (): void => {
+    if (isInTransaction(client)) (client as Owner)[onEnd] = check;
+    else callback();
+  };
+  process.nextTick(check);
+}
+
+/** Ends the transaction that the application is issuing. Its commands keep their protection. */
+export function endTransaction(client: object): void {
+  const owner = client as Owner;
+  if (owner[onEnd]) process.nextTick(owner[onEnd]);
+  owner[transactionOf] = owner[onEnd] = undefined;
+}
+
+function isSetup({ args }: Command, name: string): boolean {
+  return setupCommands.has(name) || (name === 'himport' && /^prepare$/i.test(String(args[0])));
+}
+
+/** A `MULTI` also replaces a transaction that the application has given up after an error. */
+function begin(client: Owner, command: Command): Rewriter | undefined {
+  const before = client[transactionOf];
+  if (command.inTransaction) {
+    client[transactionOf] = before && { watches: before.watches };
+    return undefined;
+  }
+  const multi: Multi = { hasCommands: false, isIncomplete: false };
+  client[transactionOf] = { watches: before?.watches ?? new Map<Command, object>(), multi };
+  onRejected(command, (error) => {
+    multi.isIncomplete = true;
+    // The server has refused MULTI, or the application was waiting for its reply and will send no EXEC.
+    const isOver = error.name === 'ReplyError' || !multi.hasCommands;
+    if (!isOver || client[transactionOf]?.multi !== multi) return;
+    endTransaction(client);
+    client[transactionOf] = before;
+  });
+  return (connection) => {
+    if (multi.isIncomplete) return abort(command);
+    multi.connection = connection;
+    return undefined;
+  };
+}
+
+function join(multi: Multi, command: Command): void {
+  multi.hasCommands = true;
+  onRejected(command, () => (multi.isIncomplete = true));
+}
+
+function onRejected(command: Command, listener: (error: Error) => void): void {
+  const reject = command.reject.bind(command);
+  command.reject = (error) => {
+    listener(error);
+    reject(error);
+  };
 }
 
 /** `null` means that nothing was run, which is unknown if this `EXEC` was sent before. */
@@ -79,14 +142,4 @@ function abort(command: Command): string {
   command.resolve = command.reject = () =>
     reject(new Error('EXECABORT Transaction discarded because its connection was lost'));
   return ping;
-}
-
-function current(client: Owner): Transaction {
-  return (client[transactionOf] ??= { watches: new Map() });
-}
-
-function finish(client: Owner): Transaction {
-  const transaction = current(client);
-  client[transactionOf] = undefined;
-  return transaction;
 }
