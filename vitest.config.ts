@@ -1,3 +1,5 @@
+import { hash } from 'node:crypto';
+import { relative } from 'node:path';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { slowTests } from './test/slow-tests.ts';
@@ -40,16 +42,33 @@ function projectsOf(isShort: boolean): TestProjectInlineConfiguration[] {
   ];
 }
 
-/**
- * Vitest runs the largest files of a project first. Files that call a suite are small but slow, so start them first.
- */
-class SuitesFirst extends BaseSequencer {
+/** Vitest ignores this flag when there is a custom sequencer. */
+const shufflesFiles = process.argv.some((argument) =>
+  /^--sequence\.shuffle(\.files)?(=true)?$/.test(argument),
+);
+
+/** Keeps the files of a project together, so that they share worker processes, also in a shuffled run. */
+class ProjectSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification): number =>
-      /\/test\/(conformance|differential|parity)/.test(moduleId) ? 0 : 1;
-    const sorted = await super.sort(files);
-    return sorted.toSorted((a, b) => a.project.name.localeCompare(b.project.name) || rankOf(a) - rankOf(b));
+    const ordered = shufflesFiles ? this.#shuffle(files) : suitesFirst(await super.sort(files));
+    return ordered.toSorted((a, b) => a.project.name.localeCompare(b.project.name));
   }
+
+  #shuffle(files: TestSpecification[]): TestSpecification[] {
+    const { root, sequence } = this.ctx.config;
+    const seed = (sequence.seed as number | undefined) ?? Date.now();
+    this.ctx.logger.log(`Shuffled the files with --sequence.seed=${seed}`);
+    const rankOf = ({ moduleId }: TestSpecification): string =>
+      hash('sha1', `${seed} ${relative(root, moduleId)}`);
+    return files.toSorted((a, b) => rankOf(a).localeCompare(rankOf(b)));
+  }
+}
+
+/** Vitest runs the largest files first. Files that call a suite are small but slow, so start them before those. */
+function suitesFirst(files: TestSpecification[]): TestSpecification[] {
+  const rankOf = ({ moduleId }: TestSpecification): number =>
+    /\/test\/(conformance|differential|parity)/.test(moduleId) ? 0 : 1;
+  return files.toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 export default defineConfig(({ mode }) => ({
@@ -58,8 +77,8 @@ export default defineConfig(({ mode }) => ({
   ssr: { resolve: { conditions } },
   test: {
     projects: projectsOf(mode === 'short'),
-    sequence: { sequencer: SuitesFirst },
-    setupFiles: ['test/stall-retries.ts'],
+    sequence: { sequencer: ProjectSequencer },
+    setupFiles: ['test/stall-retries.ts', 'test/restore-globals.ts'],
     // Reuse a worker for many files: reloading the clients and Nest for each file takes longer than most tests.
     isolate: false,
     // More workers than cores, because tests mostly wait for Sentinel elections.

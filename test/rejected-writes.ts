@@ -23,8 +23,13 @@ export function expectLossless(
   if (failed > 0) throw new RejectedWrites([`${label}: ${failed} rejected`, ...errors].join('\n'));
 }
 
-/** Runs a test, and retries it if the event loop stalled and `expectLossless()` found rejected writes. */
+/** Runs a test, and retries it if the event loop stalled during a failover and `expectLossless()` found rejected writes. */
 export function retryIfRejected(run: () => Promise<void>): Promise<void> {
-  // The hold begins `hold.leadMs` before the promotion, so a stall of that length can delay a reply past it.
-  return retryOnStall(run, { stallMs: 10, shouldRetry: (error) => error instanceof RejectedWrites });
+  // The hold begins `hold.leadMs` before the promotion, so a stall of 10 ms can delay a reply past it. It may
+  // be measured as 8.
+  return retryOnStall(run, {
+    stallMs: 8,
+    during: 'failover',
+    shouldRetry: (error) => error instanceof RejectedWrites,
+  });
 }

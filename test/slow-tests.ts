@@ -30,6 +30,7 @@ export const slowTests: readonly string[] = [
 
   // The same suites with other client versions and options.
   'packages/core/test/tls-cluster.test.ts',
+  'packages/ioredis/test/conformance-diskless.test.ts',
   'packages/ioredis/test/conformance-ioredis5.test.ts',
   'packages/ioredis/test/conformance-iovalkey.test.ts',
   'packages/ioredis/test/parity.test.ts',

@@ -1,3 +1,5 @@
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { Program } from '@switchmaster/test-support/program';
 import {
   eventually,
   startCluster,
@@ -5,7 +7,7 @@ import {
   startFakeSentinel,
   type Cluster,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   addressOf,
   formatAddress,
@@ -17,6 +19,8 @@ import { userLine } from './permissions.ts';
 import { addressOnly, at, assertNoLeaks, loopback, expiredSignal, fastResolver, within } from './support.ts';
 
 assertNoLeaks();
+
+const unusedPassword = await bundleProgram('packages/core/test/programs/unused-password.ts');
 
 async function connectedAddress(resolver: Resolver): Promise<NodeAddress | undefined> {
   const socket = await resolver.connect(within(20_000));
@@ -170,26 +174,21 @@ describe('passwords of the default user', () => {
 });
 
 describe('passwords for servers that require none', () => {
-  it('are ignored with a single warning', async () => {
-    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  // Each warning is printed once per process, so this test needs a process of its own.
+  it('are ignored with one warning for sentinels and one for nodes', async () => {
     await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
-    const options = {
-      sentinels: cluster.sentinels,
-      sentinel: { password: 'early' },
-      node: { password: 'early' },
-    };
-    for (let times = 0; times < 2; times += 1) {
-      await using resolver = fastResolver({ ...options, roleIntervalMs: 100 + times });
-      expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
-    }
-    // An earlier test may already have caused the process's one warning about sentinels.
-    const messages = warn.mock.calls.map(([message]) => String(message));
-    const ofSentinels = messages.filter((message) => message.startsWith('Sentinel '));
-    expect(ofSentinels.length).toBeLessThanOrEqual(1);
-    expect(messages.filter((message) => !ofSentinels.includes(message))).toEqual([
-      expect.stringMatching(/^Node \S+ does not require a password, so the configured one is not used\.$/),
-    ]);
-    warn.mockRestore();
+    const master = await cluster.master();
+    // A sentinel that supports `HELLO` accepts any password silently if it requires none.
+    await using old = await startFakeSentinel({ host: loopback, protocol: 2, master: addressOnly(master) });
+    old.reply('auth', '-ERR Client sent AUTH, but no password is set\r\n');
+    const sentinelAddress = formatAddress(old);
+    const program = new Program(unusedPassword, [sentinelAddress]);
+    expect(await program.end()).toBe(0);
+    expect(program.stdout.trim().split('\n')).toEqual(
+      [`Sentinel ${sentinelAddress}`, `Node ${master.address}`].map(
+        (server) => `${server} does not require a password, so the configured one is not used.`,
+      ),
+    );
   });
 
   it.each([

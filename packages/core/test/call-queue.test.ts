@@ -172,7 +172,9 @@ describe('calls through a client factory', () => {
   it('cause no MaxListenersExceededWarning when many are refused', async () => {
     await using fixture = await createFixture();
     const warnings: string[] = [];
-    const record = ({ message }: Error): number => warnings.push(message);
+    const record = ({ name, message }: Error): void => {
+      if (name === 'MaxListenersExceededWarning') warnings.push(message);
+    };
     process.on('warning', record);
     onTestFinished(() => void process.off('warning', record));
     let attempts = 0;

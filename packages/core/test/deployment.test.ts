@@ -67,7 +67,7 @@ describe('a failover is followed', () => {
       );
       await cluster.failover();
       const master = await cluster.masterAfter(old);
-      expect(await write(resolver, 'after')).toBe(master.address);
+      expect.soft(await write(resolver, 'after')).toBe(master.address);
       expect(calls).toEqual(['hold failover', `move ${master.address} promotion`]);
     }));
 

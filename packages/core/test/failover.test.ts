@@ -1,6 +1,6 @@
-import { eventually, startCluster, retryOnStall, type Observer } from '@switchmaster/testing';
+import { eventually, startCluster, retryOnStall, until, type Observer } from '@switchmaster/testing';
 import { describe, expect, it } from 'vitest';
-import { createClientFactory, formatAddress, type Resolver } from '../src/index.ts';
+import { addressOf, confirmWrite, createClientFactory, formatAddress, type Resolver } from '../src/index.ts';
 import { FollowingConnection } from '../src/adapter/index.ts';
 import { addressOnly, sendCommand, assertNoLeaks, Recorder, resolverOf, within, write } from './support.ts';
 
@@ -22,7 +22,7 @@ async function movedAndAnnounced(
   return { movedAt: events.switch.at(-1)?.at ?? Infinity, announcedAt };
 }
 
-/** Increments a counter on the master in a loop. A repeated value means that a write was lost. */
+/** Increments a counter on the master in a loop. A repeated value means that a confirmed write was lost. */
 async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
   let last = 0;
   while (!isOver()) {
@@ -30,11 +30,13 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
     const left = new Promise<void>((resolve) => (leave = resolve));
     const connection = new FollowingConnection(resolver, { role: 'master' }, { reconnect: leave });
     const socket = await connection.open();
+    const address = await until(() => addressOf(socket));
     const next = async (): Promise<void> => {
       while (!isOver()) {
         await eventually(() => expect(connection.isHeld).toBe(false), { intervalMs: 1 });
         const number = Number((await sendCommand(socket, 'INCR n')).slice(1));
-        expect(number).toBeGreaterThan(last);
+        if (!(await confirmWrite(resolver, address))) return;
+        expect.soft(number).toBeGreaterThan(last);
         last = number;
       }
     };
@@ -47,6 +49,7 @@ async function count(resolver: Resolver, isOver: () => boolean): Promise<void> {
   }
 }
 
+// Losses are soft assertions, which fail a test even if a retry passes. Only timing may be retried.
 describe('a failover', () => {
   it('that is planned causes a hold, then a move before any sentinel announces it', () =>
     retryOnStall(async () => {
@@ -67,7 +70,7 @@ describe('a failover', () => {
       await eventually(() => expect(recorder.calls).toHaveLength(2));
       const to = resolver.topology.master;
       expect(recorder.calls).toEqual(['hold failover', `move ${to && formatAddress(to)} promotion`]);
-      expect(await write(resolver, 'after')).toBe(to && formatAddress(to));
+      expect.soft(await write(resolver, 'after')).toBe(to && formatAddress(to));
       expect(client.closed).toBe(true);
       expect((await clients.get(within(20_000))).address).toBe(to && formatAddress(to));
 
@@ -75,14 +78,13 @@ describe('a failover', () => {
       expect(movedAt).toBeLessThan(announcedAt);
       const master = await cluster.masterAfter(old);
       expect(to).toEqual(addressOnly(master));
-      expect(await master.command('GET', 'after')).toBe('after');
+      expect.soft(await master.command('MGET', 'before', 'after')).toEqual(['before', 'after']);
       // The old master keeps its role for about ten seconds, which `stale-master` reports.
       await eventually(() => expect(recorder.events['stale-master'].length).toBeGreaterThan(0));
       expect(recorder.events['stale-master'][0]).toMatchObject({ address: addressOnly(old), master: to });
       // No client has written to it since the move.
-      await eventually(() =>
-        expect(recorder.events.loss[0]).toMatchObject({ from: addressOnly(old), to, bytes: 0 }),
-      );
+      const loss = await until(() => recorder.events.loss[0]);
+      expect.soft(loss).toMatchObject({ from: addressOnly(old), to, bytes: 0 });
       await eventually(() => expect(resolver.topology.phase).toBe('following'));
       await clients.close();
     }));
@@ -97,6 +99,7 @@ describe('a failover', () => {
       await eventually(async () => expect(await (await cluster.master()).command('GET', 'n')).not.toBeNull());
       await cluster.failover();
       await counting;
+      // After a stall, a write may reach the old master. `count()` checks that such a write is never confirmed.
       expect(recorder.events.loss[0]).toMatchObject({ bytes: 0 });
     }));
 
@@ -113,7 +116,7 @@ describe('a failover', () => {
 
         await cluster[fault](old);
         const master = await cluster.masterAfter(old);
-        expect(await write(resolver, 'after')).toBe(master.address);
+        expect.soft(await write(resolver, 'after')).toBe(master.address);
         expect(recorder.calls.at(-1)).toBe(`move ${master.address} promotion`);
         const { movedAt, announcedAt } = await movedAndAnnounced(recorder, observer);
         expect(movedAt).toBeLessThan(announcedAt);
@@ -123,7 +126,7 @@ describe('a failover', () => {
         if (fault === 'kill') await cluster.restart(old);
         else await cluster.thaw(old);
         await eventually(() => expect(recorder.events['stale-master'].length).toBeGreaterThan(0));
-        expect(await write(resolver, 'later')).toBe(master.address);
+        expect.soft(await write(resolver, 'later')).toBe(master.address);
         expect(recorder.calls).toHaveLength(calls);
       }),
   );

@@ -29,9 +29,11 @@ export function conformance(
   name: string,
   library: ClientConstructor<Client>,
   scenarios: ConformanceOptions['scenarios'] = isFullRun ? 'client' : 'brief',
+  cluster: ConformanceOptions['cluster'] = {},
 ): void {
   adapterConformance({ describe, it }, harness(name, library as Library), {
     scenarios,
+    cluster,
     // Prints timings on request. No test depends on them.
     report: (results) => {
       if (process.env['SWITCHMASTER_FIGURES']) process.stdout.write(`${JSON.stringify(results)}\n`);

@@ -7,6 +7,7 @@ export class ClientProcess {
   readonly #clock: VirtualClock;
   readonly #reads: (() => void)[] = [];
   readonly #timers: (() => void)[] = [];
+  readonly #stops: { readonly from: number; readonly to: number }[] = [];
   #isStopped = false;
 
   constructor(clock: VirtualClock) {
@@ -17,11 +18,17 @@ export class ClientProcess {
     if (this.#isStopped) return;
     this.#isStopped = true;
     this.resumesAt = this.#clock.now + durationMs;
+    this.#stops.push({ from: this.#clock.now, to: this.resumesAt });
     this.#clock.after(durationMs, () => {
       this.#isStopped = false;
       // As with `deadline()` in `clock.ts`, sockets are read before timeouts expire.
       for (const run of [...this.#reads.splice(0), ...this.#timers.splice(0)]) run();
     });
+  }
+
+  /** The duration of each stop, or of its part, after `time`. */
+  stopsSince(time: number): number[] {
+    return this.#stops.filter(({ to }) => to > time).map(({ from, to }) => to - Math.max(from, time));
   }
 
   /** Handles data from a socket now, or when the process resumes. */

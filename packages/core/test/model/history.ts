@@ -53,7 +53,7 @@ export async function runHistory(
   withTrace = false,
 ): Promise<string[]> {
   const world = new Deployment(history.setup, shortTimings, history.seed, withTrace);
-  const checker = new InvariantChecker(world.trace, () => world.client.resumesAt);
+  const checker = new InvariantChecker(world.trace, world.client);
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
   const fixed = { discoveryTimeoutMs: 300, holdLeadMs: 10, minorityAfterMs };

@@ -9,6 +9,7 @@ import type { Report } from '../../src/topology/sentinel-messages.ts';
 import type { NodeRole } from '../../src/topology/node-role.ts';
 import type { Change, Observation, Settings, Topology, Unreachable } from '../../src/topology/topology.ts';
 import { foreignId, foreignMaster } from './foreign-deployment.ts';
+import type { ClientProcess } from './client-process.ts';
 import type { Trace } from './trace.ts';
 
 /** The properties that must hold at all times; see `docs/model.md`. */
@@ -46,6 +47,9 @@ export interface Transition {
 /** The maximum age of a `ROLE` reply at a move. */
 const freshMs = 250;
 
+/** How often the resolver checks a hold. */
+const heartbeatMs = 100;
+
 /** Hold reasons that have no timeout. */
 const unlimited: ReadonlySet<HoldReason> = new Set(['minority', 'leader-lost']);
 
@@ -69,7 +73,7 @@ interface Client {
 /** Checks each transition and follower call against the invariants, and records the first violation. */
 export class InvariantChecker {
   readonly #trace: Trace | undefined;
-  readonly #resumedAt: () => number;
+  readonly #process: ClientProcess | undefined;
   readonly #clients: Client[] = [];
   readonly #roleReplies = new Map<
     string,
@@ -79,9 +83,8 @@ export class InvariantChecker {
   readonly #heldSince = new Map<string, number>();
   #violation: Violation | undefined;
 
-  /** `resumedAt`: the end of the client's last stop, before which no timer could fire. */
-  constructor(trace: Trace | undefined, resumedAt: () => number = () => 0) {
-    this.#resumedAt = resumedAt;
+  constructor(trace: Trace | undefined, process?: ClientProcess) {
+    this.#process = process;
     this.#trace = trace;
   }
 
@@ -229,7 +232,7 @@ export class InvariantChecker {
   /** Each cause is held once, and no longer than its timeout. */
   #checkHold({ before, after, changes, now }: Transition): void {
     const { hold, settings } = after;
-    const dueAt = Math.max(this.#dueAt(before), this.#resumedAt());
+    const dueAt = Math.max(this.#dueAt(before), this.#process?.resumesAt ?? 0);
     if (now > dueAt + 1)
       this.fail('holds end', `'${before.hold?.id ?? ''}' was checked ${now - dueAt} ms late`);
     const isOver = changes.some(
@@ -253,7 +256,7 @@ export class InvariantChecker {
     if (limitMs === undefined) return this.fail('holds end', 'holds are disabled');
     const since = this.#heldSince.get(hold.id) ?? now;
     this.#heldSince.set(hold.id, since);
-    if (now - this.#afterLastStop(since) > limitMs)
+    if (now - since - this.#stoppedMs(since) > limitMs)
       this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
   }
 
@@ -296,12 +299,16 @@ export class InvariantChecker {
   #dueAt({ hold, settings }: Topology): number {
     const since = hold && this.#heldSince.get(hold.id);
     if (hold === undefined || since === undefined || unlimited.has(hold.reason)) return Infinity;
-    return this.#afterLastStop(since) + (limitOf(hold.reason, settings) ?? 0);
+    return since + this.#stoppedMs(since) + (limitOf(hold.reason, settings) ?? 0);
   }
 
-  /** Time in which the client was stopped does not count against the timeout of a hold. */
-  #afterLastStop(since: number): number {
-    return Math.max(since, this.#resumedAt());
+  /**
+   * Time in which the client was stopped does not count against the timeout of a hold. The resolver measures a stop from
+   * its last heartbeat, and only if that was two heartbeats ago.
+   */
+  #stoppedMs(since: number): number {
+    const stops = this.#process?.stopsSince(since) ?? [];
+    return stops.reduce((sum, stopMs) => sum + stopMs + (stopMs > heartbeatMs ? heartbeatMs : 0), 0);
   }
 
   #checkClient(client: Client, { after }: Transition): void {

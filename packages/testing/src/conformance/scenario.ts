@@ -6,6 +6,7 @@ import { startCluster } from '../cluster/start-cluster.ts';
 import type { ClusterOptions } from '../cluster/cluster-options.ts';
 import { eventually } from '../eventually.ts';
 import type { ClusterNode, ClusterSentinel, Member } from '../cluster/member.ts';
+import { waitForReplicationStream } from './replication-stream.ts';
 import { Writer, type ReadMany, type WriterStats, type WriterOptions } from '../writer.ts';
 import type {
   ConformanceCapabilities,
@@ -74,8 +75,9 @@ export class ScenarioRun {
     options: ConformanceOptions,
   ): Promise<void> {
     await retryOnStall(() => ScenarioRun.#once(scenario, harness, options), {
-      // The default of `hold.leadMs`: a stall of this length can delay a reply past the promotion.
-      stallMs: 10,
+      // A stall of `hold.leadMs`, 10 by default, can delay a reply past the promotion. It may be measured as 8.
+      stallMs: 8,
+      during: 'failover',
       shouldRetry: (error) => error instanceof RejectedWrites,
       onRetry: (_, stoodStillMs) =>
         options.report?.({ harness: harness.name, scenario: scenario.title, stoodStillMs }),
@@ -90,6 +92,7 @@ export class ScenarioRun {
     const cluster = await startCluster({ ...options.cluster, ...scenario.cluster });
     const run = new ScenarioRun(scenario, harness, options, cluster);
     try {
+      await waitForReplicationStream(cluster);
       await scenario.run(run);
     } catch (error) {
       if (error instanceof Error) error.message += run.#describeState();

@@ -1,4 +1,4 @@
-import { StallMonitor } from '../stalls/retry.ts';
+import { StallMonitor } from '../stalls/stall-monitor.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterNode } from '../cluster/member.ts';
 import { startCluster } from '../cluster/start-cluster.ts';

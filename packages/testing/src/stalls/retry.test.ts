@@ -1,4 +1,5 @@
-import { afterEach, expect, test } from 'vitest';
+import { tracingChannel } from 'node:diagnostics_channel';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { retryOnStall } from './retry.ts';
 import { blockEventLoop } from './stall.ts';
 
@@ -40,4 +41,35 @@ test.each([
   const { run, attempts } = flakyTest(1);
   await expect(retryOnStall(run, options)).rejects.toThrow('failure 1');
   expect(attempts()).toBe(1);
+});
+
+test.each([
+  ['during a failover', 2],
+  ['long before a failover', 1],
+  ['after a failover', 1],
+] as const)("with `during: 'failover'`, a stall %s leads to %i attempts", async (when, expected) => {
+  const { start, asyncEnd } = tracingChannel('switchmaster:failover');
+  const stallIf = async (time: typeof when): Promise<void> => {
+    if (time === when) offsetMs += 50;
+    await vi.advanceTimersByTimeAsync(200);
+  };
+  let [attempts, offsetMs] = [0, 0];
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => Date.now() + offsetMs);
+  onTestFinished(() => {
+    clock.mockRestore();
+    vi.useRealTimers();
+  });
+  const run = async (): Promise<void> => {
+    attempts += 1;
+    const failover = {};
+    await stallIf('long before a failover');
+    start.publish(failover);
+    await stallIf('during a failover');
+    asyncEnd.publish(failover);
+    await stallIf('after a failover');
+    throw new Error('rejected');
+  };
+  await expect(retryOnStall(run, { during: 'failover', stallMs: 1, tries: 2 })).rejects.toThrow('rejected');
+  expect(attempts).toBe(expected);
 });

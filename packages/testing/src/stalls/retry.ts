@@ -1,9 +1,15 @@
 import { channel } from 'node:diagnostics_channel';
+import { StallMonitor } from './stall-monitor.ts';
 
 /** Options of {@link retryOnStall}. */
 export interface RetryOnStallOptions {
   /** The shortest event-loop stall that justifies a retry, in milliseconds. Default: 40. */
   readonly stallMs?: number | undefined;
+  /**
+   * Which stalls count. `'failover'`: only those from a sentinel's choice of a replica until a resolver of this process
+   * has moved. Default: `'test'`, which counts all.
+   */
+  readonly during?: 'test' | 'failover' | undefined;
   /** The maximum number of attempts. Default: 3. */
   readonly tries?: number | undefined;
   /** Whether a stall could have caused this error. Default: true for every error. */
@@ -20,26 +26,6 @@ export interface StallRetry {
 }
 
 const retries = channel('switchmaster:testing:repeat');
-
-/** Measures the longest event-loop stall of this process. */
-export class StallMonitor {
-  #last = performance.now();
-  #longestMs = 0;
-  readonly #timer = setInterval(() => this.#sample(), 5).unref();
-
-  /** Stops measuring and returns the longest stall in milliseconds. */
-  stop(): number {
-    clearInterval(this.#timer);
-    this.#sample();
-    return this.#longestMs;
-  }
-
-  #sample(): void {
-    const now = performance.now();
-    this.#longestMs = Math.max(this.#longestMs, now - this.#last);
-    this.#last = now;
-  }
-}
 
 /**
  * Runs a test, and retries it if it fails after the event loop stalled. Use it for assertions about timing, which a
@@ -58,9 +44,9 @@ export class StallMonitor {
  * ```
  */
 export async function retryOnStall<T>(run: () => Promise<T>, options: RetryOnStallOptions = {}): Promise<T> {
-  const { stallMs = 40, tries = 3, shouldRetry = () => true, onRetry } = options;
+  const { stallMs = 40, during = 'test', tries = 3, shouldRetry = () => true, onRetry } = options;
   for (let triesLeft = tries; ;) {
-    const monitor = new StallMonitor();
+    const monitor = new StallMonitor(during);
     try {
       return await run();
     } catch (error) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { selfSignedCertificate } from '../certificate.ts';
 import { startCluster } from '../cluster/start-cluster.ts';
-import { StallMonitor } from './retry.ts';
+import { StallMonitor } from './stall-monitor.ts';
 import { randomStall } from './stall.ts';
 import { sendWithStall } from './stalled-command.ts';
 
