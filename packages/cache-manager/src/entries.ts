@@ -1,7 +1,8 @@
-import { isReply, outcomeUnknown, type ProtectedConnection } from './breaker/protected-connection.ts';
+import { isReply, type ProtectedConnection } from './breaker/protected-connection.ts';
 import type { Journal } from './journal/journal.ts';
 import type { Layout } from './layout/layout.ts';
 import type { PendingRead, Memory } from './memory.ts';
+import { lengthOf } from './redis/request.ts';
 import { clear, maxKeysPerCommand, scan } from './redis/scan.ts';
 
 export interface EntriesOptions {
@@ -17,15 +18,19 @@ export interface EntriesOptions {
 /** A serialized value and its TTL in milliseconds, if any. */
 export interface Write {
   readonly name: string;
+  /** The namespace's prefix, with which `name` begins. */
+  readonly prefix: string;
   readonly value: string;
   readonly ttlMs: string | undefined;
 }
 
 /**
- * Up to this many keys are read with one `GET` each. The timeout restarts at every reply, so large values are
- * less likely to time out as separate replies than as one `MGET` reply.
+ * Up to this many keys are read with one `GET` each. Each reply postpones the timeout, so large values are less likely
+ * to time out as separate replies than as one `MGET` reply.
  */
-const maxSingleGets = 32;
+const maxSingleGets = 100;
+/** The number of characters that one `MGET` should return at most. */
+const maxReplyLength = 2 * 1024 * 1024;
 
 /**
  * Reads and writes entries across the in-memory cache, Redis and the journal. `read()`, `write()` and `deleteOne()`
@@ -59,10 +64,8 @@ export class Entries {
     for (const [at, name] of names.entries()) {
       if (found[at] === undefined && !journal.isInvalid(name)) missing.push(at);
     }
-    await this.#inBatches(missing, async (batch) => {
-      const values = await this.#readBatch(batch.map((at) => names[at] ?? ''));
-      for (const [i, at] of batch.entries()) found[at] = values[i];
-    });
+    const values = await this.#readAll(missing.map((at) => names[at] ?? ''));
+    for (const [i, at] of missing.entries()) found[at] = values[i];
     return names.map((name, at) => this.#serve(name, found[at]));
   }
 
@@ -74,16 +77,13 @@ export class Entries {
     return isReply(reply) ? Number(reply) > 0 : !connection.isAvailable && this.#isInMemory(name);
   }
 
-  /**
-   * Resolves with `true` if the value was stored. If the outcome is unknown, the key is deleted later. If the write did
-   * not run, the old value remains.
-   */
+  /** Resolves with `true` if the value was stored. Otherwise the previous value is invalidated. */
   write(write: Write): Promise<boolean> {
     const { journal, memory, connection, writeTimeoutMs } = this.#options;
     memory?.written(write.name, write.value, performance.now());
     const { mark } = journal;
     return connection.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
-      this.#recordWrite(write.name, mark, reply),
+      this.#recordWrite(write, mark, reply),
     );
   }
 
@@ -92,16 +92,14 @@ export class Entries {
     const now = performance.now();
     for (const { name, value } of writes) memory?.written(name, value, now);
     const { mark } = journal;
-    const done: boolean[] = [];
-    await this.#inBatches(writes, async (batch, from) => {
-      const replies = await connection.requestAll(
-        batch.map((write) => this.#toSet(write)),
-        writeTimeoutMs,
-      );
-      for (const [at, { name }] of batch.entries())
-        done[from + at] = this.#recordWrite(name, mark, replies[at]);
-    });
-    return done;
+    return await inBatches(writes, maxKeysPerCommand, (batch) =>
+      connection
+        .requestAll(
+          batch.map((write) => this.#toSet(write)),
+          writeTimeoutMs,
+        )
+        .then((results) => batch.map((write, at) => this.#recordWrite(write, mark, results[at]))),
+    );
   }
 
   /** Resolves with `true` if the key existed. */
@@ -115,16 +113,14 @@ export class Entries {
     );
   }
 
-  /** Resolves with the number of keys that existed. If too many deletes fail, everything under `prefix` is cleared. */
+  /** Resolves with the number of keys that existed. */
   async delete(names: readonly string[], prefix: string): Promise<number> {
     const { memory } = this.#options;
     for (const name of names) memory?.deleted(name);
-    if (names.length <= maxKeysPerCommand) return await this.#unlink(names, prefix);
-    const batches: Promise<number>[] = [];
-    for (let at = 0; at < names.length; at += maxKeysPerCommand) {
-      batches.push(this.#unlink(names.slice(at, at + maxKeysPerCommand), prefix));
-    }
-    return (await Promise.all(batches)).reduce((sum, count) => sum + count, 0);
+    const counts = await inBatches(names, maxKeysPerCommand, async (batch) => [
+      await this.#unlink(batch, prefix),
+    ]);
+    return counts.reduce((sum, count) => sum + count, 0);
   }
 
   async clear(prefix: string): Promise<void> {
@@ -133,8 +129,8 @@ export class Entries {
     if (!connection.isAvailable) return journal.clearFailed(prefix);
     const { mark } = journal;
     try {
-      await clear(prefix, { ...this.#options, queue: connection.queue, timeoutMs: clearTimeoutMs });
-      journal.cleared(prefix, performance.now(), mark);
+      await clear({ prefix }, { ...this.#options, queue: connection.queue, timeoutMs: clearTimeoutMs });
+      journal.cleared({ prefix }, performance.now(), mark);
     } catch (error) {
       connection.report(error, 'clear()');
       journal.clearFailed(prefix);
@@ -169,22 +165,16 @@ export class Entries {
     }
   }
 
-  /**
-   * Runs two batches at a time, which keeps the server busy and leaves capacity for other commands. The first
-   * batches are small, because the size of the values is not known yet.
-   */
-  async #inBatches<T>(items: readonly T[], run: (batch: T[], from: number) => Promise<void>): Promise<void> {
-    const { queue } = this.#options.connection;
-    let next = 0;
-    const worker = async (): Promise<void> => {
-      while (next < items.length) {
-        const from = next;
-        const batch = items.slice(from, from + Math.min(queue.batchSize, Math.max(maxSingleGets, from)));
-        next += batch.length;
-        await run(batch, from);
-      }
-    };
-    await Promise.all([worker(), worker()]);
+  /** Takes at most two round trips. The values of the first determine the batch size of the second. */
+  async #readAll(names: readonly string[]): Promise<(string | undefined)[]> {
+    if (names.length === 0) return [];
+    const first = await this.#readBatch(names.slice(0, maxSingleGets));
+    const fitting = Math.ceil((maxReplyLength * first.length) / Math.max(1, lengthOf(first)));
+    const size = Math.min(fitting, maxKeysPerCommand);
+    return [
+      ...first,
+      ...(await inBatches(names.slice(maxSingleGets), size, (batch) => this.#readBatch(batch))),
+    ];
   }
 
   #toSet({ name, value, ttlMs }: Write): string[] {
@@ -196,17 +186,17 @@ export class Entries {
    * Records the result of a write, and returns whether the value was stored. `mark` is `journal.mark` at the
    * write's start.
    */
-  #recordWrite(name: string, mark: number, reply: unknown): boolean {
+  #recordWrite({ name, prefix }: Write, mark: number, reply: unknown): boolean {
     const { journal, connection, memory } = this.#options;
-    if (isReply(reply)) journal.written(name, mark);
-    else if (reply === outcomeUnknown) {
-      journal.writeFailed(name);
-      void connection.flush();
-    } else if (connection.isAvailable) {
-      // The server rejected the write, so memory must not serve the new value.
-      memory?.deleted(name);
+    if (isReply(reply)) {
+      journal.written(name, mark);
+      return true;
     }
-    return isReply(reply);
+    journal.invalidate(name, prefix);
+    void connection.flush();
+    // Memory serves a value that Redis lacks only during an outage.
+    if (connection.isAvailable) memory?.deleted(name);
+    return false;
   }
 
   async #readBatch(names: readonly string[]): Promise<(string | undefined)[]> {
@@ -242,7 +232,7 @@ export class Entries {
       journal.deleted(names, performance.now());
       return Number(reply);
     }
-    for (const name of names) journal.deleteFailed(name, prefix);
+    for (const name of names) journal.invalidate(name, prefix);
     void connection.flush();
     return 0;
   }
@@ -295,6 +285,17 @@ export class Entries {
     if (value !== undefined) this.counts.stale++;
     return value;
   }
+}
+
+/** Runs all batches at once, and returns their results in order. */
+async function inBatches<T, Result>(
+  items: readonly T[],
+  size: number,
+  run: (batch: T[]) => Promise<Result[]>,
+): Promise<Result[]> {
+  const batches: Promise<Result[]>[] = [];
+  for (let at = 0; at < items.length; at += size) batches.push(run(items.slice(at, at + size)));
+  return (await Promise.all(batches)).flat();
 }
 
 /** Whether a serialized Keyv entry has expired. Keyv checks the expiry in `get()`, but not in `has()`. */

@@ -23,8 +23,8 @@ export interface BreakerOptions {
 /** Options of the journal, which keeps deleted values from reappearing after a failover. */
 export interface JournalOptions {
   /**
-   * The maximum number of failed deletes to remember, and likewise of failed writes. If more deletes fail, the whole
-   * namespace is cleared instead. Default: 10000.
+   * The maximum number of stale keys, and of recent deletes, to remember by name. Further stale keys are recorded in a
+   * filter of 1 MiB, and found with `SCAN`. Default: 10000.
    */
   readonly maxKeys?: number | undefined;
   /**
@@ -81,11 +81,11 @@ export interface StoreOptions {
    * The TTL for a `set()` that has none, in milliseconds. Default: the TTL of cache-manager or Nest, or else no expiry.
    */
   readonly ttlMs?: number | undefined;
-  /** The timeout of reads and of each `SCAN` page, in milliseconds since the server's last reply. Default: 250. */
+  /** The timeout of reads and of each `SCAN` page, in milliseconds. Default: 250. */
   readonly readTimeoutMs?: number | undefined;
-  /** The timeout of writes and deletes, in milliseconds since the server's last reply. Default: 500. */
+  /** The timeout of writes and deletes, in milliseconds. Default: 500. */
   readonly writeTimeoutMs?: number | undefined;
-  /** The timeout of `clear()`, in milliseconds since the server's last reply. Default: 5000. */
+  /** The timeout of `clear()`, in milliseconds. Default: 5000. */
   readonly clearTimeoutMs?: number | undefined;
   /** Tunes the circuit breaker. */
   readonly breaker?: BreakerOptions | undefined;

@@ -1,17 +1,14 @@
-import { createResolver, isResolver, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { createResolver, isResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
-import { diagnose } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
-
+import { ErrorReporter } from './error-reporter.ts';
 import { Entries, type Write } from './entries.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import { Journal } from './journal/journal.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
 import { assertNotWrappedByNest } from './keyv-version.ts';
-import { NotSentError } from './redis/request-queue.ts';
-import { rejectionCodeOf } from './redis/server-errors.ts';
 import { Memory } from './memory.ts';
 import { parseStoreOptions, type StoreOptions } from './options.ts';
 import { createDefaultClient } from './redis/default-client.ts';
@@ -61,7 +58,7 @@ export class SwitchmasterStore {
   readonly #connection: ProtectedConnection;
   readonly #entries: Entries;
   readonly #emitter = new StoreEmitter();
-  readonly #warnings = new Set<string>();
+  readonly #errors: ErrorReporter;
   #namespace: string;
   #client: CacheClient | undefined;
   #isUsedByKeyv6 = false;
@@ -77,6 +74,11 @@ export class SwitchmasterStore {
     this.#namespace = settings.namespace;
     this.#ownsResolver = resolver !== undefined && !isResolver(resolver);
     this.#resolver = resolver === undefined || isResolver(resolver) ? resolver : createResolver(resolver);
+    this.#errors = new ErrorReporter({
+      resolver: this.#resolver,
+      hasConnected: () => this.#connection.queue.hasConnected,
+      emit: (error) => this.#emitter.emit('error', error),
+    });
     this.#ownsClient = userConnection === undefined;
     this.#journal = new Journal(settings.journal);
     this.#layout = layout;
@@ -95,7 +97,7 @@ export class SwitchmasterStore {
           if (state === 'closed') memory?.clear();
           this.#emitter.emit('state', state);
         },
-        error: (error) => this.#report(error),
+        error: (error) => this.#errors.report(error),
       },
     );
     this.#entries = new Entries({
@@ -184,7 +186,7 @@ export class SwitchmasterStore {
   }
 
   /**
-   * Resolves with whether the value was stored.
+   * Resolves with whether the value was stored. If it was not, the previous value is invalidated.
    *
    * @param ttl In milliseconds. `undefined` or `Infinity` means no expiry; 0 or less deletes the key.
    */
@@ -274,7 +276,7 @@ export class SwitchmasterStore {
   #write(key: string, value: string, ttlMs: number = Infinity): Write {
     // Redis rejects a fractional TTL.
     const text = ttlMs === Infinity ? undefined : String(Math.ceil(ttlMs));
-    return { name: this.#redisKey(key), value, ttlMs: text };
+    return { name: this.#redisKey(key), prefix: this.#prefix, value, ttlMs: text };
   }
 
   /**
@@ -307,37 +309,14 @@ export class SwitchmasterStore {
       this.#client = connection.client;
       return connection;
     } catch (error) {
-      this.#emitter.emit('error', error as SwitchmasterError);
-      this.#warn(error as SwitchmasterError);
+      this.#errors.reportNoClient(error as SwitchmasterError);
       throw error;
     }
   }
 
-  #report(error: SwitchmasterError): void {
-    const rejection = rejectionCodeOf(error.cause);
-    if (rejection) this.#warn(error, rejection);
-    const cause = error instanceof NotSentError && diagnose(this.#resolver);
-    if (!cause) return this.#emitter.emit('error', error);
-    const explained = new SwitchmasterError(error.code, `${error.message}: ${cause.message}`, {
-      cause,
-      permanent: cause.permanent,
-    });
-    if (cause.permanent) this.#warn(explained);
-    this.#emitter.emit('error', explained);
-  }
-
-  /**
-   * Emits a process warning, once per kind of error, because cache-manager and Nest ignore the store's
-   * `error` events.
-   */
-  #warn({ code, message }: SwitchmasterError, kind: string = code): void {
-    if (this.#warnings.has(kind)) return;
-    this.#warnings.add(kind);
-    process.emitWarning(message, 'SwitchmasterWarning');
-  }
-
   async #disconnect(): Promise<void> {
     await this.#connection.close();
+    this.#errors.close();
     if (this.#ownsClient) this.#connection.queue.destroy();
     if (this.#ownsResolver) await this.#resolver?.close();
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, startProxy, type Cluster } from '@switchmaster/testing';
 import KeyvRedis from '@keyv/redis';
 import { Redis } from 'ioredis';
 import { Redis as Redis5 } from 'ioredis5';
@@ -306,6 +306,55 @@ describe('errors', () => {
     ]);
   });
 
+  it('reads hit while the master refuses writes, except for keys whose write failed', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    const store = autoDisconnect(new SwitchmasterStore({ client: redis, resolver, ...longTimeouts }));
+    await store.setMany(['kept', 'a', 'b'].map((key) => ({ key, value: 'old' })));
+    await redis.config('SET', 'min-replicas-to-write', '1');
+    onTestFinished(async () => void (await redis.config('SET', 'min-replicas-to-write', '0')));
+    for (const key of 'acde') expect(await store.set(key, 'new')).toBe(false);
+    await store.delete('b');
+    expect([store.state, await store.getMany(['kept', 'a', 'b'])]).toEqual([
+      'closed',
+      ['old', undefined, undefined],
+    ]);
+
+    const recovered = new Promise((resolve) =>
+      store.on('state', (state) => state === 'closed' && resolve(state)),
+    );
+    redis.disconnect(true);
+    await recovered;
+    expect(await store.getMany(['kept', 'a'])).toEqual(['old', undefined]);
+
+    await redis.config('SET', 'min-replicas-to-write', '0');
+    await eventually(async () => expect(await redis.keys('*')).toEqual(['cache::kept']));
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/^SET failed: NOREPLICAS/), 'SwitchmasterWarning'],
+    ]);
+  });
+
+  it.each(['runs on', 'disconnects'])(
+    'a store that never connects warns once, if the program %s',
+    async (then) => {
+      const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+      onTestFinished(() => warn.mockRestore());
+      const closed = await startProxy({ to: { host: '127.0.0.1', port } });
+      await closed[Symbol.asyncDispose]();
+      const keyv = autoDisconnect(
+        createStore({
+          resolver: { name: cluster.name, sentinels: [{ host: closed.host, port: closed.port }] },
+        }),
+      );
+      for (const key of 'abcde') await keyv.get(key);
+      if (then === 'runs on') await vi.waitUntil(() => warn.mock.calls.length > 0, 20_000);
+      await keyv.disconnect();
+      expect(warn.mock.calls).toEqual([
+        [expect.stringMatching(/^The cache has never connected .*127\.0\.0\.1/), 'SwitchmasterWarning'],
+      ]);
+    },
+  );
+
   it('ready() rejects with the reason why there is no master', async () => {
     const store = new SwitchmasterStore({ resolver: { name: 'nobody', sentinels: cluster.sentinels } });
     await expect(store.ready({ signal: AbortSignal.timeout(20_000) })).rejects.toMatchObject({
@@ -341,7 +390,7 @@ describe('memory', () => {
     expect(await store.get('a')).toBe(undefined);
   });
 
-  it('drops a value that the server rejected', async () => {
+  it('drops a value that the server rejected, and the previous one', async () => {
     const store = autoDisconnect(
       new SwitchmasterStore({ client: redis, memory: { ttlMs: 60_000 }, ...longTimeouts }),
     );
@@ -349,7 +398,8 @@ describe('memory', () => {
     await redis.config('SET', 'maxmemory', '1');
     const isStored = await store.set('a', 'new');
     await redis.config('SET', 'maxmemory', '0');
-    expect([isStored, await store.get('a')]).toEqual([false, 'old']);
+    expect([isStored, await store.get('a')]).toEqual([false, undefined]);
+    await eventually(async () => expect(await redis.exists('cache::a')).toBe(0));
   });
 
   it('respects the TTL of an entry', async () => {

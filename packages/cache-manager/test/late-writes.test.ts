@@ -77,6 +77,17 @@ describe.each(clientSetups.filter((_, i) => isFullRun || i % 2 === 0))('with %s'
     expect(await master.command('EXISTS', 'cache::a', 'cache::b')).toBe(0);
   });
 
+  it('deletes the previous value after a write that was never sent', async () => {
+    const store = await open();
+    await store.set('a', 'old');
+    await cluster.freeze(master);
+    await Promise.all(['x', 'y', 'z'].map((key) => store.get(key)));
+    expect(await store.set('a', 'new')).toBe(false);
+    await cluster.thaw(master);
+    await until(() => store.stats.journal === 0 && store.state === 'closed');
+    expect([await calls(master, 'set'), await master.command('DBSIZE')]).toEqual([1, 0]);
+  });
+
   it('treats a key as a miss until its timed-out delete has been replayed', async () => {
     const store = await open();
     await store.set('a', 'old');
@@ -88,16 +99,18 @@ describe.each(clientSetups.filter((_, i) => isFullRun || i % 2 === 0))('with %s'
     expect(await store.get('a')).toBe(undefined);
   });
 
-  it('clears only its namespace if the journal overflows', async () => {
+  it('deletes only the stale keys if the journal overflows', async () => {
     const store = await open({ journal: { maxKeys: 5 }, breaker: { retryMs: 20, maxRetryMs: 50 } });
     const keys = Array.from({ length: 20 }, (_, i) => `k${i}`);
     await store.setMany(keys.map((key) => ({ key, value: 'old' })));
+    await store.set('untouched', 'kept');
     await master.command('SET', 'other::k', 'foreign');
     await cluster.freeze(master);
-    await Promise.all(keys.map((key) => store.delete(key)));
+    await Promise.all(keys.slice(0, 10).map((key) => store.delete(key)));
+    for (const key of keys.slice(10)) await store.set(key, 'never sent');
     await cluster.thaw(master);
     await until(() => store.stats.journal === 0 && store.state === 'closed');
-    expect(await master.command('DBSIZE')).toBe(1);
+    expect([await master.command('DBSIZE'), await store.get('untouched')]).toEqual([2, 'kept']);
     expect(await store.set('k0', 'new')).toBe(true);
     expect(await store.get('k0')).toBe('new');
   });

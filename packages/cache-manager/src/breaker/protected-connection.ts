@@ -1,19 +1,18 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Follower, Resolver, SwitchmasterError } from '@switchmaster/core';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
-import { RequestQueue, NotSentError } from '../redis/request-queue.ts';
-import { asStoreError, isServerError, isPermanentServerError } from '../redis/server-errors.ts';
+import { RequestQueue } from '../redis/request-queue.ts';
+import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
 import { Replayer } from '../journal/replayer.ts';
 
-/** Returned instead of a reply when the command did not run, so Redis still has the old value. */
-export const notExecuted: unique symbol = Symbol('notExecuted');
-/** Returned instead of a reply when the command was sent but got no reply. It may have run. */
-export const outcomeUnknown: unique symbol = Symbol('outcomeUnknown');
+/** Returned instead of a reply when the command was skipped, was rejected or timed out. */
+const failed: unique symbol = Symbol('failed');
 
 export function isReply(reply: unknown): boolean {
-  return reply !== notExecuted && reply !== outcomeUnknown;
+  return reply !== failed;
 }
 
 export interface ProtectedConnectionOptions {
@@ -37,7 +36,7 @@ export interface ProtectedConnectionListener {
  * The store's connection to Redis, behind a circuit breaker. While the breaker is not closed, commands wait
  * until they time out, and once Redis has not replied for that long, new commands are skipped immediately.
  * The breaker closes again after the journal (the keys whose deletion is pending) has been replayed on the
- * master.
+ * master, or the master has refused the deletes. Keys that remain in the journal are misses.
  */
 export class ProtectedConnection {
   readonly queue: RequestQueue;
@@ -94,7 +93,7 @@ export class ProtectedConnection {
     return this.#isDisconnected;
   }
 
-  /** Resolves with the reply, {@link notExecuted} or {@link outcomeUnknown}. Never rejects. */
+  /** Resolves with the reply or {@link failed}. Never rejects. */
   request(command: readonly string[], timeoutMs: number): Promise<unknown> {
     return this.requestFor(command, timeoutMs, (reply) => reply);
   }
@@ -142,12 +141,14 @@ export class ProtectedConnection {
    * Redis stores late.
    */
   async flush(): Promise<void> {
-    if (this.#isFlushing) return;
+    if (this.#isFlushing || !this.isAvailable) return;
     this.#isFlushing = true;
     await new Promise((resolve) => setImmediate(resolve));
+    const result = this.isAvailable ? await this.#replayer.replay() : undefined;
+    // Do not repeat refused deletes for each further write that is refused.
+    if (result === 'refused') await sleep(this.#options.breaker.retryMs, undefined, { ref: false });
     this.#isFlushing = false;
-    if (!this.isAvailable) return;
-    if (!(await this.#replayer.replay())) this.#dispatch('failure');
+    if (result === 'failed') this.#dispatch('failure');
     this.#schedule();
   }
 
@@ -190,9 +191,9 @@ export class ProtectedConnection {
     return this.#isDisconnected || (!this.isAvailable && this.queue.hasNoReplyFor(timeoutMs));
   }
 
-  #bypass(): typeof notExecuted {
+  #bypass(): typeof failed {
     this.counts.bypassed++;
-    return notExecuted;
+    return failed;
   }
 
   #succeeded(): void {
@@ -200,10 +201,10 @@ export class ProtectedConnection {
     this.#dispatch('success', this.#lastReplyAt);
   }
 
-  #failed(error: unknown, command: readonly string[]): typeof notExecuted | typeof outcomeUnknown {
+  #failed(error: unknown, command: readonly string[]): typeof failed {
     this.counts.failures++;
     this.#recordFailure(error, command);
-    return error instanceof NotSentError || isServerError(error) ? notExecuted : outcomeUnknown;
+    return failed;
   }
 
   #settled(): void {
@@ -216,7 +217,7 @@ export class ProtectedConnection {
     const { resolver } = this.#options;
     const master = resolver?.topology.master;
     if (this.isAvailable && master) resolver.suspect(master, error);
-    this.#dispatch('failure');
+    if (!isFromWorkingMaster(error)) this.#dispatch('failure');
   }
 
   #dispatch(input: BreakerInput, now: number = performance.now()): void {
@@ -246,11 +247,11 @@ export class ProtectedConnection {
         this.#lastReplyAt,
         this.#wasLossless === true ? 'lossless' : 'maybe-lossy',
       );
-    const isReplayed = await this.#replayer.replay({ probe: true });
+    const result = await this.#replayer.replay({ probe: true });
     // A newer attempt may have closed the breaker. If this older attempt failed, its keys are back in the
     // journal, so schedule a flush.
     if (attempt !== this.#attempt) return this.#schedule();
-    this.#dispatch(isReplayed ? 'recovered' : 'unrecovered');
+    this.#dispatch(result === 'failed' ? 'unrecovered' : 'recovered');
   }
 
   /** Handles the retry timer. It sets the timer again, because a timer can fire slightly before `retryAt`. */

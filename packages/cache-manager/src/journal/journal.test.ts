@@ -9,10 +9,14 @@ function replay(journal: Journal, now = 0): string[] {
   return keys.toSorted();
 }
 
+function prefixes(journal: Journal): string[] {
+  return journal.ranges().map(({ prefix }) => prefix);
+}
+
 describe('Journal', () => {
   it('invalidates a key until its failed delete has been replayed', () => {
     const journal = new Journal(settings);
-    journal.deleteFailed('n::a', 'n::');
+    journal.invalidate('n::a', 'n::');
     expect([journal.isInvalid('n::a'), journal.isInvalid('n::b'), journal.size]).toEqual([true, false, 1]);
     const keys = journal.take(10);
     expect([keys, journal.isInvalid('n::a'), journal.hasKeys]).toEqual([['n::a'], true, false]);
@@ -22,22 +26,22 @@ describe('Journal', () => {
 
   it('keeps a key whose replay failed', () => {
     const journal = new Journal(settings);
-    journal.deleteFailed('n::a', 'n::');
+    journal.invalidate('n::a', 'n::');
     journal.settle(journal.take(10), 'failed', 0);
     expect([journal.isInvalid('n::a'), journal.hasKeys]).toEqual([true, true]);
   });
 
   it('discards keys that the server refuses to delete', () => {
     const journal = new Journal(settings);
-    journal.deleteFailed('n::a', 'n::');
+    journal.invalidate('n::a', 'n::');
     journal.discard(journal.take(10));
     expect(journal.size).toBe(0);
   });
 
   it('trusts a key again after a successful write', () => {
     const journal = new Journal(settings);
-    journal.deleteFailed('n::a', 'n::');
-    journal.writeFailed('n::b');
+    journal.invalidate('n::a', 'n::');
+    journal.invalidate('n::b', 'n::');
     journal.written('n::a', journal.mark);
     journal.written('n::b', journal.mark);
     expect(journal.size).toBe(0);
@@ -46,10 +50,10 @@ describe('Journal', () => {
   it('keeps a failure if the successful operation started before it', () => {
     const journal = new Journal(settings);
     const { mark } = journal;
-    journal.deleteFailed('n::a', 'n::');
+    journal.invalidate('n::a', 'n::');
     journal.clearFailed('m::');
     journal.written('n::a', mark);
-    journal.cleared('m::', 0, mark);
+    journal.cleared({ prefix: 'm::' }, 0, mark);
     expect([journal.isInvalid('n::a'), journal.isInvalid('m::a')]).toEqual([true, true]);
   });
 
@@ -65,11 +69,11 @@ describe('Journal', () => {
   it('skips rewritten keys after a lossless failover', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a', 'n::b'], 0);
-    journal.cleared('m::', 0, 0);
-    journal.cleared('o::', 0, 0);
+    journal.cleared({ prefix: 'm::' }, 0, 0);
+    journal.cleared({ prefix: 'o::' }, 0, 0);
     for (const key of ['n::a', 'm::x']) journal.written(key, journal.mark);
     journal.requeueRecentDeletes(0, 'lossless');
-    expect([journal.clears(), replay(journal)]).toEqual([['o::'], ['n::b']]);
+    expect([prefixes(journal), replay(journal)]).toEqual([['o::'], ['n::b']]);
   });
 
   it('repeats the delete of a key that was rewritten and deleted again', () => {
@@ -87,15 +91,15 @@ describe('Journal', () => {
   ])('measures the window back from the last reply, at %s ms', (lastAnswerAt, expected) => {
     const journal = new Journal(settings);
     journal.deleted(['n::a'], 0);
-    journal.cleared('m::', 0, 0);
+    journal.cleared({ prefix: 'm::' }, 0, 0);
     journal.requeueRecentDeletes(lastAnswerAt, 'maybe-lossy');
-    expect(journal.clears().length).toBe(expected.length);
+    expect(prefixes(journal).length).toBe(expected.length);
     expect(replay(journal)).toEqual(expected);
   });
 
   it('repeats a replayed delete at the next failover', () => {
     const journal = new Journal(settings);
-    journal.deleteFailed('n::a', 'n::');
+    journal.invalidate('n::a', 'n::');
     replay(journal, 10);
     journal.requeueRecentDeletes(10, 'maybe-lossy');
     expect(replay(journal)).toEqual(['n::a']);
@@ -103,27 +107,52 @@ describe('Journal', () => {
 
   it('repeats a clear, and invalidates its namespace until then', () => {
     const journal = new Journal(settings);
-    journal.cleared('n::', 0, 0);
+    journal.cleared({ prefix: 'n::' }, 0, 0);
     journal.requeueRecentDeletes(0, 'maybe-lossy');
-    expect([journal.clears(), journal.isInvalid('n::a'), journal.isInvalid('nn::a')]).toEqual([
+    expect([prefixes(journal), journal.isInvalid('n::a'), journal.isInvalid('nn::a')]).toEqual([
       ['n::'],
       true,
       false,
     ]);
-    journal.cleared('n::', 1, journal.mark);
+    journal.cleared({ prefix: 'n::' }, 1, journal.mark);
     expect(journal.isInvalid('n::a')).toBe(false);
   });
 
-  it('clears the namespace if too many deletes fail', () => {
-    const journal = new Journal(settings);
-    for (const key of ['a', 'b', 'c', 'd']) journal.deleteFailed(`n::${key}`, 'n::');
-    expect([journal.clears(), journal.hasKeys, journal.isInvalid('n::z')]).toEqual([['n::'], false, true]);
+  it('keeps every stale key invalid beyond maxKeys, and hardly any other', () => {
+    const journal = new Journal({ ...settings, maxKeys: 10_000 });
+    const ids = Array.from({ length: 100_000 }, (_, id) => id);
+    for (const id of ids) journal.invalidate(`n::user:${2 * id}`, 'n::');
+    expect(journal.size).toBeLessThanOrEqual(10_001);
+    expect(ids.every((id) => journal.isInvalid(`n::user:${2 * id}`))).toBe(true);
+    expect(ids.filter((id) => journal.isInvalid(`n::user:${2 * id + 1}`)).length).toBeLessThan(50);
   });
 
-  it('drops the oldest key if too many writes fail', () => {
+  it('repeats only the filtered keys of a scan after a lossy failover, merged with newer ones', () => {
     const journal = new Journal(settings);
-    for (const key of ['a', 'b', 'c', 'd']) journal.writeFailed(`n::${key}`);
-    expect([journal.isInvalid('n::a'), journal.isInvalid('n::d'), journal.size]).toEqual([false, true, 3]);
+    for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
+    for (const range of journal.ranges()) journal.cleared(range, 0, journal.mark);
+    expect(journal.size).toBe(0);
+    for (const key of 'efgh') journal.invalidate(`n::${key}`, 'n::');
+    journal.requeueRecentDeletes(0, 'maybe-lossy');
+    expect(['n::a', 'n::e', 'n::z'].map((key) => journal.isInvalid(key))).toEqual([true, true, false]);
+  });
+
+  it.each(['before', 'after'])('a failed clear() %s an overflow invalidates the whole namespace', (when) => {
+    const journal = new Journal(settings);
+    if (when === 'before') journal.clearFailed('n::');
+    for (const key of 'abcd') journal.invalidate(`n::${key}`, 'n::');
+    if (when === 'after') journal.clearFailed('n::');
+    expect(journal.isInvalid('n::z')).toBe(true);
+  });
+
+  it('repeats the delete of a rewritten key if a lossy failover follows a lossless one', () => {
+    const journal = new Journal(settings);
+    journal.deleted(['n::a'], 0);
+    journal.written('n::a', journal.mark);
+    journal.requeueRecentDeletes(0, 'lossless');
+    expect(replay(journal)).toEqual([]);
+    journal.requeueRecentDeletes(10, 'maybe-lossy');
+    expect(replay(journal)).toEqual(['n::a']);
   });
 
   it('remembers at most maxKeys successful deletes', () => {
@@ -133,11 +162,11 @@ describe('Journal', () => {
     expect(replay(journal)).toEqual(['n::c', 'n::d', 'n::e']);
   });
 
-  it('hands out keys in batches, deletes first', () => {
+  it('hands out keys in batches', () => {
     const journal = new Journal(settings);
-    journal.writeFailed('n::w');
-    journal.deleteFailed('n::a', 'n::');
-    journal.deleteFailed('n::b', 'n::');
-    expect([journal.take(2), journal.take(2), journal.take(2)]).toEqual([['n::a', 'n::b'], ['n::w'], []]);
+    journal.invalidate('n::w', 'n::');
+    journal.invalidate('n::a', 'n::');
+    journal.invalidate('n::b', 'n::');
+    expect([journal.take(2), journal.take(2), journal.take(2)]).toEqual([['n::w', 'n::a'], ['n::b'], []]);
   });
 });

@@ -1,26 +1,32 @@
+import { KeyFilter } from './key-filter.ts';
 import { RecentDeletes } from './recent-deletes.ts';
 
 export interface JournalSettings {
-  /** The maximum number of failed deletes, of failed writes and of recent deletes to remember. */
+  /** The maximum number of stale keys, and of recent deletes, to remember by name. */
   readonly maxKeys: number;
   /** How long successful deletes are remembered, in case they were not replicated. */
   readonly windowMs: number;
 }
 
+/** Stale keys that must be found with `SCAN`: those under `prefix` that match `filter`, or all if there is none. */
+export interface StaleRange {
+  readonly prefix: string;
+  readonly filter?: KeyFilter | undefined;
+}
+
 /**
- * Tracks the keys that must be deleted before they can be read again: failed deletes, writes with an unknown outcome,
- * and namespaces whose `clear()` failed. Memory is bounded: too many failed deletes become a clear of the namespace,
- * and with too many failed writes the oldest is dropped.
+ * Tracks the keys that must be deleted before they can be read again: those of failed deletes and writes, and namespaces
+ * whose `clear()` failed. Memory is bounded: beyond `maxKeys`, keys move into a {@link KeyFilter}.
  */
 export class Journal {
   readonly #settings: JournalSettings;
-  /** `#deletes`, `#writes` and `#clears` map a key or prefix to the sequence number of its failure. */
-  readonly #deletes = new Map<string, number>();
-  readonly #writes = new Map<string, number>();
-  readonly #clears = new Map<string, number>();
+  /** Maps a key to the sequence number of its failure. */
+  readonly #keys = new Map<string, number>();
+  readonly #ranges = new Map<string, StaleRange & { readonly failure: number }>();
   readonly #replaying = new Set<string>();
   readonly #recentDeletes: RecentDeletes;
   readonly #recentClears: RecentDeletes;
+  readonly #recentFilters = new Map<string, { readonly filter: KeyFilter; readonly at: number }>();
   #failures = 0;
 
   constructor(settings: JournalSettings) {
@@ -37,89 +43,83 @@ export class Journal {
     return this.#failures;
   }
 
-  /** The number of keys and namespaces that still have to be deleted. */
+  /** The number of keys and ranges that still have to be deleted. */
   get size(): number {
-    return this.#deletes.size + this.#writes.size + this.#replaying.size + this.#clears.size;
+    return this.#keys.size + this.#replaying.size + this.#ranges.size;
   }
 
   get hasKeys(): boolean {
-    return this.#deletes.size + this.#writes.size > 0;
+    return this.#keys.size > 0;
   }
 
   /** Whether the value of `key` in Redis may be stale. */
   isInvalid(key: string): boolean {
     if (this.size === 0) return false;
-    if (this.#deletes.has(key) || this.#writes.has(key) || this.#replaying.has(key)) return true;
-    for (const prefix of this.#clears.keys()) if (key.startsWith(prefix)) return true;
+    if (this.#keys.has(key) || this.#replaying.has(key)) return true;
+    for (const range of this.#ranges.values()) if (isInRange(key, range)) return true;
     return false;
   }
 
-  deleteFailed(key: string, prefix: string): void {
-    this.#writes.delete(key);
-    this.#deletes.set(key, ++this.#failures);
-    if (this.#deletes.size > this.#settings.maxKeys) this.clearFailed(prefix);
-  }
-
-  writeFailed(key: string): void {
-    if (this.#deletes.has(key)) return;
-    this.#writes.set(key, ++this.#failures);
-    dropOldest(this.#writes, this.#settings.maxKeys);
+  /** Records a failed write or delete of `key`, which begins with `prefix`. */
+  invalidate(key: string, prefix: string): void {
+    this.#keys.set(key, ++this.#failures);
+    if (this.#keys.size <= this.#settings.maxKeys) return;
+    const filter = this.#ranges.get(prefix)?.filter ?? new KeyFilter();
+    for (const name of this.#takeWithin(prefix)) filter.add(name);
+    this.#addRange({ prefix, filter });
   }
 
   clearFailed(prefix: string): void {
-    this.#clears.set(prefix, ++this.#failures);
-    for (const keys of [this.#deletes, this.#writes]) {
-      for (const key of keys.keys()) if (key.startsWith(prefix)) keys.delete(key);
-    }
+    this.#takeWithin(prefix);
+    this.#addRange({ prefix });
   }
 
   /** Records the success of a write that started at `mark`. */
   written(key: string, mark: number): void {
-    if (this.size > 0) for (const keys of [this.#deletes, this.#writes]) clearFailure(keys, key, mark);
+    if (this.hasKeys && (this.#keys.get(key) ?? 0) <= mark) this.#keys.delete(key);
     this.#recentDeletes.written(key);
     this.#recentClears.writtenWithin(key);
   }
 
   deleted(keys: readonly string[], now: number): void {
     for (const key of keys) {
-      this.#deletes.delete(key);
-      this.#writes.delete(key);
+      this.#keys.delete(key);
       this.#recentDeletes.add(key, now);
     }
   }
 
-  /** Records the success of a `clear()` that started at `mark`. */
-  cleared(prefix: string, now: number, mark: number): void {
-    clearFailure(this.#clears, prefix, mark);
-    this.#recentClears.add(prefix, now);
+  /** Records that a range was deleted by a scan that started at `mark`. */
+  cleared({ prefix, filter }: StaleRange, now: number, mark: number): void {
+    if ((this.#ranges.get(prefix)?.failure ?? 0) <= mark) this.#ranges.delete(prefix);
+    if (filter) this.#recentFilters.set(prefix, { filter, at: now });
+    else this.#recentClears.add(prefix, now);
   }
 
   /**
    * After a failover, queues recent deletes again, because the new master may have missed them. A delete is
    * recent if it succeeded at most `windowMs` before `lastReplyAt`. After a `'lossless'` failover the new
-   * master has all acknowledged writes, so keys that were written again after their deletion are skipped.
+   * master has all acknowledged writes, so keys that were written again after their deletion are skipped. They stay
+   * recorded, because the next failover may promote a replica that has neither change.
    */
   requeueRecentDeletes(lastReplyAt: number, failover: 'lossless' | 'maybe-lossy'): void {
     const from = lastReplyAt - this.#settings.windowMs;
-    const isLost = ({ isRewritten }: { isRewritten: boolean }): boolean =>
-      failover === 'maybe-lossy' || !isRewritten;
-    for (const { name } of this.#recentDeletes.takeSince(from).filter(isLost)) {
-      if (!this.#writes.has(name)) this.#deletes.set(name, ++this.#failures);
-    }
-    for (const { name } of this.#recentClears.takeSince(from).filter(isLost))
-      this.#clears.set(name, ++this.#failures);
+    const which = failover === 'lossless' ? 'not-rewritten' : 'all';
+    for (const key of this.#recentDeletes.takeSince(from, which)) this.#keys.set(key, ++this.#failures);
+    for (const prefix of this.#recentClears.takeSince(from, which)) this.#addRange({ prefix });
+    if (failover === 'lossless') return;
+    for (const [prefix, { filter, at }] of this.#recentFilters)
+      if (at >= from) this.#addRange({ prefix, filter });
+    this.#recentFilters.clear();
   }
 
   /** Takes up to `count` keys to delete. They stay invalid until {@link settle} is called. */
   take(count: number): string[] {
     const keys: string[] = [];
-    for (const from of [this.#deletes, this.#writes]) {
-      for (const key of from.keys()) {
-        if (keys.length === count) break;
-        from.delete(key);
-        this.#replaying.add(key);
-        keys.push(key);
-      }
+    for (const key of this.#keys.keys()) {
+      if (keys.length === count) break;
+      this.#keys.delete(key);
+      this.#replaying.add(key);
+      keys.push(key);
     }
     return keys;
   }
@@ -129,7 +129,7 @@ export class Journal {
     for (const key of keys) {
       this.#replaying.delete(key);
       if (outcome === 'done') this.#recentDeletes.add(key, now);
-      else this.#deletes.set(key, ++this.#failures);
+      else this.#keys.set(key, ++this.#failures);
     }
   }
 
@@ -141,19 +141,24 @@ export class Journal {
     for (const key of keys) this.#replaying.delete(key);
   }
 
-  clears(): string[] {
-    return [...this.#clears.keys()];
+  ranges(): StaleRange[] {
+    return [...this.#ranges.values()];
+  }
+
+  #takeWithin(prefix: string): string[] {
+    const keys = [...this.#keys.keys()].filter((key) => key.startsWith(prefix));
+    for (const key of keys) this.#keys.delete(key);
+    return keys;
+  }
+
+  /** Merges the range with an earlier one of the same prefix. */
+  #addRange({ prefix, filter }: StaleRange): void {
+    const merged = this.#ranges.has(prefix) ? filter && this.#ranges.get(prefix)?.filter : filter;
+    if (filter && merged !== filter) merged?.addAll(filter);
+    this.#ranges.set(prefix, { prefix, filter: merged, failure: ++this.#failures });
   }
 }
 
-/** Removes a failure, unless it happened after `mark`. */
-function clearFailure(failures: Map<string, number>, key: string, mark: number): void {
-  if ((failures.get(key) ?? 0) <= mark) failures.delete(key);
-}
-
-function dropOldest(keys: Map<string, unknown>, max: number): void {
-  for (const key of keys.keys()) {
-    if (keys.size <= max) return;
-    keys.delete(key);
-  }
+function isInRange(key: string, { prefix, filter }: StaleRange): boolean {
+  return key.startsWith(prefix) && (filter?.matches(key) ?? true);
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { RecentDeletes } from './recent-deletes.ts';
 
 function taken(deleted: RecentDeletes, from = 0): string[] {
-  return deleted.takeSince(from).map(({ name, isRewritten }) => name + (isRewritten ? ' rewritten' : ''));
+  return deleted.takeSince(from, 'all');
 }
 
 describe('RecentDeletes', () => {
@@ -23,6 +23,6 @@ describe('RecentDeletes', () => {
     for (const name of ['a', 'b']) deleted.add(name, 0);
     for (const name of ['a', 'b', 'c']) deleted.written(name);
     deleted.add('b', 1);
-    expect(taken(deleted)).toEqual(['a rewritten', 'b']);
+    expect([deleted.takeSince(0, 'not-rewritten'), taken(deleted)]).toEqual([['b'], ['a']]);
   });
 });

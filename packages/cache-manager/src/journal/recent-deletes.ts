@@ -41,12 +41,14 @@ export class RecentDeletes {
     }
   }
 
-  /** Returns the newest `max` keys that were deleted at or after `from`, and empties the list. */
-  takeSince(from: number): { readonly name: string; readonly isRewritten: boolean }[] {
-    const all = [...this.#all()].slice(-this.#max);
-    this.#current = new Map();
+  /** Removes and returns the newest `max` keys that were deleted at or after `from`. Older keys are dropped. */
+  takeSince(from: number, which: 'all' | 'not-rewritten'): string[] {
+    const recent = [...this.#all()].slice(-this.#max).filter(([, { at }]) => at >= from);
+    const isKept = ([, { isRewritten }]: [string, Delete]): boolean =>
+      isRewritten && which === 'not-rewritten';
+    this.#current = new Map(recent.filter(isKept));
     this.#previous = new Map();
-    return all.filter(([, { at }]) => at >= from).map(([name, { isRewritten }]) => ({ name, isRewritten }));
+    return recent.filter((entry) => !isKept(entry)).map(([name]) => name);
   }
 
   /** Every key once, oldest first. */

@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import type { Journal } from './journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
-import { isPermanentServerError } from '../redis/server-errors.ts';
+import { isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
 import { clear, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 
 /**
@@ -16,6 +16,9 @@ export interface ReplayerOptions extends ScanOptions {
   readonly onRejected: (error: SwitchmasterError) => void;
 }
 
+/** `refused`: the master refuses writes for now. `failed`: it is unavailable. In both cases, the keys stay in the journal. */
+export type ReplayResult = 'done' | 'refused' | 'failed';
+
 /** Deletes the journal's keys from Redis. */
 export class Replayer {
   readonly #options: ReplayerOptions;
@@ -26,37 +29,37 @@ export class Replayer {
     this.#options = options;
   }
 
-  /** The number of keys and namespaces deleted so far. */
+  /** The number of keys and ranges deleted so far. */
   get count(): number {
     return this.#count;
   }
 
   /**
-   * Resolves with `true` once all keys are deleted. Namespaces are then cleared in the background; until that finishes,
+   * Resolves with `done` once all keys are deleted. Ranges are then cleared in the background; until that finishes,
    * their keys are misses.
    */
-  async replay(options: { readonly probe?: boolean } = {}): Promise<boolean> {
+  async replay(options: { readonly probe?: boolean } = {}): Promise<ReplayResult> {
     const { journal } = this.#options;
-    if (options.probe === true && !journal.hasKeys && !(await this.#unlink([]))) return false;
-    while (journal.hasKeys) {
-      if (!(await this.#unlink(journal.take(maxKeysPerCommand)))) return false;
-    }
-    void this.#clearAll();
-    return true;
+    let result = options.probe === true && !journal.hasKeys ? await this.#unlink([]) : 'done';
+    while (result === 'done' && journal.hasKeys) result = await this.#unlink(journal.take(maxKeysPerCommand));
+    if (result === 'done') void this.#clearAll();
+    return result;
   }
 
-  async #unlink(keys: readonly string[]): Promise<boolean> {
+  async #unlink(keys: readonly string[]): Promise<ReplayResult> {
     const { queue, journal, timeoutMs } = this.#options;
     try {
       await queue.request(['UNLINK', ...(keys.length > 0 ? keys : [probeKey])], timeoutMs, true);
       journal.settle(keys, 'done', performance.now());
       this.#count += keys.length;
-      return true;
+      return 'done';
     } catch (error) {
-      const isRejected = isPermanentServerError(error);
-      if (isRejected) this.#discard(keys, error);
-      else journal.settle(keys, 'failed', performance.now());
-      return isRejected;
+      if (isPermanentServerError(error)) {
+        this.#discard(keys, error);
+        return 'done';
+      }
+      journal.settle(keys, 'failed', performance.now());
+      return isFromWorkingMaster(error) ? 'refused' : 'failed';
     }
   }
 
@@ -73,14 +76,14 @@ export class Replayer {
     this.#clearing = true;
     const { journal } = this.#options;
     try {
-      for (const prefix of journal.clears()) {
-        const { mark } = journal;
-        await clear(prefix, this.#options);
-        journal.cleared(prefix, performance.now(), mark);
+      const { mark } = journal;
+      for (const range of journal.ranges()) {
+        await clear(range, this.#options);
+        journal.cleared(range, performance.now(), mark);
         this.#count++;
       }
     } catch {
-      // The namespace stays in the journal, so the next replay retries it.
+      // The range stays in the journal, so the next replay retries it.
     } finally {
       this.#clearing = false;
     }

@@ -2,7 +2,8 @@ import { SwitchmasterError } from '@switchmaster/core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ConnectionListener } from './client-events.ts';
 import type { Connection } from './client.ts';
-import { RequestQueue, NotSentError } from './request-queue.ts';
+import { RequestQueue } from './request-queue.ts';
+import { NotSentError } from './request.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -79,26 +80,39 @@ function outcomeOf(request: Promise<unknown>): { value: unknown } {
 const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
 describe('RequestQueue', () => {
-  it('does not time out while replies keep arriving', async () => {
+  it.each([
+    ['at once', 0],
+    ['one after another', 25],
+  ])('times out reads that were made %s, although slow replies keep arriving', async (_, gapMs) => {
     const client = new Client();
     const { queue } = queueFor(client);
-    const all = Array.from({ length: 20 }, (_, i) => outcomeOf(queue.request(['GET', `${i}`], 250)));
-    for (const [i] of all.entries()) {
-      await advance(200);
-      client.reply(i);
+    const replying = setInterval(() => client.reply('value'), 100);
+    const waits: Promise<number>[] = [];
+    for (let i = 0; i < 50; i++, await advance(gapMs)) {
+      const start = Date.now();
+      const waited = (): number => Date.now() - start;
+      waits.push(queue.request(['GET', `${i}`], 250).then(waited, waited));
     }
-    await advance(0);
-    expect(all.map(({ value }) => value)).toEqual([...all.keys()]);
+    await advance(6000);
+    clearInterval(replying);
+    expect(Math.max(...(await Promise.all(waits)))).toBeLessThanOrEqual(280);
   });
 
-  it('reduces the batch size to one after a large write', async () => {
-    const client = new Client();
-    const { queue } = queueFor(client);
-    void queue.request(['SET', 'page', 'x'.repeat(5 * 1024 * 1024)], 250);
-    client.reply('OK');
-    await advance(0);
-    expect(queue.batchSize).toBe(1);
-  });
+  it.each([
+    ['many small values', 5000, 250, 'value'],
+    ['large values', 20, 1, 'x'.repeat(200_000)],
+  ])(
+    'does not time out a burst of %s that takes longer than its timeout',
+    async (_, count, perTick, value) => {
+      const client = new Client();
+      const { queue } = queueFor(client);
+      const all = Array.from({ length: count }, (__, i) => outcomeOf(queue.request(['GET', `${i}`], 250)));
+      for (let replied = 0; replied < count; await advance(25)) {
+        for (let i = 0; i < perTick; i++, replied++) client.reply(value);
+      }
+      expect(all.filter((outcome) => outcome.value === value)).toHaveLength(count);
+    },
+  );
 
   it('times out each request at its own timeout, and rejects later ones at once', async () => {
     const client = new Client();
@@ -130,17 +144,13 @@ describe('RequestQueue', () => {
     expect(again.value).toBe('in time');
   });
 
-  it('sends no more than the in-flight window allows', async () => {
+  it('delays no command while the round trip is below the timeout', async () => {
     const client = new Client();
     const { queue } = queueFor(client);
-    for (let i = 0; i < 100; i++) outcomeOf(queue.request(['SET', `${i}`], 500));
-    expect(client.sent.length).toBe(8);
-    client.reply('OK');
-    await advance(0);
-    expect(client.sent.length).toBe(10);
-    await advance(60);
-    outcomeOf(queue.request(['SET', 'late'], 500));
-    expect(client.sent).not.toContain('SET late');
+    for (let i = 0; i < 5000; i++) outcomeOf(queue.request(['SET', `${i}`], 500));
+    await advance(200);
+    outcomeOf(queue.request(['SET', 'later'], 500));
+    expect(client.sent.length).toBe(5001);
   });
 
   it('sends only urgent commands during a hold, and never sends those that time out', async () => {
@@ -188,7 +198,7 @@ describe('RequestQueue', () => {
     expect([sent.value, unsent.value]).toEqual(['Redis did not reply to SET within 500 ms', 'not sent']);
   });
 
-  it('does not time out a pipeline while replies or error replies keep arriving', async () => {
+  it('returns the replies and error replies of a pipeline', async () => {
     const client = new Client();
     const { queue } = queueFor(client);
     const all = outcomeOf(
@@ -203,7 +213,7 @@ describe('RequestQueue', () => {
     );
     const serverError = new Error('WRONGTYPE Operation against');
     for (const reply of ['a', serverError, 'c']) {
-      await advance(200);
+      await advance(50);
       client.reply(reply);
     }
     await advance(0);

@@ -1,10 +1,17 @@
-import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
-import { SwapRemoveSet, type Indexed } from './swap-remove-set.ts';
+import { isSwitchmasterError } from '@switchmaster/core';
 import type { Connection } from './client.ts';
-import { InFlightWindow } from './in-flight-window.ts';
-import { Queue } from './queue.ts';
-import { isServerError, isPermanentServerError } from './server-errors.ts';
-import { InactivityTimer } from './inactivity-timer.ts';
+import {
+  isSingle,
+  isWrite,
+  recordProgress,
+  timeoutError,
+  type Burst,
+  type Command,
+  type Request,
+} from './request.ts';
+import { isFromWorkingMaster, isServerError } from './server-errors.ts';
+import { SwapRemoveSet } from './swap-remove-set.ts';
+import { WaitClock } from './wait-clock.ts';
 
 export interface RequestQueueListener {
   /** The client connected or reconnected. */
@@ -15,53 +22,30 @@ export interface RequestQueueListener {
   late(): void;
 }
 
-/** The command was never sent, so the server still has the old value. */
-export class NotSentError extends SwitchmasterError {}
-
-/** The number of values in flight to one master. Replaced when the connection is lost or the master changes. */
+/** The number of requests in flight to one master. Replaced when the connection is lost or the master changes. */
 interface ConnectionLoad {
-  inFlightValues: number;
-}
-
-type Command = readonly string[];
-
-interface Request extends Indexed {
-  readonly id: number;
-  readonly command: Command | readonly Command[];
-  /** The number of values in the reply. */
-  readonly values: number;
-  readonly timeoutMs: number;
-  readonly isUrgent: boolean;
-  readonly resolve: (reply: unknown) => void;
-  readonly reject: (error: unknown) => void;
-  wasSent: boolean;
-  wasInDoubt: boolean;
-  /**
-   * The first reply to a write that is being resent. The caller gets this reply, because a second `UNLINK`
-   * finds no keys.
-   */
-  firstReply: unknown;
-  isSettled: boolean;
+  inFlight: number;
 }
 
 /**
- * Queues commands in front of the client. A request times out when the server has sent no reply at all for its timeout,
- * regardless of its position in the queue. The client receives only commands that it can send at once, so it never
- * sends one whose caller has already timed out.
+ * Gives each command a timeout. While Redis is available, commands go straight to the client. Otherwise they wait here,
+ * so that the client never sends one whose caller has already timed out.
  */
 export class RequestQueue {
   readonly #listener: RequestQueueListener;
   readonly #connection: Promise<Connection>;
-  readonly #inactivity: InactivityTimer;
-  readonly #window = new InFlightWindow();
+  readonly #clock: WaitClock;
   readonly #minTimeoutMs: number;
-  readonly #urgent = new Queue<Request>();
-  readonly #waiting = new Queue<Request>();
   readonly #inFlight = new SwapRemoveSet<Request>();
-  #load: ConnectionLoad = { inFlightValues: 0 };
+  #urgent: Request[] = [];
+  #waiting: Request[] = [];
+  #burst: Burst = { startedAt: 0, since: 0 };
+  #lastReplyAt = 0;
+  #load: ConnectionLoad = { inFlight: 0 };
   #current: Connection | undefined;
   #unlisten: () => void = () => {};
   #wasReady = false;
+  #hasConnected = false;
   #isHeld = false;
   #closed = false;
   #ready: Deferred = createDeferred();
@@ -74,7 +58,7 @@ export class RequestQueue {
   ) {
     this.#listener = listener;
     this.#minTimeoutMs = minTimeoutMs;
-    this.#inactivity = new InactivityTimer(minTimeoutMs, () => this.#expire());
+    this.#clock = new WaitClock(minTimeoutMs, () => this.#expire());
     this.#connection = Promise.resolve(source);
     if ('then' in source) source.then((connection) => this.#use(connection)).catch(() => {});
     else this.#use(source);
@@ -84,19 +68,18 @@ export class RequestQueue {
     return this.#current?.keyPrefix ?? '';
   }
 
+  get hasConnected(): boolean {
+    return this.#hasConnected;
+  }
+
   /** An opaque token that is replaced whenever the master may have changed. Compare it by identity. */
   get generation(): object {
     return this.#load;
   }
 
-  /** The number of values per batch that leaves capacity for a second batch. */
-  get batchSize(): number {
-    return Math.ceil(this.#window.values / 2);
-  }
-
   /** Whether requests have been waiting for `timeoutMs` without any reply. */
   hasNoReplyFor(timeoutMs: number): boolean {
-    return this.#inactivity.ms >= timeoutMs;
+    return this.#clock.ms - this.#lastReplyAt >= timeoutMs;
   }
 
   /**
@@ -106,12 +89,12 @@ export class RequestQueue {
    * @throws SwitchmasterError `TIMED_OUT` if it timed out after it was sent. Errors of the client are passed on.
    */
   request(command: Command, timeoutMs: number, isUrgent = false): Promise<unknown> {
-    return this.#request(command, command[0] === 'MGET' ? command.length - 1 : 1, timeoutMs, isUrgent);
+    return this.#request(command, timeoutMs, isUrgent);
   }
 
   /** Pipelines the commands and returns their replies in order. Error replies are returned, not thrown. */
   async requestAll(commands: readonly Command[], timeoutMs: number): Promise<readonly unknown[]> {
-    return (await this.#request(commands, commands.length, timeoutMs, false)) as readonly unknown[];
+    return (await this.#request(commands, timeoutMs, false)) as readonly unknown[];
   }
 
   /** Pauses or resumes all commands that are not urgent. */
@@ -122,7 +105,7 @@ export class RequestQueue {
 
   /** Marks the writes in flight as unconfirmed: their replies may come from the old master, so they are sent again. */
   masterChanged(): void {
-    this.#load = { inFlightValues: 0 };
+    this.#load = { inFlight: 0 };
   }
 
   /** Resolves once the client is connected. */
@@ -142,18 +125,15 @@ export class RequestQueue {
     this.#connection.then((connection) => connection.destroy()).catch(() => {});
   }
 
-  #request(
-    command: Request['command'],
-    values: number,
-    timeoutMs: number,
-    isUrgent: boolean,
-  ): Promise<unknown> {
+  #request(command: Request['command'], timeoutMs: number, isUrgent: boolean): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const id = this.#count++;
+      const now = this.#clock.ms;
+      if (this.#burst.startedAt !== now) this.#burst = { startedAt: now, since: now };
       const request = {
         id,
         command,
-        values,
+        burst: this.#burst,
         timeoutMs,
         isUrgent,
         resolve,
@@ -171,47 +151,61 @@ export class RequestQueue {
     });
   }
 
-  /** Sends queued commands until the in-flight window is full. */
   #drain(): void {
     const connection = this.#current;
     if (connection?.isReady === true) {
-      while (this.#urgent.size > 0) this.#send(connection, this.#urgent);
-      while (this.#waiting.size > 0 && this.#canSend()) this.#send(connection, this.#waiting);
+      if (this.#urgent.length > 0) this.#sendQueued(connection, this.#urgent);
+      if (this.#waiting.length > 0 && this.#canSend()) this.#sendQueued(connection, this.#waiting);
     } else if (connection) this.#lost();
-    this.#inactivity.setWaiting(this.#inFlight.items.length + this.#urgent.size + this.#waiting.size > 0);
+    this.#clock.setWaiting(this.#inFlight.items.length + this.#urgent.length + this.#waiting.length > 0);
   }
 
+  /** If replies are overdue, a command sent now might get stuck in the client's write buffer. */
   #canSend(): boolean {
-    const { inFlightValues } = this.#load;
     if (this.#isHeld || this.#current?.isReady !== true) return false;
-    if (inFlightValues > 0) return inFlightValues < this.#window.values && !this.#inactivity.isStalled;
-    this.#inactivity.reset();
-    return true;
+    if (this.#load.inFlight === 0) this.#lastReplyAt = this.#clock.ms;
+    return !this.hasNoReplyFor(this.#minTimeoutMs);
   }
 
-  #send(connection: Connection, from: Queue<Request>): void {
-    const request = from.shift();
-    if (!request) return;
+  #sendQueued(connection: Connection, queue: Request[]): void {
+    // Requests that are resent were appended after newer ones.
+    if (queue.length > 1) queue.sort((one, other) => one.id - other.id);
+    for (const request of queue.splice(0)) this.#send(connection, request);
+  }
+
+  #send(connection: Connection, request: Request): void {
     const load = this.#load;
-    load.inFlightValues += request.values;
+    load.inFlight++;
     request.wasSent = true;
     this.#inFlight.add(request);
-    const { command } = request;
-    const pending = isSingle(command)
-      ? connection.send(command)
-      : sendAll(connection, command, () => this.#inactivity.reset());
+    const { command, burst } = request;
+    const pending = isSingle(command) ? connection.send(command) : this.#sendAll(connection, command, burst);
     pending.then(
       (reply) => this.#onReply(request, load, reply),
       (error: unknown) => this.#onError(request, load, error),
     );
   }
 
+  /** Rejects if any command fails without a reply. */
+  #sendAll(connection: Connection, commands: readonly Command[], burst: Burst): Promise<unknown[]> {
+    const send = (command: Command): Promise<unknown> =>
+      connection.send(command).then(
+        (reply) => this.#recordReply(burst, command, reply),
+        (error: unknown) =>
+          isServerError(error) ? this.#recordReply(burst, command, error) : Promise.reject(error),
+      );
+    return Promise.all(commands.map(send));
+  }
+
+  #recordReply(burst: Burst, command: Command, reply: unknown): unknown {
+    this.#lastReplyAt = this.#clock.ms;
+    recordProgress(burst, command, reply, this.#lastReplyAt);
+    return reply;
+  }
+
   #onReply(request: Request, load: ConnectionLoad, reply: unknown): void {
-    load.inFlightValues -= request.values;
-    // The command's size counts as well as the reply's, because a value that was just written may be read
-    // next.
-    this.#window.recordReply(request.values, [request.command, reply]);
-    this.#inactivity.reset();
+    load.inFlight--;
+    if (isSingle(request.command)) this.#recordReply(request.burst, request.command, reply);
     if (request.isSettled) this.#listener.late();
     else if (load !== this.#load && isWrite(request) && !this.#closed) {
       request.firstReply ??= reply;
@@ -221,8 +215,8 @@ export class RequestQueue {
   }
 
   #onError(request: Request, load: ConnectionLoad, error: unknown): void {
-    load.inFlightValues -= request.values;
-    if (isPermanentServerError(error)) this.#inactivity.reset();
+    load.inFlight--;
+    if (isFromWorkingMaster(error)) this.#recordReply(request.burst, [], error);
     if (request.isSettled) return;
     // An IN_DOUBT error (outcome unknown) can arrive after the client has reconnected. With `durable`, every
     // retry may fail the same way, so the command is retried only once.
@@ -238,7 +232,7 @@ export class RequestQueue {
 
   #requeue(request: Request): void {
     this.#inFlight.delete(request);
-    (request.isUrgent ? this.#urgent : this.#waiting).putBack(request, isOlder);
+    (request.isUrgent ? this.#urgent : this.#waiting).push(request);
   }
 
   #finish(request: Request): Request {
@@ -249,10 +243,13 @@ export class RequestQueue {
 
   /** Rejects the requests that have timed out. */
   #expire(): void {
-    if (!this.hasNoReplyFor(this.#minTimeoutMs)) return;
-    const isDue = ({ timeoutMs }: Request): boolean => this.hasNoReplyFor(timeoutMs);
-    const due = this.#inFlight.items.filter(isDue);
-    due.push(...this.#urgent.take(isDue), ...this.#waiting.take(isDue));
+    const isDue = ({ burst, timeoutMs }: Request): boolean => this.#clock.ms - burst.since >= timeoutMs;
+    const due = [this.#inFlight.items, this.#urgent, this.#waiting].flatMap((requests) =>
+      requests.filter(isDue),
+    );
+    if (due.length === 0) return;
+    this.#urgent = this.#urgent.filter((request) => !isDue(request));
+    this.#waiting = this.#waiting.filter((request) => !isDue(request));
     for (const request of due) this.#finish(request).reject(timeoutError(request));
     this.#drain();
   }
@@ -269,7 +266,8 @@ export class RequestQueue {
     // A client can move to another master without reporting a lost connection.
     this.#lost();
     this.#wasReady = true;
-    this.#inactivity.reset();
+    this.#hasConnected = true;
+    this.#lastReplyAt = this.#clock.ms;
     this.#ready.resolve();
     this.#listener.ready();
     this.#drain();
@@ -284,48 +282,6 @@ export class RequestQueue {
     this.#ready = createDeferred();
     this.#listener.lost();
   }
-}
-
-function isOlder(one: Request, other: Request): boolean {
-  return one.id < other.id;
-}
-
-function isSingle(command: Request['command']): command is Command {
-  return typeof command[0] === 'string';
-}
-
-/** Rejects if any command fails without a reply. */
-function sendAll(
-  connection: Connection,
-  commands: readonly Command[],
-  onReply: () => void,
-): Promise<unknown[]> {
-  const replied = (reply: unknown): unknown => {
-    onReply();
-    return reply;
-  };
-  const failed = (error: unknown): unknown => {
-    if (isServerError(error)) return replied(error);
-    throw error;
-  };
-  return Promise.all(commands.map((command) => connection.send(command).then(replied, failed)));
-}
-
-function nameOf({ command }: Request): string | undefined {
-  return (isSingle(command) ? command : command[0])?.[0];
-}
-
-function isWrite(request: Request): boolean {
-  const name = nameOf(request);
-  return name === 'SET' || name === 'UNLINK';
-}
-
-function timeoutError(request: Request): SwitchmasterError {
-  const { timeoutMs, wasSent } = request;
-  const name = nameOf(request);
-  return wasSent
-    ? new SwitchmasterError('TIMED_OUT', `Redis did not reply to ${name} within ${timeoutMs} ms`)
-    : new NotSentError('TIMED_OUT', `${name} could not be sent within ${timeoutMs} ms`);
 }
 
 interface Deferred {

@@ -1,3 +1,4 @@
+import type { StaleRange } from '../journal/journal.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { RequestQueue } from './request-queue.ts';
@@ -30,12 +31,15 @@ export async function* scan(
   } while (cursor !== '0');
 }
 
-/** Deletes all of the cache's keys under `prefix`, in batches. Starts over if the master changed in the meantime. */
-export async function clear(prefix: string, options: ScanOptions): Promise<void> {
+/** Deletes the cache's keys in a range, in batches. Starts over if the master changed in the meantime. */
+export async function clear({ prefix, filter }: StaleRange, options: ScanOptions): Promise<void> {
   const { queue, timeoutMs } = options;
   let generation: object;
   do {
     ({ generation } = queue);
-    for await (const keys of scan(prefix, options)) await queue.request(['UNLINK', ...keys], timeoutMs);
+    for await (const page of scan(prefix, options)) {
+      const keys = filter ? page.filter((key) => filter.matches(key)) : page;
+      if (keys.length > 0) await queue.request(['UNLINK', ...keys], timeoutMs);
+    }
   } while (generation !== queue.generation);
 }

@@ -3,23 +3,28 @@ import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 /** A Redis error reply starts with an uppercase code. */
 const serverError = /^[A-Z]{2,} /;
 /** Error replies of a server that is temporarily unavailable. They count as failures for the circuit breaker. */
-const unavailable = /^(?:READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED|NOREPLICAS|MISCONF) /;
+const unavailable = /^(?:READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED) /;
+/** Error replies of a master that serves reads, but for now refuses all writes, including deletes. */
+const writesRefused = /^(?:NOREPLICAS|MISCONF) /;
 
 /** Whether `error` is an error reply from Redis, which means that the command did not run. */
 export function isServerError(error: unknown): error is Error {
   return error instanceof Error && !isSwitchmasterError(error) && serverError.test(error.message);
 }
 
+/** Whether `error` is an error reply from a master that still serves reads. */
+export function isFromWorkingMaster(error: unknown): error is Error {
+  return isServerError(error) && !unavailable.test(error.message);
+}
+
 /** Whether a healthy server rejected the command, so that retrying or failing over would not help. */
 export function isPermanentServerError(error: unknown): boolean {
-  return isServerError(error) && !unavailable.test(error.message);
+  return isFromWorkingMaster(error) && !writesRefused.test(error.message);
 }
 
 /** The code of an error reply that needs an operator's attention, such as `OOM` or `MISCONF`. */
 export function rejectionCodeOf(error: unknown): string | undefined {
-  if (!isServerError(error)) return undefined;
-  const [code] = error.message.split(' ', 1);
-  return code === 'MISCONF' || isPermanentServerError(error) ? code : undefined;
+  return isFromWorkingMaster(error) ? error.message.split(' ', 1)[0] : undefined;
 }
 
 const outOfMemoryHint = ' Raise `maxmemory`, or set a `maxmemory-policy` that evicts keys.';

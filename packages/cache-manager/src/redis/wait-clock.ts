@@ -1,10 +1,10 @@
 const maxTickMs = 25;
 
 /**
- * Measures how long requests have been waiting without any reply. It counts timer ticks instead of elapsed time, so an
+ * The clock for timeouts. It runs only while requests are waiting, and counts timer ticks instead of elapsed time, so an
  * event-loop stall counts as one tick and causes no timeouts.
  */
-export class InactivityTimer {
+export class WaitClock {
   readonly #tickMs: number;
   readonly #onTick: () => void;
   #timer: NodeJS.Timeout | undefined;
@@ -13,22 +13,12 @@ export class InactivityTimer {
 
   /** `onTick` is called on every tick while a request is waiting. */
   constructor(minTimeoutMs: number, onTick: () => void) {
-    this.#tickMs = Math.min(maxTickMs, Math.max(1, minTimeoutMs / 10));
+    this.#tickMs = Math.min(maxTickMs, Math.max(1, Math.floor(minTimeoutMs / 10)));
     this.#onTick = onTick;
   }
 
   get ms(): number {
     return this.#ms;
-  }
-
-  /** Whether replies are overdue. A command sent now might get stuck in the client's write buffer. */
-  get isStalled(): boolean {
-    return this.#ms >= 2 * this.#tickMs;
-  }
-
-  /** Called on every reply. */
-  reset(): void {
-    this.#ms = 0;
   }
 
   /** The timer keeps the process alive only while a request is waiting. */

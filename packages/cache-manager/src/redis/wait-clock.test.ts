@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { InactivityTimer } from './inactivity-timer.ts';
+import { WaitClock } from './wait-clock.ts';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -8,9 +8,9 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-describe('InactivityTimer', () => {
-  it('counts only while a request is waiting, and resets on a reply', async () => {
-    const timer = new InactivityTimer(250, () => {});
+describe('WaitClock', () => {
+  it('counts only while a request is waiting', async () => {
+    const timer = new WaitClock(250, () => {});
     const seen: number[] = [];
     const advance = async (ms: number): Promise<void> => {
       await vi.advanceTimersByTimeAsync(ms);
@@ -23,13 +23,11 @@ describe('InactivityTimer', () => {
     await advance(200);
     timer.setWaiting(true);
     await advance(100);
-    timer.reset();
-    await advance(50);
-    expect(seen).toEqual([0, 200, 200, 300, 50]);
+    expect(seen).toEqual([0, 200, 200, 300]);
   });
 
   it('counts an event-loop stall as one tick', () => {
-    const timer = new InactivityTimer(250, () => {});
+    const timer = new WaitClock(250, () => {});
     timer.setWaiting(true);
     vi.setSystemTime(Date.now() + 10_000);
     vi.advanceTimersToNextTimer();
@@ -37,7 +35,7 @@ describe('InactivityTimer', () => {
   });
 
   it('leaves no timer behind', async () => {
-    const timer = new InactivityTimer(250, () => {});
+    const timer = new WaitClock(250, () => {});
     timer.setWaiting(true);
     timer.setWaiting(false);
     await vi.advanceTimersByTimeAsync(25);
@@ -49,7 +47,7 @@ describe('InactivityTimer', () => {
     const timers = (): number =>
       process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length;
     const before = timers();
-    const timer = new InactivityTimer(250_000, () => {});
+    const timer = new WaitClock(250_000, () => {});
     const seen = [true, false, true, false].map((isWaiting) => {
       timer.setWaiting(isWaiting);
       return timers() - before;

@@ -1,0 +1,74 @@
+import { SwitchmasterError } from '@switchmaster/core';
+import type { Indexed } from './swap-remove-set.ts';
+
+export type Command = readonly string[];
+
+/** The command was never sent, so it did not run. */
+export class NotSentError extends SwitchmasterError {}
+
+/** Requests that were made in the same tick of the `WaitClock`. Their timeouts count from `since`. */
+export interface Burst {
+  readonly startedAt: number;
+  since: number;
+}
+
+export interface Request extends Indexed {
+  readonly id: number;
+  readonly command: Command | readonly Command[];
+  readonly timeoutMs: number;
+  readonly burst: Burst;
+  readonly isUrgent: boolean;
+  readonly resolve: (reply: unknown) => void;
+  readonly reject: (error: unknown) => void;
+  wasSent: boolean;
+  wasInDoubt: boolean;
+  /**
+   * The first reply to a write that is being resent. The caller gets this reply, because a second `UNLINK`
+   * finds no keys.
+   */
+  firstReply: unknown;
+  isSettled: boolean;
+}
+
+/** The time allowed for each value, and for each 1,000 characters: 5,000 values or 5 MB per second. */
+const allowanceMs = 0.2;
+
+/**
+ * Postpones the timeouts of a burst after one of its replies. So a large burst does not time out on a healthy server,
+ * and a slow server cannot keep a request waiting by replying to other requests.
+ */
+export function recordProgress(burst: Burst, command: Command, reply: unknown, now: number): void {
+  if (burst.since === now) return;
+  const units = (Array.isArray(reply) ? reply.length : 1) + (lengthOf(command) + lengthOf(reply)) / 1000;
+  burst.since = Math.min(now, burst.since + units * allowanceMs);
+}
+
+/** The number of characters or bytes in a command or reply. */
+export function lengthOf(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  if (!Array.isArray(value)) return Buffer.isBuffer(value) ? value.length : 0;
+  let length = 0;
+  for (const item of value) length += lengthOf(item);
+  return length;
+}
+
+export function isSingle(command: Request['command']): command is Command {
+  return typeof command[0] === 'string';
+}
+
+export function isWrite(request: Request): boolean {
+  const name = nameOf(request);
+  return name === 'SET' || name === 'UNLINK';
+}
+
+export function timeoutError(request: Request): SwitchmasterError {
+  const { timeoutMs, wasSent } = request;
+  const name = nameOf(request);
+  return wasSent
+    ? new SwitchmasterError('TIMED_OUT', `Redis did not reply to ${name} within ${timeoutMs} ms`)
+    : new NotSentError('TIMED_OUT', `${name} could not be sent within ${timeoutMs} ms`);
+}
+
+function nameOf({ command }: Request): string | undefined {
+  return (isSingle(command) ? command : command[0])?.[0];
+}
