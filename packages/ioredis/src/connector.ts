@@ -59,6 +59,7 @@ export class FailoverConnector implements RetryPolicy {
   /** The credentials that the application has sent with `AUTH` or `HELLO` since the credential options last changed. */
   #identity: Credentials | undefined;
   #lastStream: FailoverStream | undefined;
+  #isResolverClosed = false;
 
   constructor(source: ResolverSource, options: ClientOptions) {
     const { lease } = source;
@@ -120,6 +121,8 @@ export class FailoverConnector implements RetryPolicy {
    * delay has passed or a master is found.
    */
   nextDelay(userHook: () => number | void | null): number | void | null {
+    // A closed resolver never finds a master again, so the client ends.
+    if (this.#isResolverClosed) return null;
     const last = this.#state.kind === 'idle' ? this.#state.last : undefined;
     const delayMs = last?.end === 'interrupted' ? this.#skipRetryLimitOnce() : userHook();
     if (typeof delayMs !== 'number') return delayMs;
@@ -169,6 +172,7 @@ export class FailoverConnector implements RetryPolicy {
   #failAttempt(error: Error | undefined): Socket {
     const client = clientWith(this.#options);
     this.firstError = error;
+    this.#isResolverClosed = isSwitchmasterError(error) && error.code === 'CLOSED';
     if (client && isSwitchmasterError(error) && error.code === 'AUTH_REFUSED' && error.cause instanceof Error)
       rejectQueued(client, error.cause);
     if (this.#state.kind === 'cancelled') this.#state = { kind: 'idle', last: undefined };

@@ -174,18 +174,16 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     await eventually(() => expect(redis.status).toBe('end'));
   });
 
-  test('a client whose resolver was closed retries by its retryStrategy', async () => {
+  test('a client whose resolver was closed ends instead of retrying', async () => {
     const cluster = await startTestCluster(singleNode);
     const resolver = resolverOf(cluster);
-    let retries = 0;
-    const retryStrategy = (): number => (++retries === 1 ? 0 : 60_000);
-    const redis = track(createRedis(resolver, { client, retryStrategy }));
+    const redis = track(createRedis(resolver, { client, maxRetriesPerRequest: null }));
     await redis.ping();
     await resolver.close();
     await (await cluster.master()).command('CLIENT', 'KILL', 'TYPE', 'normal');
     await eventually(() => expect(redis.errors).toContainEqual(expect.objectContaining({ code: 'CLOSED' })));
-    await eventually(() => expect(retries).toBe(2));
-    expect(redis.status).not.toBe('end');
+    await eventually(() => expect(redis.status).toBe('end'));
+    await expect(redis.ping()).rejects.toThrow('Connection is closed.');
   });
 
   test('the credentials of either the resolver or the client are enough', async () => {

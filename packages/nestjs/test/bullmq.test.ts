@@ -3,7 +3,7 @@ import { expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/test
 import type { Job, Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { once } from 'node:events';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { getRedisToken, SwitchmasterModule } from '../src/index.ts';
 import { ioredis } from '../src/ioredis/index.ts';
 import { start } from './applications.ts';
@@ -52,6 +52,30 @@ test("a worker processes jobs across a planned failover, regardless of the defau
 
   await app.close();
   await expectNoLeaks(before);
+});
+
+test('an application with a worker closes although Redis was never available', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  await cluster.kill(await cluster.master());
+  // BullMQ prints connection errors that have no listener.
+  const print = vi.spyOn(console, 'error').mockReturnValue();
+  onTestFinished(() => print.mockRestore());
+  const { name, sentinels } = cluster;
+  const client = ioredis({ maxRetriesPerRequest: null });
+  const { app } = await start(
+    [
+      SwitchmasterModule.forRoot({ name, sentinels, client, startup: 'background', shutdownTimeoutMs: 200 }),
+      BullModule.forRootAsync({
+        inject: [getRedisToken()],
+        useFactory: (connection: Redis) => ({ connection }),
+      }),
+      BullModule.registerQueue({ name: 'numbers' }),
+    ],
+    { providers: [Doubler] },
+  );
+  const redis = app.get<Redis>(getRedisToken());
+  await app.close();
+  expect(redis.status).toBe('end');
 });
 
 test.each([0, 1, 2])('an application closes during a job, with import order %i', async (first) => {
