@@ -9,7 +9,7 @@ import * as internal from './internal.ts';
 import type { ReplicaSelector } from './nodes/replica-selector.ts';
 import type {
   Durability as DurabilitySettings,
-  DurableOptions,
+  DurableOptions as DurableWriteOptions,
   ReadReplicasOptions,
 } from './options/client.ts';
 import type { NodeConnectionOptions } from './options/server.ts';
@@ -22,6 +22,10 @@ import { MessageCounter as RespMessageCounter } from './wire/resp/message-counte
 
 /* oxlint-disable typescript/no-deprecated -- The aliases refer to each other. */
 
+/** @deprecated Use `DurableWriteOptions`, where `replicas` can also be `'all'`. */
+export interface DurableOptions extends DurableWriteOptions {
+  readonly replicas?: number | undefined;
+}
 /** @deprecated Use `NodesOrUrl`. */
 export type Whereabouts = NodesOrUrl;
 /** @deprecated Use `WithNodesOrUrl`. */
@@ -44,7 +48,7 @@ export const holdWhatIsDue: typeof applyDueHolds = applyDueHolds;
 /** @deprecated Use `renameOptionsInError` from `@switchmaster/core/adapter`. */
 export const reworded: typeof adapter.renameOptionsInError = adapter.renameOptionsInError;
 /** @deprecated Use `parseDurable` from `@switchmaster/core/adapter`. */
-export function checkDurable(durable: DurableOptions, role: 'master' | 'replica'): Durability {
+export function checkDurable(durable: DurableWriteOptions, role: 'master' | 'replica'): Durability {
   const { replicas, timeoutMs } = adapter.parseDurable(durable, role);
   return { replicas: internal.validate.count(replicas, 'durable.replicas', 1), timeoutMs };
 }

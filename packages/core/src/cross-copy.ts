@@ -1,24 +1,77 @@
+/*
+ * The contract between copies of this package in one process: the ESM and CommonJS builds, or different versions. Whatever
+ * they exchange is named here, and no name may change. A copy warns if the other side lacks a part.
+ */
+
+/** Brands identify objects across copies, where `instanceof` fails. */
+export const errorBrand: unique symbol = Symbol.for('switchmaster.error');
+export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
+export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel-set');
+/** The property of a socket from `Resolver.connect()` that holds the announced address of its node. */
+export const addressBrand: unique symbol = Symbol.for('switchmaster.address');
+/** The property of a credentials provider that tells which client option it reads. */
+export const clientCredentialsBrand: unique symbol = Symbol.for('switchmaster.client-credentials');
+/** The resolver method that returns the connection options for nodes. It is not public because it returns a password. */
+export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
+/** The resolver method that returns the earliest time at which a failover in progress can promote a replica. */
+export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
+
+export function hasBrand(value: unknown, brand: symbol): boolean {
+  return typeof value === 'object' && value !== null && brand in value;
+}
+
 /**
- * Returns state that is shared by all copies of this package in the process, such as the ESM and CommonJS builds. It is
- * sealed because Jest deletes the properties of global objects after each test file, while clients may still be
- * running.
+ * Returns state that all copies share. The first copy creates it, so a released name must keep its fields. It is sealed
+ * because Jest deletes the properties of global objects after each test file, while clients may still be running.
  */
 export function shared<State extends object>(name: string, make: () => State): State {
   const all = globalThis as unknown as Record<symbol, State | undefined>;
   return (all[Symbol.for(`switchmaster.${name}`)] ??= Object.seal(make()));
 }
 
-/** Brands identify objects across copies of this package, where `instanceof` fails. */
-export const errorBrand: unique symbol = Symbol.for('switchmaster.error');
-export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
 /**
- * The resolver method that returns the connection options for nodes. It is not public because it returns a password.
+ * The earliest time at which a failover known to the resolver can promote a replica. A custom resolver predicts none, and
+ * neither does one from an older copy.
  */
-export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
-/** The resolver method that returns the earliest time at which a failover in progress can promote a replica. */
-export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
-export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel-set');
+export function safeUntilOf(resolver: object & { [safeUntilBrand]?: () => number }): number {
+  const safeUntil = resolver[safeUntilBrand]?.();
+  if (safeUntil !== undefined) return safeUntil;
+  warnIfOlder(
+    resolver,
+    resolverBrand,
+    'resolver',
+    'a write can be lost if the process stalls in a planned failover',
+  );
+  return Infinity;
+}
 
-export function hasBrand(value: unknown, brand: symbol): boolean {
-  return typeof value === 'object' && value !== null && brand in value;
+/** The longest time until a sentinel set notices a dead sentinel. It has had two names, and a set provides both. */
+export interface SentinelSetTimeout {
+  readonly unreachableAfterMs?: number;
+  readonly outOfSightAfterMs?: number;
+}
+
+/** Reads {@link SentinelSetTimeout}. A set that has only the first name also lacks the later checks on sentinels. */
+export function unreachableAfterMsOf(set: SentinelSetTimeout): number {
+  if (set.unreachableAfterMs !== undefined) return set.unreachableAfterMs;
+  warnIfOlder(
+    set,
+    sentinelSetBrand,
+    'sentinel set',
+    'servers of another deployment on a reused address are not detected',
+  );
+  // Without a timeout, a sentinel counts as unreachable as soon as the set reports it as lost.
+  return set.outOfSightAfterMs ?? 0;
+}
+
+const warnedAbout = new WeakSet<object>();
+
+function warnIfOlder(other: object, brand: symbol, what: string, effect: string): void {
+  if (warnedAbout.has(other) || !hasBrand(other, brand)) return;
+  warnedAbout.add(other);
+  process.emitWarning(
+    `This ${what} comes from an older copy of @switchmaster/core, so ${effect}. ` +
+      'Find the copies with `npm ls @switchmaster/core`, and update them to one version.',
+    { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_OLDER_COPY' },
+  );
 }

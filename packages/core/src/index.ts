@@ -26,7 +26,7 @@ export {
   type ReadableReplica,
   type ReplicaSelector,
 } from './nodes/replica-selector.ts';
-export type { DurableOptions, ReadReplicasOptions } from './options/client.ts';
+export type { DurableOptions as DurableWriteOptions, ReadReplicasOptions } from './options/client.ts';
 export { optionsFromEnv } from './options/environment.ts';
 export type { NodeConnectionOptions, ServerOptions } from './options/server.ts';
 export type {

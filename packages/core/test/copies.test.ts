@@ -1,5 +1,6 @@
 import { eventually } from '@switchmaster/testing';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import * as contract from '../src/cross-copy.ts';
 import * as ours from '../src/index.ts';
 import { addressOnly, assertNoLeaks, fastResolver, startFakes, within } from './support.ts';
 
@@ -41,5 +42,75 @@ describe('two copies of this package in one process', () => {
       .catch((reason: unknown) => reason);
     expect(ours.isSwitchmasterError(error)).toBe(true);
     expect(error).not.toBeInstanceOf(ours.SwitchmasterError);
+  });
+});
+
+/** The object as an older copy would have made it: without these members. */
+function without<T extends object>(target: T, ...missing: readonly PropertyKey[]): T {
+  return new Proxy(target, {
+    get(_, key) {
+      const value: unknown = missing.includes(key) ? undefined : Reflect.get(target, key);
+      return typeof value === 'function' ? (value.bind(target) as unknown) : value;
+    },
+  });
+}
+
+function recordWarnings(): string[] {
+  const warnings: string[] = [];
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation((text) => void warnings.push(String(text)));
+  onTestFinished(() => spy.mockRestore());
+  return warnings;
+}
+
+// Released copies use these names. Add to the lists, but never change an entry.
+describe('the contract between copies', () => {
+  it('keeps its symbols', () => {
+    const keys = Object.values(contract).flatMap((one) =>
+      typeof one === 'symbol' ? Symbol.keyFor(one) : [],
+    );
+    const released = 'access address client-credentials error resolver safe-until sentinel-set'.split(' ');
+    expect(keys).toEqual(expect.arrayContaining(released.map((name) => `switchmaster.${name}`)));
+  });
+
+  it('keeps the fields of the shared hold schedule', () => {
+    expect(Object.keys(contract.shared('planned-holds', () => ({})))).toEqual(['holds', 'nextAt']);
+  });
+
+  it('keeps the members of a sentinel set that a resolver uses', async () => {
+    await using fakes = await startFakes();
+    const timeouts = { pingIntervalMs: 300, commandTimeoutMs: 400 };
+    await using set = ours.createSentinelSet({ sentinels: fakes.addresses, ...timeouts });
+    expect(set).toMatchObject({ unreachableAfterMs: 700, outOfSightAfterMs: 700 });
+    for (const method of ['assertOpen', 'join', 'ask', 'request', 'on', 'close'])
+      expect(set).toHaveProperty(method, expect.any(Function));
+  });
+
+  it("holds traffic in a minority with an older copy's sentinel set, and warns", async () => {
+    const warnings = recordWarnings();
+    await using fakes = await startFakes();
+    const timeouts = { pingIntervalMs: 100, commandTimeoutMs: 500 };
+    await using set = theirs.createSentinelSet({ sentinels: fakes.addresses, ...timeouts });
+    const sentinels = without(set, 'unreachableAfterMs');
+    await using resolver = ours.createResolver({ name: 'mymaster', sentinels, onMinority: 'hold' });
+    await eventually(() =>
+      expect(resolver.topology.sentinels.filter(({ master }) => master)).toHaveLength(3),
+    );
+    for (const fake of fakes.sentinels.slice(1)) {
+      await fake.refuse();
+      fake.dropConnections();
+    }
+    await eventually(() => expect(resolver.topology).toMatchObject({ minority: true, phase: 'holding' }));
+    expect(warnings).toEqual([expect.stringMatching(/^This sentinel set comes from an older copy/)]);
+  });
+
+  it("warns once about an older copy's resolver, but not about a current or a custom one", async () => {
+    const warnings = recordWarnings();
+    await using fakes = await startFakes();
+    await using current = theirs.createResolver({ name: 'mymaster', sentinels: fakes.addresses });
+    expect([current, {}].map(contract.safeUntilOf)).toEqual([Infinity, Infinity]);
+    expect(warnings).toEqual([]);
+    const older = without(current, contract.safeUntilBrand);
+    expect([older, older].map(contract.safeUntilOf)).toEqual([Infinity, Infinity]);
+    expect(warnings).toEqual([expect.stringMatching(/^This resolver comes from an older copy/)]);
   });
 });

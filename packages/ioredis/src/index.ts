@@ -1,7 +1,7 @@
 import {
   isResolver,
   type Deployment,
-  type DurableOptions,
+  type DurableWriteOptions,
   type ReadReplicasOptions,
   type Resolver,
   type ServerOptions,
@@ -20,7 +20,9 @@ import { rejectSentinelOptions, type ReplacedOption } from './sentinel-options.t
 export type * from './compat.ts';
 export type { Client } from './internals.ts';
 export type { ClientConstructor } from './library.ts';
-export type { DurableOptions, ReadReplicasOptions } from '@switchmaster/core';
+// oxlint-disable-next-line typescript/no-deprecated -- A released name.
+export type { DurableOptions } from '@switchmaster/core';
+export type { DurableWriteOptions, ReadReplicasOptions } from '@switchmaster/core';
 
 type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | ReplacedOption;
 
@@ -33,7 +35,7 @@ export interface RoleOption {
 /** The option `durable`. */
 export interface DurableOption {
   /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
-  readonly durable?: DurableOptions | undefined;
+  readonly durable?: DurableWriteOptions | undefined;
 }
 
 /** The option `readReplicas`. */

@@ -48,6 +48,7 @@ export interface Client {
   on(event: 'close' | 'end', listener: (this: Client) => void): unknown;
   on(event: 'error', listener: (error: Error) => void): unknown;
   connect(): Promise<void>;
+  ping(): Promise<unknown>;
   disconnect(reconnect?: boolean): void;
   duplicate(override?: object): Client;
   sendCommand(command: Command, stream?: unknown): unknown;

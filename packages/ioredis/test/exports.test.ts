@@ -6,6 +6,7 @@ const mainEntry = [
   'ClientConstructor',
   'DurableOption',
   'DurableOptions',
+  'DurableWriteOptions',
   'FollowingOptions',
   'ReadsOption',
   'ReadsOptions',

@@ -1,7 +1,7 @@
 import {
   SwitchmasterError,
   type AdapterStreamOptions,
-  type DurableOptions,
+  type DurableWriteOptions,
   type ReadReplicasOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, parseRole, RecentWrites } from '@switchmaster/core/adapter';
@@ -13,7 +13,7 @@ export interface SwitchmasterClientOptions {
    * Resolves a write only after replicas confirm it, so that it survives a master crash. Rejects unconfirmed
    * writes.
    */
-  readonly durable?: DurableOptions | undefined;
+  readonly durable?: DurableWriteOptions | undefined;
   /** Sends reads to a replica, except for a short time after the client's own writes. Default: `false`. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
 }

@@ -2,7 +2,7 @@ import { createSecureContext, type TlsOptions } from 'node:tls';
 import {
   parseAddress,
   SwitchmasterError,
-  type DurableOptions,
+  type DurableWriteOptions,
   type ReadReplicasOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
@@ -37,7 +37,7 @@ export interface ProxyOptions {
    */
   readonly lendCredentials?: boolean | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise the client gets an `IN_DOUBT` error. */
-  readonly durable?: DurableOptions | undefined;
+  readonly durable?: DurableWriteOptions | undefined;
   /** Sends the reads of clients at `listen` to a replica, except shortly after their own writes. Default: `false`. */
   readonly readReplicas?: boolean | ReadReplicasOptions | undefined;
   /** The maximum number of connected clients. Further clients get an error and are closed. Default: 10000. */

@@ -24,11 +24,16 @@ export interface Proxy extends AsyncDisposable {
   /** The address of the health checks and metrics. */
   readonly status: BoundAddress | undefined;
   /** Live counters and gauges. */
-  readonly stats: Readonly<ProxyStats>;
+  readonly stats?: Readonly<ProxyStats>;
   /** @deprecated Use `stats`. */
   readonly figures: Readonly<ProxyStats>;
   /** Stops accepting clients, and closes each one as soon as it has its replies. */
   close(options?: CloseOptions): Promise<void>;
+}
+
+/** The result of `createProxy()`: a {@link Proxy} that has `stats`, which a mock may omit. */
+export interface CreatedProxy extends Proxy {
+  readonly stats: Readonly<ProxyStats>;
 }
 
 /**
@@ -43,7 +48,10 @@ export interface Proxy extends AsyncDisposable {
  * const proxy = await createProxy({ name: 'mymaster', sentinels: ['s1:26379'] }, { listen: 6379 });
  * await proxy.close();
  */
-export async function createProxy(source: Resolver | Deployment, options: ProxyOptions): Promise<Proxy> {
+export async function createProxy(
+  source: Resolver | Deployment,
+  options: ProxyOptions,
+): Promise<CreatedProxy> {
   const settings = parseProxyOptions(options);
   const lease = new ResolverLease(source);
   const resolver = lease.acquire(settings);

@@ -9,6 +9,7 @@ const entries: [file: string, released: string[], added: string[]][] = [
     'index.ts',
     [
       'CloseOptions',
+      'CreatedProxy',
       'Figures',
       'Listen',
       'Place',

@@ -9,7 +9,7 @@ import {
   type ClusterNode,
 } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { Proxy, ProxyOptions } from '../src/index.ts';
+import type { CreatedProxy, ProxyOptions } from '../src/index.ts';
 import { portOf, startProxy } from './support.ts';
 
 let cluster: Cluster;
@@ -23,7 +23,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-async function startTestProxy(options: Partial<ProxyOptions>): Promise<Proxy> {
+async function startTestProxy(options: Partial<ProxyOptions>): Promise<CreatedProxy> {
   const proxy = await startProxy(cluster, options);
   onTestFinished(() => proxy.close({ graceMs: 0 }));
   await proxy.resolver.master();
@@ -31,7 +31,7 @@ async function startTestProxy(options: Partial<ProxyOptions>): Promise<Proxy> {
 }
 
 /** Returns a socket whose PING has been answered. */
-async function connectSocket(proxy: Proxy): Promise<Socket> {
+async function connectSocket(proxy: CreatedProxy): Promise<Socket> {
   const socket = connect(portOf(proxy.address)).on('error', () => {});
   onTestFinished(() => void socket.destroy());
   socket.write('PING\r\n');

@@ -3,7 +3,7 @@ import {
   SwitchmasterError,
   type AdapterStreamOptions,
   type Credentials,
-  type DurableOptions,
+  type DurableWriteOptions,
   type ReadReplicasOptions,
   type ServerOptions,
 } from '@switchmaster/core';
@@ -23,7 +23,7 @@ export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions
   /** How long a command waits while there is no master, in milliseconds. Default: 10000. */
   readonly masterTimeoutMs?: number | undefined;
   /** Acknowledges a write only when replicas have confirmed it. Otherwise it is rejected with the code `IN_DOUBT`. */
-  readonly durable?: DurableOptions | undefined;
+  readonly durable?: DurableWriteOptions | undefined;
   /**
    * Reads from a replica, except shortly after the client's own writes. With `readFrom`, reads go to a replica even
    * then.

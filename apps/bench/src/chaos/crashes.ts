@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DurableOptions, ResolverOptions } from '@switchmaster/core';
+import type { DurableWriteOptions, ResolverOptions } from '@switchmaster/core';
 import { createRedis } from '@switchmaster/ioredis';
 import { createClient } from '@switchmaster/node-redis';
 import { type Cluster, type ClusterNode, startCluster, Writer } from '@switchmaster/testing';
@@ -10,7 +10,7 @@ interface CrashClient {
   close(): void;
 }
 
-type Connect = (source: ResolverOptions, durable: DurableOptions | undefined) => Promise<CrashClient>;
+type Connect = (source: ResolverOptions, durable: DurableWriteOptions | undefined) => Promise<CrashClient>;
 
 export type ClientName = 'ioredis' | 'node-redis';
 
@@ -34,7 +34,7 @@ export const clientNames: readonly ClientName[] = Object.keys(clients) as Client
 /** The client library, and whether its writes wait for replicas. */
 export interface WriterSetup {
   readonly client: ClientName;
-  readonly durable: DurableOptions | undefined;
+  readonly durable: DurableWriteOptions | undefined;
 }
 
 /** A client's write counts for one crash. */

@@ -1,5 +1,6 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, deadline, microtask, now } from '../clock.ts';
+import { unreachableAfterMsOf } from '../cross-copy.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
@@ -76,7 +77,7 @@ export class MasterMonitor {
     const { name } = options;
     this.#options = options;
     this.#source = source;
-    const settings = { ...options.settings, minorityAfterMs: source.unreachableAfterMs };
+    const settings = { ...options.settings, minorityAfterMs: unreachableAfterMsOf(source) };
     this.#topology = emptyTopology(settings, now());
     this.#snapshot = snapshot(name, this.#topology);
     this.#nodeMonitors = new NodeMonitors(

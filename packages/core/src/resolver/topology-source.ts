@@ -22,7 +22,10 @@ export function createSentinelSet(options: SentinelSetOptions): SentinelSet {
   return new SentinelLinks(parseSetOptions(options));
 }
 
-/** The servers that report which node is the master: sentinels, or the nodes themselves without Sentinel. */
+/**
+ * The servers that report which node is the master: sentinels, or the nodes themselves without Sentinel. A sentinel set may
+ * come from another copy of this package, so these names must not change (`cross-copy.ts`).
+ */
 export interface TopologySource extends Pick<
   SentinelLinks,
   'unreachableAfterMs' | 'assertOpen' | 'join' | 'ask' | 'request' | 'on' | 'close'

@@ -40,6 +40,8 @@ const maxSentinels = 64;
 export class SentinelLinks implements SentinelSet {
   /** The longest time until a dead sentinel is detected: the ping interval plus the command timeout. */
   readonly unreachableAfterMs: number;
+  /** The same value, for resolvers from older copies of this package. */
+  readonly outOfSightAfterMs: number;
   /** Private, so that logging the set does not print credentials. */
   readonly #options: ParsedSetOptions;
   readonly #entries = new Map<string, SentinelEntry>();
@@ -54,6 +56,7 @@ export class SentinelLinks implements SentinelSet {
   constructor(options: ParsedSetOptions) {
     this.#options = options;
     this.unreachableAfterMs = options.pingIntervalMs + options.commandTimeoutMs;
+    this.outOfSightAfterMs = this.unreachableAfterMs;
     Object.defineProperty(this, sentinelSetBrand, { value: true });
     for (const address of options.addresses) this.#add(address, 'configured', undefined);
   }

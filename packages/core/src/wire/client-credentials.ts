@@ -1,3 +1,4 @@
+import { clientCredentialsBrand } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { kindOf } from '../validate.ts';
 import {
@@ -26,8 +27,6 @@ type Binding =
   | { readonly kind: 'options'; readonly read: () => unknown; readonly names: CredentialOptionNames }
   | { readonly kind: 'provider'; readonly provider: { credentials(): unknown }; readonly option: string };
 
-const bindingKey: unique symbol = Symbol.for('switchmaster.client-credentials');
-
 /**
  * Makes a resolver authenticate with a client's current credentials. Pass the result as `node.credentials` or
  * `sentinel.credentials`.
@@ -44,7 +43,7 @@ export function clientCredentials(
   names: CredentialOptionNames = { username: 'username', password: 'password' },
 ): CredentialsProvider {
   const binding: Binding = { kind: 'options', read, names };
-  return Object.assign(() => parseClientInput(read()), { [bindingKey]: binding });
+  return Object.assign(() => parseClientInput(read()), { [clientCredentialsBrand]: binding });
 }
 
 /**
@@ -60,7 +59,9 @@ export function providerCredentials(
   option: string,
 ): CredentialsProvider {
   const binding: Binding = { kind: 'provider', provider, option };
-  return Object.assign(async () => parseClientInput(await provider.credentials()), { [bindingKey]: binding });
+  return Object.assign(async () => parseClientInput(await provider.credentials()), {
+    [clientCredentialsBrand]: binding,
+  });
 }
 
 /** The source behind a function from {@link clientCredentials} or {@link providerCredentials}, else `undefined`. */
@@ -68,7 +69,7 @@ export function boundCredentials(
   credentials: object,
   fromUrl: StaticCredentials = {},
 ): DynamicCredentials | undefined {
-  const binding = Reflect.get(credentials, bindingKey) as Binding | undefined;
+  const binding = Reflect.get(credentials, clientCredentialsBrand) as Binding | undefined;
   if (binding?.kind === 'options') return new ClientCredentials(binding.read, binding.names, fromUrl);
   return (
     binding &&

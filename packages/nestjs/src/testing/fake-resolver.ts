@@ -40,6 +40,7 @@ type Listener<Name extends keyof ResolverEvents> = (event: ResolverEvents[Name])
 
 /** Every copy of core recognizes resolvers and their sockets by these symbols. */
 const resolverBrand = Symbol.for('switchmaster.resolver');
+const safeUntilMethod = Symbol.for('switchmaster.safe-until');
 const addressMark = Symbol.for('switchmaster.address');
 
 /**
@@ -71,6 +72,8 @@ export class FakeResolver implements Resolver {
     this.#placeholders = [...(isMasterReal ? [] : [first]), ...(replicas ? [] : others)];
     this.name = name;
     Object.defineProperty(this, resolverBrand, { value: true });
+    // It predicts no promotion. Without this method, core would warn about an older copy.
+    Object.defineProperty(this, safeUntilMethod, { value: () => Infinity });
     this.#topology = Object.freeze({
       name,
       phase: 'following',
