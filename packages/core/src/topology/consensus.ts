@@ -100,7 +100,7 @@ export const reportedMasters: (sentinels: SentinelViews) => readonly ReportedMas
   },
 );
 
-/** Whether the first master can be chosen: a majority has replied, or every sentinel has replied or failed. */
+/** Whether a majority has replied, or every sentinel has replied or failed. */
 export function mayDecide(sentinels: SentinelViews): boolean {
   const replied = reportingSentinels(sentinels).length;
   if (replied === 0) return false;

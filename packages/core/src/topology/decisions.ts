@@ -2,7 +2,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { majorityOf, reportedMasters, voters, reportingSentinels } from './consensus.ts';
 import {
   announced,
-  discoveryDueAt,
+  announcementTimeoutMs,
   activeFailover,
   leaderReportsNoFailover,
   isReachable,
@@ -17,6 +17,7 @@ import {
   successorOf,
 } from './selectors.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
+import { discoveryDueAt, mayDiscover } from './discovery.ts';
 import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
@@ -26,17 +27,11 @@ import { holdOrRelease, nextHoldAt } from './holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
 import { pollTargets } from './poll-targets.ts';
-import { record } from './observations.ts';
+import { record, resumeFailover } from './observations.ts';
+import { detectPromotion } from './unannounced-promotion.ts';
 
 type Emit = (change: Change) => void;
 type Rule = (topology: Topology, now: number, emit: Emit) => Topology;
-
-/**
- * How long to wait for the announcement of a promotion after its leader disconnected. A leader polls the promoted
- * replica with `INFO` every second and announces the new role immediately, so the announcement comes within 1.1 s or
- * never.
- */
-const announcementTimeoutMs = 1500;
 
 /** Applies each rule once. Rules that confirm or undo earlier decisions run first. */
 export function decide(topology: Topology, now: number, emit: Emit): Topology {
@@ -106,8 +101,26 @@ const followDemotion: Rule = (t, now, emit) => {
 
 const moveRules: readonly Rule[] = [followPromotion, followAnnouncement, followDemotion];
 
-const followNewMaster: Rule = (t, now, emit) =>
-  t.master && now < earliestMoveAt(t) ? t : moveRules.reduce((current, rule) => rule(current, now, emit), t);
+const followNewMaster: Rule = (t, now, emit) => {
+  if (t.master === undefined) return mayDiscover(t, now) ? discover(t, now, emit) : t;
+  return now < earliestMoveAt(t) ? t : moveRules.reduce((current, rule) => rule(current, now, emit), t);
+};
+
+/**
+ * Adopts the first master as a resolver would that had been running all along: with the config epoch that preceded a
+ * failover in progress, and without forgetting that failover.
+ */
+const discover: Rule = (t, now, emit) => {
+  const [best, rival] = reportedMasters(t.sentinels);
+  const current = resumeFailover({ ...t, configEpoch: best?.configEpoch ?? 0 }, now);
+  const promoted = followPromotion(current, now, emit);
+  if (promoted.master) return promoted;
+  const adopted = followAnnouncement({ ...t, configEpoch: rival?.configEpoch ?? 0 }, now, emit);
+  if (adopted.master === undefined) return t;
+  const { failover, failoverStart } = t;
+  const resumed = resumeFailover({ ...adopted, failover, failoverStart, phases: t.phases }, now);
+  return resumed.failover || resumed.failoverStart ? resumed : adopted;
+};
 
 /** Discards a failover whose leader disconnected, or whose abort event was missed. */
 const expireFailover: Rule = (t, now) => {
@@ -177,6 +190,7 @@ const rules: readonly Rule[] = [
   followNewMaster,
   expireFailover,
   expireFailoverStart,
+  detectPromotion,
   updateMinority,
   updateLacksReplicas,
   updatePromotableReplicas,
@@ -235,7 +249,7 @@ export function nextDeadline(t: Topology, now: number): number {
 /** When the outcome of a rule can next change without an observation. */
 export function nextTimeout(t: Topology, now: number): number {
   const due = [
-    t.master ? Infinity : discoveryDueAt(t, now),
+    t.master ? Infinity : discoveryDueAt(t),
     t.hold?.until ?? Infinity,
     t.provisional ? provisionalSince(t, t.provisional) + announcementTimeoutMs : Infinity,
     t.failover ? t.failover.since + announcementTimeoutMs : Infinity,

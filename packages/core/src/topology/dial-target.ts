@@ -2,6 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
 import { diagnose } from './diagnosis.ts';
+import { mayDiscover } from './discovery.ts';
 import { replacedId } from './holding.ts';
 import { announced } from './selectors.ts';
 import type { Topology } from './topology.ts';
@@ -13,6 +14,7 @@ import type { Topology } from './topology.ts';
  */
 export function dialTarget(t: Topology, now: number): NodeAddress | undefined {
   if (t.hold) return t.hold.id === replacedId ? announced(t, now)?.address : undefined;
+  if (t.master === undefined && !mayDiscover(t, now)) return standaloneNode(t);
   // Reports from before the move may still name the old master.
   if (t.verified && t.master) return t.master;
   return announced(t, now)?.address ?? t.master ?? standaloneNode(t);

@@ -1,10 +1,10 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Restriction } from '../wire/permissions.ts';
-import type { SentinelView } from './consensus.ts';
+import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
 import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
-import { isMaster, currentPhases, oneWayLatencyMs } from './selectors.ts';
+import { isMaster, currentPhases, minTickMs, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
 import type { Change, Failover, Observation, RoleReport, Topology, Unreachable } from './topology.ts';
@@ -98,8 +98,31 @@ function recordReport(t: Topology, key: string, report: TimedReport, now: number
   const firstReportAt = t.firstReportAt ?? (report.master && now);
   const known = { ...t, sentinels, firstReportAt, provisional: provisionalAfterReport(t, key, report) };
   // A connection that was opened during a failover has missed the leader's events.
-  if (report.failover === undefined || isStaleFailover(t, key, report)) return known;
-  return recordNotice(known, key, { kind: 'failover', ...report.failover }, now);
+  if (report.leading && report.failover === undefined && view.report === undefined)
+    return { ...known, failoverStart: t.failoverStart ?? { leader: key, at: report.askedAt - minTickMs } };
+  return recordReportedFailover(known, key, report, now);
+}
+
+function recordReportedFailover(t: Topology, key: string, report: TimedReport, now: number): Topology {
+  if (report.failover === undefined || isStaleFailover(t, key, report)) return t;
+  return recordNotice(t, key, { kind: 'failover', ...report.failover }, now);
+}
+
+/**
+ * Determines the failover in progress again, once discovery has a config epoch. Without one, the report of a leader that
+ * is still finishing an earlier failover could not be recognized as outdated.
+ */
+export function resumeFailover(t: Topology, now: number): Topology {
+  const { failover, configEpoch } = t;
+  const leaderEpoch = failover && t.sentinels.get(failover.leader)?.report?.configEpoch;
+  const isCurrent = failover && failover.stage !== 'promoted' && (leaderEpoch ?? Infinity) >= configEpoch;
+  if (isCurrent && !isMaster(t, failover.candidate)) return t;
+  return reportingSentinels(t.sentinels)
+    .filter(([, report]) => report.configEpoch >= configEpoch)
+    .reduce<Topology>((current, [key, report]) => recordReportedFailover(current, key, report, now), {
+      ...t,
+      failover: undefined,
+    });
 }
 
 /** Clears `leaderLost` when the leader reconnects and reports the master that it promoted. */
@@ -181,6 +204,11 @@ function recordRole(
   const since = last && isSameRole(last, role) ? last.since : now;
   const shortestMs = Math.min(roundTripMs, last?.roundTripMs ?? Infinity);
   const roles = new Map(before.roles).set(addressKey(address), {
+    // Routine polls have no `INFO`.
+    ...(role.kind === 'master' &&
+      !role.history &&
+      last?.kind === 'master' &&
+      last.before && { before: last.before }),
     ...role,
     address,
     peer: peer ?? last?.peer,

@@ -1,5 +1,6 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { reportedMasters } from './consensus.ts';
+import { maxPolledReplicas, watchedReplicas } from './discovery.ts';
 import {
   announced,
   unconfirmedReportedMaster,
@@ -8,7 +9,6 @@ import {
   isMaster,
   undoTarget,
   successorOf,
-  lacksPubSub,
 } from './selectors.ts';
 import type { PollRate } from './poll-interval.ts';
 import { replicasOf } from './replicas.ts';
@@ -21,9 +21,6 @@ export interface PollTarget {
   readonly wantsInfo: boolean;
 }
 
-/** Limits the connections, since sentinels can list any number of replicas. */
-const maxPolledReplicas = 8;
-
 /** The nodes whose role has to be polled now. A node that qualifies twice gets the first rate. */
 export function pollTargets(t: Topology, now: number): PollTarget[] {
   const list: PollTarget[] = [];
@@ -34,7 +31,7 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   const failover = activeFailover(t);
   if (failover) add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
   add(announced(t, now)?.address, t.master ? 'fast' : 'medium');
-  // Poll the first reported master early, so that its role is known when a majority has replied.
+  // Poll the first reported master early, so that its role is known when the other sentinels have replied.
   if (t.master === undefined) add(reportedMasters(t.sentinels)[0]?.address, 'medium');
   add(undoTarget(t)?.address, 'medium');
   add(successorOf(t), 'medium');
@@ -47,9 +44,9 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   for (const { address } of t.formerMasters) add(address, 'idle');
   add(unconfirmedReportedMaster(t), 'idle');
   for (const address of t.readers) add(address, 'idle', false);
-  // Replicas are polled so that a reader on the master can move to the first healthy one. Also, a promoted replica
-  // closes its connections, which reveals a failover if the sentinels send no events.
-  if (t.readers.some((address) => isMaster(t, address)) || (t.master && lacksPubSub(t))) {
+  for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master === undefined);
+  // A reader on the master moves to the first replica that is fit.
+  if (t.readers.some((address) => isMaster(t, address))) {
     for (const replica of replicasOf(t).slice(0, maxPolledReplicas)) add(replica, 'idle', false);
   }
   return list;

@@ -55,17 +55,18 @@ export interface ReadCandidates {
 
 export function readCandidates(t: Topology): ReadCandidates {
   const replicas = replicasOf(t);
-  const views = viewsOf(t);
   const isGone = (replica: Replica): boolean => {
     const role = t.roles.get(addressKey(replica));
-    return role
-      ? role.kind !== 'replica'
-      : isMajority(views.get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
+    return role ? role.kind !== 'replica' : isReportedDown(t, replica);
   };
   return {
     healthy: replicas.filter(({ healthy }) => healthy).map(addressOnly),
     others: replicas.filter((replica) => !replica.healthy && !isGone(replica)).map(addressOnly),
   };
+}
+
+export function isReportedDown(t: Topology, replica: NodeAddress): boolean {
+  return isMajority(viewsOf(t).get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
 }
 
 /** How long a replica may be disconnected from a healthy master before its readers move to another one. */
@@ -108,7 +109,18 @@ type View = ReportedReplica & { readonly askedAt: number };
 /**
  * The sentinels' reports of each replica. If any sentinel reports our master, those that report another are ignored.
  */
-function viewsOf(t: Topology): Map<string, [View, ...View[]]> {
+function viewsOf(t: Topology): ReadonlyMap<string, readonly [View, ...View[]]> {
+  if (lastViews?.sentinels !== t.sentinels || lastViews.master !== t.master)
+    lastViews = { sentinels: t.sentinels, master: t.master, views: collectViews(t) };
+  return lastViews.views;
+}
+
+/** Several rules read the views at every observation. */
+let lastViews:
+  | (Pick<Topology, 'sentinels' | 'master'> & { views: ReturnType<typeof collectViews> })
+  | undefined;
+
+function collectViews(t: Topology): Map<string, [View, ...View[]]> {
   const reports = reportingSentinels(t.sentinels).map(([, report]) => report);
   const ours = reports.filter((report) => t.master && report.master && sameAddress(report.master, t.master));
   const views = new Map<string, [View, ...View[]]>();

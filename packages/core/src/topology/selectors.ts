@@ -1,7 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import {
   majorityOf,
-  mayDecide,
   reportedMasters,
   voters,
   reportingSentinels,
@@ -33,6 +32,13 @@ export function activeFailover(t: Topology): Failover | undefined {
 export function isPromotionSent({ stage }: Failover): boolean {
   return stage === 'waiting' || stage === 'promoted';
 }
+
+/**
+ * How long to wait for the announcement of a promotion whose leader is unreachable. A leader polls the promoted
+ * replica with `INFO` every second and announces the new role immediately, so the announcement comes within 1.1 s or
+ * never.
+ */
+export const announcementTimeoutMs = 1500;
 
 /** The shortest interval of a sentinel's timer. A failover advances by one state per tick. */
 export const minTickMs = 52;
@@ -100,9 +106,7 @@ export function leaderReportsNoFailover(t: Topology, claim: { leader: string; si
 export function announced(t: Topology, now: number): ReportedMaster | undefined {
   const best = preferred(t);
   if (best === undefined) return undefined;
-  if (t.master === undefined) {
-    return mayDecide(t.sentinels) || now >= discoveryDueAt(t, now) ? best : undefined;
-  }
+  if (t.master === undefined) return best;
   if (sameAddress(best.address, t.master)) return undefined;
   if (t.provisional && best.configEpoch <= t.provisional.epochBefore) return undefined;
   if (isTied(t, best)) return undefined;
@@ -134,27 +138,6 @@ function wasRecreated(t: Topology, { supporters }: ReportedMaster, now: number):
     t.settings.onMinority === 'continue' &&
     supporters.length === reportingSentinels(t.sentinels).length
   );
-}
-
-/**
- * After the first sentinel has reported, discovery waits for the others for this fraction of the time that the first
- * took, and at least `minMs`.
- */
-const discoveryGrace = { share: 0.5, minMs: 10 } as const;
-
-/**
- * How long discovery waits for a majority. Once the reported master has confirmed its role, much slower sentinels are
- * not waited for. Their reports are applied later, and the highest epoch wins.
- */
-export function discoveryDueAt(t: Topology, now: number): number {
-  const { startedAt, firstReportAt, settings } = t;
-  const latest = startedAt + settings.discoveryTimeoutMs;
-  const best = preferred(t);
-  const isConfirmed = best !== undefined && hasFreshMasterRole(t, best.address, now);
-  // With `onMinority: 'hold'`, discovery waits for the full timeout.
-  if (firstReportAt === undefined || !isConfirmed || settings.onMinority === 'hold') return latest;
-  const tookMs = firstReportAt - startedAt;
-  return Math.min(firstReportAt + Math.max(discoveryGrace.share * tookMs, discoveryGrace.minMs), latest);
 }
 
 /**

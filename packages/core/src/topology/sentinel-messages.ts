@@ -54,6 +54,8 @@ export interface ReportedRunId extends NodeAddress {
 export interface Peer {
   readonly id: string;
   readonly address: NodeAddress;
+  /** It is marked as down, or has left a `PING` unanswered for a second. */
+  readonly isUnresponsive?: true;
 }
 
 /** One sentinel's view of one master name, read in one round trip. */
@@ -289,7 +291,9 @@ function toRunId(row: Map<string, string>): ReportedRunId[] {
 function toPeer(row: Map<string, string>): Peer[] {
   const address = addressIn(row);
   const id = row.get('runid') ?? '';
-  return address ? [{ id: id.length <= maxIdLength ? id : '', address }] : [];
+  if (address === undefined) return [];
+  const isUnresponsive = isDown(row) || toNumber(row.get('last-ping-sent')) >= 1000;
+  return [{ id: id.length <= maxIdLength ? id : '', address, ...(isUnresponsive && { isUnresponsive }) }];
 }
 
 /** Split on commas, since `master` is a part of `master_down` and `master_reboot`. */

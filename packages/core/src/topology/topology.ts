@@ -214,9 +214,8 @@ export interface MasterInstance extends Instance {
 /** The immutable state that all decisions are based on. */
 export interface Topology {
   readonly settings: Settings;
-  readonly startedAt: number;
   readonly sentinels: SentinelViews;
-  /** When the first sentinel reported a master. */
+  /** When the first sentinel reported a master. Later by the length of any stall during discovery. */
   readonly firstReportAt: number | undefined;
   /** The master that clients use. */
   readonly master: NodeAddress | undefined;
@@ -262,7 +261,6 @@ export interface Topology {
 export function emptyTopology(settings: Settings, now: number): Topology {
   return {
     settings,
-    startedAt: now,
     sentinels: new Map(),
     firstReportAt: undefined,
     master: undefined,
@@ -276,7 +274,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     provisional: undefined,
     hold: undefined,
     holdCauses: [],
-    decidedAt: -Infinity,
+    decidedAt: now,
     abort: undefined,
     cancelReason: 'confirmed',
     masterChange: undefined,

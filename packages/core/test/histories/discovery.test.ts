@@ -5,7 +5,6 @@ import {
   connected,
   lost,
   threeSentinels,
-  fiveSentinels,
   reports,
   isMaster,
   isReplicaOf,
@@ -15,13 +14,14 @@ import {
 
 cases('discovery', [
   {
-    title: 'needs a majority of the sentinels and a ROLE reply',
+    title: 'waits for every sentinel, since any of them may lead a failover',
     history: [
       [0, ...threeSentinels.map(connecting), connected('s1'), reports('s1', A)],
       [5, isMaster(A)],
       [9, connected('s2'), reports('s2', A), isMaster(A)],
+      [40, connected('s3'), reports('s3', A)],
     ],
-    actions: ['9 start A'],
+    actions: ['40 start A'],
   },
   {
     title: 'needs only one report if the other sentinels have failed',
@@ -39,43 +39,33 @@ cases('discovery', [
     actions: ['0 start A'],
   },
   {
-    title: 'waits for an unresponsive majority for half the latency of the first reply',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [20, connected('s3'), reports('s3', A)],
-      [25, isMaster(A)],
-      [1000],
-    ],
-    actions: ['30 start A'],
-  },
-  {
-    title: 'waits at least 10 ms',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [2, connected('s3'), reports('s3', A)],
-      [3, isMaster(A)],
-      [1000],
-    ],
-    actions: ['12 start A'],
-  },
-  {
-    title: 'waits at most discoveryTimeoutMs',
+    title: 'waits at most discoveryTimeoutMs after the first report',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [200, connected('s3'), reports('s3', A), isMaster(A)],
       [400, isMaster(A)],
+      [600],
     ],
-    actions: ['300 start A'],
+    actions: ['500 start A'],
   },
   {
-    title: 'uses a discoveryTimeoutMs that is below the minimum wait',
+    title: 'does not wait for a sentinel that the others report as unresponsive',
     history: [
       [0, ...threeSentinels.map(connecting)],
-      [2, connected('s3'), reports('s3', A), isMaster(A)],
-      [1000],
+      [2, connected('s1'), reports('s1', A, 1, { unresponsive: ['s3'] }), isMaster(A)],
+      [4, connected('s2'), reports('s2', A, 1, { unresponsive: ['s3'] })],
     ],
-    settings: { discoveryTimeoutMs: 8 },
-    actions: ['8 start A'],
+    actions: ['4 start A'],
+  },
+  {
+    title: 'waits for a sentinel that one of the others reaches',
+    history: [
+      [0, ...threeSentinels.map(connecting)],
+      [2, connected('s1'), reports('s1', A, 1, { unresponsive: ['s3'] }), isMaster(A)],
+      [4, connected('s2'), reports('s2', A)],
+      [30, connected('s3'), reports('s3', A)],
+    ],
+    actions: ['30 start A'],
   },
   {
     title: 'does not wait for a sentinel that returned an error',
@@ -88,107 +78,59 @@ cases('discovery', [
     actions: ['6 start A'],
   },
   {
-    title: 'ends as soon as a majority has replied',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [10, connected('s1'), reports('s1', A), isMaster(A)],
-      [19, connected('s2'), reports('s2', A)],
-    ],
-    actions: ['19 start A'],
-  },
-  {
-    title: 'picks the highest config epoch among the majority',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [10, connected('s1'), reports('s1', A), isMaster(A)],
-      [19, connected('s2'), reports('s2', B, 2)],
-      [60, isMaster(B)],
-    ],
-    actions: ['60 start B'],
-  },
-  {
     title: 'follows a later report with a higher config epoch',
     history: [
-      [0, ...threeSentinels.map(connecting)],
+      [0, ...threeSentinels.map(connecting), lost('s2'), lost('s3')],
       [10, connected('s1'), reports('s1', A), isMaster(A)],
       [70, connected('s2'), reports('s2', B, 2)],
       [73, isMaster(B)],
     ],
-    actions: ['20 start A', '70 hold announced', '73 move A→B announcement'],
+    actions: ['10 start A', '70 hold announced', '73 move A→B announcement'],
   },
   {
     title: 'ignores a later report without a higher config epoch',
     history: [
-      [0, ...threeSentinels.map(connecting)],
+      [0, ...threeSentinels.map(connecting), lost('s2'), lost('s3')],
       [10, connected('s1'), reports('s1', B, 2), isMaster(B)],
       [70, connected('s2'), reports('s2', A, 1), isMaster(A)],
     ],
-    actions: ['20 start B'],
+    actions: ['10 start B'],
   },
   {
     title: 'ends only when the node confirms its role',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [10, connected('s1'), reports('s1', A)],
-      [90, isMaster(A)],
+      [500, isMaster(A)],
     ],
-    actions: ['90 start A'],
+    actions: ['500 start A'],
   },
   {
-    title: 'waits for the full timeout if the reported node is a replica',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [10, connected('s1'), reports('s1', A), isReplicaOf(A, B)],
-      [280, connected('s2'), reports('s2', B, 2), connected('s3'), reports('s3', B, 2), isMaster(B)],
-    ],
-    actions: ['280 start B'],
-  },
-  {
-    title: 'waits for the full timeout if the reported node is unreachable',
-    history: [
-      [0, ...threeSentinels.map(connecting)],
-      [10, connected('s1'), reports('s1', A), isDown(A)],
-      [280, isMaster(A)],
-      [1000],
-    ],
-    actions: ['280 start A'],
-  },
-  {
-    title: 'waits for the full timeout if the node with the highest epoch is not a master',
-    history: [
-      [0, ...fiveSentinels.of.map(connecting)],
-      [10, connected('s1'), reports('s1', A, 1, fiveSentinels), isMaster(A)],
-      [15, connected('s2'), reports('s2', B, 2, fiveSentinels), isReplicaOf(B, A)],
-      [299, isMaster(A)],
-      [310, isMaster(B)],
-    ],
-    actions: ['310 start B'],
-  },
-  {
-    title: 'does not start the grace period for a sentinel that does not monitor the name',
+    title: 'does not start the timeout for a sentinel that does not monitor the name',
     history: [
       [0, ...threeSentinels.map(connecting)],
       [2, connected('s1'), reports('s1', undefined)],
-      [60, connected('s2'), reports('s2', A), isMaster(A)],
+      [60, connected('s2'), reports('s2', A)],
+      [200, isMaster(A)],
       [1000],
     ],
-    actions: ['90 start A'],
+    actions: ['360 start A'],
   },
   {
-    title: "waits for the full timeout with onMinority 'hold'",
+    title: "waits for an unresponsive majority with onMinority 'hold'",
     history: [
       [0, ...threeSentinels.map(connecting)],
-      [10, connected('s1'), reports('s1', A)],
+      [10, connected('s1'), reports('s1', A, 1, { unresponsive: ['s2', 's3'] })],
       [290, isMaster(A)],
       [400],
     ],
     settings: { onMinority: 'hold' },
-    actions: ['300 start A'],
+    actions: ['310 start A'],
   },
   {
     title: "ignores a lone failover leader with switchOn 'announcement'",
     history: [
-      [0, ...threeSentinels.map(connecting)],
+      [0, ...threeSentinels.map(connecting), lost('s3')],
       [10, connected('s1'), reports('s1', A, 2, { leading: true }), isMaster(A)],
       [290, connected('s2'), reports('s2', A), isMaster(A)],
     ],

@@ -32,8 +32,14 @@ export const letter = (address: NodeAddress | undefined): string =>
 
 const addressOf = (sentinel: string): NodeAddress => ({ host: sentinel, port: 26379 });
 export const keyOf = (sentinel: string): string => addressKey(addressOf(sentinel));
-const peersOf = (sentinel: string, of: readonly string[]): Peer[] =>
-  of.filter((one) => one !== sentinel).map((one) => ({ id: `id-${one}`, address: addressOf(one) }));
+const peersOf = (sentinel: string, { of = threeSentinels, unresponsive = [] }: ReportFields): Peer[] =>
+  of
+    .filter((one) => one !== sentinel)
+    .map((one) => ({
+      id: `id-${one}`,
+      address: addressOf(one),
+      ...(unresponsive.includes(one) && { isUnresponsive: true }),
+    }));
 
 export type ObservationAt = (now: number) => Observation;
 
@@ -62,6 +68,8 @@ interface ReportFields {
   readonly isMasterDown?: boolean;
   readonly failover?: { readonly stage: FailoverStage; readonly candidate: NodeAddress };
   readonly of?: readonly string[];
+  /** The peers that do not answer this sentinel's pings. */
+  readonly unresponsive?: readonly string[];
   readonly undemoted?: readonly NodeAddress[];
   readonly tickMs?: number;
   readonly isCoordinated?: true;
@@ -92,7 +100,7 @@ export const reports =
       failover: fields.failover,
       replicas: fields.replicas ?? [],
       undemoted: fields.undemoted ?? [],
-      peers: peersOf(sentinel, fields.of ?? threeSentinels),
+      peers: peersOf(sentinel, fields),
       ...(fields.isCoordinated && { isCoordinated: true }),
       runIds: fields.runIds ?? [],
       tickMs: fields.tickMs,
@@ -160,6 +168,11 @@ export const forgotten =
 export const publishes =
   (sentinel: string, notice: Notice): ObservationAt =>
   () => ({ type: 'notice', sentinel: keyOf(sentinel), notice });
+/** A replica, as a sentinel lists it. */
+export const listed = (address: NodeAddress, fields: Partial<ReportedReplica> = {}): ReportedReplica => ({
+  ...{ ...address, healthy: true, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
+  ...fields,
+});
 export const tick: ObservationAt = () => ({ type: 'tick' });
 
 export type History = readonly (readonly [at: number, ...ObservationAt[]])[];

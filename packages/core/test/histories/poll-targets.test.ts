@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
-import { nextTimeout, step } from '../../src/topology/decisions.ts';
+import { nextTimeout } from '../../src/topology/decisions.ts';
 import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import { pollTargets } from '../../src/topology/poll-targets.ts';
-import { emptyTopology, type Topology } from '../../src/topology/topology.ts';
+import type { Topology } from '../../src/topology/topology.ts';
 import {
   A,
   B,
@@ -26,7 +26,6 @@ import {
   ticking,
   chosen,
   inSync,
-  defaults,
   runHistory,
   promoted,
 } from './history.ts';
@@ -138,14 +137,13 @@ describe('the poll targets', () => {
 
 describe('the next deadline', () => {
   test.each<[string, History, number]>([
-    ['is the discovery timeout', [[0, ...threeSentinels.map(connecting)]], 300],
     [
-      'is earlier once the master has confirmed its role',
+      'is the discovery timeout, which starts with the first report',
       [
         [0, ...threeSentinels.map(connecting)],
         [20, connected('s1'), reports('s1', A), isMaster(A)],
       ],
-      30,
+      320,
     ],
     ['is none in a healthy deployment', settled, Infinity],
     [
@@ -176,18 +174,4 @@ describe('the next deadline', () => {
   ])('%s', (_, history, expected) => {
     expect(nextTimeout(runHistory(history).end, history.at(-1)?.[0] ?? 0)).toBe(expected);
   });
-});
-
-test('is relative to the start of the discovery', () => {
-  const began = 1000;
-  const [first] = step(emptyTopology(defaults, began), connected('s1')(began), began);
-  const [known] = step(first, reports('s1', A)(began + 30), began + 30);
-  const [confirmed] = step(known, isMaster(A)(began + 31), began + 31);
-  const [others] = step(emptyTopology(defaults, began), connecting('s2')(began), began);
-  expect(nextTimeout(others, began)).toBe(began + 300);
-  expect(confirmed.master).toEqual(A);
-  const [alone] = step(first, connecting('s2')(began), began);
-  const [named] = step(alone, reports('s1', A)(began + 30), began + 30);
-  const [waiting] = step(named, isMaster(A)(began + 31), began + 31);
-  expect(nextTimeout(waiting, began + 31)).toBe(began + 45);
 });

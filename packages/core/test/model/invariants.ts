@@ -24,6 +24,7 @@ export const invariants = [
   'readers stay',
   'final loss is last',
   'writes reach our master',
+  'no write after the promotion',
 ] as const;
 export type Invariant = (typeof invariants)[number];
 

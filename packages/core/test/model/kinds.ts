@@ -3,6 +3,7 @@ import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { histories, runHistory } from './history.ts';
 import type { Subject } from './resolver.ts';
+import { runStartHistory, startHistories } from './start-history.ts';
 
 export interface SearchResult {
   readonly numRuns: number;
@@ -19,10 +20,10 @@ export interface Search {
   readonly shrink?: boolean;
 }
 
-/** The default kinds: faults around simulated sentinels, and observations in any order. */
-export const kinds = ['sentinel', 'fuzz'] as const;
+/** The default kinds: faults around simulated sentinels, observations in any order, and starts during a failover. */
+export const kinds = ['sentinel', 'fuzz', 'start'] as const;
 /** The guard's histories take longer, so they run only on request. */
-export const allKinds: readonly ['sentinel', 'fuzz', 'guard'] = [...kinds, 'guard'];
+export const allKinds: readonly ['sentinel', 'fuzz', 'start', 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
 
 /** Runs random histories until an invariant is violated. */
@@ -33,6 +34,7 @@ export function search(kind: Kind, options: Search): Promise<SearchResult> {
       (history, _, withTrace) => runGuardHistory(history, undefined, withTrace),
       options,
     );
+  if (kind === 'start') return find(startHistories, runStartHistory, options);
   return kind === 'sentinel'
     ? find(histories, runHistory, options)
     : find(fuzzHistories, runFuzzHistory, options);

@@ -9,6 +9,7 @@ describe('the model', () => {
   test.each([
     ['sentinel', isFullRun ? 300 : 100],
     ['fuzz', isFullRun ? 1000 : 300],
+    ['start', isFullRun ? 500 : 150],
   ] as const)(
     'finds no violation: %s',
     async (kind, runs) => {
@@ -21,7 +22,7 @@ describe('the model', () => {
 
   test.each(mutants)('detects that $what', async ({ breaks, subject }) => {
     let noticed: string | undefined;
-    for (const kind of kinds) {
+    for (const kind of breaks === 'no write after the promotion' ? (['start'] as const) : kinds) {
       if (noticed?.startsWith(breaks)) break;
       const { failure } = await search(kind, { runs: 200, seed: 2, subject, shrink: false });
       noticed = failure?.error.message;

@@ -176,4 +176,22 @@ export const mutants: readonly Mutant[] = [
       return [after.hold?.id === replacedId ? { ...after, hold: undefined } : after, changes];
     }),
   },
+  {
+    what: 'discovery forgets a failover in progress',
+    breaks: 'no write after the promotion',
+    subject: rewritingObservations((observation, { master }) =>
+      master === undefined && observation.type === 'report'
+        ? { ...observation, report: { ...observation.report, leading: false, failover: undefined } }
+        : observation,
+    ),
+  },
+  {
+    what: 'a promoted replica goes unnoticed while its leader is unreachable',
+    breaks: 'no write after the promotion',
+    subject: withStep((before, observation, now) => {
+      const [after, changes] = step(before, observation, now);
+      const isUnannounced = after.failover?.leader === '';
+      return isUnannounced && before.master ? [before, []] : [after, changes];
+    }),
+  },
 ];

@@ -195,13 +195,17 @@ export class SentinelLink {
 
 const gone = new Error('gone');
 
-function reportOf({ world, namedMaster, configEpoch, failover, peers, nodes }: Sentinel): Report {
+function reportOf(sentinel: Sentinel): Report {
+  const { world, namedMaster, configEpoch, failover, peers, nodes } = sentinel;
   return {
     master: world.node(namedMaster).address,
     configEpoch,
     leading: failover !== undefined,
     failover: failover?.stage && { stage: failover.stage, candidate: world.node(failover.candidate).address },
-    replicas: [],
+    replicas: sentinel.replicas().map(({ address, isUp, linkDownMs, offset, priority }) => ({
+      ...{ ...address, offset, priority, lagBytes: 0, masterLinkDownMs: linkDownMs },
+      ...{ healthy: isUp && linkDownMs === 0, isDown: sentinel.watch(address.host).isDown },
+    })),
     undemoted: [],
     runIds: [...nodes.values()].map(({ runId }) => runId),
     peers: [...peers.keys()].map((id) => ({ id, address: world.sentinel(id).address })),
