@@ -1,6 +1,6 @@
 /* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { deadline, now } from '../clock.ts';
-import { isLagging, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
+import { isLagging, isPromotionExpected, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { LatencyTracker } from '../adapter/latency-tracker.ts';
 import { StallGate } from '../adapter/stall-gate.ts';
@@ -39,7 +39,7 @@ export class Outlet {
   /** How many commands may be sent now. */
   get room(): number {
     if (this.#stallGate.isBlocked) return 0;
-    const { capacity } = this.#window;
+    const capacity = this.#capacity;
     if (capacity === 0 && !this.#cancelSilenceTimer) this.#startSilenceTimer();
     return capacity;
   }
@@ -85,12 +85,18 @@ export class Outlet {
     const at = now();
     this.#latency.received(at, msSinceLastPoll);
     this.#window.received(this.#replies.total, at, msSinceLastPoll);
-    if (this.#cancelSilenceTimer && this.#window.capacity > 0) this.#resumeSending();
+    if (this.#cancelSilenceTimer && this.#capacity > 0) this.#resumeSending();
   }
 
   /** Call this when the connection closes. */
   close(): void {
     this.#cancelSilenceTimer?.();
+  }
+
+  /** The limit shrinks when latency rises, so it applies only while a failover is running. */
+  get #capacity(): number {
+    const { capacity, inFlight } = this.#window;
+    return isPromotionExpected() ? capacity : Math.max(capacity, Outlet.leastPart - inFlight);
   }
 
   #startSilenceTimer(): void {

@@ -219,19 +219,17 @@ test("the server's protocol error arrives before the close", async () => {
 
 test('a client that does not read is told to stop writing, and gets everything later', async () => {
   const { stream, send, all } = connect();
-  await send(`*3\r\n$3\r\nSET\r\n$5\r\nlarge\r\n$100000\r\n${'x'.repeat(100_000)}`);
+  const set = `*3\r\n$3\r\nSET\r\n$5\r\nlarge\r\n$100000\r\n${'x'.repeat(100_000)}`;
+  await send(set);
   stream.pause();
-  const replies = all(
-    ...Array.from({ length: 300 }, () => 'GET large'),
-    ...Array.from({ length: 20_000 }, () => 'PING'),
-  );
+  const replies = all(...Array.from({ length: 300 }, () => 'GET large'), ...Array<string>(700).fill(set));
   await eventually(() => expect(stream.readableLength).toBeGreaterThan(0));
   expect(stream.writableNeedDrain).toBe(true);
   const drained = once(stream, 'drain');
   expect(stream.readableLength).toBeLessThan(10_000_000);
   stream.resume();
   await drained;
-  expect(new Set((await replies).map((reply) => reply.length))).toEqual(new Set([100_008, 5]));
+  expect(new Set((await replies).map((reply) => reply.length))).toEqual(new Set([100_008, 3]));
 });
 
 test("`replicas: 'all'` waits for every replica that the sentinels could promote", async () => {

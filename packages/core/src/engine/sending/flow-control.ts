@@ -5,8 +5,13 @@ import { now } from '../../clock.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../../resolver/event-loop-lag.ts';
 import type { Exchange } from '../exchange.ts';
 
-/** Commands in flight are kept for a resend, so their size is limited too. */
-const maxInFlightBytes = 8 * 1024 * 1024;
+/** Commands in flight are kept for a resend, so their memory is limited. */
+const maxInFlightBytes = 64 * 1024 * 1024;
+/** The memory of a command in flight, apart from its bytes. */
+const overheadBytes = 256;
+
+/** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
+const maxBatchCommands = 1000;
 
 /** From this batch size on, the cost of two extra `INFO` commands is negligible. */
 const largeBatch = 200;
@@ -19,8 +24,8 @@ const stallMemoryMs = 10_000;
 const recordIntervalMs = 20;
 
 /**
- * Limits the commands in flight on one connection, so that the master can answer all of them before a replica is
- * promoted.
+ * Limits the commands in flight on one connection while a failover is running, so that the master can answer all of
+ * them before a replica is promoted.
  */
 export class FlowControl {
   readonly #window = new InFlightWindow();
@@ -43,7 +48,8 @@ export class FlowControl {
   capacity({ inFlightBytes }: { readonly inFlightBytes: number }, isPassthrough: boolean): number {
     if (this.#stallGate.isBlocked) return 0;
     if (isPassthrough) return largeBatch;
-    return inFlightBytes >= maxInFlightBytes ? 0 : this.#window.capacity;
+    if (inFlightBytes + this.#window.inFlight * overheadBytes >= maxInFlightBytes) return 0;
+    return isPromotionExpected() ? this.#window.capacity : maxBatchCommands;
   }
 
   /**
