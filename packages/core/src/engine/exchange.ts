@@ -57,6 +57,8 @@ export class Reply {
   readonly exchange: Exchange | undefined;
   readonly header: Header;
   readonly readAt: number;
+  /** When the latest part of the message was read. */
+  lastReadAt: number;
   isComplete = false;
   /** Whether the first part of the message has already been forwarded to the client. */
   isStreaming = false;
@@ -70,7 +72,7 @@ export class Reply {
   constructor(exchange: Exchange | undefined, header: Header, readAt: number, chunk: Buffer, from: number) {
     this.exchange = exchange;
     this.header = header;
-    this.readAt = readAt;
+    this.readAt = this.lastReadAt = readAt;
     this.chunk = chunk;
     this.from = this.to = from;
   }

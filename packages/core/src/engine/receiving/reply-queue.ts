@@ -12,6 +12,9 @@ import type { Session } from '../session/session.ts';
  */
 const maxBufferedBytes = { strict: 256 * 1024, usual: 32 * 1024 * 1024 } as const;
 
+/** So is a reply that takes this long to arrive, because the client's socket timeout must see its progress. */
+const maxBufferedMs = 25;
+
 export interface ReplyChecks {
   /** Whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
   isSafe(readAt: number): boolean;
@@ -142,7 +145,8 @@ export class ReplyQueue {
     const { exchange } = reply;
     const maxBytes = maxBufferedBytes[this.#session.isStrict ? 'strict' : 'usual'];
     if (exchange?.rewriteReply || (isDurable && exchange?.sent.command.effect === 'write')) return;
-    if (!reply.isStreaming && (reply.length < maxBytes || this.#session.hasQueuedChanges)) return;
+    const isDue = reply.length >= maxBytes || reply.lastReadAt - reply.readAt >= maxBufferedMs;
+    if (!reply.isStreaming && (!isDue || this.#session.hasQueuedChanges)) return;
     this.#copy(reply);
     reply.markStreamed();
   }

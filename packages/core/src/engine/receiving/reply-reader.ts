@@ -55,6 +55,7 @@ export class ReplyReader {
       if (!reply) return;
       at = this.#counter.readOne(bytes, at);
       reply.extend(bytes, at);
+      reply.lastReadAt = readAt;
       if (this.#counter.isBetween && --this.#remainingMessages === 0) this.#finish(reply);
     }
   }
