@@ -29,10 +29,20 @@ export function nextTick(run: () => void): void {
   (realNextTick ?? microtask)(run);
 }
 
+/** A `setImmediate()` that fake timers do not affect. */
+export function immediate(run: () => void): NodeJS.Immediate {
+  return setImmediate(run);
+}
+
 /** A `setTimeout()` that does not keep the process alive. Returns a function that cancels it. */
 export function after(delayMs: number, run: () => void): () => void {
   const timer = setTimeout(run, delayMs).unref();
   return () => clearTimeout(timer);
+}
+
+/** Like {@link after}, but keeps the process alive. */
+export function wait(delayMs: number, run: () => void): void {
+  setTimeout(run, delayMs);
 }
 
 /** A `setInterval()` that does not keep the process alive. Returns a function that cancels it. */
@@ -66,14 +76,14 @@ export function sleep(delayMs: number, signal: AbortSignal): Promise<void> {
  * event-loop stall the reply may already be waiting in the socket.
  */
 export function deadline(delayMs: number, onExpired: () => void): () => void {
-  let immediate: NodeJS.Immediate | undefined;
+  let pending: NodeJS.Immediate | undefined;
   const timer = setTimeout(() => {
     // Not unref'd: an idle process would not run it until something else wakes the event loop.
-    immediate = setImmediate(onExpired);
+    pending = setImmediate(onExpired);
   }, delayMs).unref();
   return () => {
     clearTimeout(timer);
-    clearImmediate(immediate);
+    clearImmediate(pending);
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { NodeAddress } from '../address.ts';
-import { nextTick } from '../clock.ts';
+import { immediate, nextTick } from '../clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
@@ -250,6 +250,12 @@ class EngineStream extends Duplex implements FailoverStream {
     if (isLoss) this.lostBy = error;
     const reported = isLoss ? (error?.cause as Error | undefined) : error;
     Reflect.set(this, 'writable', false);
+    // As on a socket, the callbacks of the last replies run before the end is seen.
+    immediate(() => this.#end(reported));
+  }
+
+  #end(reported: Error | undefined): void {
+    if (this.destroyed) return;
     const isUnread = this.readableLength > 0;
     if (reported && !isUnread) return void this.destroy(reported);
     this.once('end', () => this.destroy(reported)).push(null);

@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { clearTimeout, setImmediate, setTimeout } from 'node:timers';
-import { now } from '../clock.ts';
+import { after, immediate, now, wait } from '../clock.ts';
 import { shared } from '../cross-copy.ts';
 import { applyDueHolds } from './due-holds.ts';
 import { notePollAfter, polledThrough, refreshPollClock } from './poll-clock.ts';
@@ -100,12 +99,12 @@ function sample(): void {
   if (!state.isWatching) return;
   const isFresh = state.late === 'write' && performance.now() - state.readUntil.at < negligibleLagMs;
   if (isFresh && state.lateWriters.size === 0 && !isPromotionExpected()) return pauseSampling();
-  setImmediate(sample).unref();
+  immediate(sample).unref();
   applyDueHolds();
   if (isFresh) return;
   state.readUntil = state.beforeRead;
   state.beforeRead = takeSample();
-  if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) setTimeout(sampleBeforePoll, 1).unref();
+  if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) after(1, sampleBeforePoll);
   if (state.late === 'wait') return;
   if (state.lateWriters.size > 0 && mustWait(state.late === 'excused')) pauseDeferredWriters();
   else state.late = 'write';
@@ -114,13 +113,13 @@ function sample(): void {
 function pauseSampling(): void {
   const end = (): void => {
     samplingPause.end = undefined;
-    clearTimeout(timer);
-    setImmediate(sample).unref();
+    cancel();
+    immediate(sample).unref();
   };
-  const timer = setTimeout(() => {
+  const cancel = after(samplingPauseMs, () => {
     sampleBeforePoll();
     end();
-  }, samplingPauseMs).unref();
+  });
   samplingPause.end = end;
 }
 
@@ -180,7 +179,7 @@ export function mustWait(hasWaited: boolean): boolean {
 
 /** Deno delivers socket data only some iterations after a stall, so `setImmediate()` is too early there. */
 const scheduleAfterPoll: (run: () => void) => void =
-  'deno' in process.versions ? (run) => setTimeout(run, 2) : (run) => setImmediate(run);
+  'deno' in process.versions ? (run) => wait(2, run) : immediate;
 
 /**
  * Calls `run` after the next I/O poll. If the lag persists, waits up to `retries` more iterations, or for as long as a

@@ -1,5 +1,4 @@
-import { setImmediate } from 'node:timers';
-import { after, now } from '../clock.ts';
+import { after, immediate, now } from '../clock.ts';
 import { isNode } from '../runtime.ts';
 
 /*
@@ -7,8 +6,6 @@ import { isNode } from '../runtime.ts';
  * sockets between any two `setImmediate()` phases (check phases), so this time is a valid lower bound even after an
  * event-loop stall.
  */
-
-const scheduleImmediate = setImmediate;
 
 /** How often the bound is refreshed while a promotion is expected. */
 const refreshMs = 2;
@@ -38,7 +35,7 @@ export function advancePollClock(callback?: () => void): void {
   if (callback) waiters.add(callback);
   if (isScheduled) return;
   isScheduled = true;
-  scheduleImmediate(advance);
+  immediate(advance);
 }
 
 /** Resolves when everything that has arrived by now has been processed. */
