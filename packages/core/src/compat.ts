@@ -1,7 +1,7 @@
 // Deprecated names from earlier releases. The linter's `no-deprecated` rule prevents their use in this repository.
 
 import * as adapter from './adapter/index.ts';
-import { cursorPosition as findCursor } from './adapter/scan-cursors.ts';
+import { cursorPosition as findCursor } from './connection/scan-cursors.ts';
 import type { NodeAddress } from './address.ts';
 import type { SwitchmasterError } from './errors.ts';
 import type { CallFailure } from './factory/types.ts';

@@ -59,7 +59,7 @@ export type { Replica } from './topology/sentinel-messages.ts';
 export type { Phase, SentinelStatus, TopologySnapshot } from './topology/snapshot.ts';
 export type { FailoverPhases } from './topology/topology.ts';
 
-export { ScanCursors } from './adapter/scan-cursors.ts';
+export { ScanCursors } from './connection/scan-cursors.ts';
 export { createServers, type ServerConnection, type Servers } from './adapter/servers.ts';
 export { createClientFactory } from './factory/client-factory.ts';
 export type { CallFailure, ClientFactory, ClientFactoryOptions, RunOptions } from './factory/types.ts';
@@ -69,7 +69,7 @@ export { ReplyError, type Reply } from './wire/resp/reply.ts';
 export { addressOf } from './wire/socket-address.ts';
 
 export * from './compat.ts';
-export { confirmWrite } from './adapter/reply-gate.ts';
-export { createFailoverStream } from './engine/failover-stream.ts';
+export { confirmWrite } from './connection/reply-gate.ts';
+export { createFailoverStream } from './stream/failover-stream.ts';
 export type { FailoverStream } from './engine/types.ts';
 export type { AdapterStreamOptions, FailoverStreamOptions } from './engine/options.ts';

@@ -3,7 +3,7 @@
 export { withRemainingTimeout } from '../commands/blocking-timeout.ts';
 export { classifyServerError, type Refusal } from '../commands/server-errors.ts';
 export { restoreError } from '../engine/protocol/error-reply.ts';
-export { nodeConnectionOptions } from './node-options.ts';
+export { nodeConnectionOptions } from '../connection/node-options.ts';
 export { renameOptionsInError } from '../errors.ts';
 export {
   parseDurable,
@@ -23,6 +23,6 @@ export {
   FollowingConnection,
   type ConnectionOwner,
   type FollowingConnectionOptions,
-} from './following-connection.ts';
+} from '../connection/following-connection.ts';
 export { ResolverLease, type LeaseOptions } from './lease.ts';
-export { RecentWrites } from './recent-writes.ts';
+export { RecentWrites } from '../connection/recent-writes.ts';

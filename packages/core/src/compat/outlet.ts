@@ -2,10 +2,10 @@
 import { deadline, now } from '../clock.ts';
 import { isLagging, isPromotionExpected, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
-import { LatencyTracker } from '../adapter/latency-tracker.ts';
-import { StallGate } from '../adapter/stall-gate.ts';
+import { LatencyTracker } from '../connection/latency-tracker.ts';
+import { StallGate } from '../connection/stall-gate.ts';
 import { waitsByIntent } from './commands.ts';
-import { InFlightWindow } from '../adapter/in-flight-window.ts';
+import { InFlightWindow } from '../connection/in-flight-window.ts';
 
 /** A master that sends no reply for this long is busy, or has replies turned off. */
 const silenceMs = 100;

@@ -1,6 +1,6 @@
 /* oxlint-disable typescript/no-deprecated -- Tests a deprecated export. */
 import { expect, it } from 'vitest';
-import { RecentWrites } from '../adapter/recent-writes.ts';
+import { RecentWrites } from '../connection/recent-writes.ts';
 import { ReadRoute } from './read-route.ts';
 
 it.each([

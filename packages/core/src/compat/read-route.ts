@@ -1,5 +1,5 @@
 /* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
-import type { RecentWrites } from '../adapter/recent-writes.ts';
+import type { RecentWrites } from '../connection/recent-writes.ts';
 import { isRead } from './commands.ts';
 
 /** From `WATCH` or `MULTI` until the transaction ends, all commands must use the same connection to the master. */

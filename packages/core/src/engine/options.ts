@@ -1,4 +1,4 @@
-import type { RecentWrites } from '../adapter/recent-writes.ts';
+import type { RecentWrites } from '../connection/recent-writes.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import {

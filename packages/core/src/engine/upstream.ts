@@ -3,8 +3,8 @@ import {
   FollowingConnection,
   type ConnectionOwner,
   type FollowingConnectionOptions,
-} from '../adapter/following-connection.ts';
-import { ReplyGate } from '../adapter/reply-gate.ts';
+} from '../connection/following-connection.ts';
+import { ReplyGate } from '../connection/reply-gate.ts';
 import type { NodeAddress } from '../address.ts';
 import { deadline, nextTick, now } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';

@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { formatAddress } from '../address.ts';
 import { after, keepProcessAlive, now, sleep } from '../clock.ts';
-import { Queue } from '../engine/queue.ts';
+import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';

@@ -1,6 +1,6 @@
-import { maxTimeToPromotionMs } from '../adapter/connection-follower.ts';
-import { LatencyTracker } from '../adapter/latency-tracker.ts';
-import { StallGate } from '../adapter/stall-gate.ts';
+import { maxTimeToPromotionMs } from '../connection/connection-follower.ts';
+import { LatencyTracker } from '../connection/latency-tracker.ts';
+import { StallGate } from '../connection/stall-gate.ts';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { msSinceLastPoll } from '../resolver/event-loop-lag.ts';

@@ -1,4 +1,4 @@
-import { nodeConnectionOptions } from '../adapter/node-options.ts';
+import { nodeConnectionOptions } from '../connection/node-options.ts';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, keepProcessAlive } from '../clock.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';

@@ -1,6 +1,6 @@
-import { ReplyGate } from '../adapter/reply-gate.ts';
+import { ReplyGate } from '../connection/reply-gate.ts';
 import { keepProcessAlive, now } from '../clock.ts';
-import { Queue } from '../engine/queue.ts';
+import { Queue } from '../queue.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 
 interface PendingResult {

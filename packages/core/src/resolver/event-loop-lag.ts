@@ -7,7 +7,7 @@ import { notePollAfter, polledThrough, refreshPollClock } from './poll-clock.ts'
 /*
  * Estimates how long sentinel events may have been waiting unread in their sockets, so that clients do not write right
  * after an event-loop stall. The estimate only reduces errors. Lost writes are prevented by the check of each reply in
- * `adapter/reply-gate.ts`.
+ * `connection/reply-gate.ts`.
  */
 
 /** The first event of a failover comes at least 105 ms before the promotion. */

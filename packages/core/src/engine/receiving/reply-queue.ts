@@ -3,7 +3,7 @@ import type { Exchange, Reply } from '../exchange.ts';
 import { elementErrors } from '../protocol/element-errors.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
-import { Queue } from '../queue.ts';
+import { Queue } from '../../queue.ts';
 import type { Session } from '../session/session.ts';
 
 /**

@@ -2,7 +2,7 @@ import { MessageCounter } from '../../wire/resp/message-counter.ts';
 import { Reply, type Exchange } from '../exchange.ts';
 import { parseHeader, type Header } from '../protocol/header.ts';
 import { argsOf } from '../protocol/request.ts';
-import { Queue } from '../queue.ts';
+import { Queue } from '../../queue.ts';
 import { Subscriptions } from '../session/subscriptions.ts';
 
 const messageTypes: ReadonlySet<string> = new Set(['message', 'pmessage', 'smessage']);

@@ -1,4 +1,4 @@
-import { safeUntil } from '../../adapter/reply-gate.ts';
+import { safeUntil } from '../../connection/reply-gate.ts';
 import { formatAddress, sameAddress } from '../../address.ts';
 import { microtask, now } from '../../clock.ts';
 import { SwitchmasterError } from '../../errors.ts';

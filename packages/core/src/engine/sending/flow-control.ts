@@ -1,6 +1,6 @@
-import { InFlightWindow } from '../../adapter/in-flight-window.ts';
-import { LatencyTracker } from '../../adapter/latency-tracker.ts';
-import { StallGate } from '../../adapter/stall-gate.ts';
+import { InFlightWindow } from '../../connection/in-flight-window.ts';
+import { LatencyTracker } from '../../connection/latency-tracker.ts';
+import { StallGate } from '../../connection/stall-gate.ts';
 import { now } from '../../clock.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../../resolver/event-loop-lag.ts';
 import type { Exchange } from '../exchange.ts';

@@ -1,4 +1,4 @@
-import { RecentWrites } from '../../adapter/recent-writes.ts';
+import { RecentWrites } from '../../connection/recent-writes.ts';
 import { now } from '../../clock.ts';
 import type { Resolver } from '../../resolver/types.ts';
 import type { Exchange } from '../exchange.ts';

@@ -1,7 +1,7 @@
 import { now } from '../../clock.ts';
 import type { HeldCommands } from '../../topology/follower.ts';
 import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
-import { Queue } from '../queue.ts';
+import { Queue } from '../../queue.ts';
 
 const empty = Buffer.alloc(0);
 

@@ -1,4 +1,4 @@
-import { cursorPosition, ScanCursors } from '../../adapter/scan-cursors.ts';
+import { cursorPosition, ScanCursors } from '../../connection/scan-cursors.ts';
 import { blockingTimeout, withRemainingTimeout } from '../../commands/blocking-timeout.ts';
 import type { SwitchmasterError } from '../../errors.ts';
 import { createExchange, type Batch, type Exchange } from '../exchange.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withRemainingTimeout } from './index.ts';
+import { withRemainingTimeout } from './blocking-timeout.ts';
 
 it.each([
   ['BLPOP a b 5', 'BLPOP a b 3.5'],

@@ -1,5 +1,5 @@
-import { nextTick } from '../../clock.ts';
-import { isPromotionExpected } from '../../resolver/event-loop-lag.ts';
+import { nextTick } from '../clock.ts';
+import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
 
 /** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
 const flushLength = 16_384;

@@ -5,12 +5,12 @@ import { immediate, nextTick } from '../clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
-import { Engine } from './engine.ts';
-import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
-import type { Args } from './protocol/request.ts';
-import { mayHaveRun } from './recovery/settle.ts';
-import { WriteBuffer } from './sending/write-buffer.ts';
-import type { FailoverStream } from './types.ts';
+import { Engine } from '../engine/engine.ts';
+import { parseStreamOptions, type AdapterStreamOptions } from '../engine/options.ts';
+import type { Args } from '../engine/protocol/request.ts';
+import { mayHaveRun } from '../engine/recovery/settle.ts';
+import { WriteBuffer } from './write-buffer.ts';
+import type { FailoverStream } from '../engine/types.ts';
 
 /**
  * Opens a stream that behaves like a connection to one Redis server, and stays open through a failover. It holds commands

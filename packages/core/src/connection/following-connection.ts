@@ -9,7 +9,7 @@ import type { ConnectOptions, Resolver } from '../resolver/resolver.ts';
 import { GiveUpError } from '../waiters.ts';
 import { addressOf } from '../wire/socket-address.ts';
 import { ConnectionFollower, isSameNode, type ConnectionOwner } from './connection-follower.ts';
-import { ReplicaSelection } from './replica-selection.ts';
+import { PreferredReplicas } from './preferred-replicas.ts';
 
 export type { ConnectionOwner };
 
@@ -54,7 +54,7 @@ export class FollowingConnection {
   readonly #timeoutMs: number | undefined;
   readonly #attempt: ConnectOptions['attempt'];
   readonly #follower: ConnectionFollower;
-  readonly #replicas: ReplicaSelection;
+  readonly #replicas: PreferredReplicas;
   /** Dropped after the dial to save memory, because a process may have many connections. */
   #dialing: AbortController | undefined = new AbortController();
   readonly #unfollow: () => void;
@@ -67,7 +67,7 @@ export class FollowingConnection {
     this.#timeoutMs = timeoutMs;
     this.#attempt = failFast ? { timeoutMs, onWaiting: (reason) => owner.onWaiting?.(reason) } : undefined;
     this.#follower = new ConnectionFollower(owner);
-    this.#replicas = new ReplicaSelection(resolver, prefer);
+    this.#replicas = new PreferredReplicas(resolver, prefer);
     this.#unfollow = this.#follow();
   }
 

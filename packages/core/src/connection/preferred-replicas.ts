@@ -3,7 +3,7 @@ import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 
 /** Remembers which replicas a reader chose from, so that it can choose again when a new one appears. */
-export class ReplicaSelection {
+export class PreferredReplicas {
   readonly #resolver: Resolver;
   readonly #prefer: ReplicaSelector | undefined;
   #known: readonly NodeAddress[] = [];
