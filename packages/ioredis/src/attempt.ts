@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   createFailoverStream,
+  isSwitchmasterError,
   SwitchmasterError,
   type AdapterStreamOptions,
   type FailoverStream,
@@ -10,7 +11,7 @@ import {
 /**
  * - `lost`: the connection broke, or could not be made.
  * - `disconnected`: the application called `disconnect()`.
- * - `interrupted`: a failover began during the handshake.
+ * - `interrupted`: a planned failover needs a new connection, for example because it began during the handshake.
  */
 export type End = 'lost' | 'disconnected' | 'interrupted';
 
@@ -26,6 +27,8 @@ export class Attempt {
    * node back off.
    */
   wasStable = false;
+  /** The error that was passed to {@link fail}. */
+  failure: Error | undefined;
   readonly #resolver: Resolver;
   #stream: FailoverStream | undefined;
   #delay: AbortController | undefined;
@@ -53,7 +56,7 @@ export class Attempt {
     // If traffic is held during the handshake, close the stream and reconnect. Otherwise the handshake would hit
     // `commandTimeout`, which rejects every queued command. The close is deferred because ioredis may still be writing
     // the handshake, and would queue the remaining handshake commands for the next connection.
-    return stream.on('hold', () => this.#readyAt ?? setImmediate(() => this.#interrupt(stream)));
+    return stream.on('hold', () => this.#readyAt ?? setImmediate(() => this.#interruptHandshake(stream)));
   }
 
   /** Records that ioredis has finished its handshake. */
@@ -77,10 +80,24 @@ export class Attempt {
     this.wasStable = this.#readyAt !== undefined && performance.now() - this.#readyAt > stableMs;
   }
 
-  #interrupt(stream: FailoverStream): void {
-    if (!stream.isHeld || this.#readyAt !== undefined) return;
+  /** Closes the stream. ioredis reconnects at once, and does not count a retry. */
+  interrupt(): void {
     this.finish('interrupted');
-    stream.destroy();
+    this.#stream?.destroy();
+  }
+
+  /** Whether no master was ever found, and waiting for one cannot help. */
+  isMisconfigured(reason: Error): boolean {
+    return isSwitchmasterError(reason) && reason.permanent && this.#resolver.topology.master === undefined;
+  }
+
+  /** Makes a pending {@link open} reject. */
+  fail(error: Error): void {
+    if (!this.#isConnected) this.#stream?.destroy((this.failure = error));
+  }
+
+  #interruptHandshake(stream: FailoverStream): void {
+    if (stream.isHeld && this.#readyAt === undefined) this.interrupt();
   }
 
   async #wait(delayMs: number): Promise<void> {

@@ -6,7 +6,12 @@ import {
   type FailoverStream,
   type NodeAddress,
 } from '@switchmaster/core';
-import { restoreError, type ResolverLease } from '@switchmaster/core/adapter';
+import {
+  parseReadReplicas,
+  RecentWrites,
+  restoreError,
+  type ResolverLease,
+} from '@switchmaster/core/adapter';
 import { Attempt } from './attempt.ts';
 import {
   credentialsIn,
@@ -15,8 +20,9 @@ import {
   type SharedCredentials,
 } from './credentials.ts';
 import { rejectQueued, setHandshakeAuth } from './internals.ts';
+import { emitAfterMove, needsNewConnection } from './move-events.ts';
 import { roleOf, streamOptionsOf, type ClientOptions } from './options.ts';
-import { clientWith } from './patch.ts';
+import { clientWith, resetEvent } from './patch.ts';
 import { wrapRetryHooks, type RetryPolicy } from './retry-hooks.ts';
 import { usesTls } from './sentinel-options.ts';
 
@@ -53,6 +59,7 @@ export class FailoverConnector implements RetryPolicy {
   readonly #source: ResolverSource;
   readonly #options: ClientOptions;
   readonly #isMaster: boolean;
+  readonly #recentWrites: RecentWrites | undefined;
   #state: State = { kind: 'idle', last: undefined };
   /** The credential options as they were at the last attempt. */
   #lastOptions: CredentialOptions;
@@ -66,6 +73,10 @@ export class FailoverConnector implements RetryPolicy {
     this.#source = source;
     this.#options = options;
     this.#isMaster = roleOf(options.role) === 'master';
+    const readReplicas = options.switchmaster?.readReplicas;
+    this.#recentWrites = readReplicas
+      ? new RecentWrites(parseReadReplicas(readReplicas, 'master'))
+      : undefined;
     this.#lastOptions = credentialOptionsOf(options);
     this.#setReportedAddress(lease.current?.topology.master ?? { host: lease.name, port: 0 });
     wrapRetryHooks(options, this);
@@ -74,13 +85,15 @@ export class FailoverConnector implements RetryPolicy {
   /** Never rejects, because that would end the client. A destroyed stream makes ioredis retry. */
   async connect(emit: Emit = () => {}): Promise<Duplex> {
     const state = this.#state;
-    if (state.kind === 'cancelled') return this.#failAttempt(undefined);
+    if (state.kind === 'cancelled') return this.#failAttempt();
+    if (state.kind !== 'retrying') this.#forgetSession();
     this.#updateCredentials();
     const attempt = new Attempt(this.#source.lease.acquire(this));
     const options = {
       ...streamOptionsOf(this.#options),
       previous: this.#lastStream,
-      onWaiting: (reason: Error) => this.onWaiting(reason, emit),
+      recentWrites: this.#recentWrites,
+      onWaiting: (reason: Error) => this.onWaiting(reason, emit, attempt),
     };
     this.#state = { kind: 'active', attempt };
     try {
@@ -92,16 +105,17 @@ export class FailoverConnector implements RetryPolicy {
       return this.#adopt(stream, attempt, emit);
     } catch (error) {
       this.#ended(attempt);
-      return this.#failAttempt(attempt.end === 'lost' ? (error as Error) : undefined);
+      return this.#failAttempt(attempt.end === 'lost' ? (error as Error) : undefined, attempt);
     }
   }
 
   /**
    * Called while no sentinel reports a usable node. Emits the error, and the attempt continues, as with plain ioredis.
+   * A wrong master name, password or kind of server fails the attempt instead.
    */
-  protected onWaiting(reason: Error, emit: Emit): void {
+  protected onWaiting(reason: Error, emit: Emit, attempt: Attempt): void {
     // The client may still be in its constructor, without listeners.
-    process.nextTick(emit, 'error', reason);
+    process.nextTick(() => (attempt.isMisconfigured(reason) ? attempt.fail(reason) : emit('error', reason)));
   }
 
   /** ioredis' ready check. The stream has verified the role already, and follows a demotion by itself. */
@@ -146,13 +160,18 @@ export class FailoverConnector implements RetryPolicy {
     if (this.#options.enableReadyCheck === false) attempt.markReady();
     this.#setReportedAddress(stream.address);
     stream.on('auth', (credentials: Credentials) => this.#authenticated(credentials));
+    stream.on(resetEvent, () => (this.#identity = undefined));
     stream.on('move', (address: NodeAddress) => {
       this.#setReportedAddress(address);
-      // Applications redo their connection setup on these events.
-      if (client?.status !== 'connect')
-        for (const event of ['connect', 'ready'] as const) process.nextTick(emit, event);
+      if (client?.status === 'ready' && needsNewConnection(client)) attempt.interrupt();
+      else emitAfterMove(client, emit);
     });
     return (this.#lastStream = stream.on('close', () => this.#ended(attempt)));
+  }
+
+  /** A client that has ended starts from its options again, without the user and the name of its last connection. */
+  #forgetSession(): void {
+    this.#identity = this.#lastStream = undefined;
   }
 
   #updateCredentials(): void {
@@ -169,14 +188,22 @@ export class FailoverConnector implements RetryPolicy {
     if (!isFromOptions) this.#source.credentials[0]?.accepted(credentials);
   }
 
-  #failAttempt(error: Error | undefined): Socket {
+  #failAttempt(error?: Error, attempt?: Attempt): Socket {
     const client = clientWith(this.#options);
     this.firstError = error;
     this.#isResolverClosed = isSwitchmasterError(error) && error.code === 'CLOSED';
-    if (client && isSwitchmasterError(error) && error.code === 'AUTH_REFUSED' && error.cause instanceof Error)
-      rejectQueued(client, error.cause);
+    const rejection = attempt && error && this.#rejectionFor(error, attempt);
+    if (client && rejection) rejectQueued(client, rejection);
     if (this.#state.kind === 'cancelled') this.#state = { kind: 'idle', last: undefined };
     return new Socket().destroy();
+  }
+
+  /** The error with which queued commands fail at once, if a retry cannot help them. */
+  #rejectionFor(error: Error, attempt: Attempt): Error | undefined {
+    if (!isSwitchmasterError(error)) return undefined;
+    const isFromSentinels = attempt.failure === error;
+    if (isFromSentinels) return this.#options.maxRetriesPerRequest === null ? undefined : error;
+    return error.code === 'AUTH_REFUSED' && error.cause instanceof Error ? error.cause : undefined;
   }
 
   #ended(attempt: Attempt): void {

@@ -31,6 +31,9 @@ interface CommandQueue<Item = QueuedCommand> {
 /** The state of a connection. */
 interface Condition {
   select: number;
+  /** Set by ioredis 6. */
+  readonly protocol?: number;
+  readonly subscriber?: unknown;
 }
 
 /** The members of a client that the adapter uses. ioredis 5 and 6 and iovalkey all have them. */

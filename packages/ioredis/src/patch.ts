@@ -12,6 +12,9 @@ import { attachRewriter } from './reconnect/rewrite.ts';
 /** Finds a client by its options object, because ioredis passes only the options to a connector. */
 const clients = new WeakMap<object, Client>();
 
+/** Emitted on a client's stream when the server has accepted `RESET`. */
+export const resetEvent: unique symbol = Symbol('switchmaster.reset');
+
 export function clientWith(options: object): Client | undefined {
   return clients.get(options);
 }
@@ -59,9 +62,18 @@ function overridesAddress(override: object = {}): boolean {
 function sendCommand(this: Client, command: Command, pipeline?: unknown): unknown {
   attachRewriter(this, command);
   if (command.name === 'monitor') monitorAtOnce(this, command);
+  if (command.name.length === 5 && command.name.toLowerCase() === 'reset') reportReset(this, command);
   if (this.status !== 'ready') return sendWhileConnecting(this, command, pipeline);
   if (pipeline) (this.stream as Partial<FailoverStream>).preferMaster?.();
   return original(this).sendCommand.call(this, command, pipeline);
+}
+
+function reportReset(client: Client, command: Command): void {
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => {
+    (client.stream as Partial<FailoverStream>).emit?.(resetEvent);
+    resolve(reply);
+  };
 }
 
 /** A separate function, so that commands on a ready connection do not allocate this closure. */

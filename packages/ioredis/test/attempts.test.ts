@@ -1,7 +1,13 @@
 import type { ResolverOptions } from '@switchmaster/core';
-import { startFakeNode, startFakeSentinel, type FakeNode, type FakeSentinel } from '@switchmaster/testing';
+import {
+  eventually,
+  startFakeNode,
+  startFakeSentinel,
+  type FakeNode,
+  type FakeSentinel,
+} from '@switchmaster/testing';
 import type { Redis, RedisOptions } from 'ioredis';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import type { RedisClass } from '../src/internals.ts';
 import { patchClass } from '../src/register/patch-class.ts';
@@ -84,5 +90,29 @@ describe.each(libraries)('%s: a connection attempt ends as it does for a plain c
       const reply = await redis.set('key', 'value').catch((error: unknown) => (error as Error).message);
       expect(reply).toMatch(outcome);
     });
+  });
+});
+
+describe.each(libraries)('%s: with a wrong master name', (_, client) => {
+  async function start(options: RedisOptions) {
+    const master = await startFakeNode();
+    const sentinel = await startFakeSentinel({ master });
+    onTestFinished(async () => void (await Promise.all([master.close(), sentinel.close()])));
+    return track(createRedis({ name: 'typo', sentinels: [sentinel] }, { ...(options as object), client }));
+  }
+
+  test('commands fail at once, and each attempt emits the error', async () => {
+    const redis = await start({ retryStrategy: () => 5, maxRetriesPerRequest: 1_000_000 });
+    await expect(redis.ping()).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });
+    await eventually(() => expect(redis.errors[2]).toMatchObject({ code: 'NAME_UNKNOWN' }));
+  });
+
+  test('commands keep waiting with `maxRetriesPerRequest: null`', async () => {
+    const redis = await start({
+      retryStrategy: (times) => (times < 3 ? 5 : null),
+      maxRetriesPerRequest: null,
+    });
+    await expect(redis.ping()).rejects.toThrow('Connection is closed');
+    expect(redis.errors).toHaveLength(3);
   });
 });

@@ -7,6 +7,7 @@ const inFlight = 5000;
 
 test('a planned failover loses and fails nothing with thousands of commands in flight', async () => {
   const cluster = await startTestCluster();
+  await cluster.settled();
   const resolver = resolverOf(cluster);
   const moved = new AbortController();
   const loads = [true, false].map((autoResendUnfulfilledCommands) => {

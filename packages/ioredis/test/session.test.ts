@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { once } from 'node:events';
 import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -50,6 +51,49 @@ describe.each(clientsForLevel(libraries))('%s', (_, client) => {
     const stores = Promise.all(['a', 'b'].map((store) => storage.run(store, storeInCallback)));
     control.move({ host: 'next', port: 6379 });
     expect(await stores).toEqual(['a', 'b']);
+  });
+
+  test('`ready` is not emitted inside a transaction', async () => {
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
+    await redis.ping();
+    const setup = new Promise((resolve) => redis.once('ready', () => resolve(redis.ping())));
+    await redis.multi({ pipeline: false });
+    control.move({ host: 'next', port: 6379 });
+    await once(redis.stream, 'move');
+    expect(await redis.echo('inside')).toBe('QUEUED');
+    expect(await redis.exec()).toEqual([[null, 'inside']]);
+    expect(await setup).toBe('PONG');
+  });
+
+  test('without `autoResubscribe`, a subscriber can repeat its setup on `ready`', async () => {
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, protocol: 2, autoResubscribe: false }));
+    const setups: Promise<unknown>[] = [];
+    redis.on('ready', () => void setups.push(redis.echo('setup').then(() => redis.subscribe('news'))));
+    await once(redis, 'ready');
+    await setups[0];
+    control.move({ host: 'next', port: 6379 });
+    await once(redis, 'ready');
+    expect(await Promise.all(setups)).toEqual([1, 1]);
+  });
+
+  test('after disconnect() and connect(), the client has the user and the name of its options', async () => {
+    const { redis } = await connectAndSwitchUser(client);
+    await redis.client('SETNAME', 'maintenance');
+    redis.disconnect();
+    await once(redis, 'end');
+    await redis.connect();
+    expect(await redis.call('ACL', 'WHOAMI')).toBe('app');
+    expect(await redis.client('GETNAME')).not.toBe('maintenance');
+  });
+
+  test('a user that RESET has dropped does not return after a lost connection', async () => {
+    const { redis } = await connectAndSwitchUser(client);
+    await redis.call('RESET');
+    redis.stream.destroy();
+    await once(redis, 'ready');
+    expect(await redis.call('ACL', 'WHOAMI')).toBe('app');
   });
 
   test('commands do not hang under fake timers that replace process.nextTick', async () => {

@@ -83,8 +83,7 @@ export function outsideTransaction(client: object, callback: () => void): void {
 }
 
 /** Ends the transaction that the application is issuing. Its commands keep their protection. */
-export function endTransaction(client: object): void {
-  const owner = client as Owner;
+function endTransaction(owner: Owner): void {
   if (owner[onEnd]) process.nextTick(owner[onEnd]);
   owner[transactionOf] = owner[onEnd] = undefined;
 }

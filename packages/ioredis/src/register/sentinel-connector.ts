@@ -38,9 +38,10 @@ export class SentinelConnector extends FailoverConnector {
     return stream;
   }
 
+  /** Like ioredis' own connector, keeps waiting for any reason, until `sentinelRetryStrategy` ends the client. */
   protected override onWaiting(reason: Error, emit: Emit): void {
     const error = renameOptionsInError(reason, optionNames);
-    super.onWaiting(error, emit);
+    process.nextTick(emit, 'error', error);
     if (!this.#nextRound) this.#endRound(error);
   }
 
