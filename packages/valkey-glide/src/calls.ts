@@ -1,10 +1,13 @@
 import { AsyncResource } from 'node:async_hooks';
 import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
-import { restoreError } from '@switchmaster/core/adapter';
-import { diagnose } from '@switchmaster/core/internal';
-import { ClosingError, ConnectionError, TimeoutError, type GlideClient } from '@valkey/valkey-glide';
+import { diagnose, validate } from '@switchmaster/core/internal';
+import { ClosingError, TimeoutError, type Batch, type GlideClient } from '@valkey/valkey-glide';
+import { CircuitBreaker } from './circuit-breaker.ts';
 import { Connection } from './connection.ts';
-import { streamOptionsOf, type GlideOptions } from './options.ts';
+import { breakerError, closedError, outcomeOf, translateError } from './errors.ts';
+import { LinkedList } from './linked-list.ts';
+import { hasReplicaRoute, streamOptionsOf, type GlideOptions } from './options.ts';
+import { ReplicaRoute } from './replica-route.ts';
 import { snapshot } from './snapshot.ts';
 import { Timeouts } from './timeouts.ts';
 
@@ -17,128 +20,198 @@ import { Timeouts } from './timeouts.ts';
  */
 export type CallKind = 'command' | 'read' | 'blocking' | 'untimed' | 'local';
 
+interface Call {
+  readonly kind: CallKind;
+  readonly method: string;
+  readonly args: readonly unknown[];
+  readonly resolve: (reply: unknown) => void;
+  readonly reject: (error: unknown) => void;
+}
+
 interface WaitingCall {
   readonly start: (client: GlideClient) => void;
   readonly reject: (error: unknown) => void;
 }
 
-/** The message that GLIDE itself uses for a closed client. */
-export const closedMessage = 'Unable to execute requests; the client is closed. Please create a new client.';
-
 const defaultRequestTimeoutMs = 250;
 const closeGraceMs = 50;
 
 /**
- * Forwards calls to GLIDE in order. Calls are queued here while there is no master, so that the wait does not count
- * towards `requestTimeout`.
+ * Forwards calls to GLIDE in order. Calls are queued here while there is no master or `inflightRequestsLimit` is
+ * reached, so that the wait does not count towards `requestTimeout`.
  */
 export class Calls {
+  readonly source: Resolver | Deployment;
+  readonly options: GlideOptions;
   readonly connection: Connection;
+  readonly replicaRoute: ReplicaRoute | undefined;
   isClosed = false;
-  readonly #waiting = new Set<WaitingCall>();
+  readonly #waiting = new LinkedList<WaitingCall>();
   readonly #masterTimeouts: Timeouts;
   readonly #requestTimeouts: Timeouts;
-  readonly #isDurable: boolean;
   /** Set if reads go to a replica. They then bypass the queue, so this limits their time without a master. */
   readonly #readTimeouts: Timeouts | undefined;
+  readonly #breaker: CircuitBreaker | undefined;
+  readonly #maxInFlight: number;
+  /** The calls that GLIDE has taken, and that have neither a reply nor timed out. */
   #inFlight = 0;
-  #blocking = 0;
+  /** The calls without a reply, also after their timeout. */
+  readonly #unanswered = { all: 0, blocking: 0, pipelines: 0 };
 
   constructor(source: Resolver | Deployment, options: GlideOptions) {
-    const streamOptions = streamOptionsOf(options);
-    this.#isDurable = options.durable !== undefined;
-    this.#readTimeouts = streamOptions.readReplicas
-      ? new Timeouts(streamOptions.masterTimeoutMs, () => !this.connection.isHeld)
+    this.source = source;
+    this.options = options;
+    const streamOptions = {
+      ...streamOptionsOf(options),
+      isResendable: (name: string) => this.#isResendable(name),
+    };
+    const { masterTimeoutMs, readReplicas, durable } = streamOptions;
+    this.#maxInFlight = validate.count(
+      options.inflightRequestsLimit || undefined,
+      'inflightRequestsLimit',
+      Infinity,
+    );
+    this.#breaker = options.clientCircuitBreaker && new CircuitBreaker(options.clientCircuitBreaker);
+    this.#readTimeouts = readReplicas
+      ? new Timeouts(masterTimeoutMs, () => !this.connection.isHeld)
       : undefined;
-    this.#masterTimeouts = new Timeouts(streamOptions.masterTimeoutMs, () => false);
+    this.#masterTimeouts = new Timeouts(masterTimeoutMs, () => this.#readyClient !== undefined);
     // For durable writes, add the timeout of WAIT to the request timeout.
-    const timeoutMs =
-      (options.requestTimeout || defaultRequestTimeoutMs) + (streamOptions.durable?.timeoutMs ?? 0);
+    const timeoutMs = (options.requestTimeout || defaultRequestTimeoutMs) + (durable?.timeoutMs ?? 0);
     this.#requestTimeouts = new Timeouts(timeoutMs, () => this.connection.isHeld);
     this.connection = new Connection(source, options, streamOptions, {
       onReady: () => this.#startWaiting(),
       onError: (error) => this.#rejectWaiting(error),
     });
-    if (!options.lazyConnect) this.connection.start();
+    this.replicaRoute = hasReplicaRoute(options) ? new ReplicaRoute(source, options) : undefined;
+    if (!options.lazyConnect) this.#connect();
   }
 
   run(kind: CallKind, method: string, args: readonly unknown[]): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      if (this.isClosed) throw new ClosingError(closedMessage);
-      const { client, isHeld } = this.connection;
-      const mayPass =
-        this.#waiting.size === 0 && (!isHeld || (kind === 'read' && this.#readTimeouts !== undefined));
-      if (client && (mayPass || kind === 'local'))
-        return this.#track(kind, invoke(client, method, args), resolve, reject);
-      const copy = snapshot(args);
-      const start = (ready: GlideClient): void =>
-        this.#track(kind, invoke(ready, method, copy), resolve, reject);
-      this.#wait(kind, AsyncResource.bind(start), reject);
-    });
+    const breaker = kind === 'local' || this.isClosed ? undefined : this.#breaker;
+    if (breaker?.allows(performance.now()) === false) return Promise.reject(breakerError());
+    const result = new Promise((resolve, reject) => this.#submit({ kind, method, args, resolve, reject }));
+    this.replicaRoute?.observe(method, args, result);
+    return breaker ? recordOutcome(breaker, result) : result;
   }
 
   close(message: string = ''): void {
     if (this.isClosed) return;
     this.isClosed = true;
     this.#rejectWaiting(new ClosingError(message));
+    const { all, blocking } = this.#unanswered;
     // Close immediately if a command is blocked: it could otherwise pop an item that the application never receives.
-    void this.connection.close(message, this.#inFlight > 0 && this.#blocking === 0 ? closeGraceMs : 0);
+    const graceMs = all > 0 && blocking === 0 ? closeGraceMs : 0;
+    void this.connection.close(message, graceMs);
+    void this.replicaRoute?.connection.close(message, graceMs);
   }
 
-  #track(
-    kind: CallKind,
-    result: Promise<unknown>,
-    resolve: (reply: unknown) => void,
-    reject: (error: unknown) => void,
-  ): void {
-    const expire = (): void => reject(new TimeoutError('timed out'));
-    const cancelRead = kind === 'read' ? this.#readTimeouts?.add(expire) : undefined;
-    const cancel = kind === 'command' || kind === 'read' ? this.#requestTimeouts.add(expire) : undefined;
-    const count = (change: 1 | -1): void => {
-      if (kind !== 'local') this.#inFlight += change;
-      if (kind === 'blocking') this.#blocking += change;
+  get #readyClient(): GlideClient | undefined {
+    return this.connection.isHeld ? undefined : this.connection.client;
+  }
+
+  #connect(): void {
+    this.connection.start();
+    this.replicaRoute?.connection.start();
+  }
+
+  #submit(call: Call): void {
+    if (this.isClosed) throw closedError();
+    const client = this.#clientFor(call.kind);
+    if (client) this.#send(client, call);
+    else this.#wait({ ...call, args: snapshot(call.args) });
+  }
+
+  /** The client that can take a call now. */
+  #clientFor(kind: CallKind): GlideClient | undefined {
+    if (kind === 'local') return this.connection.client;
+    if (this.#inFlight >= this.#maxInFlight) return undefined;
+    const isReplicaRead = kind === 'read' && this.#readTimeouts !== undefined;
+    const replica = isReplicaRead ? this.replicaRoute?.client : undefined;
+    if (replica || this.#waiting.first) return replica;
+    return isReplicaRead ? this.connection.client : this.#readyClient;
+  }
+
+  #send(client: GlideClient, call: Call): void {
+    const { kind, resolve, reject } = call;
+    if (kind === 'local') return resolve(invoke(client, call));
+    let isInFlight = true;
+    const release = (): void => {
+      if (!isInFlight) return;
+      isInFlight = false;
+      this.#inFlight--;
+      readTimeout?.remove();
+      timeout?.remove();
+      this.#startWaiting();
     };
-    const finish = (): void => (count(-1), cancel?.(), cancelRead?.());
-    count(1);
-    result.then(
+    const expire = (): void => (reject(new TimeoutError('timed out')), release());
+    const readTimeout = kind === 'read' ? this.#readTimeouts?.add(expire) : undefined;
+    const timeout = kind === 'command' || kind === 'read' ? this.#requestTimeouts.add(expire) : undefined;
+    const finish = (): void => (this.#countUnanswered(call, -1), release());
+    this.#inFlight++;
+    this.#countUnanswered(call, 1);
+    invoke(client, call).then(
       (reply) => (finish(), resolve(reply)),
-      (error: unknown) => (finish(), reject(this.#translate(error))),
+      (error: unknown) => (finish(), reject(translateError(error, this.options.durable !== undefined))),
     );
   }
 
-  #translate(error: unknown): unknown {
-    if (!restoreError(error) || error.code !== 'IN_DOUBT' || this.#isDurable) return error;
-    return Object.assign(new ConnectionError(error.message), { code: error.code });
+  #countUnanswered({ kind, method, args }: Call, change: 1 | -1): void {
+    this.#unanswered.all += change;
+    if (kind === 'blocking') this.#unanswered.blocking += change;
+    if (method === 'exec' && (args[0] as Batch | undefined)?.isAtomic === false)
+      this.#unanswered.pipelines += change;
   }
 
-  #wait(kind: CallKind, start: WaitingCall['start'], reject: WaitingCall['reject']): void {
-    const expire = (): void => call.reject(diagnose(this.connection.resolver) ?? noMaster());
-    const cancel = kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
-    const dequeue = (): void => (cancel?.(), void this.#waiting.delete(call));
-    const call: WaitingCall = {
-      start: (client) => (dequeue(), start(client)),
-      reject: (error) => (dequeue(), reject(error)),
-    };
-    this.#waiting.add(call);
-    this.connection.start();
+  /** A batch is never resent. On the connection, the commands of a non-atomic one look like any others. */
+  #isResendable(commandName: string): boolean {
+    return commandName !== 'exec' && this.#unanswered.pipelines === 0;
+  }
+
+  #wait(call: Call): void {
+    const dequeue = (): void => (timeout?.remove(), link.remove());
+    const reject = (error: unknown): void => (dequeue(), call.reject(error));
+    const start = AsyncResource.bind((client: GlideClient) => (dequeue(), this.#send(client, call)));
+    const expire = (): void => reject(diagnose(this.connection.resolver) ?? noMaster());
+    const timeout = call.kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
+    const link = this.#waiting.push({ start, reject });
+    this.#connect();
   }
 
   #startWaiting(): void {
-    const { client, isHeld } = this.connection;
-    if (client && !isHeld) for (const call of this.#waiting) call.start(client);
+    for (
+      let call = this.#waiting.first;
+      call && this.#inFlight < this.#maxInFlight;
+      call = this.#waiting.first
+    ) {
+      const client = this.#readyClient;
+      if (!client) return;
+      call.start(client);
+    }
   }
 
   #rejectWaiting(error: unknown): void {
-    for (const call of this.#waiting) call.reject(error);
+    for (let call = this.#waiting.first; call; call = this.#waiting.first) call.reject(error);
   }
 }
 
 /** Some methods of GLIDE throw synchronously. */
-function invoke(client: GlideClient, method: string, args: readonly unknown[]): Promise<unknown> {
+function invoke(client: GlideClient, { method, args }: Call): Promise<unknown> {
   try {
     return Promise.resolve(Reflect.apply(Reflect.get(client, method) as () => unknown, client, args));
   } catch (error) {
     return Promise.reject(error);
+  }
+}
+
+async function recordOutcome(breaker: CircuitBreaker, result: Promise<unknown>): Promise<unknown> {
+  try {
+    const reply = await result;
+    breaker.record('success', performance.now());
+    return reply;
+  } catch (error) {
+    breaker.record(outcomeOf(error), performance.now());
+    throw error;
   }
 }
 

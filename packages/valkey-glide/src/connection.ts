@@ -93,14 +93,22 @@ export class Connection {
 
   async #createClient(): Promise<GlideClient> {
     const { signal } = this.#closing;
-    await this.resolver.master({ signal });
+    const master = await this.resolver.master({ signal });
     await this.#checkTls();
     const port = await this.#listener.listen();
     signal.throwIfAborted();
     removeSocketFileAtExit();
-    return await GlideClient.createClient(
-      glideConfigOf(this.#options, { port, secret: this.#listener.secret }, this.#lease.database),
+    const config = glideConfigOf(
+      this.#options,
+      { port, secret: this.#listener.secret },
+      this.#lease.database,
+      master,
     );
+    const client = await GlideClient.createClient(config);
+    if (!config.addressResolver || this.#streams.length > 0) return client;
+    // If its `addressResolver` fails, GLIDE connects to the configured address.
+    client.close();
+    throw new SwitchmasterError('TIMED_OUT', 'GLIDE did not connect through the adapter. Retry the command.');
   }
 
   async #checkTls(): Promise<void> {

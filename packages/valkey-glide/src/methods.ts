@@ -1,11 +1,14 @@
-import { withRemainingTimeout } from '@switchmaster/core/adapter';
+import { nodeConnectionOptions, withRemainingTimeout } from '@switchmaster/core/adapter';
 import { commandInfo } from '@switchmaster/core/internal';
-import { ClosingError, GlideClient, type Decoder } from '@valkey/valkey-glide';
-import { closedMessage, type CallKind, type Calls } from './calls.ts';
+import { GlideClient, type Decoder, type GlideClientConfiguration } from '@valkey/valkey-glide';
+import { Calls, type CallKind } from './calls.ts';
+import { closedError } from './errors.ts';
+import { usesIam, type GlideOptions } from './options.ts';
 
 type Method = (this: Facade, ...args: unknown[]) => unknown;
 
 const callsOf: unique symbol = Symbol('switchmaster.calls');
+const sourceOf: unique symbol = Symbol('switchmaster.source');
 
 interface Facade {
   readonly [callsOf]: Calls;
@@ -31,7 +34,7 @@ const ownMethods = {
     this[callsOf].close(message);
   },
   tryGetPubSubMessage(this: Facade, decoder?: Decoder) {
-    if (this[callsOf].isClosed) throw new ClosingError(closedMessage);
+    if (this[callsOf].isClosed) throw closedError();
     return this[callsOf].connection.client?.tryGetPubSubMessage(decoder) ?? null;
   },
   /**
@@ -39,11 +42,13 @@ const ownMethods = {
    * password.
    */
   async updateConnectionPassword(this: Facade & GlideClient, password: string | null, immediateAuth = false) {
-    const { connection, isClosed } = this[callsOf];
-    if (isClosed) throw new ClosingError(closedMessage);
-    const username = connection.credentials?.username;
+    const { connection, replicaRoute, isClosed } = this[callsOf];
+    if (isClosed) throw closedError();
+    // A client without credentials of its own has the resolver's user.
+    const { username } = connection.credentials ?? (await nodeConnectionOptions(connection.resolver));
     if (immediateAuth) await this.customCommand(['AUTH', ...(username ? [username] : []), password ?? '']);
     connection.credentials = password ? { username, password } : undefined;
+    if (replicaRoute) replicaRoute.connection.credentials = connection.credentials;
     return 'OK';
   },
 };
@@ -53,6 +58,34 @@ const methods: object = Object.assign(
   forwardedMethods(),
   ownMethods,
 );
+
+type Config = GlideOptions & { readonly [sourceOf]?: Calls['source'] };
+
+/** GLIDE has no `duplicate()`, so libraries such as BullMQ call `client.constructor.createClient(client.config)`. */
+Object.defineProperties(methods, {
+  constructor: {
+    value: new Proxy(GlideClient, {
+      get: (Class, key): unknown => (key === 'createClient' ? createClient : Reflect.get(Class, key)),
+    }),
+  },
+  config: { get: config },
+});
+
+async function createClient({ [sourceOf]: source, ...options }: Config): Promise<GlideClient> {
+  if (source === undefined || 'addresses' in options)
+    return await GlideClient.createClient(options as GlideClientConfiguration);
+  return createFacade(new Calls(source, options));
+}
+
+/** The client's options, with its current password. */
+function config(this: Partial<Facade>): Config | undefined {
+  const calls = this[callsOf];
+  if (!calls) return undefined;
+  const { username, password } = calls.connection.credentials ?? {};
+  const own = { ...calls.options, [sourceOf]: calls.source };
+  if (password === undefined || usesIam(own)) return own;
+  return { ...own, credentials: { password, ...(username && { username }) } };
+}
 
 function forwardedMethods(): Record<string, Method> {
   const forwarded: Record<string, Method> = {};

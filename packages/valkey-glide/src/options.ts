@@ -4,11 +4,13 @@ import {
   type AdapterStreamOptions,
   type Credentials,
   type DurableWriteOptions,
+  type NodeAddress,
   type ReadReplicasOptions,
   type ServerOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
 import { validate } from '@switchmaster/core/internal';
+import * as glide from '@valkey/valkey-glide';
 import type { GlideClientConfiguration } from '@valkey/valkey-glide';
 
 const addressOptions = ['addresses', 'addressResolver', 'nodeDiscoveryMode', 'readOnly'] as const;
@@ -17,6 +19,7 @@ const addressOptions = ['addresses', 'addressResolver', 'nodeDiscoveryMode', 're
 export type GlideOptions = Omit<GlideClientConfiguration, (typeof addressOptions)[number]> & {
   /**
    * Resends a write that was in flight when its connection was lost. It then runs at least once, so `INCR` may count twice.
+   * A batch is never resent.
    * Default: `false`, at most once.
    */
   readonly repeat?: boolean | undefined;
@@ -63,11 +66,21 @@ export function streamOptionsOf(
   };
 }
 
+/** Whether reads get their own client. With `readReplicas`, no command may overtake another, and a cache tracks one connection. */
+export function hasReplicaRoute({
+  readFrom = 'primary',
+  readReplicas,
+  clientSideCache,
+}: GlideOptions): boolean {
+  return readFrom !== 'primary' && !readReplicas && !clientSideCache;
+}
+
 /** The configuration with which GLIDE connects to the private listener. */
 export function glideConfigOf(
   options: GlideOptions,
   listener: { port: number; secret: string },
   database: number | undefined,
+  master: NodeAddress,
 ): GlideClientConfiguration {
   const { tlsAdvancedConfiguration: _, ...advanced } = options.advancedConfiguration ?? {};
   const databaseId = options.databaseId ?? database;
@@ -75,7 +88,7 @@ export function glideConfigOf(
     ...options,
     ...(databaseId !== undefined && { databaseId }),
     ...(!usesIam(options) && { credentials: { username: 'default', password: listener.secret } }),
-    addresses: [{ host: '127.0.0.1', port: listener.port }],
+    ...addressesOf(listener.port, master),
     useTLS: false,
     readFrom: 'primary',
     lazyConnect: false,
@@ -83,6 +96,17 @@ export function glideConfigOf(
     inflightRequestsLimit: unlimited,
     advancedConfiguration: { ...advanced, connectionTimeout: unlimited },
   };
+}
+
+/** GLIDE's spans name the configured address. With tracing, that is the master's, which is then mapped to the listener. */
+function addressesOf(
+  port: number,
+  master: NodeAddress,
+): Pick<GlideClientConfiguration, 'addresses' | 'addressResolver'> {
+  const host = '127.0.0.1';
+  const isTraced = 'registerAddressResolver' in glide && glide.OpenTelemetry.isInitialized();
+  if (!isTraced) return { addresses: [{ host, port }] };
+  return { addresses: [{ host: master.host, port: master.port }], addressResolver: () => [host, port] };
 }
 
 export function credentialsOf({ credentials }: GlideOptions): Credentials | undefined {

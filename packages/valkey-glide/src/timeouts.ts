@@ -1,3 +1,5 @@
+import { LinkedList } from './linked-list.ts';
+
 interface Entry {
   readonly dueAt: number;
   readonly expire: () => void;
@@ -8,7 +10,7 @@ interface Entry {
  * stalls. GLIDE's own timers would include the time for which a command is held.
  */
 export class Timeouts {
-  readonly #entries = new Set<Entry>();
+  readonly #entries = new LinkedList<Entry>();
   readonly #timeoutMs: number;
   readonly #tickMs: number;
   readonly #isPaused: () => boolean;
@@ -21,19 +23,16 @@ export class Timeouts {
     this.#isPaused = isPaused;
   }
 
-  /** Returns a function that cancels the timeout. */
-  add(expire: () => void): () => void {
-    const entry = { dueAt: this.#now + this.#timeoutMs + this.#tickMs, expire };
-    this.#entries.add(entry);
+  add(expire: () => void): { remove(): void } {
     this.#timer ??= setInterval(() => this.#tick(), this.#tickMs).unref();
-    return () => void this.#entries.delete(entry);
+    return this.#entries.push({ dueAt: this.#now + this.#timeoutMs + this.#tickMs, expire });
   }
 
   #tick(): void {
     if (!this.#isPaused()) this.#now += this.#tickMs;
-    for (const entry of this.#entries) {
+    for (let entry = this.#entries.first; entry; entry = this.#entries.first) {
       if (entry.dueAt > this.#now) return;
-      this.#entries.delete(entry);
+      this.#entries.removeFirst();
       entry.expire();
     }
     clearInterval(this.#timer);

@@ -1,6 +1,13 @@
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { Batch, ClosingError, Decoder, GlideClient, GlideJson } from '@valkey/valkey-glide';
+import {
+  Batch,
+  ClosingError,
+  Decoder,
+  GlideClient,
+  GlideJson,
+  type GlideClientConfiguration,
+} from '@valkey/valkey-glide';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { createGlideClient, type GlideOptions } from '../src/index.ts';
 import './quiet.ts';
@@ -46,6 +53,18 @@ test('it is a GlideClient, with all methods', async () => {
   await expect(client.lpush('key', ['one'])).rejects.toThrow('WRONGTYPE');
   // Module helpers take the client as an argument. This server does not have the module.
   await expect(GlideJson.get(client, 'key')).rejects.toThrow(/unknown command/i);
+});
+
+test('a library can create a second client from its `config`, which also follows the master', async () => {
+  const first = connect({ clientName: 'twin' });
+  const Class = first.constructor as typeof GlideClient;
+  const second = await Class.createClient({ ...(Reflect.get(first, 'config') as GlideClientConfiguration) });
+  clients.push(second);
+  first.close();
+  const master = await failOver();
+  expect(await second.set('twin', 'value')).toBe('OK');
+  expect([await master.command('GET', 'twin'), await second.clientGetName()]).toEqual(['value', 'twin']);
+  expect([Class.name, second instanceof Class]).toEqual(['GlideClient', true]);
 });
 
 test('with `readFrom`, reads go to replicas, and scans miss no member', async () => {

@@ -1,5 +1,5 @@
 import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
-import { Batch, Decoder, Script, TimeoutError } from '@valkey/valkey-glide';
+import { Batch, CircuitBreakerError, Decoder, Script, TimeoutError } from '@valkey/valkey-glide';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { connect, resolverOf } from './support.ts';
 
@@ -78,7 +78,55 @@ describe('after `requestTimeout`', () => {
   });
 });
 
+test('calls beyond `inflightRequestsLimit` wait in order, and no timeout counts that time', async () => {
+  const client = connect(resolverOf(cluster), { inflightRequestsLimit: 1, requestTimeout: 1000 });
+  const blocked = client.blpop(['no-items'], 1.5);
+  const pushes = Promise.all(['a', 'b', 'c'].map((value) => client.rpush('limited', [value])));
+  expect([await blocked, await pushes]).toEqual([null, [1, 2, 3]]);
+});
+
+test('`clientCircuitBreaker` counts timeouts, and a refused call is not sent', async () => {
+  const clientCircuitBreaker = { minErrors: 2, countTimeouts: true, openTimeoutMs: 60_000 };
+  const client = connect(resolverOf(cluster), { requestTimeout: 100, clientCircuitBreaker });
+  const blocked = client.blpop(['breaker-gate'], 0);
+  await untilBlocked();
+  for (const error of [TimeoutError, TimeoutError, CircuitBreakerError])
+    await expect(client.incr('breaker')).rejects.toThrow(error);
+  await master.command('RPUSH', 'breaker-gate', 'open');
+  await blocked;
+  await eventually(async () => expect(await master.command('GET', 'breaker')).toBe('2'));
+});
+
+test("updateConnectionPassword() keeps the resolver's user", async () => {
+  const { name, sentinels } = cluster;
+  const client = connect({ name, sentinels, node: { username: 'app', password: 'secret' } });
+  expect(await client.updateConnectionPassword('secret', true)).toBe('OK');
+  await expect(client.customCommand(['ACL', 'WHOAMI'])).rejects.toThrow(/NOPERM|permission/i);
+});
+
 describe('with `readFrom`', () => {
+  test('a read does not wait for a blocked command, and follows SELECT', async () => {
+    const client = connect(resolverOf(cluster), { readFrom: 'preferReplica', requestTimeout: 300 });
+    await eventually(() => client.select(3));
+    await eventually(() => client.set('selected', 'three'));
+    const blocked = client.blpop(['read-gate'], 0).catch(() => {});
+    await untilBlocked();
+    await eventually(async () => expect(await client.get('selected')).toBe('three'));
+    client.close();
+    await blocked;
+  });
+
+  test.each([
+    ['select()', new Batch(false).select(4)],
+    ['a custom command', new Batch(false).customCommand(['select', '4'])],
+  ])('reads follow %s in a batch', async (_, batch) => {
+    const client = connect(resolverOf(cluster), { readFrom: 'preferReplica' });
+    await client.exec(batch, true);
+    await client.set('selected', 'four');
+    await eventually(async () => expect(await client.get('selected')).toBe('four'));
+    for (let times = 0; times < 50; times++) expect(await client.get('selected')).toBe('four');
+  });
+
   test('a watched transaction runs if its keys are unchanged', async () => {
     const client = connect(resolverOf(cluster), { readFrom: 'preferReplica' });
     for (let count = 1; count <= 5; count++) {
