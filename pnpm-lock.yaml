@@ -288,6 +288,34 @@ importers:
         specifier: ^1.66.0
         version: 1.66.0
 
+  apps/explorer:
+    dependencies:
+      '@switchmaster/core':
+        specifier: workspace:^
+        version: link:../../packages/core
+      '@switchmaster/ioredis':
+        specifier: workspace:^
+        version: link:../../packages/ioredis
+      '@switchmaster/node-redis':
+        specifier: workspace:^
+        version: link:../../packages/node-redis
+      '@switchmaster/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
+      commander:
+        specifier: 'catalog:'
+        version: 14.0.3
+      ioredis:
+        specifier: 'catalog:'
+        version: 6.2.0(supports-color@8.1.1)
+      redis:
+        specifier: 'catalog:'
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+    devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
+
   apps/install:
     dependencies:
       '@rollup/plugin-commonjs':

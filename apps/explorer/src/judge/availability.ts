@@ -1,0 +1,108 @@
+// Nothing hangs, and nothing fails or closes without a reason.
+
+import { endsConnection } from '../programs/compile.ts';
+import { masterTimeoutMs } from '../programs/scenario.ts';
+import { errorOf, isList } from '../resp.ts';
+import type { Call, Moment } from '../transcript.ts';
+import { transientRefusal } from '../world/facts.ts';
+import { blame, ownErrorOf, serverErrorOf, type Outcome, type Rule } from './outcome.ts';
+
+/** How long node-redis' `quit()` waits for the end of a hold. */
+const quitTimeoutMs = 2000;
+
+const nothingIsThrown: Rule = ({ transcript: { complaints } }) => {
+  const [detail] = complaints;
+  return detail === undefined ? undefined : { rule: detail.replace(/(: [^\n]{0,30})[^]*/, '$1'), detail };
+};
+
+const nothingHangs: Rule = ({ isComplete, calls }) => {
+  if (isComplete) return undefined;
+  const waiting = calls.find(({ answer }) => !answer);
+  return blame(waiting, (name) => `no reply to ${name}`) ?? { rule: 'the client never became ready' };
+};
+
+const closesForAReason: Rule = (outcome) => {
+  const { closed } = outcome.transcript;
+  return closed && !mayClose(outcome, closed) ? { rule: 'the stream closed' } : undefined;
+};
+
+function mayClose(outcome: Outcome, closed: Moment): boolean {
+  const { scenario, facts, world } = outcome;
+  const { inFlight, reconnect } = scenario.options;
+  if (endsConnection(scenario.program)) return true;
+  const isDisturbed = facts.disturbedAt <= closed.step;
+  if (inFlight === 'close') return isDisturbed || hasTimedOut(outcome, closed);
+  // A server that refuses to restore the session ends it.
+  if (facts.refusals.size > 0 && (isDisturbed || hasTimedOut(outcome, closed))) return true;
+  // A demotion closes the connections that are blocked.
+  return !reconnect && (facts.losses.length > 0 || world.nodes.some(({ state }) => state === 'demoted'));
+}
+
+/** Whether a command had waited for a documented timeout by then. */
+export function hasTimedOut({ scenario: { client, options }, calls }: Outcome, then: Moment): boolean {
+  const waitedFor = (timeoutMs: number, { sentAt, answer }: Call): boolean =>
+    sentAt !== undefined && Math.min(answer?.now ?? Infinity, then.now) - sentAt.now >= timeoutMs;
+  if (options.masterTimeout) return calls.some((call) => waitedFor(masterTimeoutMs, call));
+  const quit = client === 'node-redis' && calls.find(({ command }) => command.name === 'QUIT');
+  return Boolean(quit && waitedFor(quitTimeoutMs, quit));
+}
+
+const failsForAReason: Rule = (outcome) =>
+  blame(
+    outcome.calls.find((call) => ownErrorOf(call.answer?.reply) !== undefined && !mayFail(outcome, call)),
+    (name) => `${name} failed without a reason`,
+  );
+
+function mayFail(outcome: Outcome, call: Call): boolean {
+  const { scenario, facts } = outcome;
+  const { answer, command, isProbe } = call;
+  const isUnconfirmed = scenario.options.durable === true && (facts.hasFailedWait || facts.refusals.size > 0);
+  if (!answer || isUnconfirmed) return true;
+  if (isProbe) return false;
+  if (hasTimedOut(outcome, answer) || facts.losses.some((step) => step <= answer.step)) return true;
+  const failsAsGroup = scenario.client === 'node-redis' && scenario.options.pipelines === true;
+  if (failsAsGroup && transientRefusal.test(errorOf(answer.reply) ?? '')) return true;
+  if (facts.disturbedAt > answer.step) return false;
+  // A planned failover may fail only those writes that were sent to the former master.
+  if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
+  const recipient = facts.recipients.get(command.tag);
+  return (recipient !== undefined && recipient !== outcome.world.master) || hasDemotion(outcome);
+}
+
+/** The client can take the connection that a demotion closes for a lost one. */
+function hasDemotion({ world }: Outcome): boolean {
+  return world.nodes.some(({ state }) => state === 'demoted');
+}
+
+const holdsTraffic: Rule = ({ calls, facts }) =>
+  blame(
+    calls.find(({ command: { tag } }) => tag !== undefined && facts.sentDuringHold.includes(tag)),
+    (name) => `${name} was sent during a hold`,
+  );
+
+/** What a former master or a replica refuses goes to the master, and so does what a new master cannot accept yet. */
+const hidesRefusals: Rule = ({ calls, facts }) => {
+  for (const call of calls) {
+    const { reply = null, lackedReplicas } = call.answer ?? {};
+    for (const error of isList(reply) ? reply.map(serverErrorOf) : [serverErrorOf(reply)]) {
+      if (error === undefined) continue;
+      const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
+      if (former) return blame(call, () => `${former} from a former master reached the client`);
+      const code = transientRefusal.exec(error)?.[1];
+      if (code && !facts.refusals.has(code))
+        return blame(call, () => `${code} from a replica reached the client`);
+      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply))
+        return blame(call, () => 'NOREPLICAS from a new master reached the client');
+    }
+  }
+  return undefined;
+};
+
+export const availabilityRules: readonly Rule[] = [
+  nothingIsThrown,
+  nothingHangs,
+  closesForAReason,
+  failsForAReason,
+  holdsTraffic,
+  hidesRefusals,
+];

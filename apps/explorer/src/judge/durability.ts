@@ -1,0 +1,53 @@
+// `durable` and WAIT confirm only what a replica has.
+
+import type { Call } from '../transcript.ts';
+import { tagsIn } from '../world/facts.ts';
+import { blame, ownErrorOf, type Outcome, type Rule } from './outcome.ts';
+
+function isAcknowledged({ command, result }: Call): boolean {
+  return command.tag !== undefined && command.name !== 'PUBLISH' && typeof result?.reply === 'number';
+}
+
+function isConfirmed({ world }: Outcome, { command }: Call, step: number): boolean {
+  const confirmed = world.nodes.flatMap(({ log }) => log.filter(({ confirmedAt }) => confirmedAt <= step));
+  return tagsIn(confirmed).includes(command.tag ?? '');
+}
+
+const durableWritesAreReplicated: Rule = (outcome) => {
+  if (!outcome.scenario.options.durable) return undefined;
+  return blame(
+    outcome.calls.find((call) => isAcknowledged(call) && !isConfirmed(outcome, call, call.result?.step ?? 0)),
+    (name) => `durable acknowledged ${name} that no replica has`,
+  );
+};
+
+const waitCountsReplicas: Rule = (outcome) => {
+  for (const [at, wait] of outcome.calls.entries()) {
+    const { reply, step = 0 } = wait.answer ?? {};
+    if (wait.command.name !== 'WAIT' || typeof reply !== 'number' || reply === 0) continue;
+    const earlier = outcome.calls.slice(0, at);
+    const missing = earlier.find(
+      (write, index) =>
+        isAcknowledged(write) &&
+        !isConfirmed(outcome, write, step) &&
+        !isBeyondLimit(outcome, write, earlier.slice(index + 1), wait),
+    );
+    if (missing) return blame(missing, (name) => `WAIT confirmed ${name} that no replica has`);
+  }
+  return undefined;
+};
+
+/** The documented limit: after a loss, a WAIT covers the earlier writes only until the client writes or waits again. */
+function isBeyondLimit({ facts }: Outcome, write: Call, between: readonly Call[], wait: Call): boolean {
+  const waitSentAt = wait.sentAt?.step ?? 0;
+  const endsCover = ({ command, sentAt, answer }: Call, loss: number): boolean =>
+    /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(command.name) &&
+    (answer?.step ?? 0) > loss &&
+    (command.name === 'WAIT' || (sentAt?.step ?? 0) > loss || !ownErrorOf(answer?.reply));
+  return (
+    (write.result?.step ?? 0) < waitSentAt &&
+    facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
+  );
+}
+
+export const durabilityRules: readonly Rule[] = [durableWritesAreReplicated, waitCountsReplicas];

@@ -1,0 +1,95 @@
+import { commandOf, type Command } from '../programs/compile.ts';
+import { errorOf, isList } from '../resp.ts';
+import { hidden, type Call } from '../transcript.ts';
+import { transientRefusal } from '../world/facts.ts';
+import { hasTimedOut } from './availability.ts';
+import { ownErrorOf, serverErrorOf, type Outcome } from './outcome.ts';
+
+/** A command for the reference server. If there is a `call`, the two replies must be alike. */
+export interface Step {
+  readonly command: Command;
+  readonly call?: Call;
+}
+
+type Choice = readonly Step[];
+
+/** Has no effect, except that it aborts an open transaction. */
+const invalid: Step = { command: commandOf('GET') };
+const discard: Step = { command: commandOf('DISCARD') };
+/** Can be queued, and fails when it runs. */
+const failing: Step = { command: commandOf('LSET none 0 x') };
+
+const blockingTimeoutMs = 1000;
+
+/** Yields each sequence of commands that a single server may have run, given the errors that the client got. */
+export function explanations(outcome: Outcome): Iterable<Step[]> {
+  const { client, options } = outcome.scenario;
+  const handshake = client !== 'stream' && options.resp3 ? [{ command: commandOf('HELLO 3') }] : [];
+  return product([[handshake], ...outcome.calls.map((call) => choicesFor(outcome, call))]);
+}
+
+function* product(choices: readonly (readonly Choice[])[]): Iterable<Step[]> {
+  const count = choices.reduce((total, { length }) => total * length, 1);
+  for (let number = 0; number < count; number++) {
+    const steps: Step[] = [];
+    let rest = number;
+    for (const options of choices) {
+      steps.push(...(options[rest % options.length] ?? []));
+      rest = Math.floor(rest / options.length);
+    }
+    yield steps;
+  }
+}
+
+function choicesFor(outcome: Outcome, call: Call): Choice[] {
+  const { command, answer } = call;
+  const unseen = [{ command }];
+  const skipped = [command.name === 'EXEC' ? discard : invalid];
+  if (!answer)
+    return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
+  if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
+  if (wasRefused(outcome, call)) return [answer === call.result ? skipped : [failing]];
+  if (answer.reply === hidden) return [unseen];
+  return mayBeCancelled(outcome, call) ? [[{ command, call }], skipped] : [[{ command, call }]];
+}
+
+function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {
+  const { name } = call.command;
+  if (name === 'DISCARD') return [unseen];
+  if (name !== 'MULTI') return outcome.isInDoubt(call) ? [unseen, skipped] : [skipped];
+  // The commands that were sent before the client saw the error belong to the transaction, and must not run alone.
+  const next = outcome.calls[outcome.calls.indexOf(call) + 1];
+  const isFollowed = (next?.sentAt?.step ?? Infinity) < (call.answer?.step ?? 0);
+  return [...(outcome.isInDoubt(call) ? [unseen] : []), [...unseen, invalid], ...(isFollowed ? [] : [[]])];
+}
+
+function hasEffect({ name, tag }: Command): boolean {
+  return tag !== undefined || /BLMOVE|EXEC|SELECT|AUTH/.test(name);
+}
+
+/** Whether the closed stream claims that the command has not run. */
+function isUnsent(outcome: Outcome, call: Call): boolean {
+  const { calls, transcript } = outcome;
+  return (
+    calls.indexOf(call) >= calls.length - (transcript.closed?.unsent ?? 0) && !outcome.endOfTransaction(call)
+  );
+}
+
+/** Whether a master refused the command for a reason that the reference server does not have. */
+function wasRefused({ facts }: Outcome, { result }: Call): boolean {
+  const error = serverErrorOf(result?.reply) ?? '';
+  return transientRefusal.test(error) || (error.startsWith('NOSCRIPT') && facts.hasRefusedScript);
+}
+
+/** Whether the reply is one of the documented ways to say that a command was not run. */
+function mayBeCancelled(outcome: Outcome, { command: { name }, sentAt, answer }: Call): boolean {
+  if (!answer || isList(answer.reply)) return false;
+  const { calls, facts } = outcome;
+  if (name === 'WAIT') return answer.reply === 0 && facts.losses.some((step) => step <= answer.step);
+  if (name === 'BLMOVE') return !answer.reply && answer.now - (sentAt?.now ?? 0) > blockingTimeoutMs;
+  if (name !== 'EXEC') return false;
+  // A server may have refused a queued command whose reply the application did not see.
+  if (errorOf(answer.reply)) return facts.refusals.size > 0;
+  const hasReconnected = facts.disturbedAt <= answer.step || hasTimedOut(outcome, answer);
+  return hasReconnected && calls.some(({ command }) => command.name === 'WATCH');
+}

@@ -1,0 +1,88 @@
+// Nothing runs twice or in the wrong place, and nothing is skipped.
+
+import { endsConnection } from '../programs/compile.ts';
+import { isList } from '../resp.ts';
+import { members } from '../servers/fixtures.ts';
+import { pageOf, type Call } from '../transcript.ts';
+import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
+
+const writesRunOnce: Rule = (outcome) => {
+  if (outcome.scenario.options.inFlight === 'resend') return undefined;
+  const repeated = outcome.calls.find((call) => outcome.timesRun(call) > 1);
+  return blame(repeated, (name) => `${name} ran twice`);
+};
+
+const writesGoToMasters: Rule = ({ world }) =>
+  world.nodes.some(({ isReplica, log }) => isReplica && log.length > 0)
+    ? { rule: 'a write was sent to a replica' }
+    : undefined;
+
+const errorsAreHonest: Rule = (outcome) =>
+  blame(
+    outcome.calls.find(
+      (call) => ownErrorOf(call.answer?.reply) && !outcome.isInDoubt(call) && outcome.timesRun(call) > 0,
+    ),
+    () => 'a write ran, but its error is not IN_DOUBT',
+  );
+
+const readsKeepTheirPlace: Rule = (outcome) => {
+  const { calls, scenario } = outcome;
+  // A resent write may have run before the resent read, and then have been lost or refused.
+  const isResent = ({ command }: Call): boolean =>
+    scenario.options.inFlight === 'resend' &&
+    outcome.facts.disturbedAt < Infinity &&
+    command.tag !== undefined;
+  const seesLater = ({ result }: Call, at: number): boolean => {
+    const reply = result?.reply;
+    if (!isList(reply)) return false;
+    return calls.slice(at + 1).some((later) => reply.includes(later.command.tag ?? '') && !isResent(later));
+  };
+  return blame(calls.find(seesLater), () => 'a read saw a later write');
+};
+
+/** The proxy's clients assume that an open connection has lost nothing. */
+const closesAfterLoss: Rule = ({ scenario, transcript, calls, lost }) => {
+  if (scenario.options.inFlight !== 'close' || transcript.closed || endsConnection(scenario.program))
+    return undefined;
+  const isLost = ({ command, result }: Call): boolean =>
+    typeof result?.reply === 'number' && command.name !== 'PUBLISH' && lost.includes(command.tag ?? '');
+  return blame(calls.find(isLost), () => 'the stream stayed open after a write was lost');
+};
+
+const itemsAreAccountedFor: Rule = ({ scenario, calls, facts, world }) => {
+  if (!scenario.faults.includes('item') || facts.lostEntries.length > 0) return undefined;
+  const replies = calls
+    .filter(({ command }) => command.line.startsWith('BLMOVE empty'))
+    .map(({ result }) => result?.reply);
+  const taken = dataOf(world).filter((line) => line.includes('empty got')).length;
+  if (replies.filter((reply) => reply === 'fed').length > taken)
+    return { rule: 'an item was returned but not taken' };
+  const isEmptyHanded = replies.every((reply) => reply === false || reply === null);
+  return isEmptyHanded && taken > 0 && scenario.options.inFlight !== 'resend'
+    ? { rule: 'an item was taken but not returned' }
+    : undefined;
+};
+
+const scansAreComplete: Rule = ({ calls }) => {
+  const seenBy = (call: Call | undefined): string[] =>
+    call ? [...seenBy(call.previousPage), ...(pageOf(call)?.members ?? [])] : [];
+  const skips = (call: Call): boolean =>
+    pageOf(call)?.cursor === '0' && new Set(seenBy(call)).size < members.length;
+  return blame(calls.find(skips), () => 'a scan skipped members');
+};
+
+const messagesArriveOnce: Rule = ({ transcript: { messages } }) => {
+  const detail = messages.find((message, at) => !/ t\d+$/.test(message) && messages.indexOf(message) < at);
+  return detail === undefined ? undefined : { rule: 'a message arrived twice', detail };
+};
+
+export const safetyRules: readonly Rule[] = [
+  writesRunOnce,
+  writesGoToMasters,
+  errorsAreHonest,
+  readsKeepTheirPlace,
+  closesAfterLoss,
+  itemsAreAccountedFor,
+  scansAreComplete,
+  messagesArriveOnce,
+];

@@ -1,0 +1,71 @@
+import { errorOf, isList, type Value } from '../resp.ts';
+import { queuedBefore, type Call } from '../transcript.ts';
+import { transientRefusal } from '../world/facts.ts';
+import { ownErrorOf, type Outcome } from './outcome.ts';
+
+/** Reduces replies and data to the part that must be the same as on the reference server. */
+export class Shapes {
+  readonly #outcome: Outcome;
+  /** The writes that a failover has lost, or that were resent on request. */
+  readonly #uncertainTags: readonly Value[];
+  /** Whether each write ran exactly once, so that lengths and positions are known. */
+  readonly #isExact: boolean;
+  /** Whether only this client has written. */
+  readonly #isAlone: boolean;
+
+  constructor(outcome: Outcome) {
+    const { scenario, facts, ran, lost } = outcome;
+    const mayResend = scenario.options.inFlight === 'resend' && facts.disturbedAt < Infinity;
+    this.#outcome = outcome;
+    this.#uncertainTags = [...lost, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
+    this.#isExact = facts.lostEntries.length === 0 && !mayResend;
+    this.#isAlone = !scenario.faults.includes('item');
+  }
+
+  /** `calls` are those of the run to which `call` belongs. */
+  ofReply(calls: readonly Call[], call: Call): string {
+    const { command, answer } = call;
+    const reply = answer?.reply ?? null;
+    if (command.name !== 'EXEC' || !isList(reply)) return JSON.stringify(this.#of(reply, command.name));
+    const queued = queuedBefore(calls, call);
+    return JSON.stringify(reply.map((item, at) => this.#of(item, queued[at]?.command.name)));
+  }
+
+  ofData(lines: readonly string[]): string {
+    const isCertain = (line: string): boolean =>
+      !this.#uncertainTags.includes(line.slice(line.lastIndexOf(' ') + 1)) &&
+      !line.includes('empty') &&
+      (this.#isExact || !line.includes('taken'));
+    return lines.filter(isCertain).join('\n');
+  }
+
+  #of(value: Value, name: string = ''): Value {
+    const { client } = this.#outcome.scenario;
+    const error = errorOf(value);
+    // node-redis reports the error of the queued command that aborted a transaction.
+    if (error !== undefined) return client === 'node-redis' && name === 'EXEC' ? 'error' : this.#code(error);
+    if (value === 'QUEUED') return value;
+    if (name === 'SSCAN' || (name.endsWith('SUBSCRIBE') && client !== 'stream')) return 'done';
+    if (name === 'BLMOVE' && !(this.#isExact && this.#isAlone)) return 'item';
+    if (isList(value)) return this.#ofList(value, name);
+    if (typeof value === 'number')
+      return this.#isExact && name !== 'WAIT' && name !== 'PUBLISH' ? value : 'count';
+    return value === false && (client !== 'stream' || name === 'EXEC' || name === 'BLMOVE') ? null : value;
+  }
+
+  #code(error: string): string {
+    const isRefusal =
+      transientRefusal.test(error) || (error.startsWith('NOSCRIPT') && this.#outcome.facts.hasRefusedScript);
+    return isRefusal ? 'ERR' : error.slice(0, error.indexOf(' '));
+  }
+
+  #ofList(list: readonly Value[], name: string): Value {
+    if (name === 'HELLO') return list[list.indexOf('proto') + 1] ?? null;
+    if (name !== 'SCAN')
+      return list.filter((item) => !this.#uncertainTags.includes(item)).map((item) => this.#of(item));
+    const isSettled = this.#outcome.calls.every(({ answer }) => answer && !ownErrorOf(answer.reply));
+    return this.#isExact && this.#isAlone && isSettled
+      ? [list[0] ?? null, (list[1] as string[]).toSorted()]
+      : 'keys';
+  }
+}

@@ -1,0 +1,48 @@
+export const clientNames = ['stream', 'ioredis', 'node-redis'] as const;
+export type ClientName = (typeof clientNames)[number];
+
+/**
+ * - `reconnect`, `masterTimeout`, `durable`, `readReplicas`, `resp3`: options of the client.
+ * - `pipelines`: a library sends each group as a pipeline.
+ * - `halfWrites`: the last command of each group reaches the stream in two writes.
+ * - `cold`: faults can begin before the first connection.
+ * - `warned`: a sentinel has announced a failover.
+ * - `noAcks`: no replica confirms a write.
+ * - `slowReplica`: the replica that serves reads is behind, but by less than `afterWriteMs`.
+ */
+export type Flag =
+  | 'reconnect'
+  | 'masterTimeout'
+  | 'durable'
+  | 'readReplicas'
+  | 'resp3'
+  | 'pipelines'
+  | 'halfWrites'
+  | 'cold'
+  | 'warned'
+  | 'noAcks'
+  | 'slowReplica';
+
+export interface Options extends Readonly<Partial<Record<Flag, boolean>>> {
+  readonly inFlight: 'reject' | 'resend' | 'close';
+  /** Which of several possible steps comes next. A number seeds a random choice. */
+  readonly order: 'server first' | 'replies first' | number;
+  /** Where each message is cut in two. `merge` delivers all waiting messages at once. */
+  readonly split?: 'merge' | 'first' | 'middle' | 'last' | undefined;
+}
+
+export interface Scenario {
+  readonly client: ClientName;
+  /** See `compile()`. */
+  readonly program: string;
+  readonly options: Options;
+  readonly faults: readonly string[];
+}
+
+/** Determines a run completely. */
+export interface Schedule extends Scenario {
+  /** How many steps pass before each phase of the faults. */
+  readonly gaps: readonly number[];
+}
+
+export const masterTimeoutMs = 200;

@@ -1,0 +1,144 @@
+import type { Client, ClientFactory } from './clients/client.ts';
+import { pauseMs, type Group } from './programs/compile.ts';
+import { Random } from './random.ts';
+import { clock } from './time.ts';
+import { Transcript } from './transcript.ts';
+import type { Phase } from './world/faults.ts';
+import type { Action, World } from './world/world.ts';
+
+export interface NamedPhase {
+  readonly name: string;
+  readonly act: Phase;
+}
+
+export interface Plan {
+  readonly groups: readonly Group[];
+  readonly phases: readonly NamedPhase[];
+  readonly gaps: readonly number[];
+}
+
+const maxSteps = 2000;
+/** The longest time before the next phase of a fault, and before the probe. */
+const maxGapMs = 3000;
+/** A client that has not finished this long after the last phase hangs. */
+const maxRecoveryMs = 30_000;
+
+/** Runs a program through one schedule. */
+export class Run {
+  readonly world: World;
+  readonly transcript: Transcript;
+  /** The actual gaps. One is shorter than planned if nothing else could happen. */
+  readonly gaps: number[] = [];
+  readonly #plan: Plan;
+  readonly #client: Client;
+  readonly #random: Random;
+  #sentGroups = 0;
+  #writes: (() => void)[] = [];
+  #pause: 'none' | 'running' | 'over' = 'none';
+  #steps = 0;
+  #lastPhaseAt = clock.now;
+
+  constructor(world: World, createClient: ClientFactory, plan: Plan) {
+    this.world = world;
+    this.transcript = new Transcript(world);
+    this.#plan = plan;
+    this.#client = createClient(world, this.transcript);
+    this.#random = new Random(Number(world.options.order));
+  }
+
+  /** Whether the program has run to its end, or to the end of the stream. */
+  get isComplete(): boolean {
+    const { closed, pending } = this.transcript;
+    return closed !== undefined || (pending === 0 && !this.#nextGroup && this.#writes.length === 0);
+  }
+
+  async execute(): Promise<void> {
+    const { world } = this;
+    await world.perform(() => {});
+    for (let action = this.#next(); action && world.step < maxSteps; action = this.#next())
+      await world.perform(action);
+    if (this.transcript.calls.some(({ command }) => command.name.endsWith('SUBSCRIBE'))) {
+      for (const channel of ['a', 'b'])
+        await world.perform(() => world.master.run(`PUBLISH ${channel} probe`));
+      await this.#drain(0);
+    }
+    this.transcript.isOver = true;
+  }
+
+  /** Ends the client, and runs what it has scheduled, so that nothing of it is left for the next schedule. */
+  async close(): Promise<void> {
+    await this.world.perform(() => this.#client.destroy());
+    for (let left = maxSteps; clock.immediates.size > 0 && left > 0; left--)
+      await this.world.perform(() => clock.runImmediates());
+  }
+
+  get #nextGroup(): Group | undefined {
+    return this.#plan.groups[this.#sentGroups];
+  }
+
+  #next(): Action | undefined {
+    const phase = this.#plan.phases[this.gaps.length];
+    const action = this.#nextAction(phase !== undefined);
+    const isCounted = this.world.options.cold === true || this.#sentGroups > 1;
+    if (phase && (!action || (isCounted && this.#steps >= (this.#plan.gaps[this.gaps.length] ?? 0))))
+      return () => this.#begin(phase);
+    if (isCounted) this.#steps++;
+    return action;
+  }
+
+  #nextAction(hasPhase: boolean): Action | undefined {
+    const { world } = this;
+    const actions = world.actions();
+    if (this.#mayWrite()) actions.unshift(this.#write);
+    if (actions.length > 0) return this.#choose(actions);
+    const isIdle = this.transcript.pending === 0 && this.#client.isReady && this.#pause !== 'running';
+    const timer = world.timer(this.#lastPhaseAt + (hasPhase || isIdle ? maxGapMs : maxRecoveryMs));
+    if (this.transcript.closed || timer || hasPhase) return timer;
+    return isIdle && this.#nextGroup ? this.#write : undefined;
+  }
+
+  #choose(actions: readonly Action[]): Action | undefined {
+    const { order } = this.world.options;
+    return typeof order === 'number'
+      ? this.#random.pick(actions)
+      : actions.at(order === 'server first' ? 0 : -1);
+  }
+
+  #mayWrite(): boolean {
+    if (!this.#client.isReady || this.transcript.closed) return false;
+    const when = this.#nextGroup?.when;
+    if (this.#writes.length > 0 || when === '&') return true;
+    if (this.transcript.pending > 0) return false;
+    if (when === '~' && this.#pause === 'none') {
+      this.#pause = 'running';
+      clock.after(pauseMs, () => (this.#pause = 'over'));
+    }
+    return when === ';' || (when === '~' && this.#pause === 'over');
+  }
+
+  readonly #write = (): void => {
+    const group = this.#writes.length === 0 && this.#nextGroup;
+    if (group) {
+      const calls = group.commands.map((command) => this.transcript.prepare(command, group.when === '!'));
+      this.#writes = this.#client.writesFor(calls);
+      this.#sentGroups++;
+      this.#pause = 'none';
+    }
+    this.#writes.shift()?.();
+  };
+
+  #begin({ name, act }: NamedPhase): Promise<void> | void {
+    this.world.trace?.(`FAULT ${name}`);
+    this.gaps.push(this.#steps);
+    this.#steps = 0;
+    this.#lastPhaseAt = clock.now;
+    return act(this.world);
+  }
+
+  async #drain(durationMs: number): Promise<void> {
+    const { world } = this;
+    const limit = clock.now + durationMs;
+    const next = (): Action | undefined => world.actions()[0] ?? world.timer(limit);
+    for (let action = next(); action && world.step < maxSteps; action = next()) await world.perform(action);
+  }
+}

@@ -1,0 +1,99 @@
+import type { ClientFactory } from '../clients/client.ts';
+import { judge } from '../judge/judge.ts';
+import { Outcome, type Verdict } from '../judge/outcome.ts';
+import { Reference } from '../judge/reference.ts';
+import { compile } from '../programs/compile.ts';
+import type { ClientName, Scenario, Schedule } from '../programs/scenario.ts';
+import { Random } from '../random.ts';
+import { Run, type NamedPhase, type Plan } from '../run.ts';
+import type { Servers } from '../servers/servers.ts';
+import { poll } from '../time.ts';
+import { faults } from '../world/faults.ts';
+import { World } from '../world/world.ts';
+
+export interface Result {
+  readonly schedule: Schedule;
+  readonly verdict: Verdict | undefined;
+}
+
+/** A library is loaded only when it is needed, which takes a second or so. */
+const clients: Record<ClientName, () => Promise<{ create: ClientFactory }>> = {
+  stream: () => import('../clients/stream.ts'),
+  ioredis: () => import('../clients/ioredis.ts'),
+  'node-redis': () => import('../clients/node-redis.ts'),
+};
+
+/** Runs and judges schedules. */
+export class Explorer {
+  readonly #servers: Servers;
+  readonly #reference: Reference;
+  #complaints: string[] = [];
+
+  constructor(servers: Servers) {
+    this.#servers = servers;
+    this.#reference = new Reference(servers);
+    for (const event of ['uncaughtException', 'unhandledRejection'])
+      process.on(event, (error: Error) => this.#complaints.push(`${event}: ${error.stack}`));
+  }
+
+  async replay(schedule: Schedule, print?: (line: string) => void): Promise<Result> {
+    const { create } = await clients[schedule.client]();
+    const plan = { groups: compile(schedule), phases: phasesOf(schedule), gaps: schedule.gaps };
+    return await this.#check(schedule, create, plan, print);
+  }
+
+  /** Starts the first fault at every step of the program, `rounds` times. The later gaps are random. */
+  async *explore(scenario: Scenario, rounds: number): AsyncIterable<Result> {
+    const { create } = await clients[scenario.client]();
+    const [groups, phases] = [compile(scenario), phasesOf(scenario)];
+    const last = await this.#check(scenario, create, { groups, phases, gaps: [Infinity] });
+    yield last;
+    const random = new Random(scenario.program.length);
+    const seen = new Set([last.schedule.gaps.join()]);
+    const steps = (last.schedule.gaps[0] ?? -1) + 1;
+    for (let count = 0; count < rounds * steps; count++) {
+      const gaps = phases.map((_, at) => (at === 0 ? count % steps : randomGap(random)));
+      if (seen.has(gaps.join())) continue;
+      const result = await this.#check(scenario, create, { groups, phases, gaps });
+      const actual = result.schedule.gaps.join();
+      if (!seen.has(actual)) yield result;
+      seen.add(actual).add(gaps.join());
+    }
+  }
+
+  /** Frees the memory of what the servers have answered. */
+  forget(): void {
+    this.#servers.forget();
+    this.#reference.forget();
+  }
+
+  async #check(
+    scenario: Scenario,
+    create: ClientFactory,
+    plan: Plan,
+    print?: (line: string) => void,
+  ): Promise<Result> {
+    const world = new World(this.#servers, scenario.options, 'master', print);
+    const run = new Run(world, create, plan);
+    this.#complaints = run.transcript.complaints;
+    await run.execute();
+    const outcome = new Outcome(scenario, world, run.transcript, run.isComplete);
+    await run.close();
+    // Node.js reports an unhandled rejection only when there are no more ticks.
+    await poll();
+    return { schedule: { ...scenario, gaps: run.gaps }, verdict: await judge(outcome, this.#reference) };
+  }
+}
+
+/** Most gaps are short, because the narrow windows are right after another phase. */
+function randomGap(random: Random): number {
+  return Math.floor(random.next() ** 2 * 20);
+}
+
+function phasesOf(scenario: Scenario): NamedPhase[] {
+  return scenario.faults.flatMap((name) => {
+    const phases = faults[name];
+    if (!phases) throw new Error(`Unknown fault ${name}. Use one of ${Object.keys(faults).join(', ')}.`);
+    return phases.map((act, at) => ({ name: `${name}, phase ${at + 1} of ${phases.length}`, act }));
+  });
+}

@@ -1,0 +1,108 @@
+import type { Command } from './programs/compile.ts';
+import { errorOf, isList, type Args, type Value } from './resp.ts';
+import { clock } from './time.ts';
+import type { World } from './world/world.ts';
+
+/** The reply to a command in a transaction that a library sends as a whole. The application sees only that of `EXEC`. */
+export const hidden = '(hidden)';
+
+export interface Moment {
+  readonly step: number;
+  readonly now: number;
+}
+
+export interface Answer extends Moment {
+  readonly reply: Value;
+  /** Whether the master had just been promoted and lacked replicas. */
+  readonly lackedReplicas: boolean;
+}
+
+/** A command that the program has sent. */
+export interface Call {
+  readonly command: Command;
+  readonly args: Args;
+  readonly isProbe: boolean;
+  /** For `SSCAN`: the call whose cursor it continues. */
+  readonly previousPage: Call | undefined;
+  sentAt?: Moment;
+  answer?: Answer;
+  /** The answer, or for a queued command its part of the reply to `EXEC`. */
+  result?: Answer;
+}
+
+/** What the application has seen. */
+export class Transcript {
+  readonly calls: Call[] = [];
+  /** The Pub/Sub messages, such as `pmessage a news`. */
+  readonly messages: string[] = [];
+  readonly complaints: string[] = [];
+  /** Set when the stream has closed. `unsent` is its property of that name. */
+  closed: (Moment & { readonly unsent: number }) | undefined;
+  pending = 0;
+  isOver = false;
+  readonly #world: World;
+
+  constructor(world: World) {
+    this.#world = world;
+  }
+
+  prepare(command: Command, isProbe: boolean): Call {
+    if (command.name !== 'SSCAN') return { command, args: command.args, isProbe, previousPage: undefined };
+    const last = this.calls.findLast((call) => pageOf(call) !== undefined);
+    const cursor = (last && pageOf(last)?.cursor) ?? '0';
+    return {
+      command,
+      args: command.args.with(2, cursor),
+      isProbe,
+      previousPage: cursor === '0' ? undefined : last,
+    };
+  }
+
+  send(call: Call): void {
+    this.#world.trace?.(`    client sends ${call.command.line.replace('#', call.command.tag ?? '')}`);
+    if (call.command.name === 'end()') return;
+    call.sentAt = { step: this.#world.step, now: clock.now };
+    this.calls.push(call);
+    this.pending++;
+  }
+
+  answer(call: Call, reply: Value): void {
+    if (this.isOver) return;
+    const { step, resolver, trace } = this.#world;
+    trace?.(`    ${call.command.line} => ${JSON.stringify(reply).slice(0, 140)}`);
+    const answer = (call.answer = { reply, step, now: clock.now, lackedReplicas: resolver.lacksReplicas });
+    this.pending--;
+    if (reply !== 'QUEUED' && reply !== hidden) call.result = answer;
+    if (call.command.name !== 'EXEC' || !isList(reply)) return;
+    for (const [at, queued] of queuedBefore(this.calls, call).entries())
+      queued.result = { ...answer, reply: reply[at] ?? null };
+  }
+
+  message(kind: string, channel: string, payload: string): void {
+    this.#world.trace?.(`    ${kind} on ${channel}: ${payload}`);
+    if (!this.isOver) this.messages.push(`${kind} ${channel} ${payload}`);
+  }
+
+  close(unsent: number): void {
+    if (this.isOver) return;
+    this.#world.trace?.(`    closed, unsent: ${unsent}`);
+    this.closed = { step: this.#world.step, now: clock.now, unsent };
+  }
+}
+
+/** The commands whose results are the elements of the reply to `exec`. */
+export function queuedBefore(calls: readonly Call[], exec: Call): Call[] {
+  const earlier = calls.slice(0, calls.indexOf(exec));
+  const start = earlier.findLastIndex(
+    ({ command, answer }) => command.name === 'MULTI' && !errorOf(answer?.reply),
+  );
+  return earlier
+    .slice(start + 1)
+    .filter(({ answer }) => answer?.reply === 'QUEUED' || answer?.reply === hidden);
+}
+
+export function pageOf({ command, result }: Call): { cursor: string; members: Args } | undefined {
+  if (command.name !== 'SSCAN' || !isList(result?.reply)) return undefined;
+  const [cursor, members] = result.reply as [string, Args];
+  return { cursor, members };
+}

@@ -1,0 +1,137 @@
+import { clock } from '../time.ts';
+import type { Node } from './node.ts';
+import type { World } from './world.ts';
+
+export type Phase = (world: World) => Promise<void> | void;
+
+function together(...phases: readonly Phase[]): Phase {
+  return async (world) => {
+    for (const phase of phases) {
+      // A phase may not yield to the client unless it has to wait for a server.
+      const result = phase(world);
+      if (result) await result;
+    }
+  };
+}
+
+const hold: Phase = ({ resolver, stalledAt }) => resolver.hold('failover', stalledAt ?? clock.now);
+const release: Phase = ({ resolver }) => resolver.release();
+const promote: Phase = (world) => world.promote('all');
+const promoteLagging: Phase = (world) => world.promote('confirmed');
+const lose: Phase = (world) => world.lose();
+const drop: Phase = together(({ master }) => master.resetConnections(), lose);
+
+function move(lossless: boolean): Phase {
+  return ({ resolver, master }) => {
+    const at = performance.timeOrigin + clock.now;
+    const phases = { selectedAt: at - 100, heldAt: at - 50, promotedAt: at, movedAt: at };
+    resolver.move(master, { reason: 'promotion', phases, lossless });
+  };
+}
+
+const moveAfterOutage: Phase = ({ resolver, master }) => {
+  const at = performance.timeOrigin + clock.now;
+  resolver.move(master, { reason: 'promotion', phases: { downAt: at - 1000, movedAt: at }, lossless: false });
+};
+
+const moveAfterDemotion: Phase = ({ resolver, master }) => {
+  const at = performance.timeOrigin + clock.now;
+  resolver.hold('demoted');
+  resolver.move(master, { reason: 'demotion', phases: { heldAt: at, movedAt: at }, lossless: false });
+};
+
+/** The sentinels give up a promotion, and traffic returns to the former master. */
+const undo: Phase = (world) => {
+  const { master, nodes, resolver } = world;
+  const former = nodes.findLast((node) => node !== master && !node.isReplica) ?? master;
+  world.replace(former, master.inherited);
+  world.lose();
+  const phases = { movedAt: performance.timeOrigin + clock.now };
+  resolver.move(former, { reason: 'undone', phases, lossless: false });
+};
+
+const demote: Phase = (world) => {
+  const old = world.master;
+  old.state = 'demoted';
+  world.promote('all');
+  return old.apply({ kind: 'demote' });
+};
+
+function fail(state: Node['state']): Phase {
+  return (world) => {
+    world.master.state = state;
+    if (state === 'crashed') world.master.resetConnections();
+    world.lose();
+    world.resolver.publish();
+  };
+}
+
+/** The process is stopped while a whole failover passes. It then reads replies before the sentinels' events. */
+const stall: Phase = (world) => {
+  world.stalledAt = clock.now;
+  clock.now += 200;
+};
+const endStall: Phase = (world) => void (world.stalledAt = undefined);
+
+const slowReplies: Phase = ({ master }) => {
+  for (const connection of master.connections) {
+    connection.isSlow = true;
+    clock.after(300, () => (connection.isSlow = false));
+  }
+};
+
+const pause: Phase = ({ master }) => {
+  master.isPaused = true;
+  clock.after(800, () => (master.isPaused = false));
+};
+
+function refuse(refusal: Node['refusal']): Phase {
+  return ({ master }) => void (master.refusal = refusal);
+}
+
+function configure(setting: string): Phase {
+  return ({ master }) => master.run(`CONFIG SET ${setting}`);
+}
+
+function lackReplicas(isLacking: boolean): Phase {
+  return together(
+    configure(`min-replicas-to-write ${isLacking ? 2 : 0}`),
+    ({ resolver }) => void (resolver.lacksReplicas = isLacking),
+  );
+}
+
+function loadReplica(refusal: Node['refusal']): Phase {
+  return ({ replica }) => void (replica && (replica.refusal = refusal));
+}
+
+/** Each fault is a list of phases. A schedule says how many steps pass before each phase. */
+export const faults: Readonly<Record<string, readonly Phase[]>> = {
+  abort: [hold, release],
+  planned: [hold, promote, move(true)],
+  sudden: [together(hold, promote, move(true))],
+  stalled: [together(stall, promote), together(hold, move(true), endStall)],
+  switchover: [hold, demote, move(true)],
+  killed: [hold, together(drop, promote), move(true)],
+  lagging: [hold, promoteLagging, together(lose, move(false))],
+  undone: [together(hold, promote, move(true)), undo],
+  fewReplicas: [
+    together(hold, promote, lackReplicas(true), move(true)),
+    together(lackReplicas(false), release),
+  ],
+  demoted: [demote, together(lose, moveAfterDemotion)],
+  drop: [drop],
+  dropInHold: [hold, drop, release],
+  crash: [fail('crashed'), together(promoteLagging, moveAfterOutage)],
+  luckyCrash: [fail('crashed'), together(promote, moveAfterOutage)],
+  hang: [fail('hung'), together(promoteLagging, moveAfterOutage)],
+  slowReplies: [slowReplies],
+  paused: [pause],
+  oom: [configure('maxmemory 1'), configure('maxmemory 0')],
+  noReplicas: [configure('min-replicas-to-write 2'), configure('min-replicas-to-write 0')],
+  busy: [refuse('BUSY'), refuse(undefined)],
+  loading: [together(drop, refuse('LOADING')), refuse(undefined)],
+  dropReplica: [({ replica }) => replica?.resetConnections()],
+  loadingReplica: [loadReplica('LOADING'), loadReplica(undefined)],
+  message: [({ master, step }) => master.run(`PUBLISH a news${step}`)],
+  item: [({ master }) => master.run('RPUSH empty fed')],
+};

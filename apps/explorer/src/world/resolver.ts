@@ -1,0 +1,173 @@
+import { EventEmitter } from 'node:events';
+import type {
+  ConnectOptions,
+  FailoverPhases,
+  Follower,
+  HoldReason,
+  MoveReason,
+  NodeAddress,
+  Resolver,
+  TopologySnapshot,
+} from '@switchmaster/core';
+import type { Connection } from './connection.ts';
+import type { Node } from './node.ts';
+
+export interface Move {
+  readonly reason: MoveReason;
+  readonly phases: FailoverPhases;
+  readonly lossless: boolean;
+}
+
+interface Dial {
+  readonly options: ConnectOptions;
+  readonly accept: () => void;
+  readonly refuse: () => void;
+}
+
+type Listener = (event: unknown) => void;
+
+/** The part of `Resolver` that the engine and the adapters use. It reports only what a fault makes it report. */
+export class ScriptedResolver {
+  readonly name = 'explorer';
+  /** The master as the clients know it, which lags behind a promotion. */
+  announced: Node;
+  isHeld = false;
+  lacksReplicas = false;
+  readonly #open: (role: ConnectOptions['role']) => Connection;
+  readonly #events = new EventEmitter();
+  readonly #followers = new Set<Follower>();
+  readonly #dials = new Set<Dial>();
+  #safeUntil = Infinity;
+  #epoch = 0;
+  #isSuspecting = false;
+
+  constructor(master: Node, open: (role: ConnectOptions['role']) => Connection) {
+    this.announced = master;
+    this.#open = open;
+  }
+
+  get asResolver(): Resolver {
+    return this as unknown as Resolver;
+  }
+
+  /** `safeUntil` is the earliest time of the promotion, if one is to come. */
+  hold(reason: HoldReason, safeUntil: number = Infinity): void {
+    this.#safeUntil = safeUntil;
+    if (this.isHeld) return;
+    this.isHeld = true;
+    for (const follower of this.#currentFollowers()) follower.hold(reason);
+    this.publish();
+  }
+
+  release(): void {
+    if (this.isHeld) this.#endHold((follower) => follower.release('aborted'));
+  }
+
+  move(to: Node, { reason, phases, lossless }: Move): void {
+    const from = this.announced.address;
+    this.announced = to;
+    this.#epoch++;
+    this.#endHold((follower) => follower.move(to.address, reason));
+    const { name, configEpoch } = this.topology;
+    this.#events.emit('switch', { name, from, to: to.address, reason, configEpoch, phases, lossless });
+  }
+
+  publish(): void {
+    this.#events.emit('topology', this.topology);
+  }
+
+  /** Adds what the resolver can do next: end a connection attempt, or react to a refused write. */
+  addActions(actions: (() => void)[]): void {
+    if (this.#isSuspecting && this.lacksReplicas && !this.isHeld)
+      actions.push(() => this.hold('few-replicas'));
+    for (const { options, accept, refuse } of this.#dials) {
+      if (options.role === 'replica' || this.#isVerified) actions.push(accept);
+      else if (options.attempt && this.announced.state === 'crashed') actions.push(refuse);
+    }
+  }
+
+  get topology(): TopologySnapshot {
+    return {
+      name: this.name,
+      phase: this.isHeld ? 'holding' : 'following',
+      master: this.announced.address,
+      verified: this.#isVerified,
+      lacksReplicas: this.lacksReplicas,
+      configEpoch: this.#epoch,
+      replicas: [],
+      sentinels: [{}],
+    } as unknown as TopologySnapshot;
+  }
+
+  on(name: string, listener: Listener): () => void {
+    this.#events.on(name, listener);
+    return () => this.off(name, listener);
+  }
+
+  off(name: string, listener: Listener): void {
+    this.#events.off(name, listener);
+  }
+
+  follow(follower: Follower): () => void {
+    let isActive = true;
+    queueMicrotask(() => {
+      if (isActive) this.#followers.add(follower);
+      if (isActive && this.isHeld) follower.hold('failover');
+    });
+    return () => {
+      isActive = false;
+      this.#followers.delete(follower);
+    };
+  }
+
+  connect(options: ConnectOptions = {}): Promise<Connection> {
+    return new Promise((resolve, reject) => {
+      const dial: Dial = {
+        options,
+        accept: () => void (this.#dials.delete(dial) && resolve(this.#open(options.role))),
+        refuse: () => void (this.#dials.delete(dial) && reject(new Error('There is no master.'))),
+      };
+      this.#dials.add(dial);
+      options.signal?.addEventListener('abort', dial.refuse);
+    });
+  }
+
+  suspect(): void {
+    this.#isSuspecting = this.lacksReplicas;
+  }
+
+  diagnose(): undefined {}
+
+  replicas(): [] {
+    return [];
+  }
+
+  mapAddress(address: NodeAddress): NodeAddress {
+    return address;
+  }
+
+  get #isVerified(): boolean {
+    return !this.isHeld && this.announced.state === 'up';
+  }
+
+  #endHold(notify: (follower: Follower) => void): void {
+    this.isHeld = false;
+    this.#safeUntil = Infinity;
+    for (const follower of this.#currentFollowers()) notify(follower);
+    this.publish();
+  }
+
+  *#currentFollowers(): Iterable<Follower> {
+    for (const follower of [...this.#followers]) if (this.#followers.has(follower)) yield follower;
+  }
+
+  // These keys are what copies of core in one process use to recognize and query each other's resolvers.
+  static {
+    Object.assign(this.prototype, {
+      [Symbol.for('switchmaster.resolver')]: true,
+      [Symbol.for('switchmaster.safe-until')](this: ScriptedResolver): number {
+        return performance.timeOrigin + this.#safeUntil;
+      },
+    });
+  }
+}

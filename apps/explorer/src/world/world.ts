@@ -1,0 +1,137 @@
+import type { Options } from '../programs/scenario.ts';
+import type { Servers, Use } from '../servers/servers.ts';
+import { clock, settle } from '../time.ts';
+import { Connection } from './connection.ts';
+import { Facts } from './facts.ts';
+import { Node, type NodeOptions } from './node.ts';
+import { ScriptedResolver } from './resolver.ts';
+
+export type Action = () => Promise<void> | void;
+
+/** How far the replica is behind with the option `slowReplica`. */
+export const replicaLagMs = 50;
+
+/** A deployment in which nothing happens by itself. */
+export class World {
+  readonly servers: Servers;
+  readonly options: Options;
+  readonly resolver: ScriptedResolver;
+  readonly facts: Facts = new Facts();
+  readonly nodes: Node[] = [];
+  /** Set if the steps are printed. */
+  readonly trace: ((text: string) => void) | undefined;
+  /** The node whose data survives. */
+  master: Node;
+  /** The replica that serves reads, once a client has connected to it. */
+  replica: Node | undefined;
+  step = 0;
+  /** While set, the event loop stays in its poll phase, which began at this time: no timer or immediate runs. */
+  stalledAt: number | undefined;
+  #masters = 0;
+
+  constructor(servers: Servers, options: Options, use: Use, print?: (line: string) => void) {
+    clock.restart();
+    this.servers = servers;
+    this.options = options;
+    this.trace = print && ((text) => print(`${`${this.step}`.padStart(3)} ${text}`));
+    this.master = this.#addMaster(use);
+    this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
+    // After the first event of a failover, the engine records replication offsets around its writes.
+    const lag: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.news'));
+    if (lag) Reflect.set(lag, 'alertUntil', options.warned ? Infinity : -Infinity);
+  }
+
+  open(role?: string): Connection {
+    return new Connection(this, role === 'replica' ? this.#readReplica() : this.resolver.announced);
+  }
+
+  async perform(action: Action): Promise<void> {
+    this.step++;
+    const result = action();
+    if (result) await result;
+    await settle();
+  }
+
+  /** What can happen next without time passing: first on the servers, last in the client. */
+  actions(): Action[] {
+    if (clock.immediates.size > 0 && this.stalledAt === undefined) return [() => clock.runImmediates()];
+    const actions: Action[] = [];
+    for (const { connections } of this.nodes) {
+      // A server runs the commands of an abandoned connection before those of its successor.
+      const first = connections.find(({ canExecute }) => canExecute);
+      if (first) actions.push(() => first.execute());
+    }
+    if (this.#canConfirm) actions.push(() => this.#confirm());
+    this.resolver.addActions(actions);
+    for (const { connections } of this.nodes)
+      for (const connection of connections)
+        if (connection.canDeliver) actions.push(() => connection.deliver());
+    return actions;
+  }
+
+  /** Returns an action that runs the next timer, if that is due before `limit`. */
+  timer(limit: number): Action | undefined {
+    const job = this.stalledAt === undefined ? clock.nextTimer(limit) : undefined;
+    if (!job) return undefined;
+    return () => {
+      this.trace?.(`${Math.max(0, Math.round(job.at - clock.now))} ms pass`);
+      job.run();
+    };
+  }
+
+  /** Promotes a replica that has all entries, or only the confirmed ones. The resolver does not know it yet. */
+  promote(kept: 'all' | 'confirmed'): void {
+    const from = this.master;
+    const offset =
+      kept === 'all'
+        ? from.log.length
+        : from.log.findLastIndex(({ confirmedAt }) => confirmedAt < Infinity) + 1;
+    this.replace(this.#addMaster(this.#masters % 2 ? 'successor' : 'master', { from, offset }), offset);
+  }
+
+  /** Makes `node` the master. It has the first `offset` entries of the current one. */
+  replace(node: Node, offset: number): void {
+    this.facts.lostEntries.push(...this.master.log.slice(offset));
+    this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
+    this.master = node;
+    // Sentinel closes the client connections of the replicas that it reconfigures.
+    this.replica?.resetConnections();
+    this.replica = undefined;
+  }
+
+  /** Records that the client may have lost a connection or acknowledged writes. */
+  lose(): void {
+    this.facts.losses.push(this.step);
+    this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
+  }
+
+  get #canConfirm(): boolean {
+    const { state, connections } = this.master;
+    return state === 'up' && !this.options.noAcks && connections.some((one) => one.isWaitingForReplicas);
+  }
+
+  #confirm(): Promise<void> | void {
+    const { log } = this.master;
+    this.trace?.(`a replica confirms ${log.length} entries`);
+    for (const entry of log) entry.confirmedAt = Math.min(entry.confirmedAt, this.step);
+    return this.master.apply({ kind: 'ack' });
+  }
+
+  #addMaster(use: Use, promotion?: NodeOptions['promotion']): Node {
+    return this.#add(use, {
+      name: String.fromCharCode(65 + this.#masters++),
+      ...(promotion && { promotion }),
+    });
+  }
+
+  #readReplica(): Node {
+    const replication = { from: this.master, lagMs: this.options.slowReplica ? replicaLagMs : 0 };
+    return (this.replica ??= this.#add('replica', { name: `r${this.master.name}`, replication }));
+  }
+
+  #add(use: Use, options: Omit<NodeOptions, 'recorder' | 'history'>): Node {
+    const node = new Node({ ...options, recorder: this.servers.recorders[use], history: this.servers.root });
+    this.nodes.push(node);
+    return node;
+  }
+}

@@ -1,0 +1,35 @@
+import { bundleProgram } from '@switchmaster/test-support/bundle';
+import { Program } from '@switchmaster/test-support/program';
+import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+
+// Each new reply takes several round trips to a server, which are slow on a busy machine.
+vi.setConfig({ testTimeout: 300_000 });
+
+const main = await bundleProgram('apps/explorer/src/main.ts');
+
+async function explore(...args: readonly string[]): Promise<{ code: unknown; output: string }> {
+  const program = new Program(main, args);
+  // SIGTERM lets the explorer stop its servers.
+  onTestFinished(async () => void (program.child.kill() && (await program.end())));
+  return { code: await program.end(), output: program.stdout + program.stderr };
+}
+
+describe.runIf(isRedis7OrLater)('the explorer', () => {
+  test('finds nothing with fixed seeds', async () => {
+    const { code, output } = await explore('--seed=2000', '--schedules=500', '--rounds=2');
+
+    expect(output).toMatch(/^500 schedules \(ioredis \d+, node-redis \d+, stream \d+\) .*: 0 findings\n$/);
+    expect(code).toBe(0);
+  });
+
+  test('replays a schedule step by step', async () => {
+    const options = { inFlight: 'reject', order: 'server first', reconnect: true };
+    const schedule = { client: 'stream', program: 'RPUSH log #', faults: ['drop'], gaps: [1], options };
+
+    const { code, output } = await explore('--replay', JSON.stringify(schedule));
+
+    expect(output).toMatch(/A0 runs RPUSH log t1\n.*FAULT drop[^]*IN_DOUBT[^]*No rule is broken/);
+    expect(code).toBe(0);
+  });
+});
