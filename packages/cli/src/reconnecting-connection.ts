@@ -66,9 +66,11 @@ export class ReconnectingConnection implements Disposable {
 }
 
 /** A sentinel applies a change in memory first, and replies with an error if it then cannot save it. */
+export class NotSavedError extends ReplyError {}
+
 function explainSaveError(error: unknown): unknown {
   if (!(error instanceof ReplyError) || !/Failed to save config/i.test(error.message)) return error;
-  return new ReplyError(
+  return new NotSavedError(
     'ERR sentinel.conf or its directory is read-only, or the disk is full. The change is active, but is lost when the sentinel restarts',
   );
 }

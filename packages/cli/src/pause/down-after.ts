@@ -1,4 +1,4 @@
-import type { ReconnectingConnection } from '../reconnecting-connection.ts';
+import { NotSavedError, type ReconnectingConnection } from '../reconnecting-connection.ts';
 import { type Row, toNumber, toRow } from '../replies.ts';
 import { originalDownAfter } from '../switchover/temporary-settings.ts';
 
@@ -88,5 +88,10 @@ async function set(
   parallelSyncs: number | undefined,
 ): Promise<void> {
   const extraArgs = parallelSyncs === undefined ? [] : ['parallel-syncs', parallelSyncs];
-  await sentinel.request('SENTINEL', 'SET', name, 'down-after-milliseconds', downAfterMs, ...extraArgs);
+  try {
+    await sentinel.request('SENTINEL', 'SET', name, 'down-after-milliseconds', downAfterMs, ...extraArgs);
+  } catch (error) {
+    // The settings are in effect until the sentinel restarts, which is enough for a temporary change.
+    if (!(error instanceof NotSavedError)) throw error;
+  }
 }

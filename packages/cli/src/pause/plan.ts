@@ -37,8 +37,8 @@ export function planPause(snapshot: Snapshot, minutes: number): PausePlan {
     // adds one minute.
     return { at: address, from, to: encode(minutes) === from ? encode(minutes + 1) : encode(minutes) };
   });
-  // A rollback skips sentinels on which `resume` was killed halfway, so they stay paused. Their previous value was
-  // temporary, and cannot be set again without the user's value that was stored with it.
+  // If `resume` was killed halfway, a sentinel's `from` is a temporary value. Writing it back would make it look like
+  // the user's own setting. So a rollback leaves such a sentinel paused.
   const rollback = changes
     .filter((_, i) => sentinels[i] && !savedSettings(sentinels[i].master))
     .map(({ at, from, to }) => ({ at, from: to, to: from }));

@@ -1,5 +1,6 @@
 import { sameAddress } from '@switchmaster/core';
 import type { ReconnectingConnection } from '../reconnecting-connection.ts';
+import { whileDetectingDownReplicas } from './down-replicas.ts';
 import { leadsFailover } from './promotion.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -8,7 +9,7 @@ import { pollUntil } from './poll.ts';
 /** Checks that the candidate is a master, the old master replicates it, and the sentinels can fail over again. */
 export async function verify(context: SwitchoverContext): Promise<string> {
   const { master, candidate, plan, limits } = context;
-  const deadline = performance.now() + limits.verifyMs;
+  let deadline = performance.now() + limits.verifyMs;
   const waitFor = async (what: string, check: () => Promise<boolean>): Promise<void> => {
     await pollUntil(async () => (await check()) || undefined, { deadline, intervalMs: 20, what });
   };
@@ -21,9 +22,14 @@ export async function verify(context: SwitchoverContext): Promise<string> {
       role.kind === 'replica' && role.of !== undefined && sameAddress(role.of, plan.candidate);
     return replicatesNewMaster && role.isLinkUp;
   });
-  await waitFor('the sentinels to finish the failover', async () => {
-    const ready = await Promise.all(context.sentinels.map((sentinel) => queryReadiness(sentinel, plan.name)));
-    return ready.every((state) => state !== 'busy') && ready.includes('ready');
+  await whileDetectingDownReplicas(context, async (detectionMs) => {
+    deadline += detectionMs;
+    await waitFor('the sentinels to finish the failover', async () => {
+      const ready = await Promise.all(
+        context.sentinels.map((sentinel) => queryReadiness(sentinel, plan.name)),
+      );
+      return ready.every((state) => state !== 'busy') && ready.includes('ready');
+    });
   });
   return `${master.label} replicates ${candidate.label}, and the sentinels can fail over again`;
 }

@@ -7,8 +7,9 @@ import { oldMasterWarnings } from './old-master-warnings.ts';
 
 /**
  * Promotes `target` with `REPLICAOF`, and points the sentinels at it. This is the last resort, because the sentinels
- * drop every node that is down from their lists. The returned `text` is appended to another sentence, so it is either
- * empty or starts with a space.
+ * drop every node that is down from their lists.
+ *
+ * The caller appends the returned `text` to its own advice. It has zero or more sentences, each with a leading space.
  */
 export function manualFailover(
   snapshot: Snapshot,

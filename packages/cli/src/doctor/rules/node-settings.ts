@@ -35,7 +35,7 @@ export const nodeSettings: Rule = {
         {
           severity: 'warning',
           what: `${parameter} is ${value} at the master ${formatAddress(master.address)}, and ${list(others.map((node) => describe(node, parameter)))}.`,
-          why: 'Settings are not replicated, so this one changes for clients after a failover.',
+          why: 'Settings are not replicated, so after a failover, clients get the value of the promoted replica.',
           todo: restartOnly.has(parameter)
             ? `Set ${parameter} ${value} in the config file of ${addresses}, and restart those nodes one at a time.`
             : {
