@@ -48,6 +48,8 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     await dashboard.masterAfter(old);
     await session.page.locator('[data-phase=announced].seen').waitFor();
     await screenshot(session.page, 'during');
+    // The old master keeps its role for ten more seconds, so no write since the fault is verified yet.
+    expect(new Set(await dashboard.ours('lost'))).toEqual(new Set(['pending']));
     await dashboard.verdict();
     await dashboard.node(old, '[data-role=replica]');
     // A soft assertion fails the test even if a retry passes: a stall may make a write fail, but never lose one.

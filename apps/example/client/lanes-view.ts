@@ -10,7 +10,8 @@ export type Period = 'sinceFault' | 'totals';
 const columns: readonly {
   key: keyof Totals;
   heading: string;
-  format(totals: Totals): string;
+  /** `isVerifying`: the last fault has no result yet. */
+  format(totals: Totals, isVerifying: boolean): string;
   bad(totals: Totals): boolean;
 }[] = [
   {
@@ -28,7 +29,7 @@ const columns: readonly {
   {
     key: 'lost',
     heading: 'Lost',
-    format: (totals) => formatCount(totals.lost),
+    format: ({ lost }, isVerifying) => (isVerifying && lost === 0 ? 'pending' : formatCount(lost)),
     bad: (totals) => totals.lost > 0,
   },
   {
@@ -63,6 +64,7 @@ export function lanesView(host: HTMLElement): {
   const note = html('p', { class: 'note', role: 'status' });
   let period: Period = 'sinceFault';
   let shown: readonly LaneState[] = [];
+  let isVerifying = false;
 
   const request = async (lane: LaneName, change: Parameters<typeof setLane>[1]) => {
     setText(note, '');
@@ -84,13 +86,14 @@ export function lanesView(host: HTMLElement): {
   };
 
   const update = () => {
-    for (const lane of shown) rows.get(lane.name)?.update(lane, lane[period]);
+    for (const lane of shown) rows.get(lane.name)?.update(lane, lane[period], isVerifying && lane.enabled);
   };
 
   return {
-    render({ lanes }, connected) {
+    render({ lanes, verdict }, connected) {
       if (rows.size === 0) build(lanes);
       shown = lanes;
+      isVerifying = verdict.state === 'failing-over' || verdict.state === 'checking';
       update();
       for (const lane of rows.values()) lane.enable(connected);
     },
@@ -152,7 +155,7 @@ function laneRow(
 
   return {
     element,
-    update({ enabled, ratePerSecond }: LaneState, totals: Totals) {
+    update({ enabled, ratePerSecond }: LaneState, totals: Totals, isVerifying: boolean) {
       toggle.checked = enabled;
       element.classList.toggle('off', !enabled);
       // Do not overwrite the field while the user is typing.
@@ -160,7 +163,7 @@ function laneRow(
       columns.forEach((column, i) => {
         const box = cells[i];
         if (!box) return;
-        setText(box, column.format(totals));
+        setText(box, column.format(totals, isVerifying));
         box.classList.toggle('bad', column.bad(totals));
       });
     },

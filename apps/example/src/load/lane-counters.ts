@@ -75,10 +75,12 @@ export class LaneCounters {
   }
 
   /** The counts, combined with the current numbers of hung and unverified operations. */
-  totals(current: Pick<Totals, 'hung' | 'unverified'>, kind: 'writes' | 'cache'): LaneTotals {
+  totals({ hung, unverified }: Pick<Totals, 'hung' | 'unverified'>, kind: 'writes' | 'cache'): LaneTotals {
     const toTotals = ({ hits, misses, ...counts }: Counts): Totals => ({
       ...counts,
-      ...current,
+      hung,
+      // Writes are verified oldest first, so any further unverified writes are from before the fault.
+      unverified: Math.min(unverified, counts.acknowledged),
       ...(kind === 'cache' ? { cache: { hits, misses } } : {}),
     });
     return { totals: toTotals(this.#total), sinceFault: toTotals(this.#sinceFault) };

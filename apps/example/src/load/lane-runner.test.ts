@@ -101,6 +101,21 @@ test('a lost write counts for the last fault only if it was acknowledged around 
   expect(runner.state()).toMatchObject({ totals: { lost: 3, unverified: 0 }, sinceFault: { lost: 2 } });
 });
 
+test('unverified writes from before the last fault do not count for it', async () => {
+  const runner = lane(async ({ writeLog }) =>
+    writeLog.add({ key: '', value: '', acknowledged: true, at: 0 }),
+  );
+  await runner.start();
+  await vi.advanceTimersByTimeAsync(300);
+  runner.recordFault();
+  await vi.advanceTimersByTimeAsync(200);
+  expect(runner.state()).toMatchObject({
+    totals: { unverified: 5 },
+    sinceFault: { acknowledged: 2, unverified: 2 },
+  });
+  runner.stop();
+});
+
 test('writes that are acknowledged but lost count as downtime', async () => {
   const runner = await afterVerifying([100, 200, 300, 400, 500].map((ms) => [ms, ms < 200 || ms > 300]));
   expect(runner.state().sinceFault).toMatchObject({ lost: 2, longestGapMs: 300 });
