@@ -1,9 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { groupsOf } from '../src/benchmark/faults.ts';
-import { failoverRows, reportPlan, throughputRows } from '../src/benchmark/plan.ts';
+import {
+  cacheRows,
+  conditionRows,
+  durableRows,
+  failoverRows,
+  reportPlan,
+  throughputRows,
+} from '../src/benchmark/plan.ts';
 import { tablesOf, withTables } from '../src/benchmark/report.ts';
-import { medianOf, resultOf, type Results, type ScenarioResult } from '../src/benchmark/results.ts';
+import {
+  medianOf,
+  resultOf,
+  sectionNames,
+  type Results,
+  type ScenarioResult,
+} from '../src/benchmark/results.ts';
 import { clientSpec } from '../src/clients/index.ts';
 import { scenarioNamed } from '../src/scenario/scenarios.ts';
 
@@ -33,17 +46,23 @@ test('replaces only the tables that were measured', () => {
 });
 
 test('the report measures every table that the pages mark', () => {
+  const names = 'outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted'.split(' ');
+  const figures = { ...Object.fromEntries(names.map((name) => [name, 1000])), ratio: 0.9, p99Ratio: 1.1 };
+  const plan = reportPlan(sectionNames);
   const measured = (id: string, clients: readonly string[]): ScenarioResult => ({
     ...scenario(id, []),
-    clients: clients.map((name) =>
-      resultOf(clientSpec(name), [{ run: 1, figures: { outage: 50, lost: 0, figure: 1000, ratio: 0.9 } }]),
-    ),
+    clients: clients.map((name) => resultOf(clientSpec(name), [{ run: 1, figures }])),
   });
   const tables = tablesOf({
     ...results,
     sections: {
-      faults: reportPlan.faults.map((step) => measured(step.scenario.id, step.clients)),
-      throughput: reportPlan.loads.map((load) => measured(load.id, load.clients)),
+      faults: plan.faults.map((step) => measured(step.scenario.id, step.clients)),
+      throughput: plan.loads.map((load) => measured(load.id, load.clients)),
+      conditions: plan.conditions.map(({ id }) => measured(id, Object.keys(conditionRows))),
+      features: [
+        measured('durable', Object.keys(durableRows)),
+        ...plan.cacheFaults.map(({ id }) => measured(`cache-${id}`, Object.keys(cacheRows))),
+      ],
     },
   });
   const markers = ['README.md', 'docs/benchmark.md'].flatMap(
@@ -54,6 +73,7 @@ test('the report measures every table that the pages mark', () => {
   expect(markers).toEqual(Object.keys(tables));
   for (const table of Object.values(tables)) expect(table).not.toContain('–');
   expect(tables['throughput']).toContain('| GLIDE | 1,000 (0.90×) | 1,000 (0.90×) |');
+  expect(tables['conditions']).toContain('| jitter | 1,000 (0.90×) | 1,000 ms (1.10×) |');
 });
 
 test('every client in the throughput table has a plain client as its baseline', () => {

@@ -133,10 +133,3 @@ export class Load {
     }
   }
 }
-
-/** The maximum duration of the given kinds of operation, in milliseconds. */
-export function worst({ samples }: LoadReport, ...operations: readonly Operation[]): number {
-  return samples
-    .filter(({ operation }) => operations.includes(operation))
-    .reduce((max, { tookMs }) => Math.max(max, tookMs), 0);
-}

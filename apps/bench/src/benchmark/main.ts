@@ -7,10 +7,13 @@ import { listOption, parseCommandLine, integerParser } from '../util/options.ts'
 import { colorsOf } from '../util/terminal.ts';
 import type { Mode } from '../scenario/messages.ts';
 import { scenarioNamed, scenarios } from '../scenario/scenarios.ts';
+import { measureCaches } from './cache.ts';
+import { measureDurable } from './durable.ts';
 import { measureFault } from './faults.ts';
 import { loads, measureLoad } from './loads.ts';
 import { describeMachine } from './machine.ts';
-import { failoverRows, reportPlan, type Plan } from './plan.ts';
+import { measureCondition } from './paced.ts';
+import { cacheRows, conditionRows, failoverRows, reportPlan, type Plan } from './plan.ts';
 import { writeReport } from './report.ts';
 import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
 
@@ -31,6 +34,7 @@ interface Options {
 const ids = scenarios.map(({ id }) => id);
 const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
 const kinds = ['ours', 'peer', 'plain'];
+const conditionMs = 7000;
 
 const command = new Command('bench')
   .usage('[options]')
@@ -53,23 +57,27 @@ if (options.list) process.stdout.write(renderList());
 else if (options.render === undefined) await measure(planOf(options), options);
 else writeReport(JSON.parse(readFileSync(options.render, 'utf8')) as Results);
 
-/** The measurements that the options select. `--report` alone selects those of the published tables. */
+/** The measurements that the options select. `--report` selects only those of the published tables. */
 function planOf({ section, scenario, mode: modes, report }: Options): Plan {
-  if (report && !section && !scenario) return reportPlan;
   const chosen = section ?? (scenario ? ['faults'] : sectionNames);
+  const published = reportPlan(chosen);
+  if (report && !scenario) return published;
   const requested = scenario?.flatMap((id) =>
     ids.includes(id) ? [id] : ids.filter((other) => other.startsWith(id)),
   );
   const selected = requested?.map(scenarioNamed) ?? scenarios.filter(({ isOptIn }) => !isOptIn);
+  const faults = (chosen.includes('faults') ? selected : []).flatMap((fault) =>
+    (fault.mode === undefined ? modes : [fault.mode]).map((mode) => ({
+      section: 'faults' as const,
+      scenario: fault,
+      mode,
+      clients: Object.keys(failoverRows),
+      runs: mode === 'bulk' ? 1 : 3,
+    })),
+  );
   return {
-    faults: (chosen.includes('faults') ? selected : []).flatMap((fault) =>
-      (fault.mode === undefined ? modes : [fault.mode]).map((mode) => ({
-        scenario: fault,
-        mode,
-        clients: Object.keys(failoverRows),
-        runs: mode === 'bulk' ? 1 : 3,
-      })),
-    ),
+    ...published,
+    faults: [...faults, ...published.faults.filter((step) => step.section !== 'faults')],
     loads: loads.filter((load) => chosen.includes(load.section)),
   };
 }
@@ -107,15 +115,24 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
   for (const { scenario, mode, ...step } of plan.faults) {
     const clients = clientsNamed(client ?? step.clients).filter(({ kind }) => kind !== 'plain');
     await record(
-      'faults',
+      step.section,
       scenario.id,
       measureFault(scenario, clients, { mode, runs: runs ?? step.runs, busy }),
     );
   }
+  if (plan.durable) await record('features', 'durable', measureDurable());
+  for (const fault of plan.cacheFaults)
+    await record('features', fault.id, measureCaches(fault, clientsNamed(Object.keys(cacheRows))));
+  if (plan.loads.length + plan.conditions.length > 0) build();
+  for (const condition of plan.conditions) {
+    const clients = clientsNamed(client ?? Object.keys(conditionRows));
+    await record(
+      'conditions',
+      condition.id,
+      measureCondition(condition, clients, { runs: runs ?? 3, durationMs: conditionMs }),
+    );
+  }
   if (plan.loads.length > 0) {
-    // Measure the built packages: the TypeScript loader adds CPU time and memory.
-    if (spawnSync('pnpm', ['build'], { stdio: ['ignore', 'ignore', 2] }).status !== 0)
-      throw new Error('The build failed. Run "pnpm build" to see why.');
     await using cluster = await startCluster();
     for (const load of plan.loads)
       await record(
@@ -125,6 +142,12 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
       );
   }
   if (report) writeReport(results);
+}
+
+/** Loads and conditions measure the built packages: the TypeScript loader adds CPU time and memory. */
+function build(): void {
+  if (spawnSync('pnpm', ['build'], { stdio: ['ignore', 'ignore', 2] }).status !== 0)
+    throw new Error('The build failed. Run "pnpm build" to see why.');
 }
 
 function clientsNamed(names: readonly string[]): ReturnType<typeof clientSpec>[] {

@@ -1,8 +1,11 @@
 import type { Mode } from '../scenario/messages.ts';
 import { scenarioNamed, type Scenario } from '../scenario/scenarios.ts';
+import { conditions, type Condition } from './conditions.ts';
 import { loads, type Load } from './loads.ts';
+import type { SectionName } from './results.ts';
 
 export interface FaultStep {
+  readonly section: SectionName;
   readonly scenario: Scenario;
   readonly mode: Mode;
   readonly clients: readonly string[];
@@ -13,6 +16,10 @@ export interface FaultStep {
 export interface Plan {
   readonly faults: readonly FaultStep[];
   readonly loads: readonly Load[];
+  readonly conditions: readonly Condition[];
+  /** The faults for the cache stores. */
+  readonly cacheFaults: readonly Scenario[];
+  readonly durable: boolean;
 }
 
 /** The rows of the failover table: a label by client name. */
@@ -38,15 +45,56 @@ export const throughputRows: Readonly<Record<string, string>> = {
   haproxy: 'HAProxy',
 };
 
-/** Only what the published tables show, in about ten minutes on two cores. */
-export const reportPlan: Plan = {
-  faults: Object.entries({ S3: 3, S15: 1, S1: 3, S2: 3 }).map(([id, runs]) => ({
-    scenario: scenarioNamed(id),
-    mode: 'serial',
-    clients: Object.keys(failoverRows),
-    runs,
-  })),
-  loads: loads
-    .filter(({ id }) => /^(set|get)-(1|50)$/.test(id))
-    .map((load) => ({ ...load, rounds: 3, clients: Object.keys(throughputRows) })),
+/** The libraries that are compared under each condition. */
+export const conditionRows: Readonly<Record<string, string>> = {
+  'switchmaster-ioredis6': 'ioredis',
+  'switchmaster-node-redis6-default': 'node-redis',
 };
+
+export const guardRows: Readonly<Record<string, string>> = {
+  'switchmaster-ioredis6': '**ioredis with switchmaster**',
+  ioredis6: 'ioredis',
+  'switchmaster-node-redis6': '**node-redis with switchmaster**',
+  'node-redis6': 'node-redis',
+};
+
+export const durableRows: Readonly<Record<string, string>> = {
+  'switchmaster-ioredis6': 'ioredis with switchmaster',
+  'switchmaster-ioredis6-durable': 'with `durable`',
+};
+
+export const partitionRows: Readonly<Record<string, string>> = {
+  ...durableRows,
+  'switchmaster-ioredis6-minority': "with `onMinority: 'hold'`",
+};
+
+export const cacheRows: Readonly<Record<string, string>> = {
+  'switchmaster-cache-manager': '**`createStore()`**',
+  'keyv-redis': '`@keyv/redis`',
+};
+
+const publishedFaults: readonly FaultStep[] = [
+  ...Object.entries({ S3: 3, S15: 1, S1: 3, S2: 3 }).map(([id, runs]) =>
+    step('faults', id, failoverRows, runs),
+  ),
+  step('features', 'S13c', guardRows, 3),
+  { ...step('features', 'S7b', partitionRows, 1), mode: 'moderate' },
+];
+
+/** Only what the published tables show, for the given sections. */
+export function reportPlan(sections: readonly SectionName[]): Plan {
+  const hasFeatures = sections.includes('features');
+  return {
+    faults: publishedFaults.filter(({ section }) => sections.includes(section)),
+    loads: loads
+      .filter(({ id, section }) => sections.includes(section) && /^(set|get)-(1|50)$/.test(id))
+      .map((load) => ({ ...load, rounds: 3, clients: Object.keys(throughputRows) })),
+    conditions: sections.includes('conditions') ? conditions : [],
+    cacheFaults: hasFeatures ? ['S3', 'S1', 'S2'].map(scenarioNamed) : [],
+    durable: hasFeatures,
+  };
+}
+
+function step(section: SectionName, id: string, rows: object, runs: number): FaultStep {
+  return { section, scenario: scenarioNamed(id), mode: 'serial', clients: Object.keys(rows), runs };
+}

@@ -2,7 +2,16 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { formatMs, formatCount } from '../util/numbers.ts';
-import { failoverRows, throughputRows } from './plan.ts';
+import { conditions } from './conditions.ts';
+import {
+  cacheRows,
+  conditionRows,
+  durableRows,
+  failoverRows,
+  guardRows,
+  partitionRows,
+  throughputRows,
+} from './plan.ts';
 import { medianOf, type Results, type ScenarioResult } from './results.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
@@ -39,24 +48,39 @@ export function withTables(text: string, tables: Readonly<Record<string, string 
 export function tablesOf(results: Results): Record<string, string | undefined> {
   const all = Object.values(results.sections).flat();
   const find = (id: string): ScenarioResult | undefined => all.find(({ scenario }) => scenario === id);
-  const [planned, bulk, crash, hang] = ['S3', 'S15', 'S1', 'S2'].map(find);
-  const [set1, get1, set50, get50] = ['set-1', 'get-1', 'set-50', 'get-50'].map(find);
-  const source = `Measured on ${results.startedAt.slice(0, 10)} with \`pnpm bench ${results.command}\`: ${results.machine}.`;
-  const faults = planned &&
-    crash &&
-    hang && { 'planned failover': impact(planned), crash: impact(crash), hang: impact(hang) };
-  const rates = set1 &&
-    get1 &&
-    set50 &&
-    get50 && { 'one at a time': rate([set1, get1]), '50 in flight': rate([set50, get50]) };
-  const headlineRows = Object.entries(failoverRows).filter(([client]) => headlineClients.has(client));
+  /** Renders a table from the results of `ids`. */
+  const from = (
+    ids: readonly string[],
+    render: (...found: ScenarioResult[]) => string,
+  ): string | undefined => {
+    const found = ids.flatMap((id) => find(id) ?? []);
+    return found.length === ids.length ? render(...found) : undefined;
+  };
+  const headlineRows = Object.fromEntries(
+    Object.entries(failoverRows).filter(([client]) => headlineClients.has(client)),
+  );
   return {
-    headline: faults && table(headlineRows, faults),
-    failovers:
-      faults &&
-      bulk &&
-      `${table(Object.entries(failoverRows), { ...faults, 'planned, 5,000 in flight': losses(bulk) })}\n\n${source}`,
-    throughput: rates && `${table(Object.entries(throughputRows), rates)}\n\n${source}`,
+    headline: from(['S3', 'S1', 'S2'], (...faults) => table(headlineRows, byFault(faults, impact))),
+    machine: `Last measured on ${results.startedAt.slice(0, 10)}: ${results.machine}.`,
+    failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
+      table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
+    ),
+    throughput: from(['set-1', 'get-1', 'set-50', 'get-50'], (...loads) =>
+      table(throughputRows, {
+        'one at a time': rate(loads.slice(0, 2)),
+        '50 in flight': rate(loads.slice(2)),
+      }),
+    ),
+    conditions: from(
+      conditions.map(({ id }) => id),
+      conditionTable,
+    ),
+    guard: from(['S13c'], (crash) => table(guardRows, { crash: impact(crash) })),
+    durable: from(['durable'], (crashes) => table(durableRows, counts(crashes))),
+    partition: from(['S7b'], (partition) => table(partitionRows, counts(partition))),
+    cache: from(['cache-S3', 'cache-S1', 'cache-S2'], (...faults) =>
+      table(cacheRows, byFault(faults, cacheImpact)),
+    ),
   };
 }
 
@@ -64,6 +88,48 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
 type Cell = (client: string) => string;
 
 const notMeasured = '–';
+
+function byFault(
+  results: readonly ScenarioResult[],
+  cell: (result: ScenarioResult) => Cell,
+): Record<string, Cell> {
+  const headings = ['planned failover', 'crash', 'hang'];
+  return Object.fromEntries(results.map((result, i) => [headings[i] ?? result.title, cell(result)]));
+}
+
+function show(result: ScenarioResult, client: string, name: string, format = formatCount): string {
+  const value = medianOf(result, client, name);
+  return typeof value === 'number' ? format(value) : notMeasured;
+}
+
+function counts(result: ScenarioResult): Record<string, Cell> {
+  const count =
+    (name: string): Cell =>
+    (client) =>
+      show(result, client, name);
+  return { acknowledged: count('acked'), lost: count('lost'), failed: count('failed') };
+}
+
+function cacheImpact(result: ScenarioResult): Cell {
+  return (client) =>
+    `${show(result, client, 'slowestRead', formatMs)}, ${show(result, client, 'servedAgain')} of ${show(result, client, 'deleted')}`;
+}
+
+function conditionTable(...results: readonly ScenarioResult[]): string {
+  const clients = Object.entries(conditionRows);
+  const cells = (result: ScenarioResult, client: string): string[] => [
+    `${show(result, client, 'perSecond')} (${show(result, client, 'ratio', formatRatio)})`,
+    `${show(result, client, 'p99', formatMs)} (${show(result, client, 'p99Ratio', formatRatio)})`,
+  ];
+  return markdown(
+    ['condition', ...clients.flatMap(([, label]) => [`${label}, per second`, `${label}, p99`])],
+    results.map((result) => [result.title, ...clients.flatMap(([client]) => cells(result, client))]),
+  );
+}
+
+function formatRatio(ratio: number): string {
+  return `${ratio.toFixed(2)}×`;
+}
 
 /** The write downtime, followed by the lost and failed writes, if any. */
 function impact(result: ScenarioResult): Cell {
@@ -93,21 +159,22 @@ function rate(loads: readonly ScenarioResult[]): Cell {
   return (client) => {
     const load = loads.find((result) => medianOf(result, client, 'ratio'));
     const [perSecond, ratio] = ['figure', 'ratio'].map((name) => medianOf(load, client, name));
-    return perSecond && ratio ? `${formatCount(perSecond)} (${ratio.toFixed(2)}×)` : notMeasured;
+    return perSecond && ratio ? `${formatCount(perSecond)} (${formatRatio(ratio)})` : notMeasured;
   };
 }
 
-/** Renders a Markdown table, which oxfmt aligns afterwards. */
-function table(
-  rows: readonly (readonly [client: string, label: string])[],
-  columns: Readonly<Record<string, Cell>>,
-): string {
+/** Renders one row for each client. `rows` maps a client's name to its label. */
+function table(rows: Readonly<Record<string, string>>, columns: Readonly<Record<string, Cell>>): string {
   const cells = Object.values(columns);
-  return [
+  return markdown(
     ['client', ...Object.keys(columns)],
-    ['---', ...cells.map(() => '--:')],
-    ...rows.map(([client, label]) => [label, ...cells.map((cell) => cell(client))]),
-  ]
+    Object.entries(rows).map(([client, label]) => [label, ...cells.map((cell) => cell(client))]),
+  );
+}
+
+/** Renders a Markdown table, which oxfmt aligns afterwards. */
+function markdown(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [headings, headings.map((_, i) => (i === 0 ? '---' : '--:')), ...rows]
     .map((row) => `| ${row.join(' | ')} |`)
     .join('\n');
 }

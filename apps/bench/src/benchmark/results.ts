@@ -3,9 +3,17 @@ import { formatCount, median } from '../util/numbers.ts';
 import { type Colors, renderTable } from '../util/terminal.ts';
 
 /**
- * `faults` runs the failover scenarios. The other sections compare a client with its library's plain client.
+ * `faults` runs the failover scenarios, and `features` those of the guard, partitions, `durable` and the cache. The other
+ * sections compare a client with its library's plain client.
  */
-export const sectionNames = ['faults', 'throughput', 'latency', 'resources'] as const;
+export const sectionNames = [
+  'faults',
+  'features',
+  'throughput',
+  'conditions',
+  'latency',
+  'resources',
+] as const;
 
 export type SectionName = (typeof sectionNames)[number];
 

@@ -39,6 +39,20 @@ export const plainCache: ClientSpec['connect'] = async ({ address: { host, port 
   return await connected(createKeyv({ socket: { host, port } }, { namespace }));
 };
 
+/** `@keyv/redis` with node-redis' built-in Sentinel support. */
+export const sentinelCache: ClientSpec['connect'] = async ({ name, sentinels }) => {
+  const { createKeyv, createSentinel } = await import('@keyv/redis');
+  const client = createSentinel({
+    name,
+    sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
+  });
+  client.on('error', () => {});
+  // createKeyv() accepts a sentinel client, although its types do not.
+  const store = createKeyv(client as never, { namespace });
+  // A graceful disconnect would wait for a hung master.
+  return { ...(await connected(store)), close: () => client.destroy() };
+};
+
 async function connected(store: Keyv, onClose?: () => unknown): Promise<Client> {
   store.on('error', () => {});
   // Our store reports a miss while it is still loading its client library or connecting.

@@ -1,5 +1,5 @@
 import { withManualWait } from './manual-wait.ts';
-import { cache, cacheDeletes, plainCache } from './cache.ts';
+import { cache, cacheDeletes, plainCache, sentinelCache } from './cache.ts';
 import type { ClientSpec } from './types.ts';
 import { ioredis, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
 import { nodeRedis, nodeRedisSentinel, plainNodeRedis, tuned as tunedNodeRedis } from './node-redis.ts';
@@ -63,6 +63,7 @@ export const clientSpecs: readonly ClientSpec[] = [
     'the cache store; a deleted entry that reappears counts as lost',
     cacheDeletes,
   ),
+  peer('keyv-redis', `@keyv/redis with node-redis' ${builtIn}`, sentinelCache),
   plain('plain-ioredis6', plainIoredis('ioredis6')),
   plain('plain-iovalkey', plainIoredis('iovalkey')),
   plain('plain-node-redis6', plainNodeRedis),

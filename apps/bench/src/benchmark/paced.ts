@@ -1,0 +1,96 @@
+import { type ChildProcess, fork } from 'node:child_process';
+import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
+import { startCluster } from '@switchmaster/testing';
+import type { ClientSpec } from '../clients/types.ts';
+import type { Condition } from './conditions.ts';
+import type { PacedResult } from './paced-main.ts';
+import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
+
+export interface PacedOptions {
+  readonly runs: number;
+  readonly durationMs: number;
+  /** Whether to run the sources instead of the built packages. */
+  readonly fromSource?: boolean;
+}
+
+const program = fileURLToPath(new URL('paced-main.ts', import.meta.url));
+
+const quantities: readonly Quantity[] = [
+  { name: 'perSecond', title: 'per second', unit: 'per second' },
+  { name: 'plainPerSecond', title: 'plain', unit: 'per second' },
+  { name: 'p99', title: 'p99 ms', unit: 'ms' },
+  { name: 'plainP99', title: 'plain', unit: 'ms' },
+  { name: 'ratio', title: 'throughput ratio', unit: 'ratio' },
+  { name: 'p99Ratio', title: 'p99 ratio', unit: 'ratio' },
+];
+
+/** Compares clients with their plain clients under a condition. All write at the same time, so they meet the same delays. */
+export async function measureCondition(
+  condition: Condition,
+  selected: readonly ClientSpec[],
+  options: PacedOptions,
+): Promise<ScenarioResult> {
+  const clients = selected.filter(({ baseline, startProxy }) => baseline !== undefined && !startProxy);
+  const names = [...new Set(clients.flatMap(({ name, baseline = '' }) => [name, baseline]))];
+  const runs: ReadonlyMap<string, PacedResult>[] = [];
+  while (runs.length < options.runs) runs.push(await runOnce(condition, names, options));
+  const runsOf = ({ name, baseline = '' }: ClientSpec): Run[] =>
+    runs.map((results, i) => ({ run: i + 1, figures: compare(results.get(name), results.get(baseline)) }));
+  return {
+    scenario: condition.id,
+    title: condition.title,
+    figures: quantities,
+    clients: clients.map((client) => resultOf(client, runsOf(client))),
+  };
+}
+
+function compare(ours: PacedResult | undefined, plain: PacedResult | undefined): Run['figures'] {
+  if (!ours || !plain) return {};
+  return {
+    perSecond: ours.perSecond,
+    plainPerSecond: plain.perSecond,
+    p99: ours.p99Ms,
+    plainP99: plain.p99Ms,
+    ratio: ours.perSecond / plain.perSecond,
+    p99Ratio: ours.p99Ms / plain.p99Ms,
+  };
+}
+
+async function runOnce(
+  { apply }: Condition,
+  names: readonly string[],
+  { durationMs, fromSource }: PacedOptions,
+): Promise<Map<string, PacedResult>> {
+  await using cluster = await startCluster({ replicas: 0, proxied: true, downAfterMs: 30_000 });
+  const master = await cluster.master();
+  const address = { host: master.host, port: master.port };
+  const deployment = JSON.stringify({ name: cluster.name, sentinels: cluster.sentinels, address });
+  const execArgv = ['--import=tsx', ...(fromSource ? ['--conditions=@switchmaster/source'] : [])];
+  const children = names.map((name) => fork(program, [name, deployment, `${durationMs}`], { execArgv }));
+  const exits = children.map((child) => once(child, 'exit'));
+  try {
+    await Promise.all(children.map(nextMessage));
+    const environment = {
+      master,
+      link: cluster.proxy(master),
+      clientPids: children.flatMap(({ pid }) => pid ?? []),
+    };
+    const done = new AbortController();
+    const results = Promise.all(children.map(nextMessage));
+    results.catch(() => {}).finally(() => done.abort());
+    for (const child of children) child.send('start');
+    for (let turn = 0; !done.signal.aborted; turn++) await apply(environment, turn);
+    return new Map((await results).map((result, i) => [names[i] ?? '', result as PacedResult]));
+  } finally {
+    for (const child of children) child.kill('SIGKILL');
+    await Promise.all(exits);
+  }
+}
+
+function nextMessage(child: ChildProcess): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    child.once('message', resolve);
+    child.once('exit', (code) => reject(new Error(`A client process exited with code ${code}.`)));
+  });
+}
