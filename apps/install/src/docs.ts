@@ -39,6 +39,18 @@ export interface Guide {
 
 const nest = ['@nestjs/common', '@nestjs/core', 'reflect-metadata', 'rxjs'];
 
+const nestMain = `
+  import { NestFactory } from '@nestjs/core';
+
+  @Module({ imports: [AppModule], providers: [Visits] })
+  class MainModule {}
+
+  NestFactory.createApplicationContext(MainModule, { logger: false }).then(async (app) => {
+    console.log('visits:', await app.get(Visits).count());
+    await app.close();
+  });
+`;
+
 /** The root README and the README of each library package. */
 export function guides(): Guide[] {
   const libraries = readdirSync(join(root, 'packages')).filter((name) => name !== 'cli');
@@ -46,8 +58,15 @@ export function guides(): Guide[] {
     page,
     dependencies: page.includes('nestjs') ? nest : [],
     install: extract(page, /^(npm install .*)\n```\n(?:(?!```)[^])*```ts/m),
-    examples: parseExamples(readDoc(page).replaceAll('```js\n// Run', '```ts\n// Run')).filter(
-      ({ heading }, index) => index === 0 || heading === 'CommonJS',
-    ),
+    examples: examplesOf(page),
   }));
+}
+
+function examplesOf(page: string): Example[] {
+  const all = parseExamples(readDoc(page).replaceAll('```js\n// Run', '```ts\n// Run'));
+  if (!page.includes('nestjs'))
+    return all.filter(({ heading }, index) => index === 0 || heading === 'CommonJS');
+  // The quick start has a module and a service, but no `main.ts`.
+  const code = `${all[0]?.code}${all[1]?.code}${nestMain}`;
+  return [{ heading: 'Quick start', code, expectedOutput: ['visits: 1'] }];
 }

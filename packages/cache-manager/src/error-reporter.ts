@@ -56,7 +56,7 @@ export class ErrorReporter {
     const { resolver, hasConnected } = this.#options;
     if (hasConnected()) return;
     const reason = diagnose(resolver)?.message ?? "Check the client's address and credentials.";
-    this.#warn(noConnection, `The cache has never connected to Redis, so it stores nothing. ${reason}`);
+    this.#warn(noConnection, `The cache has not connected to Redis yet, so it stores nothing. ${reason}`);
   }
 
   #warn(kind: string, message: string): void {

@@ -350,7 +350,7 @@ describe('errors', () => {
       if (then === 'runs on') await vi.waitUntil(() => warn.mock.calls.length > 0, 20_000);
       await keyv.disconnect();
       expect(warn.mock.calls).toEqual([
-        [expect.stringMatching(/^The cache has never connected .*127\.0\.0\.1/), 'SwitchmasterWarning'],
+        [expect.stringMatching(/^The cache has not connected .*127\.0\.0\.1/), 'SwitchmasterWarning'],
       ]);
     },
   );

@@ -96,7 +96,7 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
   if (onClientCreated !== undefined && typeof onClientCreated !== 'function') {
     throw validate.invalid('onClientCreated', 'a function', validate.kindOf(onClientCreated));
   }
-  if (client !== false) checkDriver(client, 'client', ', or false for only a resolver');
+  if (client !== false) checkDriver(client, 'client', ', or false if the module should create no client');
   return {
     resolver,
     client,

@@ -37,8 +37,8 @@ import { start } from './applications.ts';
 const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const inAnyModule = { strict: false };
-/** The first example is a complete program. The others are fragments. */
-const bootstrapCall = 'void bootstrap();';
+/** Identifies the example with the root module. */
+const rootModule = 'export class AppModule';
 
 interface Cache {
   get(key: string): Promise<unknown>;
@@ -58,7 +58,7 @@ async function run(snippet: string, append: string, before = ''): Promise<Exampl
   const example = examples.find(({ code }) => code.includes(snippet));
   if (!example) throw new Error(`no example has ${snippet}`);
   executed.add(example);
-  const code = `${before}${example.code}`.replace(bootstrapCall, '');
+  const code = `${before}${example.code}`.replaceAll(/^export /gm, '');
   return await runExample(
     { ...example, code },
     {
@@ -77,13 +77,15 @@ async function moduleOf(snippet: string, name = 'AppModule'): Promise<Type> {
   return exports[name] as Type;
 }
 
-test('the program counts visits', async () => {
-  expect((await run(bootstrapCall, 'await bootstrap();')).output).toEqual(examples[0]?.expectedOutput);
+test('the service counts visits', async () => {
+  const Visits = await moduleOf('class Visits', 'Visits');
+  await using running = await start([await moduleOf(rootModule)], { providers: [Visits] });
+  expect(await running.app.get<{ count(): Promise<number> }>(Visits).count()).toBe(1);
 });
 
 test('the cache stores a value', async () => {
   await using running = await start([
-    await moduleOf(bootstrapCall),
+    await moduleOf(rootModule),
     await moduleOf('createStore', 'CachingModule'),
   ]);
   const cache = running.app.get<Cache>('CACHE_MANAGER', inAnyModule);
@@ -121,7 +123,7 @@ async function listen(
 }
 
 test('the throttler counts requests across applications', async () => {
-  const imports = [await moduleOf(bootstrapCall), await moduleOf('ThrottlerModule', 'RateLimitModule')];
+  const imports = [await moduleOf(rootModule), await moduleOf('ThrottlerModule', 'RateLimitModule')];
   const apps = [
     await listen({ imports, controllers: [Hello] }),
     await listen({ imports, controllers: [Hello] }),
@@ -141,7 +143,7 @@ test('the socket.io adapter delivers events between applications', async () => {
   const { exports } = await run('createAdapter', 'export { RedisIoAdapter, socketClients };');
   const Adapter = exports['RedisIoAdapter'] as new (app: INestApplication) => WebSocketAdapter;
   const metadata = {
-    imports: [await moduleOf(bootstrapCall), exports['socketClients'] as Type],
+    imports: [await moduleOf(rootModule), exports['socketClients'] as Type],
     providers: [Gateway],
   };
   const startServer = async (): Promise<Gateway['server']> =>
@@ -164,7 +166,7 @@ test('clients of one connection share its data', async () => {
 
 test('the queue accepts a job', async () => {
   await using running = await start([
-    await moduleOf(bootstrapCall),
+    await moduleOf(rootModule),
     await moduleOf('BullModule', 'QueueModule'),
   ]);
   const job = await running.app
@@ -208,7 +210,7 @@ test('the application is tested without Redis', async () => {
   const { output } = await run(
     'replaceRedis',
     'console.log(await testing.get(Visits, { strict: false }).count()); await testing.close();',
-    examples[0]?.code,
+    `${examples[0]?.code}${examples[1]?.code}Module({ providers: [Visits] })(AppModule);\n`,
   );
   expect(output).toEqual(['42']);
 });

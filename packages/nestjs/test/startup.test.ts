@@ -154,7 +154,11 @@ describe('configuration errors fail the startup, with the cause first', () => {
   const sentinel = { password: 'sentinel-secret' };
   const wrong = { password: 'wrong' };
   const cases: [title: string, overrides: Overrides, message: RegExp][] = [
-    ['name', { name: 'mymastr', startupTimeoutMs: 300 }, /^No master named 'mymastr' .* Check that `name`/],
+    [
+      'name',
+      { name: 'mymastr', startupTimeoutMs: 300 },
+      /^No master named 'mymastr' .* Check that `name`.*conf\. \(Switch/,
+    ],
     ['the sentinel password', { sentinel: wrong }, /^sentinel .* WRONGPASS.* check .*`sentinel.password`/i],
     ['the node password', { node: wrong }, /^node .* WRONGPASS.* check .*`node.password`/i],
     [

@@ -49,9 +49,6 @@ export function connectionOf(client: CacheClient): Connection {
   );
 }
 
-/** Members that identify cluster and sentinel clients. */
-const multiNodeMembers = ['isCluster', 'getSentinelNode', 'getSlotMaster'];
-
 function isIoredis(client: object): client is IoredisClient {
   return isSingleNode(client) && 'call' in client && typeof client.call === 'function';
 }
@@ -61,9 +58,10 @@ function isNodeRedis(client: object): client is NodeRedisClient {
 }
 
 function isSingleNode(client: object): boolean {
-  return (
-    typeof client === 'object' && multiNodeMembers.every((name) => !(client as Record<string, unknown>)[name])
-  );
+  if (typeof client !== 'object') return false;
+  const { isCluster, getSlotMaster, getSentinelNode, createPool } = client as Record<string, unknown>;
+  // Our createSentinel() returns an ordinary client. node-redis' own sentinel client has no `createPool`.
+  return !isCluster && !getSlotMaster && (!getSentinelNode || createPool !== undefined);
 }
 
 function ioredisConnection(client: IoredisClient): Connection {

@@ -1,4 +1,5 @@
 import { formatAddress, SwitchmasterError, type Resolver } from '@switchmaster/core';
+import { diagnose } from '@switchmaster/core/internal';
 import { withTimeout } from '../timeout.ts';
 import type { ManagedClient } from './managed-client.ts';
 
@@ -15,7 +16,11 @@ export async function untilReady(
   const deadline = performance.now() + timeoutMs;
   // Wait for the resolver first, because its errors are more precise. At startup, the sentinels may not know the name
   // yet.
-  const master = await resolver.master({ signal: AbortSignal.timeout(timeoutMs), waitForName: true });
+  const signal = AbortSignal.timeout(timeoutMs);
+  const master = await resolver.master({ signal, waitForName: true }).catch((error: unknown) => {
+    // The timeout is not the cause, so leave it out of the message.
+    throw (signal.aborted && diagnose(resolver)) || error;
+  });
   if (!client) return;
   const timeoutError = (): Error => {
     const last = client.lastError === undefined ? '' : `: ${messageOf(client.lastError)}`;
