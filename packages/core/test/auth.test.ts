@@ -1,6 +1,7 @@
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
 import {
+  connectRedis,
   eventually,
   startCluster,
   startFakeNode,
@@ -299,6 +300,23 @@ describe('a URL with a username and a password', () => {
     expect(await connectedAddress(resolver)).toEqual(addressOnly(master));
   });
 
+  it('may name a user that only the sentinels know, but no user that nobody knows', async () => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+    const master = await cluster.master();
+    using admin = await connectRedis(at(cluster.sentinels, 0));
+    await admin.command('ACL', 'SETUSER', 'watcher', 'on', '>secret', '&*', '+@all');
+    const urlOf = (name: string): string =>
+      `redis+sentinel://${name}:secret@${cluster.sentinels.map(formatAddress).join()}/mymaster`;
+    await using resolver = fastResolver({ sentinels: urlOf('watcher') });
+    expect(await connectedAddress(resolver)).toEqual(addressOnly(master));
+    await using mistyped = fastResolver({ sentinels: urlOf('wacher') });
+    await expect(mistyped.connect(within(20_000))).rejects.toMatchObject({ code: 'AUTH_REFUSED' });
+    await master.command('ACL', 'SETUSER', 'watcher', 'on', '>other', '+@all');
+    await expect(resolver.connect({ ...within(20_000), attempt: {} })).rejects.toMatchObject({
+      code: 'AUTH_REFUSED',
+    });
+  });
+
   it('fails if the node rejects them, even though its default user needs no password', async () => {
     await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
     const master = await cluster.master();
@@ -311,3 +329,15 @@ describe('a URL with a username and a password', () => {
     });
   });
 });
+
+it.each([undefined, 'wrong'])(
+  'a node with a password is recognized in place of a sentinel (password: %s)',
+  async (password) => {
+    await using cluster = await startCluster({ replicas: 0, sentinels: 1, nodePassword: 'secret' });
+    await using resolver = fastResolver({
+      sentinels: [addressOnly(await cluster.master())],
+      sentinel: { password },
+    });
+    await expect(resolver.master(within(20_000))).rejects.toThrow('is a Redis node, not a sentinel');
+  },
+);

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import type { LookupFunction } from 'node:net';
+import { createServer, type AddressInfo, type LookupFunction } from 'node:net';
 import {
   eventually,
   selfSignedCertificate,
@@ -210,4 +210,25 @@ describe('the endpoint of a managed service', () => {
     await write(resolver);
     expect(next.data.get('key')).toBe('value');
   });
+});
+
+it('a server that closes the connection at ROLE, such as twemproxy, is treated as the master', async () => {
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => {})
+      .on('data', (bytes) => {
+        if (String(bytes) === '*1\r\n$4\r\nPING\r\n') socket.write('+PONG\r\n');
+        else socket.destroy();
+      }),
+  );
+  await once(server.listen(0, loopback), 'listening');
+  const address = { host: loopback, port: (server.address() as AddressInfo).port };
+  try {
+    await using resolver = createResolver(`redis://${formatAddress(address)}`);
+    const socket = await resolver.connect(within(20_000));
+    socket.destroy();
+    expect(addressOf(socket)).toEqual(address);
+  } finally {
+    await new Promise((closed) => void server.close(closed));
+  }
 });

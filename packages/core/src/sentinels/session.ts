@@ -1,4 +1,4 @@
-import { markWrongServer, SwitchmasterError, toSentence } from '../errors.ts';
+import { isSwitchmasterError, markWrongServer, SwitchmasterError, toSentence } from '../errors.ts';
 import { sentinelEventsQuery, sentinelIdQuery } from '../topology/queries.ts';
 import { CHANNELS, maxIdLength } from '../topology/sentinel-messages.ts';
 import { isUnsupportedOrDenied } from '../wire/command.ts';
@@ -34,9 +34,12 @@ export class SentinelSession {
       await session.#subscribe(events);
       return session;
     } catch (error) {
+      // A node rejects an unknown command before it checks the password.
+      const isRefused = isSwitchmasterError(error) && error.code === 'AUTH_REFUSED';
+      const isWrongServer = isRefused && (await isNode(commands).catch(() => false));
       commands.destroy();
       events.destroy();
-      throw error;
+      throw isWrongServer ? markWrongServer(notASentinelError(endpoint)) : error;
     }
   }
 

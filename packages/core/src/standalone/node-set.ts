@@ -12,6 +12,7 @@ import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
 import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
+import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
 import { resolveHost } from './resolve-host.ts';
 
 /** The validated options of a deployment without Sentinel. */
@@ -38,6 +39,8 @@ export class NodeSet {
   readonly #closing = createCloseController();
   /** The host name that each IP address was resolved from, for TLS certificate checks. */
   readonly #hostNames = new Map<string, string>();
+  /** The addresses of servers that close the connection at an unknown command. */
+  readonly #pingOnly = new Set<string>();
   #lastObservations: readonly Observation[] = [];
   #master: NodeAddress | undefined;
   #epoch = 0;
@@ -82,11 +85,14 @@ export class NodeSet {
     return Promise.resolve();
   }
 
-  /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses. */
+  /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses, and limits the queries. */
   adaptEndpoint(endpoint: Endpoint): Endpoint {
     const servername = this.#hostNames.get(addressKey(endpoint.address));
     const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
-    return { ...endpoint, tls, isStandalone: true };
+    const fallbacks = new PingOnlyFallbacks(endpoint.fallbacks, () =>
+      this.#pingOnly.has(addressKey(endpoint.address)),
+    );
+    return { ...endpoint, tls, fallbacks, isStandalone: true };
   }
 
   async #refresh(): Promise<void> {
@@ -187,7 +193,13 @@ export class NodeSet {
       connection = await openNode(endpoint, this.#closing.signal);
       return await queryRole(connection, endpoint);
     } catch (error) {
-      return { kind: 'unreachable', error: error as Error };
+      // After an outage, another kind of server may have the address.
+      const wasPingOnly = this.#pingOnly.delete(addressKey(address));
+      const isSuspect = connection !== undefined && !wasPingOnly && isDisconnect(error);
+      if (!isSuspect || !(await closesOnRole(endpoint, this.#closing.signal)))
+        return { kind: 'unreachable', error: error as Error };
+      this.#pingOnly.add(addressKey(address));
+      return await this.#queryRole(address);
     } finally {
       connection?.destroy();
     }

@@ -70,15 +70,11 @@ export function restriction(endpoint: Endpoint, query: Query, reply: ReplyError)
   };
 }
 
-function credentialsHint({ kind, credentials, address }: Endpoint): string {
+function credentialsHint({ kind, credentials }: Endpoint): string {
   const origin = originOf(credentials);
   const ownOptions = `\`${kind}.username\` and \`${kind}.password\``;
   // A sentinel that rejects the URL's credentials needs its own.
-  const hint = `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}`;
-  // Before authentication, a Redis node cannot be told apart from a sentinel.
-  return kind === 'sentinel' && address.port === 6379
-    ? `${hint}, and the port: sentinels usually listen on 26379, Redis nodes on 6379.`
-    : `${hint}.`;
+  return `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}.`;
 }
 
 function grantHint(rule: string): string {

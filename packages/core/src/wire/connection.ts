@@ -9,6 +9,7 @@ import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
 import { handshakeError, restriction, warnPasswordUnused } from './auth-errors.ts';
 import { redactDecoderError, redactServerText } from './redact.ts';
+import { isSentinelUser, recordSentinelUser } from './sentinel-users.ts';
 import { Decoder, type Sink } from './resp/decoder.ts';
 import { encodePipeline } from './resp/encoder.ts';
 import { ReplyError, type Push, type Reply } from './resp/reply.ts';
@@ -110,11 +111,12 @@ export class Connection {
     const user = username === undefined ? [] : [username];
     const command = ['AUTH', ...user, password];
     const [reply] = await this.requestAll([command]);
-    if (!(reply instanceof ReplyError)) return;
+    if (!(reply instanceof ReplyError)) return this.#accepted(this.#credentials);
     if (isShared && isNoPasswordSet(reply)) return;
     // The reply to the next command shows whether the sentinel needs other credentials.
     if (this.#mayRetryWithoutCredentials(this.#credentials) && isAuthError(reply)) return;
-    if (!isNoPasswordSet(reply)) throw this.rejectionError(reply, command);
+    if (!isNoPasswordSet(reply) && !(await this.#isForSentinelsOnly(reply)))
+      throw this.rejectionError(reply, command);
     warnPasswordUnused(this.#endpoint);
   }
 
@@ -124,7 +126,10 @@ export class Connection {
     const auth = password === undefined ? [] : ['AUTH', username, password];
     const command = ['HELLO', 3, ...auth, 'SETNAME', 'switchmaster'];
     const [reply] = await this.requestAll([command]);
-    if (!(reply instanceof ReplyError)) return true;
+    if (!(reply instanceof ReplyError)) {
+      this.#accepted(credentials);
+      return true;
+    }
     const error: unknown = reply;
     if (isUnsupportedOrDenied(error) || isNoPasswordSet(reply)) return false;
     // Some servers reply NOAUTH even though `HELLO` included the password.
@@ -139,6 +144,23 @@ export class Connection {
    */
   #mayRetryWithoutCredentials({ isShared = false }: StaticCredentials): boolean {
     return isShared && this.#endpoint.kind === 'sentinel';
+  }
+
+  #accepted(credentials: StaticCredentials): void {
+    if (credentials.isShared && this.#endpoint.kind === 'sentinel') recordSentinelUser(credentials);
+  }
+
+  /**
+   * Whether the URL's user exists only on the sentinels, and this node needs no password. A wrong password or a mistyped
+   * username must still fail, or the client would run as the `default` user.
+   */
+  async #isForSentinelsOnly(refusal: ReplyError): Promise<boolean> {
+    const { username, isShared } = this.#credentials;
+    if (!isShared || username === undefined || !isSentinelUser(this.#credentials)) return false;
+    // Servers before Redis 6 have no users.
+    if (/wrong number of arguments/i.test(refusal.message)) return true;
+    const [user] = await this.requestAll([['ACL', 'GETUSER', username]]).catch(() => []);
+    return user === null;
   }
 
   /** Builds the error for a rejected command, and reports rejected credentials to their source. */

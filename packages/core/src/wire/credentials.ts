@@ -11,7 +11,7 @@ export type CredentialsProvider = () => Credentials | Promise<Credentials>;
 export interface StaticCredentials extends Credentials {
   /**
    * Set for credentials from a Sentinel URL, which are sent to both nodes and sentinels. If a sentinel rejects them,
-   * the connection is retried without credentials. If a node rejects them, the connection fails.
+   * the connection is retried without credentials. If a node rejects them, the connection fails, unless their user exists only on the sentinels.
    */
   readonly isShared?: boolean;
   /** See {@link DynamicCredentials.origin}. */
