@@ -1,11 +1,12 @@
 import type { Socket } from 'node:net';
-import { formatAddress, type NodeAddress } from '../address.ts';
+import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { ReadCandidates } from '../topology/replicas.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { queryRole, openNode } from './node.ts';
+import { isBusy } from './busy.ts';
+import { queryRole, queryBusyRole, openNode } from './node.ts';
 
 /** The kind of node to connect to. */
 export type ConnectRole = 'master' | 'replica';
@@ -14,7 +15,7 @@ export type ConnectRole = 'master' | 'replica';
 export interface DialContext {
   /** Aborted when the resolver is closed. */
   readonly closing: AbortSignal;
-  /** Waits until the master is verified and traffic is not held. */
+  /** Waits until the master is verified or busy, and traffic is not held. */
   master(signal: AbortSignal): Promise<NodeAddress>;
   /** See `topology/dial-target.ts` for this method and the next. */
   nodeToTry(): NodeAddress | undefined;
@@ -25,6 +26,8 @@ export interface DialContext {
   writableMaster(): NodeAddress | undefined;
   /** Whether this node is the verified master and traffic is not held. */
   isWritable(address: NodeAddress): boolean;
+  /** See `busy.ts`. */
+  busyMaster(): NodeAddress | undefined;
   readCandidates(): ReadCandidates;
   endpoint(address: NodeAddress): Endpoint;
   /** Registers a socket that is handed to a client. */
@@ -54,12 +57,13 @@ export async function dialAndCheckRole(
   context: DialContext,
   address: NodeAddress,
   signal: AbortSignal,
+  query: typeof queryRole = queryRole,
 ): Promise<DialSuccess | DialFailure> {
   const endpoint = context.endpoint(address);
   let connection: Connection | undefined;
   try {
     connection = await openNode(endpoint, signal);
-    return { connection, address, role: await queryRole(connection, endpoint) };
+    return { connection, address, role: await query(connection, endpoint) };
   } catch (error) {
     connection?.destroy();
     return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };
@@ -73,6 +77,8 @@ export async function dialMaster(
   signal: AbortSignal,
 ): Promise<DialSuccess | DialFailure> {
   const result = await dialAndCheckRole(context, address, signal);
+  if (!result.connection && isBusy(result.error))
+    return (await dialBusyMaster(context, address, signal)) ?? result;
   if (result.connection && !context.isWritable(address)) context.recordRole(address, result.role);
   if (result.connection && result.role.kind === 'master') {
     if (context.isWritable(address)) return result;
@@ -82,6 +88,21 @@ export async function dialMaster(
   result.connection?.destroy();
   if (!signal.aborted) context.suspect(address);
   return result.connection ? { error: roleMismatchError(address) } : result;
+}
+
+/** The role is not recorded: it lacks the offset and the run ID, and the node accepts no writes yet. */
+async function dialBusyMaster(
+  context: DialContext,
+  address: NodeAddress,
+  signal: AbortSignal,
+): Promise<DialSuccess | undefined> {
+  const result = await dialAndCheckRole(context, address, signal, queryBusyRole);
+  const busy = context.busyMaster();
+  const isCurrent = context.isWritable(address) || (busy !== undefined && sameAddress(busy, address));
+  if (result.connection && result.role.kind === 'master' && isCurrent) return result;
+  result.connection?.destroy();
+  if (!signal.aborted) context.suspect(address);
+  return undefined;
 }
 
 function roleMismatchError(address: NodeAddress): SwitchmasterError {

@@ -7,6 +7,7 @@ import { isAuthError } from '../wire/command.ts';
 import { Connection } from '../wire/connection.ts';
 import { describeEndpoint, type Endpoint } from '../wire/dial.ts';
 import { ReplyError } from '../wire/resp/reply.ts';
+import { markBusy } from './busy.ts';
 
 /** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
 export async function openNode(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
@@ -51,7 +52,8 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     // An error reply such as `-BUSY` may be transient. A malformed reply does not come from Redis.
     const code = error instanceof ReplyError ? 'MASTER_UNREACHABLE' : 'PROTOCOL_ERROR';
     const message = `ROLE failed on ${describeEndpoint(endpoint)}: ${connection.redact(error as Error)}`;
-    throw new SwitchmasterError(code, message);
+    const failure = new SwitchmasterError(code, message);
+    throw error instanceof ReplyError && error.code === 'BUSY' ? markBusy(failure) : failure;
   }
 }
 
@@ -68,6 +70,13 @@ function loadingError(endpoint: Endpoint): SwitchmasterError {
 function notANodeError(endpoint: Endpoint): SwitchmasterError {
   const message = toSentence(`${describeEndpoint(endpoint)} is a sentinel, not a Redis node`);
   return new SwitchmasterError('ROLE_MISMATCH', message);
+}
+
+/** Queries the role of a node that runs a long script, and therefore answers only `HELLO`. */
+export async function queryBusyRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
+  const role = await queryRoleByHello(connection, endpoint);
+  if (role === undefined) throw notANodeError(endpoint);
+  return role;
 }
 
 async function queryRoleByHello(

@@ -15,6 +15,7 @@ import { safeUntil } from '../topology/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/node-identity.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import { isMaster } from '../topology/selectors.ts';
+import { busyMaster } from '../nodes/busy.ts';
 import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
 import { nextHoldAt } from '../topology/holding.ts';
 import { isSameTopology, hasSameInputs, snapshot, type TopologySnapshot } from '../topology/snapshot.ts';
@@ -156,6 +157,10 @@ export class MasterMonitor {
     const diagnosis = this.diagnose();
     if (isFatal(this.#topology, diagnosis)) throw diagnosis;
     return undefined;
+  }
+
+  busyMaster(): NodeAddress | undefined {
+    return busyMaster(this.#topology);
   }
 
   nodeToTry(): NodeAddress | undefined {

@@ -203,7 +203,13 @@ class MasterResolver implements Resolver {
   #dialContext(): DialContext {
     return {
       closing: this.#closing.signal,
-      master: (signal) => this.master({ signal }),
+      master: (signal) =>
+        this.#waiters.wait(
+          () => this.#writableMaster() ?? this.#monitor.busyMaster(),
+          signal,
+          () => this.#diagnose(),
+        ),
+      busyMaster: () => this.#monitor.busyMaster(),
       isWritable: (address) => !this.#isClosed && this.#monitor.isWritable(address),
       writableMaster: () => this.#writableMaster(),
       nodeToTry: () => this.#monitor.nodeToTry(),
