@@ -1,5 +1,14 @@
-import { type Cluster, connectRedis, eventually, startCluster } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import {
+  type Cluster,
+  connectRedis,
+  eventually,
+  selfSignedCertificate,
+  startCluster,
+} from '@switchmaster/testing';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { cli, flagsOf } from './switchover-support.ts';
 
 interface Listening {
@@ -67,6 +76,32 @@ describe('proxy', () => {
     });
   });
 
+  test('serves a renewed certificate once its key is replaced too', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'proxy-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const [first, renewed] = [selfSignedCertificate(), selfSignedCertificate()];
+    const [cert, key] = [join(folder, 'cert'), join(folder, 'key')];
+    writeFileSync(cert, first.cert);
+    writeFileSync(key, first.key);
+    const stop = new AbortController();
+    let log = '';
+    const flags = ['--listen', '0', '--json', '--listen-cert', cert, '--listen-key', key];
+    const result = cli(['proxy', ...flags, ...flagsOf(cluster)], {
+      signal: stop.signal,
+      onOutput: (text) => (log += text),
+    });
+    onTestFinished(async () => (stop.abort(), void (await result)));
+    await eventually(() => expect(log).toContain('"listening"'));
+    const { address } = JSON.parse(log.split('\n')[0] ?? '') as Listening;
+    writeFileSync(cert, renewed.cert);
+    await eventually(() => expect(log).toContain('Still serving the previous certificate'));
+    using before = await connectRedis({ ...address, ca: first.cert });
+    writeFileSync(key, renewed.key);
+    await eventually(() => expect(log).toContain('"type":"certificate"'));
+    using after = await connectRedis({ ...address, ca: renewed.cert });
+    expect([await before.command('PING'), await after.command('PING')]).toEqual(['PONG', 'PONG']);
+  });
+
   test('logs an unknown master name, and keeps running', async () => {
     const stop = new AbortController();
     const { exitCode, stdout } = await cli(
@@ -83,6 +118,8 @@ describe('proxy', () => {
   test.each([
     [['--listen', 'here:there'], '--listen: expected a port, host:port or the path of a Unix socket'],
     [['--listen-cert', 'cert.pem'], 'expected --listen-cert and --listen-key together'],
+    [['--socket-mode', '999'], 'Expected three octal digits'],
+    [['--socket-mode', '660'], '--socket-mode needs the path of a Unix socket in --listen'],
     [['--durable', 'most'], 'Expected a whole number greater than 0, or "all".'],
     [['--durable-timeout-ms', '100'], '--durable-timeout-ms needs --durable'],
     [['--durable', '--durable-timeout-ms', '99999999999'], '--durable-timeout-ms'],

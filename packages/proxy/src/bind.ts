@@ -1,13 +1,16 @@
 import { once } from 'node:events';
+import { chmodSync } from 'node:fs';
 import { unlink } from 'node:fs/promises';
 import { connect, type Server } from 'node:net';
 import type { BoundAddress } from './options.ts';
 
 /** Resolves when the server listens. Replaces the file of a Unix socket on which no process listens any more. */
-export async function bind(server: Server, address: BoundAddress): Promise<void> {
+export async function bind(server: Server, address: BoundAddress, socketMode?: number): Promise<void> {
   if ('path' in address && (await isStaleSocket(address.path))) await unlink(address.path);
   server.listen(address);
   await once(server, 'listening');
+  // Synchronously, so that no client is accepted first.
+  if ('path' in address && socketMode !== undefined) chmodSync(address.path, socketMode);
 }
 
 export function boundAddress(server: Server): BoundAddress {

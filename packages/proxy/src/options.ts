@@ -28,6 +28,8 @@ export interface ProxyOptions {
   readonly replicas?: ListenAddress | undefined;
   /** An HTTP address for `/livez`, `/readyz` and `/metrics`. A port alone uses the host of `listen`. Default: none. */
   readonly status?: ListenAddress | undefined;
+  /** The permissions of the Unix sockets of `listen` and `replicas`, such as `0o660`. Default: from the umask. */
+  readonly socketMode?: number | undefined;
   /** Options of `tls.createServer()`, for connections from clients. Default: plain TCP. */
   readonly tls?: TlsOptions | undefined;
   /**
@@ -54,7 +56,7 @@ export interface ProxyOptions {
   readonly waitMs?: number | undefined;
 }
 
-export interface ProxySettings extends Pick<ProxyOptions, 'tls' | 'durable' | 'readReplicas'> {
+export interface ProxySettings extends Pick<ProxyOptions, 'socketMode' | 'tls' | 'durable' | 'readReplicas'> {
   readonly listen: BoundAddress;
   readonly replicas: BoundAddress | undefined;
   readonly status: BoundAddress | undefined;
@@ -68,6 +70,7 @@ const optionNames = [
   'listen',
   'replicas',
   'status',
+  'socketMode',
   'tls',
   'lendCredentials',
   'durable',
@@ -83,9 +86,11 @@ export function parseProxyOptions(options: ProxyOptions): ProxySettings {
   const { replicas, status, tls, durable, readReplicas } = options;
   const listen = parseListenAddress(options.listen, 'listen', '127.0.0.1');
   const host = 'host' in listen ? listen.host : '127.0.0.1';
+  const forReplicas = replicas === undefined ? undefined : parseListenAddress(replicas, 'replicas', host);
   return {
     listen,
-    replicas: replicas === undefined ? undefined : parseListenAddress(replicas, 'replicas', host),
+    replicas: forReplicas,
+    socketMode: parseSocketMode(options.socketMode, [listen, forReplicas]),
     status: status === undefined ? undefined : parseListenAddress(status, 'status', host),
     tls: tls && parseTls(tls),
     lendCredentials: validate.flag(options.lendCredentials, 'lendCredentials', false),
@@ -110,7 +115,21 @@ export function parseListenAddress(value: unknown, option: string, host: string)
   throw validate.invalid(option, 'a port, host:port or the path of a Unix socket', validate.show(value));
 }
 
-function parseTls(tls: TlsOptions): TlsOptions {
+function parseSocketMode(
+  mode: unknown,
+  addresses: readonly (BoundAddress | undefined)[],
+): number | undefined {
+  if (mode === undefined) return undefined;
+  if (typeof mode !== 'number' || !Number.isInteger(mode) || mode < 0 || mode > 0o777)
+    throw validate.invalid('socketMode', 'permissions up to 0o777, such as 0o660', validate.show(mode));
+  if (addresses.some((address) => address && 'path' in address)) return mode;
+  throw new SwitchmasterError(
+    'INVALID_OPTION',
+    '`socketMode` needs the path of a Unix socket in `listen` or `replicas`.',
+  );
+}
+
+export function parseTls(tls: TlsOptions): TlsOptions {
   try {
     createSecureContext(tls);
   } catch (cause) {

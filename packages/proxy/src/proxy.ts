@@ -1,10 +1,11 @@
-import type { Deployment, Resolver } from '@switchmaster/core';
+import type { SecureContextOptions } from 'node:tls';
+import { SwitchmasterError, type Deployment, type Resolver } from '@switchmaster/core';
 import { ResolverLease } from '@switchmaster/core/adapter';
 import { bind, boundAddress } from './bind.ts';
 import { Listener } from './clients/listener.ts';
 import { renderMetrics } from './health/metrics.ts';
 import { startHealthServer, type HealthServer } from './health/server.ts';
-import { parseProxyOptions, type BoundAddress, type ProxyOptions } from './options.ts';
+import { parseProxyOptions, parseTls, type BoundAddress, type ProxyOptions } from './options.ts';
 import { createStats, type ProxyStats } from './stats.ts';
 
 /** Options of {@link Proxy.close}. */
@@ -31,9 +32,16 @@ export interface Proxy extends AsyncDisposable {
   close(options?: CloseOptions): Promise<void>;
 }
 
-/** The result of `createProxy()`: a {@link Proxy} that has `stats`, which a mock may omit. */
+/** The result of `createProxy()`: a {@link Proxy} with the members that a mock may omit. */
 export interface CreatedProxy extends Proxy {
   readonly stats: Readonly<ProxyStats>;
+  /**
+   * Serves a renewed certificate to new clients. Connected clients are not affected, and options that are left out keep
+   * their values.
+   *
+   * @throws SwitchmasterError `INVALID_OPTION`. The previous certificate then stays in use.
+   */
+  setSecureContext(options: SecureContextOptions): void;
 }
 
 /**
@@ -68,9 +76,19 @@ export async function createProxy(
     health?.close();
     lease.release(settings);
   };
+  let { tls } = settings;
+  const setSecureContext = (renewed: SecureContextOptions): void => {
+    if (!tls)
+      throw new SwitchmasterError(
+        'INVALID_OPTION',
+        'setSecureContext() needs a proxy with the option `tls`.',
+      );
+    tls = parseTls({ ...tls, ...renewed });
+    for (const listener of [master, replicas]) listener?.setSecureContext(tls);
+  };
   try {
-    await bind(master.server, settings.listen);
-    if (replicas && settings.replicas) await bind(replicas.server, settings.replicas);
+    await bind(master.server, settings.listen, settings.socketMode);
+    if (replicas && settings.replicas) await bind(replicas.server, settings.replicas, settings.socketMode);
     health = settings.status && (await startHealthServer(settings.status, { notReadyReason, metrics }));
   } catch (error) {
     await close({ graceMs: 0 });
@@ -83,6 +101,7 @@ export async function createProxy(
     status: health?.address,
     stats,
     figures: stats,
+    setSecureContext,
     close,
     [Symbol.asyncDispose]: close,
   };

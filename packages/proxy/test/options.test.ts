@@ -1,9 +1,13 @@
 import { connect as connectTo } from 'node:net';
 import { once } from 'node:events';
+import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { connect, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import {
   connectRedis,
   eventually,
+  selfSignedCertificate,
   startCluster,
   type Cluster,
   type ClusterNode,
@@ -74,6 +78,43 @@ it("with `readReplicas`, reads go to a replica, and to the master after the clie
   await client.command('SET', 'key', 'mine');
   expect(await client.command('GET', 'key')).toBe('mine');
   expect(await getCount(master)).toBe(before + 1);
+});
+
+it('`socketMode` sets the permissions of the Unix sockets', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'proxy-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const [listen, replicas] = [join(folder, 'master'), join(folder, 'replicas')];
+  await startTestProxy({ listen, replicas, socketMode: 0o660 });
+  for (const path of [listen, replicas]) expect((await stat(path)).mode & 0o777).toBe(0o660);
+  await expect(startProxy(cluster, { listen, socketMode: 660 })).rejects.toThrow('such as 0o660');
+  await expect(startProxy(cluster, { socketMode: 0o660 })).rejects.toThrow('needs the path of a Unix socket');
+});
+
+it('setSecureContext() serves a renewed certificate, and keeps connected clients', async () => {
+  const [first, renewed] = [selfSignedCertificate(), selfSignedCertificate()];
+  const proxy = await startTestProxy({ replicas: 0, tls: { key: first.key, cert: first.cert } });
+  expect(() => proxy.setSecureContext({ cert: renewed.cert })).toThrow('`tls` expects');
+  using connected = await connectRedis({ ...portOf(proxy.address), ca: first.cert });
+  proxy.setSecureContext({ key: renewed.key, cert: renewed.cert });
+  for (const address of [proxy.address, proxy.replicas]) {
+    using client = await connectRedis({ ...portOf(address), ca: renewed.cert });
+    expect(await client.command('PING')).toBe('PONG');
+  }
+  expect(await connected.command('PING')).toBe('PONG');
+});
+
+it('a new client can kill a busy script', async () => {
+  const proxy = await startTestProxy({});
+  await master.command('CONFIG', 'SET', 'lua-time-limit', '10');
+  onTestFinished(async () => void (await master.command('CONFIG', 'SET', 'lua-time-limit', '5000')));
+  using application = await connectRedis({ ...portOf(proxy.address), timeoutMs: 60_000 });
+  const script = application.command('EVAL', 'while true do end', 0).catch(String);
+  await eventually(() => expect(master.command('PING')).rejects.toThrow('BUSY'));
+  proxy.resolver.suspect(master);
+  await eventually(() => expect(proxy.resolver.topology.verified).toBe(false));
+  using operator = await connectRedis(portOf(proxy.address));
+  expect(await operator.command('SCRIPT', 'KILL')).toBe('OK');
+  expect(await script).toMatch(/killed/i);
 });
 
 describe('`maxHeldBytes`', () => {

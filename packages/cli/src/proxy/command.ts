@@ -1,7 +1,6 @@
 import { once } from 'node:events';
-import type { TlsOptions } from 'node:tls';
 import { createServers, isSwitchmasterError } from '@switchmaster/core';
-import { createProxy, type Proxy, type ProxyOptions } from '@switchmaster/proxy';
+import { createProxy, type CreatedProxy, type ProxyOptions } from '@switchmaster/proxy';
 import { type Command, InvalidArgumentError } from 'commander';
 import {
   addConnectionOptions,
@@ -11,16 +10,14 @@ import {
 import type { Context } from '../context.ts';
 import { UsageError } from '../errors.ts';
 import { createOutput } from '../output.ts';
-import { readText } from '../text-file.ts';
-import { logPauses, logProxyEvents } from './log.ts';
+import { readCertificate, watchCertificate, type CertificateFlags } from './certificate.ts';
+import { certificateRenewer, logPauses, logProxyEvents } from './log.ts';
 
-interface Options {
+interface Options extends CertificateFlags {
   readonly listen: string;
   readonly replicas?: string;
   readonly status?: string;
-  readonly listenCert?: string;
-  readonly listenKey?: string;
-  readonly listenCa?: string;
+  readonly socketMode?: number;
   readonly lendCredentials?: boolean;
   readonly durable?: true | number | 'all';
   readonly durableTimeoutMs?: number;
@@ -48,6 +45,7 @@ export function registerProxy(program: Command, context: Context): void {
     .option('--listen <address>', 'port, host:port or Unix socket for clients', '127.0.0.1:6379')
     .option('--replicas <address>', 'address for read-only clients, served by replicas')
     .option('--status <address>', 'address for /livez, /readyz and /metrics')
+    .option('--socket-mode <mode>', 'permissions of Unix sockets, such as 660', parseMode)
     .option('--listen-cert <file>', 'server certificate; clients must then use TLS')
     .option('--listen-key <file>', 'private key of --listen-cert')
     .option('--listen-ca <file>', 'require client certificates signed by this CA')
@@ -82,39 +80,27 @@ export function registerProxy(program: Command, context: Context): void {
     .addHelpText('after', epilogue);
   addConnectionOptions(command).action(async (options: Options) => {
     const deployment = await readConnectionOptions(command, context);
-    const proxy = await start(deployment, await proxyOptions(options));
+    const settings = await proxyOptions(options);
+    const proxy = await start(deployment, settings);
     const output = createOutput(context, options);
     logProxyEvents(proxy, output);
     const pauses = logPauses(proxy, createServers(deployment), output, context.signal);
+    if (settings.tls)
+      await watchCertificate(options, settings.tls, certificateRenewer(proxy, output), context.signal);
     await untilAborted(context.signal);
     await Promise.all([proxy.close({ graceMs: options.graceMs }), pauses]);
   });
 }
 
 async function proxyOptions(options: Options): Promise<ProxyOptions> {
-  const { listen, replicas, status, lendCredentials, readReplicas, maxClients, maxHeldBytes, waitMs } =
-    options;
-  const limits = { maxClients, maxHeldBytes, waitMs };
-  const others = {
-    listen,
-    replicas,
-    status,
-    lendCredentials,
-    readReplicas,
+  const { listen, replicas, status, socketMode, lendCredentials, readReplicas } = options;
+  const { maxClients, maxHeldBytes, waitMs } = options;
+  return {
+    ...{ listen, replicas, status, socketMode, lendCredentials, readReplicas },
+    ...{ maxClients, maxHeldBytes, waitMs },
     durable: durableOptions(options),
-    ...limits,
+    tls: await readCertificate(options),
   };
-  const { listenCert, listenKey, listenCa } = options;
-  const files = { cert: listenCert, key: listenKey, ca: listenCa };
-  const paths = Object.entries(files).filter(([, file]) => file !== undefined);
-  if (paths.length === 0) return others;
-  if (listenCert === undefined || listenKey === undefined)
-    throw new UsageError('expected --listen-cert and --listen-key together');
-  const contents = paths.map(
-    async ([name, file = '']) => [name, await readText(file, `--listen-${name}`)] as const,
-  );
-  const tls: TlsOptions = Object.fromEntries(await Promise.all(contents));
-  return { ...others, tls: { ...tls, requestCert: listenCa !== undefined } };
 }
 
 function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['durable'] {
@@ -125,7 +111,7 @@ function durableOptions({ durable, durableTimeoutMs }: Options): ProxyOptions['d
 }
 
 /** Starts the proxy. In its errors, option names are replaced with the matching command-line flags. */
-async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<Proxy> {
+async function start(deployment: ConnectionOptions, options: ProxyOptions): Promise<CreatedProxy> {
   try {
     return await createProxy(deployment, options);
   } catch (cause) {
@@ -150,4 +136,9 @@ function parseCount(text: string): number {
   const count = Number(text);
   if (/^\d+$/.test(text) && count > 0) return count;
   throw new InvalidArgumentError('Expected a whole number greater than 0.');
+}
+
+function parseMode(text: string): number {
+  if (/^0?[0-7]{3}$/.test(text)) return Number.parseInt(text, 8);
+  throw new InvalidArgumentError('Expected three octal digits, such as 660.');
 }

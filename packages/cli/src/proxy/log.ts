@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BoundAddress, Proxy } from '@switchmaster/proxy';
+import type { BoundAddress, CreatedProxy, Proxy } from '@switchmaster/proxy';
 import { formatAddress, isSwitchmasterError, type Servers, type SwitchmasterError } from '@switchmaster/core';
 import type { Output } from '../output.ts';
 import { findPause, formatPause } from '../pause/state.ts';
 import { pausePollMs, querySentinels } from '../pause/timer.ts';
 import { clockMs, type WatchEvent } from '../watch/event.ts';
 import { formatEvent } from '../watch/format.ts';
+import type { CertificateListener } from './certificate.ts';
 
 /** Logs the proxy's addresses, then master changes and errors. */
 export function logProxyEvents(proxy: Proxy, output: Output): void {
@@ -50,6 +51,23 @@ export async function logPauses(
     }
     await sleep(pausePollMs, undefined, { signal }).catch(() => {});
   }
+}
+
+/** Passes a renewed certificate to the proxy, and logs the result. */
+export function certificateRenewer(proxy: CreatedProxy, output: Output): CertificateListener {
+  return {
+    onChange(tls) {
+      proxy.setSecureContext(tls);
+      output.json({ type: 'certificate', at: clockMs() });
+      output.text(line(clockMs(), 'serving the renewed certificate'));
+    },
+    onError(error) {
+      const reason = error.message.replace(/^`tls` expects options of [^:]*: /, '');
+      const message = `Still serving the previous certificate. Check --listen-cert and --listen-key: ${reason}`;
+      output.json({ type: 'trouble', at: clockMs(), code: 'INVALID_OPTION', message });
+      output.text(line(clockMs(), message));
+    },
+  };
 }
 
 function line(at: number, text: string): string {

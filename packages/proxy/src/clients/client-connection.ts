@@ -33,6 +33,7 @@ export class ClientConnection {
   readonly #context: ListenerContext;
   #heldBytes = 0;
   #unreadBytes = 0;
+  #hasConnected = false;
   #isShuttingDown = false;
 
   constructor(socket: Socket, context: ListenerContext) {
@@ -58,6 +59,7 @@ export class ClientConnection {
     socket.on('close', () => stream.destroy());
     stream.on('data', (chunk: Buffer) => this.#reply(chunk));
     stream.on('drain', () => this.#isShuttingDown || socket.resume());
+    stream.on('connect', () => (this.#hasConnected = true));
     stream.on('move', () => stats.resumed++);
     stream.on('error', (error) => isSwitchmasterError(error) && this.#refuse(error.message));
     stream.on('close', () => {
@@ -80,8 +82,10 @@ export class ClientConnection {
   }
 
   #scheduleDial(dial: () => Promise<void>, isSubscriber: boolean): Promise<void> {
-    const { dialQueue } = this.#context;
-    const dialed = dialQueue.run(this, dial, isSubscriber);
+    const { dialQueue, resolver } = this.#context;
+    const isMoving = this.#hasConnected && this.#stream.isHeld;
+    const isNew = !isMoving && resolver.topology.verified;
+    const dialed = dialQueue.run(this, dial, isSubscriber ? 'subscriber' : isNew ? 'new' : 'client');
     if (this.#heldBytes > 0) dialQueue.prioritize(this);
     return dialed;
   }

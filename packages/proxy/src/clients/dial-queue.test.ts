@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { DialQueue } from './dial-queue.ts';
+import { DialQueue, type DialKind } from './dial-queue.ts';
 
 it('runs a few dials at a time, and prefers clients with a waiting command', async () => {
-  const { queue, clients, started, finish } = enqueue(12, () => false);
+  const { queue, clients, started, finish } = enqueue(12, () => 'client');
   await setImmediate();
   expect(started).toHaveLength(8);
   queue.prioritize(clients[11] ?? {});
@@ -13,7 +13,7 @@ it('runs a few dials at a time, and prefers clients with a waiting command', asy
 });
 
 it('starts no other dial until all subscribers have connected', async () => {
-  const { started, finish } = enqueue(4, (index) => index > 1);
+  const { started, finish } = enqueue(4, (index) => (['client', 'new'] as const)[index] ?? 'subscriber');
   await setImmediate();
   expect(started).toEqual([2, 3]);
   await finish(3);
@@ -22,7 +22,13 @@ it('starts no other dial until all subscribers have connected', async () => {
   expect(started).toEqual([2, 3, 0, 1]);
 });
 
-function enqueue(count: number, isSubscriber: (index: number) => boolean) {
+it('starts all new clients at once', async () => {
+  const { started } = enqueue(100, () => 'new');
+  await setImmediate();
+  expect(started).toHaveLength(100);
+});
+
+function enqueue(count: number, kindOf: (index: number) => DialKind) {
   const queue = new DialQueue();
   const started: number[] = [];
   const clients = Array.from({ length: count }, () => ({ finish: (): void => {} }));
@@ -31,7 +37,7 @@ function enqueue(count: number, isSubscriber: (index: number) => boolean) {
       started.push(index);
       return new Promise((resolve) => (client.finish = resolve));
     };
-    void queue.run(client, dial, isSubscriber(index));
+    void queue.run(client, dial, kindOf(index));
   }
   const finish = async (...indexes: number[]): Promise<void> => {
     for (const index of indexes) clients[index]?.finish();

@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createTlsServer } from 'node:tls';
+import { createServer as createTlsServer, Server as TlsServer, type SecureContextOptions } from 'node:tls';
 import { ClientConnection, closeClient, type ListenerContext } from './client-connection.ts';
 import { DialQueue } from './dial-queue.ts';
 
@@ -24,6 +24,10 @@ export class Listener {
       this.#sockets.add(socket.on('close', () => this.#sockets.delete(socket))),
     );
     this.server.on('tlsClientError', (_: Error, socket: Socket) => socket.destroy());
+  }
+
+  setSecureContext(options: SecureContextOptions): void {
+    if (this.server instanceof TlsServer) this.server.setSecureContext(options);
   }
 
   /** Stops accepting clients. Resolves when the connected ones have their replies, or after `graceMs`. */
