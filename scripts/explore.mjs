@@ -25,6 +25,6 @@ await Rolldown.build({
   external: (id, _, isResolved) => isResolved && id.includes('/node_modules/'),
   output: { dir: folder, entryFileNames: 'main.mjs', chunkFileNames: '[name]-[hash].mjs' },
 });
-await runNode([join(folder, 'main.mjs'), ...args], {
+await runNode(['--max-semi-space-size=64', join(folder, 'main.mjs'), ...args], {
   ...(server && { REDIS_SERVER: server.includes('/') ? server : findServer(server) }),
 });

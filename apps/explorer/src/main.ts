@@ -2,7 +2,7 @@ import './time.ts';
 import { randomInt } from 'node:crypto';
 import { serverBinary } from '@switchmaster/testing';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { clientNames, type ClientName, type Schedule } from './programs/scenario.ts';
+import { clientNames, type ClientName, type Scenario, type Schedule } from './programs/scenario.ts';
 import { Explorer } from './search/explorer.ts';
 import { printSteps } from './search/report.ts';
 import { Search, type SearchOptions } from './search/search.ts';
@@ -15,6 +15,7 @@ interface Flags extends Partial<Pick<SearchOptions, 'seed' | 'seconds' | 'schedu
   readonly bail: boolean;
   readonly brief: boolean;
   readonly replay?: Schedule;
+  readonly search?: readonly Scenario[];
 }
 
 function wholeNumber(text: string): number {
@@ -23,6 +24,10 @@ function wholeNumber(text: string): number {
 }
 
 const pattern = (text: string): RegExp => new RegExp(text);
+
+function scenarios(text: string, earlier: readonly Scenario[] = []): Scenario[] {
+  return [...earlier, JSON.parse(text) as Scenario];
+}
 
 const flags = new Command('explore')
   .description('Runs short random programs with a fault at every step. See docs/explorer.md.')
@@ -38,12 +43,17 @@ const flags = new Command('explore')
   .option('--rounds <n>', 'schedules for each step of a program', wholeNumber, 3)
   .option('--brief', 'print findings without their steps', false)
   .option('--replay <json>', 'print the steps of one schedule', (text) => JSON.parse(text) as Schedule)
+  .option(
+    '--search <json...>',
+    'try other schedules of these findings, instead of random programs',
+    scenarios,
+  )
   .configureHelp({ helpWidth: 100 })
   .parse()
   .opts<Flags>();
 
 async function search(explorer: Explorer): Promise<boolean> {
-  const { client, faults, schedules, seconds = schedules === undefined ? 60 : Infinity } = flags;
+  const { client, faults, schedules, seconds = schedules || flags.search ? Infinity : 60 } = flags;
   const run = new Search(explorer, {
     ...flags,
     seed: flags.seed ?? randomInt(1e9),
@@ -55,7 +65,7 @@ async function search(explorer: Explorer): Promise<boolean> {
   process.on('exit', () => console.log(run.summary));
   // The clients create several errors per connection, and their stacks are a large part of the cost.
   Error.stackTraceLimit = 0;
-  await run.run();
+  await (flags.search ? run.runEach(flags.search) : run.runRandom());
   return !run.hasFindings;
 }
 

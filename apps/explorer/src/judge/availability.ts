@@ -65,13 +65,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   if (facts.disturbedAt > answer.step) return false;
   // A planned failover may fail only those writes that were sent to the former master.
   if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
-  const recipient = facts.recipients.get(command.tag);
-  return (recipient !== undefined && recipient !== outcome.world.master) || hasDemotion(outcome);
-}
-
-/** The client can take the connection that a demotion closes for a lost one. */
-function hasDemotion({ world }: Outcome): boolean {
-  return world.nodes.some(({ state }) => state === 'demoted');
+  return facts.recipients.get(command.tag)?.wasReplaced === true;
 }
 
 const holdsTraffic: Rule = ({ calls, facts }) =>

@@ -48,9 +48,11 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (!answer)
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
-  if (wasRefused(outcome, call)) return [answer === call.result ? skipped : [failing]];
+  const firstAttempt = outcome.mayHaveResent && errorOf(call.result?.reply) ? [unseen] : [];
+  if (wasRefused(outcome, call)) return [answer === call.result ? skipped : [failing], ...firstAttempt];
   if (answer.reply === hidden) return [unseen];
-  return mayBeCancelled(outcome, call) ? [[{ command, call }], skipped] : [[{ command, call }]];
+  const seen = [{ command, call }];
+  return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }
 
 function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {

@@ -41,6 +41,11 @@ export class Outcome {
     this.lost = tagsIn(world.facts.lostEntries);
   }
 
+  /** Whether the client may have sent writes again on request. Each reply is then that of the last attempt. */
+  get mayHaveResent(): boolean {
+    return this.scenario.options.inFlight === 'resend' && this.facts.disturbedAt < Infinity;
+  }
+
   timesRun({ command: { tag } }: Call): number {
     return tag === undefined ? 0 : this.ran.filter((one) => one === tag).length;
   }

@@ -26,16 +26,13 @@ const errorsAreHonest: Rule = (outcome) =>
   );
 
 const readsKeepTheirPlace: Rule = (outcome) => {
-  const { calls, scenario } = outcome;
-  // A resent write may have run before the resent read, and then have been lost or refused.
-  const isResent = ({ command }: Call): boolean =>
-    scenario.options.inFlight === 'resend' &&
-    outcome.facts.disturbedAt < Infinity &&
-    command.tag !== undefined;
+  const { calls, mayHaveResent } = outcome;
+  // The first attempt of a write comes before the second attempt of the read.
+  if (mayHaveResent) return undefined;
   const seesLater = ({ result }: Call, at: number): boolean => {
     const reply = result?.reply;
     if (!isList(reply)) return false;
-    return calls.slice(at + 1).some((later) => reply.includes(later.command.tag ?? '') && !isResent(later));
+    return calls.slice(at + 1).some((later) => reply.includes(later.command.tag ?? ''));
   };
   return blame(calls.find(seesLater), () => 'a read saw a later write');
 };

@@ -15,10 +15,10 @@ export class Shapes {
 
   constructor(outcome: Outcome) {
     const { scenario, facts, ran, lost } = outcome;
-    const mayResend = scenario.options.inFlight === 'resend' && facts.disturbedAt < Infinity;
+
     this.#outcome = outcome;
     this.#uncertainTags = [...lost, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
-    this.#isExact = facts.lostEntries.length === 0 && !mayResend;
+    this.#isExact = facts.lostEntries.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
   }
 

@@ -26,10 +26,10 @@ export interface Group {
 export const pauseMs = 150;
 
 export function commandOf(line: string, tag?: string): Command {
-  const args = line
-    .split(' ')
-    .map((arg) => (arg === '#' ? tag : scripts[arg.replace(/^[^@]*@?/, '')]) ?? arg);
-  return { line, name: args[0] ?? '', args, tag: line.includes('#') ? tag : undefined };
+  const expand = (arg: string): string | undefined =>
+    arg.startsWith('@') ? scripts[arg.slice(1)] : undefined;
+  const args = line.split(' ').map((arg) => (arg === '#' ? tag : expand(arg)) ?? arg);
+  return { line, name: args[0] ?? '', args, tag };
 }
 
 export function endsConnection(program: string): boolean {
@@ -51,7 +51,7 @@ export function compile(scenario: Scenario): Group[] {
     commands: group
       .slice(1)
       .split(',')
-      .map((line) => commandOf(line, `t${count++}`)),
+      .map((line) => commandOf(line, line.includes('#') ? `t${++count}` : undefined)),
   }));
 }
 

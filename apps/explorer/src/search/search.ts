@@ -1,4 +1,5 @@
 import { generate, type Selection } from '../programs/generate.ts';
+import type { Scenario } from '../programs/scenario.ts';
 import { realNow } from '../time.ts';
 import type { Explorer, Result } from './explorer.ts';
 import { describe, printSteps } from './report.ts';
@@ -18,7 +19,7 @@ export interface SearchOptions extends Selection {
 }
 
 /** After this many programs, the known replies of the servers are dropped to bound the memory. */
-const programsPerCache = 1000;
+const programsPerCache = 3000;
 
 /** Explores one program after another, and reports the first finding of each client and rule. */
 export class Search {
@@ -43,19 +44,24 @@ export class Search {
   get summary(): string {
     const seconds = (realNow() - this.#startedAt) / 1000;
     const { seed } = this.#options;
+    const seeds = this.#programs > 0 ? ` of seeds ${seed} to ${seed + this.#programs - 1}` : '';
     const clients = [...this.#schedulesByClient].map(([client, count]) => `${client} ${count}`).sort();
     return [
       ...[...this.#findings].map(([rule, count]) => `${rule} (${count} programs)`).sort(),
-      `${this.#schedules} schedules (${clients.join(', ')}) of seeds ${seed} to ${seed + this.#programs - 1} ` +
+      `${this.#schedules} schedules (${clients.join(', ')})${seeds} ` +
         `in ${seconds.toFixed(1)} s, ${Math.round(this.#schedules / seconds)} per second: ${this.#findings.size} findings`,
     ].join('\n');
   }
 
-  async run(): Promise<void> {
+  async runRandom(): Promise<void> {
     while (!this.#isOver) {
-      await this.#explore(this.#options.seed + this.#programs++);
+      await this.#explore(generate(this.#options.seed + this.#programs++, this.#options));
       if (this.#programs % programsPerCache === 0) this.#explorer.forget();
     }
+  }
+
+  async runEach(scenarios: readonly Scenario[]): Promise<void> {
+    for (const scenario of scenarios) if (!this.#isOver) await this.#explore(scenario);
   }
 
   get #isOver(): boolean {
@@ -67,8 +73,7 @@ export class Search {
     );
   }
 
-  async #explore(seed: number): Promise<void> {
-    const scenario = generate(seed, this.#options);
+  async #explore(scenario: Scenario): Promise<void> {
     const { client } = scenario;
     const broken = new Set<string>();
     for await (const result of this.#explorer.explore(scenario, this.#options.rounds)) {

@@ -1,7 +1,7 @@
 import type { Options, Scenario } from '../programs/scenario.ts';
 import type { Explorer, Result } from './explorer.ts';
 
-const rounds = 12;
+const rounds = 6;
 
 /** Removes faults, commands and options for as long as some schedule breaks the same rule. */
 export async function shrink(explorer: Explorer, finding: Result): Promise<Result> {

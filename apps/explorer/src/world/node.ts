@@ -48,6 +48,7 @@ export class Node {
   readonly isReplica: boolean;
   /** A `hung` node does not even send what it has already written. */
   state: 'up' | 'demoted' | 'crashed' | 'hung' = 'up';
+  wasReplaced = false;
   /** While set, the node reads no commands. */
   isPaused = false;
   /** While set, the node refuses most commands with this error. */

@@ -93,6 +93,7 @@ export class World {
   replace(node: Node, offset: number): void {
     this.facts.lostEntries.push(...this.master.log.slice(offset));
     this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
+    this.master.wasReplaced = true;
     this.master = node;
     // Sentinel closes the client connections of the replicas that it reconfigures.
     this.replica?.resetConnections();
