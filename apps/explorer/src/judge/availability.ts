@@ -68,9 +68,13 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   return facts.recipients.get(command.tag)?.wasReplaced === true;
 }
 
-const holdsTraffic: Rule = ({ calls, facts }) =>
+/** An open transaction may be restored during a hold, because its commands are only queued. */
+const holdsTraffic: Rule = (outcome) =>
   blame(
-    calls.find(({ command: { tag } }) => tag !== undefined && facts.sentDuringHold.includes(tag)),
+    outcome.calls.find(
+      (call) =>
+        outcome.facts.sentDuringHold.includes(call.command.tag ?? '') && !outcome.endOfTransaction(call),
+    ),
     (name) => `${name} was sent during a hold`,
   );
 
