@@ -15,6 +15,7 @@ export const clientCredentialsBrand: unique symbol = Symbol.for('switchmaster.cl
 export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
 /** The resolver method that returns the earliest time at which a failover in progress can promote a replica. */
 export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
+// `topology/` imports nothing from here, so `checkedWritesBrand` is in `topology/lossless.ts`.
 
 export function hasBrand(value: unknown, brand: symbol): boolean {
   return typeof value === 'object' && value !== null && brand in value;

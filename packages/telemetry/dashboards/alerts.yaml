@@ -31,6 +31,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'The last failover of {{ $labels.master_name }} lost {{ $value | humanize }}B of writes.'
+      - alert: RedisWritesPossiblyLost
+        # Only NaN, which means unknown, fails the comparison.
+        expr: (max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_lost_bytes) >= bool 0) == 0 and max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[1h])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: 'The last failover of {{ $labels.master_name }} may have lost writes. The old master could not be compared with the new one.'
       - alert: RedisWithoutReplica
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_replicas) == 0
         for: 5m

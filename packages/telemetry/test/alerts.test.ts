@@ -72,6 +72,20 @@ const outages: readonly [
     },
   ],
   [
+    'RedisWritesPossiblyLost',
+    8,
+    {
+      switchmaster_lost_bytes: [
+        [0, 0],
+        [5, NaN],
+      ],
+      'switchmaster_switches_total{reason="promotion"}': [
+        [0, 0],
+        [5, 1],
+      ],
+    },
+  ],
+  [
     'RedisWithoutReplica',
     12,
     {

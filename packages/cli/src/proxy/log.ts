@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BoundAddress, CreatedProxy, Proxy } from '@switchmaster/proxy';
-import { formatAddress, isSwitchmasterError, type Servers, type SwitchmasterError } from '@switchmaster/core';
+import {
+  formatAddress,
+  isSwitchmasterError,
+  type LossEvent,
+  type Servers,
+  type SwitchmasterError,
+} from '@switchmaster/core';
 import type { Output } from '../output.ts';
 import { findPause, formatPause } from '../pause/state.ts';
 import { pausePollMs, querySentinels } from '../pause/timer.ts';
@@ -8,7 +14,7 @@ import { clockMs, type WatchEvent } from '../watch/event.ts';
 import { formatEvent } from '../watch/format.ts';
 import type { CertificateListener } from './certificate.ts';
 
-/** Logs the proxy's addresses, then master changes and errors. */
+/** Logs the proxy's addresses, then master changes, lost writes and errors. */
 export function logProxyEvents(proxy: Proxy, output: Output): void {
   const { address, replicas, status, resolver } = proxy;
   output.json({ type: 'listening', at: clockMs(), address, replicas, status });
@@ -23,6 +29,7 @@ export function logProxyEvents(proxy: Proxy, output: Output): void {
   resolver.on('hold', (event) => log({ type: 'hold', ...event }));
   resolver.on('release', (event) => log({ type: 'release', ...event }));
   resolver.on('switch', (event) => log({ type: 'switch', ...event }));
+  onLostWrites(resolver, (event) => log({ type: 'loss', ...event }));
   const logError = ({ code, message }: SwitchmasterError): void =>
     log({ type: 'trouble', at: clockMs(), code, message });
   resolver.on('error', logError);
@@ -30,6 +37,17 @@ export function logProxyEvents(proxy: Proxy, output: Output): void {
   // later. Log it anyway: it is usually a typo.
   resolver.master().catch((error: unknown) => {
     if (isSwitchmasterError(error) && error.code === 'NAME_UNKNOWN') logError(error);
+  });
+}
+
+/** Reports a known or possible loss when it is first seen, and when it is final. The event repeats every second. */
+function onLostWrites(resolver: Proxy['resolver'], listener: (event: LossEvent) => void): void {
+  let lastSign: number | undefined = 0;
+  resolver.on('switch', () => (lastSign = 0));
+  resolver.on('loss', (event) => {
+    const sign = event.bytes && Math.sign(event.bytes);
+    if (sign !== lastSign || (event.final && sign !== 0)) listener(event);
+    lastSign = sign;
   });
 }
 

@@ -8,6 +8,7 @@ class FakeSentinel {
   downAfterMs = 600;
   flags = 'master,disconnected';
   setCalls = 0;
+  setReply: Reply = 'OK';
   readonly allowsSet: boolean;
 
   constructor(allowsSet = true) {
@@ -22,7 +23,7 @@ class FakeSentinel {
     this.setCalls++;
     if (!this.allowsSet) return new ReplyError('NOPERM');
     this.downAfterMs = Number(value);
-    return 'OK';
+    return this.setReply;
   }
 }
 
@@ -88,4 +89,14 @@ test('a sentinel that rejects SENTINEL SET is not retried', async () => {
   await new Promise(setImmediate);
   expect(denying).toMatchObject({ setCalls: 1, downAfterMs: 600 });
   override.close();
+});
+
+test('raises the value again on a sentinel that cannot save its configuration', async () => {
+  const sentinel = new FakeSentinel();
+  sentinel.setReply = new ReplyError('ERR Failed to save config file');
+  const override = new DownAfterOverride(contextOf({ s1: sentinel }));
+  override.raise('s1', 600);
+  await new Promise(setImmediate);
+  override.raise('s1', 600);
+  expect(sentinel.setCalls).toBe(2);
 });

@@ -90,6 +90,8 @@ export class DownAfterOverride {
     const { name } = this.#context;
     const command = ['SENTINEL', 'SET', name, 'down-after-milliseconds', downAfterMs];
     const [reply] = await this.#context.request(sentinel, [command]);
-    if (reply instanceof ReplyError) this.#denied.add(sentinel);
+    // With a read-only configuration file, the command fails but still takes effect.
+    if (reply instanceof ReplyError && !/failed to save config/i.test(reply.message))
+      this.#denied.add(sentinel);
   }
 }

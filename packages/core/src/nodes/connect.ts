@@ -109,9 +109,10 @@ async function dialWithRetries(
   for (let delay = backoff({ initialMs: 10, maxMs: 500 }); ; delay = delay.next()) {
     throwIfAborted(signal, diagnose);
     const result = await dialOnce(context, request, signal);
-    if (result.connection) return result;
+    // A connection can close while other nodes are still being probed.
+    if (result.connection && !result.connection.isClosed) return result;
     throwIfAborted(signal, diagnose);
-    failure = result.error;
+    failure = result.connection ? undefined : result.error;
     const node = request.attempt && failure && !isTransient(failure) && context.nodeToTry();
     // While no sentinel reports a master, a client without switchmaster would keep retrying too.
     if (node && failure && !context.noMasterError()) throw context.explain(node, failure);

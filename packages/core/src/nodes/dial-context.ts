@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { formatAddress, sameAddress, type NodeAddress } from '../address.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { ReadCandidates } from '../topology/replicas.ts';
+import type { Fitness } from '../topology/replica-fitness.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
@@ -29,6 +30,7 @@ export interface DialContext {
   /** See `busy.ts`. */
   busyMaster(): NodeAddress | undefined;
   readCandidates(): ReadCandidates;
+  fitnessOf(node: Pick<DialSuccess, 'address' | 'role'>): Fitness;
   endpoint(address: NodeAddress): Endpoint;
   /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;

@@ -23,6 +23,7 @@ export interface PollResult {
   readonly role: NodeRole | Unreachable;
   readonly peer: string | undefined;
   readonly roundTripMs: number;
+  readonly askedAt: number;
 }
 
 /** Polls one node for its role over a dedicated connection. */
@@ -83,7 +84,7 @@ export class NodeMonitor {
     this.#isPolling = false;
     if (this.#closing.signal.aborted) return;
     this.#failures = role.kind === 'unreachable' ? this.#failures + 1 : 0;
-    this.#report({ role, peer: this.#connection?.peer, roundTripMs });
+    this.#report({ role, peer: this.#connection?.peer, roundTripMs, askedAt: startedAt });
     // The callback may have started another poll, or closed this monitor.
     if (this.#closing.signal.aborted || this.#isPolling) return;
     const wait = this.#rate === 'idle' ? afterIo : after;

@@ -11,7 +11,7 @@ interface ProbedReplica extends Omit<ReadableReplica, 'lagBytes'> {
 
 /**
  * Connects to all replicas in parallel to get their current state, and keeps the connection to the preferred one.
- * Returns no connection if none of them is linked to its master.
+ * Returns no connection if none of them is fit.
  */
 export async function selectPreferredReplica(
   context: DialContext,
@@ -45,7 +45,7 @@ async function probeReplica(
   const dialed = await dialAndCheckRole(context, address, signal);
   if (!dialed.connection) return [];
   const { connection, role } = dialed;
-  if (role.kind === 'replica' && role.linkUp) {
+  if (context.fitnessOf(dialed) === 'fit') {
     const [hello = null] = await connection.requestAll([['HELLO']]).catch(() => [undefined]);
     const zone =
       hello === null || hello instanceof ReplyError ? undefined : asMap(hello).get('availability_zone');

@@ -15,7 +15,7 @@ import {
 /** How long to wait for a replica that is about to connect to a new master. */
 const syncWait = { forMs: 500, eachMs: 10 } as const;
 
-/** Connects to a node for reads. In order of preference: a linked replica, the master, any reachable replica. */
+/** Connects to a node for reads. In order of preference: a fit replica, the master, any reachable replica. */
 export async function selectReadNode(
   context: DialContext,
   prefer: ReplicaSelector | undefined,
@@ -30,7 +30,7 @@ export async function selectReadNode(
   const preferred = prefer && (await selectPreferredReplica(context, shuffled(healthy), prefer, signal));
   if (preferred?.connection ?? preferred?.error) return preferred;
   const replica = await findReplica(context, [...shuffled(healthy), ...others], signal);
-  if (replica.connection && isInSync(replica)) return replica;
+  if (replica.connection && context.fitnessOf(replica) === 'fit') return replica;
   const master = context.writableMaster();
   const result = master ? await dialMaster(context, master, signal) : replica;
   if (!result.connection) return replica;
@@ -43,7 +43,7 @@ function knowsReplicas(context: DialContext): boolean {
   return healthy.length + others.length > 0;
 }
 
-/** The first replica that is linked to its master, or else the first one that replies. */
+/** The first replica that is fit, or else the first one that replies. */
 async function findReplica(
   context: DialContext,
   addresses: readonly NodeAddress[],
@@ -53,17 +53,13 @@ async function findReplica(
   for (const address of addresses) {
     const result = await dialAndCheckRole(context, address, signal);
     if (!result.connection) best = best.connection ? best : result;
-    else if (isInSync(result)) {
+    else if (context.fitnessOf(result) === 'fit') {
       best.connection?.destroy();
       return result;
     } else if (best.connection || result.role.kind === 'master') result.connection.destroy();
     else best = result;
   }
   return best.connection ? await waitForSync(context, best, signal) : best;
-}
-
-function isInSync({ role }: Pick<DialSuccess, 'role'>): boolean {
-  return role.kind === 'replica' && role.linkUp;
 }
 
 /** Waits briefly for a replica to link to the master. Returns at once if there is no master. */
@@ -75,7 +71,7 @@ async function waitForSync(
   const endpoint = context.endpoint(result.address);
   const until = now() + syncWait.forMs;
   let { role } = result;
-  while (!isInSync({ role }) && context.writableMaster() && now() < until) {
+  while (context.fitnessOf({ ...result, role }) === 'unlinked' && context.writableMaster() && now() < until) {
     await sleep(syncWait.eachMs, signal);
     try {
       role = await queryRole(result.connection, endpoint);

@@ -11,6 +11,7 @@ import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type SwitchEvent } from '../topology/events.ts';
 import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
 import type { FollowerCall } from '../topology/follower.ts';
+import { fitnessOf, type Fitness } from '../topology/replica-fitness.ts';
 import { safeUntil } from '../topology/safe-until.ts';
 import { isForeignNode, isNewInstance } from '../topology/node-identity.ts';
 import type { NodeRole } from '../topology/node-role.ts';
@@ -59,6 +60,7 @@ export class MasterMonitor {
   /** The current hold, for resolvers that join during it. */
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
+  #acknowledgedThrough = -Infinity;
   readonly #tick = (): void => this.observe({ type: 'tick' });
   #cancelDeadline: () => void = () => {};
   #closed = false;
@@ -109,8 +111,14 @@ export class MasterMonitor {
     return this.#snapshot;
   }
 
-  get safeUntil(): number {
-    return safeUntil(this.#topology);
+  /**
+   * Returns {@link safeUntil}. The reply check calls this before it accepts a reply, which also tells the monitor until
+   * when writes may have been acknowledged.
+   */
+  checkReplies(): number {
+    const until = safeUntil(this.#topology);
+    this.#acknowledgedThrough = Math.max(this.#acknowledgedThrough, Math.min(now(), until));
+    return until;
   }
 
   /** Adds a subscriber, which receives the current master in a microtask. Returns a function that removes it. */
@@ -179,6 +187,10 @@ export class MasterMonitor {
     return readCandidates(this.#topology);
   }
 
+  fitnessOf(address: NodeAddress, role: NodeRole): Fitness {
+    return fitnessOf(this.#topology, address, role);
+  }
+
   /** Each resolver connects with its own `node` options, because their certificate checks can differ. */
   endpoint(
     address: NodeAddress,
@@ -222,12 +234,13 @@ export class MasterMonitor {
   #process(observation: Observation): void {
     const at = now();
     const before = this.#topology;
+    const acknowledgedThrough = this.#acknowledgedThrough;
     const [topology, changes] = step(before, observation, at);
     this.#topology = topology;
     this.#nodeMonitors.set(pollTargets(topology, at));
     this.#scheduleTick(nextDeadline(topology, at), at);
     if (!hasSameInputs(topology, before)) this.#refreshSnapshot();
-    for (const change of changes) this.#apply(change, at);
+    for (const change of changes) this.#apply(change, at, acknowledgedThrough);
     if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
     const withinMs = finishWithinMs(topology, observation);
     if (withinMs !== undefined) this.#subscribers.forEach((subscriber) => subscriber.prepare(withinMs));
@@ -235,14 +248,14 @@ export class MasterMonitor {
     this.#subscribers.forEach((subscriber) => subscriber.onUpdate());
   }
 
-  #apply(change: Change, at: number): void {
+  #apply(change: Change, at: number, acknowledgedThrough: number): void {
     if (change.type === 'ask') return this.#source.ask(this.#options.name, change.sentinel);
     if (change.type === 'fault') return this.#fail(this.diagnose());
     if (change.type === 'reconnect') return this.#reconnect(change);
     if (change.type === 'hold' || change.type === 'release') this.#notifyFollowers(change);
     // The first discovery is not a move, since followers have no connection yet.
     if (change.type === 'move' && change.from) this.#notifyFollowers(change);
-    const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at);
+    const emitted = toEvent(change, this.#options.name, this.#topology.configEpoch, at, acknowledgedThrough);
     if (emitted.type === 'switch') this.#lastSwitch = emitted.event;
     this.#trace.record(emitted);
     this.#subscribers.publish(emitted.type, emitted.event);

@@ -158,7 +158,7 @@ class MasterResolver implements Resolver {
   }
 
   [safeUntilBrand](): number {
-    return this.#monitor.safeUntil;
+    return this.#monitor.checkReplies();
   }
 
   follow(follower: Follower): () => void {
@@ -216,6 +216,7 @@ class MasterResolver implements Resolver {
       noMasterError: () => this.#monitor.noMasterError(),
       wait: (check, signal) => this.#waiters.wait(check, signal, () => this.#diagnose()),
       readCandidates: () => this.#monitor.readCandidates(),
+      fitnessOf: ({ address, role }) => this.#monitor.fitnessOf(address, role),
       endpoint: (address) => this.#monitor.endpoint(address, this.#options),
       trackSocket: (socket, role) => {
         this.#sockets.add(socket);

@@ -22,6 +22,7 @@ import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { lossOf } from './loss.ts';
+import { noOffsets, replicatedThrough } from './offsets.ts';
 import { discountStall, nextHeartbeatAt } from './hold-clock.ts';
 import { holdOrRelease, nextHoldAt } from './holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
@@ -209,12 +210,14 @@ function move(
   emit: Emit,
 ): Topology {
   const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
-  emit({ type: 'move', from: t.master, to, reason, phases });
+  const proof = { replicatedThrough: replicatedThrough(t, to), heldSince: t.hold?.heldSince };
+  emit({ type: 'move', from: t.master, to, reason, phases, ...proof });
   const formerMasters = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
   const moved: Topology = {
     ...t,
     master: to,
     masterInstance: undefined,
+    offsets: noOffsets,
     failoverStart: undefined,
     verified: true,
     provisional,

@@ -3,9 +3,9 @@ import type { SwitchmasterError } from '../errors.ts';
 import type { Restriction } from '../wire/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
 import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
-import { isLossless } from './lossless.ts';
+import { checkedWritesBrand, judgeMove } from './lossless.ts';
 import type { TopologySnapshot } from './snapshot.ts';
-import type { Change, FailoverPhases } from './topology.ts';
+import type { Change, FailoverPhases, Move } from './topology.ts';
 
 /** Traffic is held. `candidate` is the replica that is about to be promoted, if there is one. */
 export interface HoldEvent {
@@ -25,8 +25,8 @@ export interface SwitchEvent {
   readonly configEpoch: number;
   readonly phases: FailoverPhases;
   /**
-   * Whether the new master should have all of this process's writes: the old master was up, and traffic was held at
-   * least 5 ms before the promotion. The `loss` event reports what was actually lost.
+   * Whether replication offsets prove that the new master has every write that was acknowledged to this process.
+   * `false` if that is unknown. The `loss` event reports what all clients together have lost.
    */
   readonly lossless?: boolean;
   readonly at: number;
@@ -139,14 +139,42 @@ type ChangeEvent = {
 
 type EmittedChange = Exclude<Change, { type: 'ask' | 'fault' | 'reconnect' }>;
 
-/** Converts a change to its public event. The event is frozen, because all listeners share it. */
-export function toEvent(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {
-  const emitted = eventOf(change, name, configEpoch, at);
+/**
+ * Converts a change to its public event. The event is frozen, because all listeners share it. See {@link judgeMove} for
+ * `acknowledgedThrough`.
+ */
+export function toEvent(
+  change: EmittedChange,
+  name: string,
+  configEpoch: number,
+  at: number,
+  acknowledgedThrough: number = -Infinity,
+): ChangeEvent {
+  const emitted =
+    change.type === 'move'
+      ? switchEvent(change, { name, configEpoch, at }, acknowledgedThrough)
+      : eventOf(change, name, at);
   Object.freeze(emitted.event);
   return emitted;
 }
 
-function eventOf(change: EmittedChange, name: string, configEpoch: number, at: number): ChangeEvent {
+function switchEvent(
+  move: Move,
+  { name, configEpoch, at }: Pick<SwitchEvent, 'name' | 'configEpoch' | 'at'>,
+  acknowledgedThrough: number,
+): ChangeEvent {
+  const { from, to } = move;
+  const phases = Object.freeze({ ...move.phases });
+  const reason = from ? move.reason : 'discovery';
+  const { allWrites, checkedWrites } = judgeMove(move, acknowledgedThrough);
+  const event: SwitchEvent = { name, from, to, reason, configEpoch, phases, lossless: allWrites, at };
+  return {
+    type: 'switch',
+    event: Object.defineProperty(event, checkedWritesBrand, { value: checkedWrites }),
+  };
+}
+
+function eventOf(change: Exclude<EmittedChange, Move>, name: string, at: number): ChangeEvent {
   switch (change.type) {
     case 'hold': {
       const { reason, master, candidate } = change;
@@ -155,15 +183,6 @@ function eventOf(change: EmittedChange, name: string, configEpoch: number, at: n
     case 'release': {
       const { reason, master, heldMs } = change;
       return { type: 'release', event: { name, reason, master, heldMs, at } };
-    }
-    case 'move': {
-      const { from, to } = change;
-      const phases = Object.freeze({ ...change.phases });
-      const reason = from ? change.reason : 'discovery';
-      return {
-        type: 'switch',
-        event: { name, from, to, reason, configEpoch, phases, lossless: isLossless(phases), at },
-      };
     }
     case 'stale-master': {
       const { address, master, forMs } = change;

@@ -18,5 +18,9 @@ function bytesOnlyIn(old: RoleReport & Replication, fresh: Replication): number 
   if (history === undefined || lastWriteOffset === undefined) return undefined;
   const isOlder = fresh.before?.id === history.id;
   const common = isOlder ? fresh.before : old.before?.id === fresh.history?.id ? old.before : undefined;
-  return common && Math.max(0, lastWriteOffset - common.offset);
+  if (common) return Math.max(0, lastWriteOffset - common.offset);
+  // The IDs are unrelated, as when a replica is promoted before its first synchronization. It cannot have more of the old
+  // master's stream than its own offset, which gives a lower bound.
+  const missing = lastWriteOffset - ((fresh.before ?? fresh.history)?.offset ?? Infinity);
+  return missing > 0 ? missing : undefined;
 }

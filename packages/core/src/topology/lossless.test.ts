@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isLossless, keepsCheckedWrites } from './lossless.ts';
+import { judgeMove, keepsCheckedWrites } from './lossless.ts';
 import type { FailoverPhases } from './topology.ts';
 
 test.each<[title: string, phases: FailoverPhases, allWrites: boolean, checkedWrites: boolean]>([
@@ -13,6 +13,7 @@ test.each<[title: string, phases: FailoverPhases, allWrites: boolean, checkedWri
   ['a failover without a hold', { selectedAt: 0, promotedAt: 60 }, false, false],
   ['a failover that was only announced', { heldAt: 60 }, false, false],
   ['a crash', { downAt: -1000, selectedAt: 0, heldAt: 20, promotedAt: 60 }, false, false],
-])('%s', (_, phases, allWrites, checkedWrites) => {
-  expect([isLossless(phases), keepsCheckedWrites({ phases })]).toEqual([allWrites, checkedWrites]);
+])('without offsets: %s', (_, phases, allWrites, checkedWrites) => {
+  expect(judgeMove({ phases }, 0)).toEqual({ allWrites, checkedWrites });
+  expect(keepsCheckedWrites({ phases })).toBe(checkedWrites);
 });

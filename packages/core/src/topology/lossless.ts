@@ -1,19 +1,55 @@
-import type { SwitchEvent } from './events.ts';
-import type { FailoverPhases } from './topology.ts';
+import type { FailoverPhases, Move } from './topology.ts';
 
 /** After an event-loop stall, the hold and the promotion are seen together, although commands were sent in between. */
 const minHoldMs = 5;
 
-/** Whether the new master has every write of this process, even from a client that does not check its replies. */
-export function isLossless({ downAt, heldAt = Infinity, promotedAt = -Infinity }: FailoverPhases): boolean {
-  return downAt === undefined && promotedAt - heldAt >= minHoldMs;
+/** The hidden property of a `switch` event with {@link Verdict.checkedWrites}. Other copies of core read it too. */
+export const checkedWritesBrand: unique symbol = Symbol.for('switchmaster.keeps-checked-writes');
+
+/** Which writes of this process the new master has. Unknown counts as `false`. */
+export interface Verdict {
+  /** Also those of a client that does not check its replies. */
+  readonly allWrites: boolean;
+  /** Those whose reply passed the reply check. */
+  readonly checkedWrites: boolean;
 }
 
 /**
- * Whether the new master has every write whose reply passed the reply check. A late hold does not matter for those, as
- * long as the old master was up and the selection of the replica was seen.
+ * Judges a move. No reply that was read after `acknowledgedThrough` has passed the reply check. If the user may not read
+ * replication offsets, the phases alone decide.
  */
-export function keepsCheckedWrites(event: Pick<SwitchEvent, 'phases' | 'lossless'>): boolean {
-  const { downAt, heldAt, selectedAt } = event.phases;
+export function judgeMove(
+  {
+    phases,
+    replicatedThrough = Infinity,
+    heldSince = Infinity,
+  }: Pick<Move, 'phases' | 'replicatedThrough' | 'heldSince'>,
+  acknowledgedThrough: number,
+): Verdict {
+  const isProven = replicatedThrough > acknowledgedThrough;
+  return {
+    allWrites: isProven && replicatedThrough >= heldSince && wasHeldInTime(phases),
+    checkedWrites: isProven && wasPlanned(phases),
+  };
+}
+
+/**
+ * Whether the new master has every write whose reply passed the reply check. For an event from an earlier version of
+ * core, this is inferred from the phases.
+ */
+export function keepsCheckedWrites(event: {
+  readonly phases: FailoverPhases;
+  readonly lossless?: boolean;
+  readonly [checkedWritesBrand]?: boolean;
+}): boolean {
+  return event[checkedWritesBrand] ?? wasPlanned(event.phases);
+}
+
+function wasHeldInTime({ downAt, heldAt = Infinity, promotedAt = -Infinity }: FailoverPhases): boolean {
+  return downAt === undefined && promotedAt - heldAt >= minHoldMs;
+}
+
+/** A late hold does not matter for checked writes, as long as the old master was up and the selection was seen. */
+function wasPlanned({ downAt, heldAt, selectedAt }: FailoverPhases): boolean {
   return downAt === undefined && heldAt !== undefined && selectedAt !== undefined;
 }

@@ -2,6 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import { parseInfo, toAddress, toNumber } from '../wire/resp/fields.ts';
 import { asArray, asMap, type Reply } from '../wire/resp/reply.ts';
 import type { Replication } from './replication.ts';
+import { maxRows } from './sentinel-messages.ts';
 
 /** The server process at the other end of a connection. */
 export interface Instance {
@@ -20,6 +21,8 @@ export type NodeRole =
       readonly offset: number;
       /** The number of connected replicas. */
       readonly replicas?: number;
+      /** Their addresses. */
+      readonly online?: readonly NodeAddress[];
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
     } & Replication)
@@ -45,11 +48,21 @@ export function parseRole(reply: Reply): NodeRole | undefined {
   if (typeof reply === 'string' && reply.includes('role:')) return parseReplicationInfo(reply);
   const [kind, ...rest] = asArray(reply);
   if (kind === 'master')
-    return { kind, offset: toNumber(rest[0]), replicas: Array.isArray(rest[1]) ? rest[1].length : 0 };
+    return masterRole(toNumber(rest[0]), Array.isArray(rest[1]) ? rest[1].map(addressInRow) : []);
   if (kind !== 'slave') return undefined;
   const [host, port, link, offset] = rest;
   const of = typeof host === 'string' && typeof port === 'number' ? toAddress(host, `${port}`) : undefined;
   return { kind: 'replica', of, linkUp: link === 'connected', offset: toNumber(offset) };
+}
+
+function addressInRow(row: Reply): NodeAddress | undefined {
+  const [host, port] = Array.isArray(row) ? row : [];
+  return typeof host === 'string' && typeof port === 'string' ? toAddress(host, port) : undefined;
+}
+
+function masterRole(offset: number, replicas: readonly (NodeAddress | undefined)[]): NodeRole {
+  const online = replicas.slice(0, maxRows).filter((address) => address !== undefined);
+  return { kind: 'master', offset, replicas: replicas.length, online };
 }
 
 /** Parses the reply to `HELLO`, which is `undefined` if that command failed too. Returns `undefined` for a sentinel. */
@@ -67,7 +80,10 @@ function parseReplicationInfo(info: string): NodeRole {
     const replicas = [...fields].filter(
       ([field, value]) => /^slave\d+$/.test(field) && /state=online/.test(value),
     );
-    return { kind: 'master', offset: toNumber(fields.get('master_repl_offset')), replicas: replicas.length };
+    const addresses = replicas.map(([, value]) =>
+      toAddress(/\bip=([^,]*)/.exec(value)?.[1], /\bport=(\d+)/.exec(value)?.[1]),
+    );
+    return masterRole(toNumber(fields.get('master_repl_offset')), addresses);
   }
   return {
     kind: 'replica',

@@ -4,6 +4,8 @@ import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
 import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
+import { recordOffset } from './offsets.ts';
+import { fitnessOf } from './replica-fitness.ts';
 import { isMaster, currentPhases, minTickMs, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
@@ -196,7 +198,7 @@ function recordFailover(
 
 function recordRole(
   before: Topology,
-  { address, role, peer, roundTripMs = Infinity }: Observation & { readonly type: 'role' },
+  { address, role, peer, roundTripMs = Infinity, askedAt }: Observation & { readonly type: 'role' },
   now: number,
   emit: (change: Change) => void,
 ): Topology {
@@ -217,7 +219,7 @@ function recordRole(
     since,
     lastWriteOffset: lastWriteOffset(last, role),
   });
-  const t = learnAlias({ ...before, roles }, address);
+  const t = learnAlias({ ...before, roles, offsets: recordOffset(before, address, role, askedAt) }, address);
   if (!isMaster(t, address)) {
     const failover = recordCandidateSync(t, address, role, now);
     const isPromoted = last?.kind === 'replica' && role.kind === 'master';
@@ -243,7 +245,8 @@ function lastWriteOffset(before: RoleReport | undefined, role: NodeRole | Unreac
 }
 
 function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boolean {
-  return a.kind === b.kind && (a.kind !== 'replica' || b.kind !== 'replica' || a.linkUp === b.linkUp);
+  if (a.kind !== 'replica' || b.kind !== 'replica') return a.kind === b.kind;
+  return a.linkUp === b.linkUp && (a.of && addressKey(a.of)) === (b.of && addressKey(b.of));
 }
 
 function recordCandidateSync(
@@ -257,7 +260,7 @@ function recordCandidateSync(
   const master = t.master && t.roles.get(addressKey(t.master));
   if (role.kind !== 'replica' || master?.kind !== 'master' || master.at < failover.since) return failover;
   // Offsets are unknown if `ROLE` and `INFO` are denied.
-  if (role.detail || master.detail) return failover;
+  if (role.detail || master.detail || fitnessOf(t, address, role) !== 'fit') return failover;
   return role.offset < master.offset || failover.inSyncAt !== undefined
     ? failover
     : { ...failover, inSyncAt: now };

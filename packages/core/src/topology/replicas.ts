@@ -1,5 +1,6 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import { majorityOf, reportingSentinels, voters } from './consensus.ts';
+import { countUnknownReplicas, fitnessOf } from './replica-fitness.ts';
 import { isMaster } from './selectors.ts';
 import { maxRows, type Replica, type ReportedReplica } from './sentinel-messages.ts';
 import type { Topology } from './topology.ts';
@@ -23,13 +24,17 @@ export function countPromotableReplicas(t: Topology): number {
   // Keep the last count while no sentinel reports, because a network partition must not lower it.
   if (reportingSentinels(t.sentinels).length === 0) return t.promotableReplicas;
   const majority = majorityOf(voters(t.sentinels).length);
-  const replicas = [...viewsOf(t).values()].filter((views) => {
+  const listed = [...viewsOf(t).values()];
+  const replicas = listed.filter((views) => {
     const [replica] = views;
     if (t.formerMasters.some(({ address }) => sameAddress(address, replica))) return false;
     // Sentinels on the other side of a partition can promote a replica that the reachable sentinels report as down.
     return views.some(mustAcknowledge) || views.length < majority;
   });
-  if (replicas.length > 0 || !lacksReplicaList(t)) return replicas.length;
+  // `WAIT` also counts replicas that the sentinels do not list, which could hide a missing acknowledgement.
+  const known = listed.map(([replica]) => replica);
+  if (!lacksReplicaList(t)) return replicas.length + countUnknownReplicas(t, known);
+  if (replicas.length > 0) return replicas.length;
   const role = t.master && t.roles.get(addressKey(t.master));
   return role?.kind === 'master' ? (role.replicas ?? 0) : 0;
 }
@@ -73,18 +78,17 @@ export function isReportedDown(t: Topology, replica: NodeAddress): boolean {
 const maxLinkDownMs = 5000;
 
 /**
- * The nodes that readers should move away from: unreachable nodes, promoted or disconnected replicas, and the master
- * once a healthy replica exists. Nodes with readers are always polled, so their own replies decide.
+ * The nodes that readers should move away from: those that are not fit, and the master once a replica is. Nodes with
+ * readers are always polled, and so are the replicas while the master has readers, so their own replies decide.
  */
 export function unusableReadNodes(t: Topology, now: number): NodeAddress[] {
   return t.readers.filter((address) => {
-    if (isMaster(t, address)) return replicasOf(t).some(({ healthy }) => healthy);
+    if (isMaster(t, address)) return replicasOf(t).some((one) => one.healthy && t.roles.has(addressKey(one)));
     const role = t.roles.get(addressKey(address));
     if (role === undefined) return false;
-    return (
-      role.kind !== 'replica' ||
-      (!role.linkUp && now - Math.max(role.since, masterHealthySince(t)) >= maxLinkDownMs)
-    );
+    const fitness = fitnessOf(t, address, role);
+    if (fitness !== 'unlinked') return fitness !== 'fit';
+    return now - Math.max(role.since, masterHealthySince(t)) >= maxLinkDownMs;
   });
 }
 
@@ -96,7 +100,8 @@ function masterHealthySince(t: Topology): number {
 
 function isHealthy(t: Topology, address: NodeAddress, views: readonly ReportedReplica[]): boolean {
   const role = t.roles.get(addressKey(address));
-  if (role) return role.kind === 'replica' && (role.linkUp || !t.verified);
+  const fitness = role && fitnessOf(t, address, role);
+  if (fitness) return fitness === 'fit' || (fitness === 'unlinked' && !t.verified);
   return !isMajority(views, ({ healthy, isDown }) => !healthy && (isDown === true || t.verified));
 }
 

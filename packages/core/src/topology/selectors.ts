@@ -61,6 +61,8 @@ export function promotionDueAt(t: Topology, failover: Failover): number {
 
 /** Whether the candidate may be promoted, or catch up with the master, at any moment. */
 export function needsFastPolling(t: Topology, failover: Failover, now: number): boolean {
+  // Without `INFO`, only the candidate's last offset before the promotion shows what it has.
+  if (t.verified && t.hold?.reason === 'failover' && t.offsets.id === undefined) return true;
   return now >= promotionDueAt(t, failover) || (t.verified && failover.inSyncAt === undefined);
 }
 

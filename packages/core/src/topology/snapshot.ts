@@ -42,12 +42,12 @@ export interface TopologySnapshot {
   /**
    * How many replicas the sentinels could promote now. A write that `WAIT` confirms on this many replicas survives a
    * failover. A replica stops counting once a majority of the sentinels reports it as down. Connected replicas with
-   * `replica-priority 0` are included, because `WAIT` counts them too.
+   * `replica-priority 0` or `replica-announced no` are included, because `WAIT` counts them too.
    */
   readonly promotableReplicas?: number;
   /**
-   * The nodes that clients with `role: 'replica'` should move away from: nodes that are down or have lost their
-   * master for 5 s, and the master itself once a healthy replica exists.
+   * The nodes that clients with `role: 'replica'` should move away from: nodes that are down, follow another
+   * master or have lost theirs for 5 s, and the master itself once a healthy replica exists.
    */
   readonly unfit?: readonly NodeAddress[];
   /** Whether a new master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. */

@@ -38,6 +38,8 @@ export type Observation =
       /** The connection's remote IP address and port. */
       readonly peer?: string | undefined;
       readonly roundTripMs?: number | undefined;
+      /** The query was sent no earlier than this. */
+      readonly askedAt?: number | undefined;
     }
   | { readonly type: 'suspect'; readonly address: NodeAddress }
   /** The master rejected a write with `NOREPLICAS`. */
@@ -73,6 +75,19 @@ export interface FailoverPhases {
   readonly announcedAt?: number;
 }
 
+/** A change of master, or the first discovery. */
+export interface Move {
+  readonly type: 'move';
+  readonly from: NodeAddress | undefined;
+  readonly to: NodeAddress;
+  readonly reason: MoveReason;
+  readonly phases: FailoverPhases;
+  /** See `replicatedThrough()`. */
+  readonly replicatedThrough?: number | undefined;
+  /** The start of the hold that the move ends, if any. */
+  readonly heldSince?: number | undefined;
+}
+
 /** An output of `step()`, which the resolver applies. */
 export type Change =
   | {
@@ -81,13 +96,7 @@ export type Change =
       readonly master: NodeAddress;
       readonly candidate: NodeAddress | undefined;
     }
-  | {
-      readonly type: 'move';
-      readonly from: NodeAddress | undefined;
-      readonly to: NodeAddress;
-      readonly reason: MoveReason;
-      readonly phases: FailoverPhases;
-    }
+  | Move
   | {
       readonly type: 'release';
       readonly reason: ReleaseReason;
@@ -211,6 +220,16 @@ export interface MasterInstance extends Instance {
   readonly knownRunIds: readonly string[];
 }
 
+/** The replication offsets that can prove a move lossless. */
+export interface Offsets {
+  /** The master's replication ID; `undefined` until a poll has included `INFO`. */
+  readonly id?: string | undefined;
+  /** The master's last offset before the hold, and those during the hold. */
+  readonly samples: readonly { readonly askedAt: number; readonly offset: number }[];
+  /** The candidate's last offset while it replicated from the master. */
+  readonly candidate?: { readonly address: NodeAddress; readonly offset: number } | undefined;
+}
+
 /** The immutable state that all decisions are based on. */
 export interface Topology {
   readonly settings: Settings;
@@ -228,6 +247,7 @@ export interface Topology {
   /** Maps the key of an alias to the node's canonical address. */
   readonly aliases: ReadonlyMap<string, NodeAddress>;
   readonly masterInstance: MasterInstance | undefined;
+  readonly offsets: Offsets;
   /** A failover whose leader has not selected a candidate yet. `at` is when the leader published `+try-failover`. */
   readonly failoverStart: { readonly leader: string; readonly at: number } | undefined;
   readonly failover: Failover | undefined;
@@ -269,6 +289,7 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     roles: new Map(),
     aliases: new Map(),
     masterInstance: undefined,
+    offsets: { samples: [] },
     failoverStart: undefined,
     failover: undefined,
     provisional: undefined,

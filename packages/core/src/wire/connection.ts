@@ -187,6 +187,10 @@ export class Connection {
     if (this.#closedBy) listener(this.#closedBy);
   }
 
+  get isClosed(): boolean {
+    return this.#closedBy !== undefined;
+  }
+
   /** Removes this object's listeners from the socket and passes ownership to the caller. */
   detach(): Socket {
     const socket = this.#socket;

@@ -12,6 +12,7 @@ import type {
 import {
   emptyTopology,
   type Change,
+  type Move,
   type Observation,
   type Settings,
   type Topology,
@@ -119,7 +120,11 @@ export const aborted =
   () => ({ type: 'notice', sentinel: keyOf(sentinel), notice: { kind: 'aborted' } });
 export const isMaster =
   (address: NodeAddress, offset = 0): ObservationAt =>
-  () => ({ type: 'role', address, role: { kind: 'master', offset } });
+  (askedAt) => ({ type: 'role', address, askedAt, role: { kind: 'master', offset } });
+/** A master and its own list of replicas. */
+export const lists =
+  (address: NodeAddress, ...online: NodeAddress[]): ObservationAt =>
+  () => ({ type: 'role', address, role: { kind: 'master', offset: 0, replicas: online.length, online } });
 /** A master that reports its number of replicas, and whether `min-replicas-to-write` is set. */
 export const hasReplicas =
   (address: NodeAddress, replicas: number, wantsReplicas?: boolean): ObservationAt =>
@@ -135,8 +140,8 @@ export const reportsHistory =
     offset: number,
     { changes = offset, before }: { changes?: number; before?: readonly [id: string, offset: number] } = {},
   ): ObservationAt =>
-  () => ({
-    ...{ type: 'role', address },
+  (askedAt) => ({
+    ...{ type: 'role', address, askedAt },
     role: {
       ...{ kind: 'master', offset, history: { id, offset }, changes },
       ...(before && { before: { id: before[0], offset: before[1] } }),
@@ -228,12 +233,14 @@ const internalChanges: ReadonlySet<Change['type']> = new Set(['ask', 'fault']);
 export function runHistory(
   history: History,
   settings: Partial<Settings> = {},
-): { actions: string[]; end: Topology } {
+): { actions: string[]; end: Topology; lastMove: Move | undefined } {
   let topology = emptyTopology({ ...defaults, ...settings }, 0);
+  let lastMove: Move | undefined;
   const actions: string[] = [];
   const observe = (at: number, what: ObservationAt): void => {
     const [next, changes] = step(topology, what(at), at);
     topology = next;
+    lastMove = changes.find((change) => change.type === 'move') ?? lastMove;
     for (const change of changes)
       if (!internalChanges.has(change.type)) actions.push(`${at} ${formatChange(change)}`);
   };
@@ -246,7 +253,7 @@ export function runHistory(
     now = at;
     for (const what of seen) observe(at, what);
   }
-  return { actions, end: topology };
+  return { actions, end: topology, lastMove };
 }
 
 function formatChange(change: Change): string {

@@ -62,6 +62,15 @@ cases('the loss of a failover', [
     actions: [...actions, '200 loss A unknown', '14000 loss A unknown, final'],
   },
   {
+    title: 'is everything if the new master had never synchronized',
+    history: [
+      ...promoted.slice(0, -1),
+      [170, reportsHistory(B, 'b', 30, { before: ['own', 0] })],
+      [200, reportsHistory(A, 'a', 500)],
+    ],
+    actions: [...actions, '200 loss A 500'],
+  },
+  {
     title: 'is unknown if INFO is denied',
     history: [...promoted, [200, isMaster(A)], [10_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '10000 loss A unknown, final'],

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { NodeAddress } from '../../src/address.ts';
 import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import { snapshot } from '../../src/topology/snapshot.ts';
 import {
@@ -9,6 +8,8 @@ import {
   hasReplicas,
   isMaster,
   isRefused,
+  listed,
+  lists,
   lost,
   reports,
   runHistory,
@@ -18,33 +19,37 @@ import {
   type ObservationAt,
 } from './history.ts';
 
-const replica = (address: NodeAddress, fields: Partial<ReportedReplica> = {}): ReportedReplica => ({
-  ...{ ...address, healthy: true, masterLinkDownMs: 0, offset: 0, lagBytes: 0, priority: 100 },
-  ...fields,
-});
 const down = { healthy: false, isDown: true };
 const allList = (...replicas: ReportedReplica[]): ObservationAt[] =>
   threeSentinels.map((sentinel) => reports(sentinel, A, 1, { replicas }));
-const twoReplicas: History = [...settled, [100, ...allList(replica(B), replica(C))]];
-const s1SeesCDown = reports('s1', A, 1, { replicas: [replica(B), replica(C, down)] });
+const twoReplicas: History = [...settled, [100, ...allList(listed(B), listed(C))]];
+const s1SeesCDown = reports('s1', A, 1, { replicas: [listed(B), listed(C, down)] });
 
 test.each<[string, ObservationAt[], number]>([
   ['two healthy replicas', [], 2],
-  ['all sentinels report one as down', allList(replica(B), replica(C, down)), 1],
+  ['all sentinels report one as down', allList(listed(B), listed(C, down)), 1],
   ['only one sentinel reports one as down', [s1SeesCDown], 2],
   ['the only reachable sentinel reports one as down', [lost('s2'), lost('s3'), s1SeesCDown], 2],
-  ['one is disconnected from all sentinels', allList(replica(B), replica(C, { isExcluded: true })), 1],
-  ['one has priority 0 and acknowledges writes', allList(replica(B), replica(C, { priority: 0 })), 2],
-  ['one has priority 0 and no link', allList(replica(B), replica(C, { priority: 0, healthy: false })), 1],
+  ['one is disconnected from all sentinels', allList(listed(B), listed(C, { isExcluded: true })), 1],
+  ['one has priority 0 and acknowledges writes', allList(listed(B), listed(C, { priority: 0 })), 2],
+  ['one has priority 0 and no link', allList(listed(B), listed(C, { priority: 0, healthy: false })), 1],
   [
     'the old master is not a replica yet',
-    [...threeSentinels.map((s) => reports(s, B, 2, { replicas: [replica(A), replica(C)] })), isMaster(B)],
+    [...threeSentinels.map((s) => reports(s, B, 2, { replicas: [listed(A), listed(C)] })), isMaster(B)],
     1,
   ],
   [
     'SENTINEL REPLICAS is denied',
     [isRefused('sentinel', 'SENTINEL REPLICAS'), ...allList(), hasReplicas(A, 2)],
     2,
+  ],
+  ['the master has a replica that no sentinel lists', [...allList(listed(B)), lists(A, B, C)], 2],
+  ['the master has only that replica', [...allList(listed(B)), lists(A, C)], 2],
+  ['the master lists a replica by its host name', [lists(A, B, { host: 'redis-2', port: 6379 })], 2],
+  [
+    'the master still lists a replica that is down',
+    [...allList(listed(B), listed(C, down)), lists(A, B, C)],
+    1,
   ],
   ['all sentinels become unreachable', [hasReplicas(A, 2), ...threeSentinels.map((s) => lost(s))], 2],
 ])('promotable replicas: %s', (_, observations, count) => {

@@ -12,6 +12,7 @@ import {
   isReplicaOf,
   letter,
   runHistory,
+  lists,
   promoted,
   readFrom,
   reports,
@@ -108,10 +109,15 @@ describe('a node with readers', () => {
           [20, isDown(A), isUnlinked(C)] as const,
           [9000, reports('s1', B, 2), isMaster(B)] as const,
         ],
-        [9100, isUnlinked(C)],
+        [9100, isReplicaOf(C, B, 0, false)],
       ],
     ],
     ['if it loses its master link briefly', [...reading, [20, isUnlinked(B)], [5000, isUnlinked(B)]]],
+    [
+      'if it knows the master by another name',
+      [...reading, [20, lists(A, B, C), isReplicaOf(B, { host: 'redis', port: 6379 })]],
+    ],
+    ['if it is the master, until a replica has replied', [...settled, [10, ...allHealthy, readFrom(A)]]],
     ['before its first poll', [...settled, [10, ...allHealthy, readFrom(B)]]],
   ])('stays in use %s', (_, history) => {
     expect(unfit(history)).toBe('');
@@ -126,6 +132,12 @@ describe('a node with readers', () => {
       'B',
     ],
     ['it is the master, and a replica is healthy', [...reading, [20, readFrom(A)]], 'A'],
+    ['it follows the former master', [...reading, [20, readFrom(C)], ...promoted.slice(1)], 'C'],
+    [
+      'it follows another node, and the master does not list it',
+      [...reading, [20, lists(A, C), isReplicaOf(B, { host: 'old', port: 6379 })]],
+      'B',
+    ],
     ['it was the master', [...reading, [20, readFrom(A)], ...promoted.slice(1), [180, isMaster(A)]], 'A'],
   ])('becomes unusable if %s', (_, history, expected) => {
     expect(unfit(history)).toBe(expected);

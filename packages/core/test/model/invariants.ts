@@ -78,7 +78,7 @@ export class InvariantChecker {
   readonly #clients: Client[] = [];
   readonly #roleReplies = new Map<
     string,
-    { readonly kind: string; readonly linkUp: boolean; readonly at: number }
+    { readonly kind: string; readonly linkedTo: string | undefined; readonly at: number }
   >();
   /** When the hold for each cause began. Cleared when a hold ends before its timeout. */
   readonly #heldSince = new Map<string, number>();
@@ -104,7 +104,7 @@ export class InvariantChecker {
     this.#logTransition(transition);
     if (observation.type === 'role') {
       const { address, role } = observation;
-      this.#roleReplies.set(addressKey(address), { kind: role.kind, linkUp: isLinked(role), at: now });
+      this.#roleReplies.set(addressKey(address), { kind: role.kind, linkedTo: linkedTo(role), at: now });
     }
     for (const change of changes) if (change.type === 'move') this.#checkMove(change, now);
     this.#checkChain(transition);
@@ -261,11 +261,15 @@ export class InvariantChecker {
       this.fail('holds end', `'${hold.id}' was held for ${now - since} ms`);
   }
 
-  /** Readers stay on a replica that is linked to its master. */
+  /** Readers stay on a replica that is linked to the master. */
   #checkReaders({ after }: Transition): void {
     for (const address of after.unfit) {
-      const isMaster = after.master && addressKey(after.master) === addressKey(address);
-      if (!isMaster && this.#roleReplies.get(addressKey(address))?.linkUp)
+      const master = after.master && addressKey(after.master);
+      if (
+        master &&
+        master !== addressKey(address) &&
+        this.#roleReplies.get(addressKey(address))?.linkedTo === master
+      )
         this.fail('readers stay', `${formatAddress(address)} is marked as unusable`);
     }
   }
@@ -331,8 +335,8 @@ function otherReports({ sentinels, master }: Topology): Report[] {
     .filter((report) => report.master?.host !== master?.host);
 }
 
-function isLinked(role: NodeRole | Unreachable): boolean {
-  return role.kind === 'replica' && role.linkUp;
+function linkedTo(role: NodeRole | Unreachable): string | undefined {
+  return role.kind === 'replica' && role.linkUp && role.of ? addressKey(role.of) : undefined;
 }
 
 function formatObservation(observation: Observation): string {

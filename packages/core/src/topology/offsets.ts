@@ -1,0 +1,57 @@
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import type { NodeRole } from './node-role.ts';
+import { fitnessOf } from './replica-fitness.ts';
+import { isMaster } from './selectors.ts';
+import type { Offsets, Topology, Unreachable } from './topology.ts';
+
+/*
+ * The master's offset in the reply to a query covers every write that was acknowledged before the query was sent. If the
+ * new master has reached that offset, it has those writes, whatever other clients wrote later.
+ */
+
+export const noOffsets: Offsets = { samples: [] };
+
+/** Covers more than half a second of fast polls. Later samples would follow the promotion. */
+const maxSamples = 256;
+
+export function recordOffset(
+  t: Topology,
+  address: NodeAddress,
+  role: NodeRole | Unreachable,
+  askedAt: number | undefined,
+): Offsets {
+  const { offsets, failover } = t;
+  if (role.kind === 'unreachable' || role.detail) return offsets;
+  if (failover && sameAddress(failover.candidate, address) && role.kind === 'replica') {
+    const isFit = fitnessOf(t, address, role) === 'fit';
+    return { ...offsets, candidate: isFit ? { address, offset: role.offset } : undefined };
+  }
+  if (role.kind !== 'master' || !isMaster(t, address) || askedAt === undefined) return offsets;
+  const id = role.history?.id ?? offsets.id;
+  const known = id === (offsets.id ?? id) ? offsets : noOffsets;
+  const earlier = t.hold ? known.samples.filter(({ offset }) => offset !== role.offset) : [];
+  const samples = [...earlier, { askedAt, offset: role.offset }].slice(0, maxSamples);
+  return { id, samples, candidate: failover && known.candidate };
+}
+
+/**
+ * The node `to` has every write that the master acknowledged before the returned time. `-Infinity` if nothing is proven,
+ * and `undefined` if the user may not read offsets.
+ */
+export function replicatedThrough(t: Topology, to: NodeAddress): number | undefined {
+  const roles = [t.master, to].map((address) => address && t.roles.get(addressKey(address)));
+  if (roles.some((role) => role && role.kind !== 'unreachable' && role.detail)) return undefined;
+  const reached = offsetReached(t, to) ?? -Infinity;
+  return Math.max(...t.offsets.samples.filter(({ offset }) => offset <= reached).map((one) => one.askedAt));
+}
+
+/** How far `to` got in the master's replication stream. */
+function offsetReached({ roles, offsets }: Topology, to: NodeAddress): number | undefined {
+  const role = roles.get(addressKey(to));
+  if (role?.kind === 'master' && role.history && offsets.id !== undefined)
+    return [role.before, role.history].find((history) => history?.id === offsets.id)?.offset;
+  // `ROLE` shows no replication ID, and the offset of a promoted node includes its own writes.
+  return offsets.candidate && sameAddress(offsets.candidate.address, to)
+    ? offsets.candidate.offset
+    : undefined;
+}

@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { toEvent } from '../../src/topology/events.ts';
+import { keepsCheckedWrites } from '../../src/topology/lossless.ts';
+import { A, B, C, isMaster, isReplicaOf, reportsHistory, runHistory, settled, stage } from './history.ts';
+import type { History, ObservationAt } from './history.ts';
+
+/** Traffic is held from 100. The master was at offset 400 before, and other clients keep writing. */
+const selected: History = [...settled, [50, isMaster(A, 400)], [100, stage('s1', 'selected', B)]];
+const held: History = [
+  ...selected,
+  [101, reportsHistory(A, 'a', 500)],
+  [104, reportsHistory(A, 'a', 520)],
+  [159, reportsHistory(A, 'a', 900)],
+];
+const heldWithoutInfo: History = [...selected, [101, isMaster(A, 500)], [159, isMaster(A, 900)]];
+const promotion = (...roles: ObservationAt[]): History => [[160, stage('s1', 'waiting', B), ...roles]];
+const promotedAt = (offset: number, id = 'a'): History =>
+  promotion(reportsHistory(B, 'b', 2000, { before: [id, offset] }));
+const withoutOffset: ObservationAt = () => ({
+  type: 'role',
+  address: B,
+  role: { kind: 'master', offset: 0, detail: 'role' },
+});
+
+test.each<
+  [title: string, history: History, acknowledgedThrough: number, lossless: boolean, checked: boolean]
+>([
+  ['the new master has the offset at the hold', [...held, ...promotedAt(500)], 99, true, true],
+  ['it lacks one byte', [...held, ...promotedAt(499)], 99, false, false],
+  ['it has the offset after a late acknowledgement', [...held, ...promotedAt(520)], 102, true, true],
+  ['it has only the offset before that', [...held, ...promotedAt(519)], 102, false, false],
+  ['it lags, but has the last checked write', [...held, ...promotedAt(400)], 40, false, true],
+  ['it has another replication ID', [...held, ...promotedAt(900, 'other')], 99, false, false],
+  ['the master did not reply during the hold', [...selected, ...promotedAt(900)], 99, false, false],
+  [
+    'the master has restarted during the hold',
+    [...held, [159, reportsHistory(A, 'c', 700)], ...promotedAt(600, 'c')],
+    99,
+    false,
+    false,
+  ],
+  [
+    'ROLE showed that the candidate had the offset',
+    [...heldWithoutInfo, ...promotion(isReplicaOf(B, A, 500), isMaster(B, 2000))],
+    99,
+    true,
+    true,
+  ],
+  [
+    'ROLE showed that it lagged',
+    [...heldWithoutInfo, ...promotion(isReplicaOf(B, A, 499), isMaster(B, 2000))],
+    99,
+    false,
+    false,
+  ],
+  [
+    'ROLE showed that it had no link',
+    [...heldWithoutInfo, ...promotion(isReplicaOf(B, C, 900, false), isMaster(B, 2000))],
+    99,
+    false,
+    false,
+  ],
+  ['the user may not read offsets', [...selected, ...promotion(withoutOffset)], 99, true, true],
+])('%s', (_, history, acknowledgedThrough, lossless, checked) => {
+  const { lastMove } = runHistory(history);
+  const emitted = lastMove && toEvent(lastMove, 'mymaster', 1, 160, acknowledgedThrough);
+  if (emitted?.type !== 'switch') throw new Error('There was no move.');
+  expect(emitted.event).toMatchObject({ from: A, to: B, lossless });
+  expect(keepsCheckedWrites(emitted.event)).toBe(checked);
+});
