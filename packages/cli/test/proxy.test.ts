@@ -102,6 +102,28 @@ describe('proxy', () => {
     expect([await before.command('PING'), await after.command('PING')]).toEqual(['PONG', 'PONG']);
   });
 
+  test('logs the writes that a failover lost', async () => {
+    await using own = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+    const old = await own.settled();
+    const stop = new AbortController();
+    const loseWrite = async (): Promise<void> => {
+      await own.failover();
+      await own.masterAfter(old);
+      await old.command('SET', 'key', 'value');
+    };
+    let lost: Promise<void> | undefined;
+    const onOutput = (text: string): void => {
+      if (text.includes('switch ')) lost ??= loseWrite();
+      if (text.includes('lost so far')) stop.abort();
+    };
+    const { stdout } = await cli(['proxy', '--listen', '0', ...flagsOf(own)], {
+      signal: stop.signal,
+      onOutput,
+    });
+    await lost;
+    expect(stdout).toMatch(/lost so far: \d+ bytes of writes/);
+  });
+
   test('logs an unknown master name, and keeps running', async () => {
     const stop = new AbortController();
     const { exitCode, stdout } = await cli(

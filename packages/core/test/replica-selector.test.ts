@@ -69,3 +69,23 @@ it('an error in a replica selector is reported and leaks no connection', async (
     message: expect.stringContaining('`prefer` function threw: no such zone') as string,
   });
 });
+
+it('does not return a connection that closed while another replica was probed', async () => {
+  await using fakes = await startFakes({ replicas: 2 });
+  const [, preferred, slow] = fakes.nodes;
+  if (!preferred || !slow) throw new Error('there are two replicas');
+  preferred.zone = 'a';
+  slow.hang();
+  await using resolver = fastResolver({
+    sentinels: fakes.addresses,
+    prefer: sameZone('a'),
+    commandTimeoutMs: 60_000,
+  });
+  const connecting = resolver.connect({ role: 'replica', ...within(20_000) });
+  await eventually(() => expect(JSON.stringify(preferred.received)).toMatch(/role.*hello/i));
+  await preferred.close();
+  await slow.close();
+  const socket = await connecting;
+  expect([socket.destroyed, addressOf(socket)]).toEqual([false, addressOnly(fakes.master)]);
+  socket.destroy();
+});

@@ -1,0 +1,37 @@
+import { startCluster, until } from '@switchmaster/testing';
+import { expect, it } from 'vitest';
+import { confirmWrite, createResolver, type LossEvent, type SwitchEvent } from '../src/index.ts';
+import { keepsCheckedWrites } from '../src/topology/lossless.ts';
+
+it.each([
+  ['has', true],
+  ['lacks', false],
+])('a planned failover to a replica that %s the last write', async (_, isReplicated) => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const old = await cluster.settled();
+  // The hold is long, so that a busy machine has time to poll the master.
+  await using resolver = createResolver({
+    name: cluster.name,
+    sentinels: cluster.sentinels,
+    hold: { leadMs: 100 },
+  });
+  await resolver.master();
+  const seen: { move?: SwitchEvent; loss?: LossEvent } = {};
+  resolver.on('switch', (event) => event.from && (seen.move = event));
+  resolver.on('loss', (event) => (seen.loss = event));
+
+  using writer = await old.client();
+  // A paused replica does not process the replication stream.
+  if (!isReplicated) await cluster.nodes[1]?.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  await writer.command('SET', 'key', 'value');
+  expect(await confirmWrite(resolver, old)).toBe(true);
+  if (isReplicated) await writer.command('WAIT', 1, 0);
+  await cluster.failover();
+
+  const { bytes } = await until(() => seen.loss, { timeoutMs: 30_000 });
+  const master = await cluster.masterAfter(old);
+  expect(await master.command('EXISTS', 'key')).toBe(Number(isReplicated));
+  expect(seen.move && keepsCheckedWrites(seen.move)).toBe(isReplicated);
+  expect(seen.move?.lossless).toBeOneOf([false, isReplicated]);
+  expect(isReplicated || Number(bytes) > 0).toBe(true);
+});
