@@ -32,10 +32,13 @@ export function shared<State extends object>(name: string, make: () => State): S
 
 /**
  * The earliest time at which a failover known to the resolver can promote a replica. A custom resolver predicts none, and
- * neither does one from an older copy.
+ * neither does one from an older copy. `readAt` is when the reply that is being checked was read. Default: now.
  */
-export function safeUntilOf(resolver: object & { [safeUntilBrand]?: () => number }): number {
-  const safeUntil = resolver[safeUntilBrand]?.();
+export function safeUntilOf(
+  resolver: object & { [safeUntilBrand]?: (readAt?: number) => number },
+  readAt?: number,
+): number {
+  const safeUntil = resolver[safeUntilBrand]?.(readAt);
   if (safeUntil !== undefined) return safeUntil;
   warnIfOlder(
     resolver,

@@ -115,9 +115,9 @@ export class MasterMonitor {
    * Returns {@link safeUntil}. The reply check calls this before it accepts a reply, which also tells the monitor until
    * when writes may have been acknowledged.
    */
-  checkReplies(): number {
+  checkReply(readAt: number): number {
     const until = safeUntil(this.#topology);
-    this.#acknowledgedThrough = Math.max(this.#acknowledgedThrough, Math.min(now(), until));
+    this.#acknowledgedThrough = Math.max(this.#acknowledgedThrough, Math.min(readAt, until));
     return until;
   }
 

@@ -157,8 +157,8 @@ class MasterResolver implements Resolver {
     return { ...credentials, tls: node.tls };
   }
 
-  [safeUntilBrand](): number {
-    return this.#monitor.checkReplies();
+  [safeUntilBrand](readAt: number = now()): number {
+    return this.#monitor.checkReply(readAt);
   }
 
   follow(follower: Follower): () => void {

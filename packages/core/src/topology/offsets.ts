@@ -29,8 +29,14 @@ export function recordOffset(
   if (role.kind !== 'master' || !isMaster(t, address) || askedAt === undefined) return offsets;
   const id = role.history?.id ?? offsets.id;
   const known = id === (offsets.id ?? id) ? offsets : noOffsets;
-  const earlier = t.hold ? known.samples.filter(({ offset }) => offset !== role.offset) : [];
-  const samples = [...earlier, { askedAt, offset: role.offset }].slice(0, maxSamples);
+  const earlier = t.hold ? known.samples : [];
+  const last = earlier.at(-1);
+  const { offset, changes } = role;
+  // Pings and Sentinel's hello messages raise the offset too, but not the number of changes, which is read before it.
+  const isUnchanged = last && (last.offset === offset || (changes !== undefined && last.changes === changes));
+  const samples = isUnchanged
+    ? earlier.with(-1, { ...last, askedAt, changes })
+    : [...earlier, { askedAt, offset, changes }].slice(0, maxSamples);
   return { id, samples, candidate: failover && known.candidate };
 }
 

@@ -225,7 +225,11 @@ export interface Offsets {
   /** The master's replication ID; `undefined` until a poll has included `INFO`. */
   readonly id?: string | undefined;
   /** The master's last offset before the hold, and those during the hold. */
-  readonly samples: readonly { readonly askedAt: number; readonly offset: number }[];
+  readonly samples: readonly {
+    readonly askedAt: number;
+    readonly offset: number;
+    readonly changes: number | undefined;
+  }[];
   /** The candidate's last offset while it replicated from the master. */
   readonly candidate?: { readonly address: NodeAddress; readonly offset: number } | undefined;
 }

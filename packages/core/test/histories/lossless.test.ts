@@ -30,6 +30,18 @@ test.each<
   ['it has the offset after a late acknowledgement', [...held, ...promotedAt(520)], 102, true, true],
   ['it has only the offset before that', [...held, ...promotedAt(519)], 102, false, false],
   ['it lags, but has the last checked write', [...held, ...promotedAt(400)], 40, false, true],
+  [
+    'only hello messages followed its offset',
+    [
+      ...selected,
+      [101, reportsHistory(A, 'a', 500, { changes: 7 })],
+      [159, reportsHistory(A, 'a', 640, { changes: 7 })],
+      ...promotedAt(500),
+    ],
+    102,
+    true,
+    true,
+  ],
   ['it has another replication ID', [...held, ...promotedAt(900, 'other')], 99, false, false],
   ['the master did not reply during the hold', [...selected, ...promotedAt(900)], 99, false, false],
   [
