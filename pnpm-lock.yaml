@@ -141,6 +141,9 @@ importers:
       '@switchmaster/node-redis':
         specifier: workspace:^
         version: link:../../packages/node-redis
+      '@switchmaster/proxy':
+        specifier: workspace:^
+        version: link:../../packages/proxy
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../../packages/testing
@@ -184,9 +187,6 @@ importers:
         specifier: 'catalog:'
         version: 6.4.0(@opentelemetry/api@1.10.0)
     devDependencies:
-      '@switchmaster/proxy':
-        specifier: workspace:^
-        version: link:../../packages/proxy
       '@switchmaster/test-support':
         specifier: workspace:^
         version: link:../../test

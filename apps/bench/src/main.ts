@@ -7,6 +7,8 @@ const commands: Readonly<Record<string, () => Promise<unknown>>> = {
   chaos: () => import('./chaos/main.ts'),
   'chaos busy': () => import('./chaos/busy.ts'),
   'chaos stalls': () => import('./chaos/stalls.ts'),
+  'chaos starts': () => import('./chaos/starts.ts'),
+  'chaos lossless': () => import('./chaos/lossless.ts'),
   'chaos kubernetes': () => import('./chaos/kubernetes.ts'),
   'chaos partition': () => import('./chaos/partition.ts'),
   'chaos durable': () => import('./chaos/durable.ts'),

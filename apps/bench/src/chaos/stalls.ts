@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { formatCount } from '../util/numbers.ts';
 import { integerParser, listOption, parseCommandLine } from '../util/options.ts';
+import { runSideBySide } from './side-by-side.ts';
 import { runStalledFailovers, stallClients, type StalledFailover } from './stalled-failovers.ts';
 
 const names = Object.keys(stallClients);
@@ -15,18 +16,17 @@ const options = parseCommandLine(
     .option('--clusters <number>', 'clusters to run in parallel', integerParser(1, 16), 2),
 ).opts<{ client: readonly string[]; failovers: number; seed: number; clusters: number }>();
 
-const seeds = Array.from({ length: options.failovers }, (_, i) => options.seed + i).values();
 const results: StalledFailover[] = [];
-const runs = await Promise.allSettled(
-  Array.from({ length: Math.min(options.clusters, options.failovers) }, () =>
+try {
+  await runSideBySide(options, (seeds) =>
     runStalledFailovers(seeds, options.client, (result) => {
       results.push(result);
       process.stderr.write(`${formatFailover(result)}\n`);
     }),
-  ),
-);
-for (const client of options.client) process.stdout.write(`${formatTotals(client)}\n`);
-for (const run of runs) if (run.status === 'rejected') throw run.reason;
+  );
+} finally {
+  for (const client of options.client) process.stdout.write(`${formatTotals(client)}\n`);
+}
 if (results.some(isViolation)) process.exitCode = 1;
 
 function isViolation({ clients }: StalledFailover): boolean {

@@ -1,0 +1,70 @@
+import type { Resolver } from '@switchmaster/core';
+import { createRedis } from '@switchmaster/ioredis';
+import { createClient } from '@switchmaster/node-redis';
+import { createProxy } from '@switchmaster/proxy';
+import { type ClusterNode, Writer, type WriterStats } from '@switchmaster/testing';
+import { Redis } from 'ioredis';
+import { Redis as Valkey } from 'iovalkey';
+import type { Client } from '../clients/types.ts';
+import { glideOn } from '../clients/valkey-glide.ts';
+
+type WritingClient = Pick<Client, 'set' | 'close'>;
+
+const ignore = (): void => {};
+
+function wrapIoredis(redis: Redis): WritingClient {
+  redis.on('error', ignore);
+  return { set: (key, value) => redis.set(key, value), close: () => redis.disconnect() };
+}
+
+/** Each adapter and the proxy, on a given resolver. */
+export const resolverClients = {
+  ioredis: (resolver: Resolver): Promise<WritingClient> =>
+    Promise.resolve(wrapIoredis(createRedis(resolver))),
+  iovalkey: (resolver: Resolver): Promise<WritingClient> =>
+    Promise.resolve(wrapIoredis(createRedis(resolver, { client: Valkey as unknown as typeof Redis }))),
+  'node-redis': async (resolver: Resolver): Promise<WritingClient> => {
+    const client = await createClient(resolver).on('error', ignore).connect();
+    return { set: (key, value) => client.set(key, value), close: () => client.destroy() };
+  },
+  glide: (resolver: Resolver): Promise<WritingClient> => glideOn(resolver),
+  proxy: async (resolver: Resolver): Promise<WritingClient> => {
+    const proxy = await createProxy(resolver, { listen: 0 });
+    const { set, close } = wrapIoredis(new Redis(proxy.address));
+    return { set, close: () => (close(), proxy.close({ graceMs: 0 })) };
+  },
+} as const;
+
+export type ClientName = keyof typeof resolverClients;
+
+/** A client that writes from the moment it is connected. */
+export class RunningClient {
+  readonly writer: Writer;
+  readonly #client: Promise<WritingClient>;
+
+  constructor(name: ClientName, resolver: Resolver, prefix: string, perSecond: number) {
+    this.#client = resolverClients[name](resolver);
+    this.writer = new Writer({
+      set: async (key, value) => await (await this.#client).set(key, value),
+      prefix,
+      perSecond,
+    });
+    // A failed start is reported through the writes.
+    this.#client.catch(ignore);
+    this.writer.start();
+  }
+
+  /** Resolves when a write has been acknowledged, outside the writer's schedule. */
+  async firstCommand(): Promise<void> {
+    await (await this.#client).set('first', 'command');
+  }
+
+  /** Closes the client, and looks up its acknowledged writes on `master`. */
+  async finish(master: ClusterNode): Promise<WriterStats> {
+    await this.writer.stop();
+    await (await this.#client).close();
+    return await this.writer.check(
+      async (keys) => (await master.command('MGET', ...keys)) as (string | null)[],
+    );
+  }
+}
