@@ -35,7 +35,7 @@ export function recordOffset(
   // Pings and Sentinel's hello messages raise the offset too, but not the number of changes, which is read before it.
   const isUnchanged = last && (last.offset === offset || (changes !== undefined && last.changes === changes));
   const samples = isUnchanged
-    ? earlier.with(-1, { ...last, askedAt, changes })
+    ? [...earlier.slice(0, -1), { ...last, askedAt, changes }]
     : [...earlier, { askedAt, offset, changes }].slice(0, maxSamples);
   return { id, samples, candidate: failover && known.candidate };
 }
