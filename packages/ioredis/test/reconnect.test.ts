@@ -55,14 +55,19 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
   );
 
   test('a transaction that was sent in part runs whole, without `autoResendUnfulfilledCommands`', async () => {
-    const { cluster, untilBlocked } = await startWithMaster();
-    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));
+    const { cluster, master } = await startWithMaster();
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client, autoResendUnfulfilledCommands: false }));
     await redis.ping();
-    redis.blpop('nothing', 0).catch(() => {});
-    const result = redis.multi(Array.from({ length: 3000 }, () => ['incr', 'n'])).exec();
-    await untilBlocked();
+    redis.stream.pause();
+    const sent = [redis.multi({ pipeline: false }), redis.incr('n')];
+    await eventually(async () => expect(await master.command('CLIENT', 'LIST')).toContain('multi=1'));
+    control.hold();
+    const all = Promise.all([...sent, redis.incr('n'), redis.exec()]);
     redis.stream.destroy();
-    expect([(await result)?.length, await redis.get('n')]).toEqual([3000, '3000']);
+    control.release();
+    await all;
+    expect(await redis.get('n')).toBe('2');
   });
 
   test.each(['answered', 'in flight'])(
@@ -83,6 +88,30 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
       expect(await master.command('MGET', 'from', 'to', 'later')).toEqual([null, null, 'stored']);
     },
   );
+
+  test('a write that has run is in doubt if its resend is refused', async () => {
+    const { cluster, master } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    await redis.ping();
+    redis.stream.pause();
+    const result = redis.incr('n').catch((error: unknown) => error);
+    await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+    await master.command('CONFIG', 'SET', 'min-replicas-to-write', '1');
+    redis.stream.destroy();
+    expect(await result).toMatchObject({ code: 'IN_DOUBT' });
+  });
+
+  test('an EXEC that has run without its reply is in doubt, and not reported as discarded', async () => {
+    const { cluster, master } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    await redis.ping();
+    await Promise.all([redis.multi({ pipeline: false }), redis.incr('n')]);
+    redis.stream.pause();
+    const result = redis.exec().catch((error: unknown) => error);
+    await eventually(async () => expect(await master.command('GET', 'n')).toBe('1'));
+    redis.stream.destroy();
+    expect([await result, await redis.get('n')]).toMatchObject([{ code: 'IN_DOUBT' }, '1']);
+  });
 
   test('WAIT does not confirm the writes of that connection', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster({ replicas: 1 });

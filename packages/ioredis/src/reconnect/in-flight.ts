@@ -1,4 +1,6 @@
 import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
+import { classifyServerError } from '@switchmaster/core/adapter';
+import { commandInfo } from '@switchmaster/core/internal';
 import { queueFirst, type Client, type Command, type QueuedCommand } from '../internals.ts';
 
 const possiblyRun = new WeakSet<Command>();
@@ -12,7 +14,7 @@ export function settleInFlight(client: Client): void {
   const { options, stream, prevCommandQueue: queue } = client;
   if (!queue) return;
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
-  for (const { command } of sentPart(queue.toArray(), unsent)) possiblyRun.add(command);
+  for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   if (Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
@@ -24,6 +26,19 @@ export function settleInFlight(client: Client): void {
   }
   if (Reflect.get(options, 'enableOfflineQueue') !== false) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
+}
+
+/** If the resend of a write is refused, the error must not suggest that the write has had no effect. */
+function markPossiblyRun(command: Command): void {
+  if (possiblyRun.has(command)) return;
+  possiblyRun.add(command);
+  if (command.inTransaction || commandInfo(command.name).effect !== 'write') return;
+  const reject = command.reject.bind(command);
+  command.reject = (error) => {
+    const isRefused =
+      classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
+    reject(isRefused ? inDoubt(command, { cause: error }) : error);
+  };
 }
 
 /** The commands that may have taken effect. A transaction has had none if its `EXEC` was not sent. */
@@ -43,7 +58,7 @@ export function isSubscription({ command, stream }: QueuedCommand): boolean {
   return !stream && /^[ps]?subscribe$/.test(command.name);
 }
 
-export function inDoubt({ name }: Command): Error {
+export function inDoubt({ name }: Command, options?: { cause: Error }): Error {
   const message = `The connection was lost, so whether ${name.toUpperCase()} took effect is unknown. Check before you retry it.`;
-  return new SwitchmasterError('IN_DOUBT', message);
+  return new SwitchmasterError('IN_DOUBT', message, options);
 }
