@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterNode, TcpProxy } from '@switchmaster/testing';
+import type { ClusterNode } from '@switchmaster/testing';
+import type { Link } from './link.ts';
 
 /** What a condition can act on. */
 export interface Environment {
   readonly master: ClusterNode;
-  /** The proxy through which everything reaches the master. */
-  readonly link: TcpProxy;
+  /** The link through which the clients reach the master. */
+  readonly link: Link;
   readonly clientPids: readonly number[];
 }
 
@@ -36,9 +37,10 @@ export const conditions: readonly Condition[] = [
   },
   {
     id: 'slow-link',
-    title: 'link of 160 kB/s per connection',
+    title: 'link of 140 kB/s, 90% of it in use',
     apply: ({ link }) => {
-      link.throttle = { bytes: 1600, everyMs: 10 };
+      link.bytesPerSecond = 140_000;
+      link.delayMs = 5;
       return sleep(100);
     },
   },
@@ -62,7 +64,7 @@ export const conditions: readonly Condition[] = [
   },
 ];
 
-function delay(link: TcpProxy, roundTripMs: number, durationMs: number): Promise<void> {
+function delay(link: Link, roundTripMs: number, durationMs: number): Promise<void> {
   link.delayMs = roundTripMs / 2;
   return sleep(durationMs);
 }

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { startCluster } from '@switchmaster/testing';
 import type { ClientSpec } from '../clients/types.ts';
 import type { Condition } from './conditions.ts';
+import { startLink } from './link.ts';
 import type { PacedResult } from './paced-main.ts';
 import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
 
@@ -64,6 +65,8 @@ async function runOnce(
 ): Promise<Map<string, PacedResult>> {
   await using cluster = await startCluster({ replicas: 0, proxied: true, downAfterMs: 30_000 });
   const master = await cluster.master();
+  using link = await startLink(cluster.proxy(master).to);
+  cluster.proxy(master).to = link.address;
   const address = { host: master.host, port: master.port };
   const deployment = JSON.stringify({ name: cluster.name, sentinels: cluster.sentinels, address });
   const execArgv = ['--import=tsx', ...(fromSource ? ['--conditions=@switchmaster/source'] : [])];
@@ -73,7 +76,7 @@ async function runOnce(
     await Promise.all(children.map(nextMessage));
     const environment = {
       master,
-      link: cluster.proxy(master),
+      link,
       clientPids: children.flatMap(({ pid }) => pid ?? []),
     };
     const done = new AbortController();
