@@ -3,8 +3,9 @@ import type { Deployment, Resolver } from '@switchmaster/core';
 import { nodeConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
 import { ClientIdentity } from './credentials.ts';
 import { assertClientInternals, originalOf, selfOf } from './internals.ts';
-import type { Client, Library, Pool } from './library.ts';
+import { createLibraryPool, type Client, type Library, type Pool } from './library.ts';
 import { assertNoCache, hasAddress, parseOptions, type ClientConfig, type ClientOptions } from './options.ts';
+import type { ClientLink } from './socket/client-link.ts';
 import { SocketManager, type Context } from './socket/socket-manager.ts';
 
 /**
@@ -20,7 +21,7 @@ export function createFailoverClient(
 ): Client {
   const context = createContext(library, source, options);
   const client = createClientIn(context, options);
-  context.identity.options = client.options;
+  context.identity.adopt(client.options);
   return client;
 }
 
@@ -55,10 +56,10 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
   const sockets = new SocketManager(context, config, 'client');
   const client = create(sockets.libraryOptions);
   assertClientInternals(client);
-  sockets.attach(client);
+  const link = sockets.attach(client);
   client.on('end', () => sockets.destroy());
   const original = originalOf(client);
-  Object.assign(selfOf(client), lifecycleMethods(original, sockets), {
+  Object.assign(selfOf(client), lifecycleMethods(original, sockets, link), {
     duplicate(this: Client, overrides: ClientOptions = {}): Client {
       const duplicate = (options: object): Client => original.duplicate.call(this, options);
       if (hasAddress(overrides)) return duplicate({ socket: undefined, ...overrides });
@@ -68,6 +69,7 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
       return createClient(context, parseOptions(overrides, parent), duplicate);
     },
     reset(this: Client): Promise<void> {
+      link.state.reset();
       return resetKeepingUser(this, () => original.reset.call(this), context.lease);
     },
     createPool(this: Client, poolOptions: object = {}): Pool {
@@ -99,11 +101,16 @@ function resetKeepingUser(
 
 /** The parent's node-redis options that `parseOptions()` needs in order to validate and configure a duplicate. */
 function inheritedByConfig(options: ClientOptions): ClientOptions {
-  const { disableOfflineQueue, clientSideCache, emitInvalidate } = options;
-  return { disableOfflineQueue, clientSideCache, emitInvalidate };
+  const { disableOfflineQueue, clientSideCache, emitInvalidate, credentialsProvider } = options;
+  return {
+    disableOfflineQueue,
+    clientSideCache,
+    emitInvalidate,
+    ...(credentialsProvider && { credentialsProvider }),
+  };
 }
 
-function lifecycleMethods(original: Client, sockets: SocketManager): object {
+function lifecycleMethods(original: Client, sockets: SocketManager, link: ClientLink): object {
   /** Calls `close()`, because node-redis' own `quit()` would wait forever while there is no master. */
   async function quit(this: Client): Promise<string> {
     await this.close();
@@ -118,15 +125,16 @@ function lifecycleMethods(original: Client, sockets: SocketManager): object {
       return this;
     },
     async close(this: Client): Promise<void> {
-      if (!(await sockets.finishes(original.close.call(this))) && !this.isOpen) this.destroy();
+      link.resender.flush();
+      if (!(await sockets.finishes(original.close.call(this))) && !this.isOpen) destroyWithEvent(this);
     },
     destroy(this: Client): void {
       try {
         original.destroy.call(this);
       } catch {
         // If `close()` was called first, node-redis 5 rejects the pending commands and then throws.
-        sockets.destroy();
       }
+      if (!this.isOpen) sockets.destroy();
     },
     quit,
     QUIT: quit,
@@ -141,13 +149,19 @@ function lifecycleMethods(original: Client, sockets: SocketManager): object {
   };
 }
 
+/** node-redis emits no `end` if it destroys a client that is closing and has no connection. */
+function destroyWithEvent(client: Client): void {
+  let hasEnded = false;
+  const onEnd = (): void => void (hasEnded = true);
+  client.on('end', onEnd).destroy();
+  client.off('end', onEnd);
+  if (!hasEnded) client.emit('end');
+}
+
 function createPool(context: Context, config: ClientConfig, poolOptions: object): Pool {
   if (config.own.readReplicas) assertNoCache(poolOptions);
   const sockets = new SocketManager(context, config, 'pool');
-  const pool = context.library.createClientPool(
-    sockets.libraryOptions as never,
-    poolOptions as never,
-  ) as Pool;
+  const pool = createLibraryPool(context.library, sockets.libraryOptions, poolOptions);
   // Prevents an unhandled `error` event from crashing the process.
   pool.on('error', () => {});
   const { connect, execute, close, destroy } = pool;

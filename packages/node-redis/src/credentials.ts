@@ -48,8 +48,18 @@ export class ClientIdentity {
   }
 
   async current(): Promise<Credentials | undefined> {
-    const credentials = this.#provider ? await this.#provider.credentials() : this.#fromOptions();
-    return credentials.username || credentials.password ? credentials : undefined;
+    return unlessEmpty(this.#provider ? await this.#provider.credentials() : this.#fromOptions());
+  }
+
+  /**
+   * Replaces the provider that node-redis has derived from `username` and `password`, so that its handshake uses a password
+   * that the application has changed with `AUTH`.
+   */
+  adopt(options: CredentialOptions): void {
+    this.options = options;
+    if (this.#provider || !options.credentialsProvider) return;
+    const credentials = (): Promise<Credentials> => Promise.resolve(this.#fromOptions());
+    Object.assign(options, { credentialsProvider: { type: 'async-credentials-provider', credentials } });
   }
 
   /**
@@ -66,6 +76,16 @@ export class ClientIdentity {
     const rotated = this.#rotated;
     return { username, password: rotated && rotated.from === password ? rotated.to : password };
   }
+}
+
+export async function credentialsOf(
+  provider: AsyncProvider | StreamingProvider,
+): Promise<Credentials | undefined> {
+  return unlessEmpty(await track(provider).credentials());
+}
+
+function unlessEmpty(credentials: Credentials): Credentials | undefined {
+  return credentials.username || credentials.password ? credentials : undefined;
 }
 
 export function isStreaming(provider: AsyncProvider | StreamingProvider): provider is StreamingProvider {

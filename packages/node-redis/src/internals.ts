@@ -19,11 +19,21 @@ export function originalOf<T extends object>(view: T): T {
   return Object.getPrototypeOf(selfOf(view)) as T;
 }
 
+interface Queue {
+  /** Added in node-redis 5.12. */
+  readonly pendingCount?: number;
+  readonly decoder: { onErrorReply(error: Error): void };
+  /** Moves each command that it yields from the queued commands to those that wait for a reply. */
+  commandsToWrite(): Iterable<unknown>;
+  flushWaitingForReply(error: Error): void;
+  flushAll(error: Error): void;
+}
+
 interface ClientInternals {
   /** Added in node-redis 5.9, which uses them to switch sockets during server maintenance. */
   _pause?(): void;
   _unpause?(): void;
-  _getQueue?(): { readonly pendingCount?: number; flushAll(error: Error): void };
+  _getQueue?(): Queue;
 }
 
 export function canPause(client: Client): boolean {
@@ -40,8 +50,53 @@ export function pendingCountOf(client: Client): number | undefined {
   return (client as ClientInternals)['_getQueue']?.().pendingCount;
 }
 
-export function rejectQueued(client: Client, error: Error): void {
-  (client as ClientInternals)['_getQueue']?.().flushAll(error);
+export interface PendingErrors {
+  readonly inFlight: Error;
+  readonly notSent: Error;
+  /** How many of the most recently written commands get `notSent`, as all queued ones do. */
+  readonly neverSent: number;
+}
+
+/** Rejects all commands of a client. Before node-redis 5.12, all written commands get `inFlight`. */
+export function rejectPending(client: Client, { inFlight, notSent, neverSent }: PendingErrors): void {
+  const queue = (client as ClientInternals)['_getQueue']?.();
+  if (queue?.pendingCount === undefined) {
+    queue?.flushWaitingForReply(inFlight);
+    return queue?.flushAll(notSent);
+  }
+  const last = neverSent + [...queue.commandsToWrite()].length;
+  for (let left = queue.pendingCount; left > 0; left--)
+    queue.decoder.onErrorReply(left > last ? inFlight : notSent);
+}
+
+const observedQueues = new WeakSet<Queue>();
+let captured: Promise<unknown>[] | undefined;
+
+/** Returns the result of `enqueue`, and the promise of each command that it adds to the client's queue. */
+export function capturePromises<T>(client: Client, enqueue: () => T): [T, Promise<unknown>[]] {
+  const queue = (client as ClientInternals)['_getQueue']?.();
+  if (queue && !observedQueues.has(queue)) observe(queue);
+  const outer = captured;
+  captured = [];
+  try {
+    return [enqueue(), captured];
+  } finally {
+    captured = outer;
+  }
+}
+
+function observe(queue: Queue): void {
+  type Add = (commands: unknown, options: unknown) => Promise<unknown> | Promise<unknown>[];
+  observedQueues.add(queue);
+  const name = 'addBatch' in queue ? 'addBatch' : 'addCommand';
+  const add = (Reflect.get(queue, name) as Add).bind(queue);
+  const observed: Add = (commands, options) => {
+    const added = add(commands, options);
+    if (captured && Array.isArray(added)) captured = captured.concat(added);
+    else captured?.push(added as Promise<unknown>);
+    return added;
+  };
+  Reflect.set(queue, name, observed);
 }
 
 export type Batch = readonly { readonly args: readonly unknown[] }[];
@@ -49,12 +104,17 @@ export type Batch = readonly { readonly args: readonly unknown[] }[];
 /** Intercepts transactions and pipelines, which do not go through `sendCommand()`. */
 export function wrapBatches(
   client: Client,
-  wrapper: (kind: 'multi' | 'pipeline', commands: Batch, send: () => Promise<unknown>) => Promise<unknown>,
+  wrapper: (
+    kind: 'multi' | 'pipeline',
+    commands: Batch,
+    send: (commands: Batch) => Promise<unknown>,
+  ) => Promise<unknown>,
 ): void {
   const wrap = (kind: 'multi' | 'pipeline', name: string): void => {
     const original = Reflect.get(originalOf(client), name) as (...args: unknown[]) => Promise<unknown>;
     Reflect.set(selfOf(client), name, function (this: Client, commands: Batch, ...rest: unknown[]) {
-      return wrapper(kind, commands, () => original.call(this, commands, ...rest));
+      // The array belongs to the application's `multi()` object, which may be extended before a resend.
+      return wrapper(kind, [...commands], (current) => original.call(this, current, ...rest));
     });
   };
   wrap('multi', '_executeMulti');

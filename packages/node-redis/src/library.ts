@@ -9,16 +9,33 @@ import type { CredentialOptions } from './credentials.ts';
 /** The module `redis` or `@redis/client`. */
 export interface Library {
   createClient(options: never): unknown;
-  createClientPool(options: never, poolOptions: never): unknown;
   createSentinel(options: never): unknown;
-  readonly ClientClosedError: new () => Error;
-  readonly WatchError: new (message: string) => Error;
+  /** `redis` 5.0.0 exports neither of these. */
+  readonly createClientPool?: (options: never, poolOptions: never) => unknown;
+  readonly ClientClosedError?: new () => Error;
 }
 
+export function clientClosedError({ ClientClosedError }: Library): Error {
+  return ClientClosedError ? new ClientClosedError() : new Error('The client is closed');
+}
+
+export function createLibraryPool(library: Library, options: object, poolOptions: object): Pool {
+  if (library.createClientPool)
+    return library.createClientPool(options as never, poolOptions as never) as Pool;
+  return (library.createClient(options as never) as Client).createPool(poolOptions);
+}
+
+export const subscriptionMethods: readonly string[] = [
+  'subscribe',
+  'unsubscribe',
+  'pSubscribe',
+  'pUnsubscribe',
+  'sSubscribe',
+  'sUnsubscribe',
+];
+
 export interface Client extends EventEmitter {
-  readonly options: CredentialOptions & { readonly socket: NodeAddress };
-  readonly clientSideCache: { onError(): void } | undefined;
-  readonly isWatching: boolean;
+  readonly options: CredentialOptions & { readonly socket: NodeAddress; readonly RESP?: number };
   readonly isOpen: boolean;
   readonly isReady: boolean;
   connect(): Promise<Client>;
@@ -26,6 +43,7 @@ export interface Client extends EventEmitter {
   destroy(): void;
   reset(): Promise<void>;
   duplicate(overrides?: object): Client;
+  createPool(options: object): Pool;
   ref(): void;
   unref(): void;
   withCommandOptions(options: object): Client;
@@ -46,12 +64,18 @@ export interface Pool extends EventEmitter {
   readonly destroy: (this: Pool) => void;
 }
 
-/**
- * The default of `commandOptions.timeout`: 5 s in node-redis 6, none in 5. Only version 6 exports
- * `RedisSentinel`.
- */
+/** The default of `commandOptions.timeout`. */
 export function defaultCommandTimeoutMs(library: Library): number | undefined {
-  return 'RedisSentinel' in library ? 5000 : undefined;
+  return isVersion6(library) ? 5000 : undefined;
+}
+
+export function respOf(library: Library, client: Client): number {
+  return client.options.RESP ?? (isVersion6(library) ? 3 : 2);
+}
+
+/** Only version 6 exports `RedisSentinel`. */
+function isVersion6(library: Library): boolean {
+  return 'RedisSentinel' in library;
 }
 
 /** Calls a method whose name is known only at run time. */

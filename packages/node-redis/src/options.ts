@@ -134,8 +134,6 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
       readReplicas,
       recentWrites: sharesWrites ? parent?.stream.recentWrites : recentWrites,
       inFlight: repeat ? 'resend' : 'reject',
-      // A closed socket makes node-redis reject every command, which is what `disableOfflineQueue` asks for.
-      reconnect: !library.disableOfflineQueue,
       connectTimeoutMs: socket.connectTimeout ?? 5000,
     },
   };

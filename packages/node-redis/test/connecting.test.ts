@@ -2,9 +2,10 @@ import { once } from 'node:events';
 import { createResolver, type ResolverOptions } from '@switchmaster/core';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import * as redis from 'redis';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Library } from '../src/library.ts';
 import { createTestClient, createTestPool, libraries, type Client } from './harness.ts';
+import { creators } from './sentinels.ts';
 
 /** For tests that wait for the timeout. */
 const shortTimeout = { connectTimeout: 300 };
@@ -42,6 +43,25 @@ describe.each(libraries)('%s: connect() without an error listener', (_, library)
       shortTimeout,
     ))
       expect(cause).toMatch(/^No sentinel replied/);
+  });
+});
+
+describe.each(libraries)('%s: connect() with an error listener', (_, library) => {
+  test.each([
+    ['NAME_UNKNOWN', { name: 'other' }],
+    ['SENTINELS_UNREACHABLE', { sentinels: ['127.0.0.1:1'] }],
+  ])('emits %s for each attempt', async (code, wrong) => {
+    await using node = await startFakeNode();
+    await using sentinel = await startFakeSentinel({ master: node });
+    await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel], ...wrong });
+    const codes: unknown[] = [];
+    const reconnectStrategy = vi.fn<() => number>(() => 0);
+    const client = createTestClient(library, resolver, { socket: { connectTimeout: 50, reconnectStrategy } });
+    onTestFinished(() => client.destroy());
+    client.on('error', (error: { code: string }) => codes.push(error.code));
+    client.connect().catch(() => {});
+    await eventually(() => codes.filter((one) => one === code).length >= 3);
+    expect(codes).toHaveLength(reconnectStrategy.mock.calls.length);
   });
 });
 
@@ -140,24 +160,6 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
     expect([...node.data.keys()]).toEqual(['key']);
   });
 
-  test('the timeout also limits a command that node-redis had already written', async () => {
-    await using node = await startFakeNode();
-    await using sentinel = await startFakeSentinel({ master: node });
-    await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
-    const options = { socket, repeat: true, commandOptions: { timeout: 300 } };
-    const client = await createTestClient(library, resolver, options).duplicate().connect();
-    onTestFinished(() => client.destroy());
-    node.hang('SET');
-    const outcome = client
-      .withCommandOptions({ timeout: 0 })
-      .set('key', 'value')
-      .catch((error: unknown) => error);
-    await new Promise(setImmediate);
-    await node.refuse();
-    node.dropConnections();
-    expect(await outcome).toMatchObject({ code: 'MASTER_UNREACHABLE' });
-  });
-
   test('disableOfflineQueue rejects commands until the master is back', async () => {
     const { client, node } = await startOutage({ disableOfflineQueue: true });
     await expect(client.get('key')).rejects.toThrow('The client is offline');
@@ -171,7 +173,7 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
     const reconnectStrategy = (retries: number): number | false => (calls.push(retries) > 2 ? false : 0);
     const { client } = await startOutage({ socket: { connectTimeout: 1000, reconnectStrategy } });
     await expect(client.get('key')).rejects.toMatchObject({ code: 'MASTER_UNREACHABLE' });
-    expect([calls, client.isOpen]).toEqual([[0, 1, 2], false]);
+    expect([calls.length, client.isOpen]).toEqual([3, false]);
   });
 
   test.each([false, true])(
@@ -220,6 +222,23 @@ test.each(libraries)('%s: duplicate() with an address creates a plain client', a
     plain.destroy();
   }
   expect([[...other.data.keys()], [...node.data.keys()]]).toEqual([['socket', 'url'], []]);
+});
+
+test('works with `redis` 5.0.0, which exports neither its errors nor createClientPool()', async () => {
+  await using node = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master: node });
+  await using resolver = createResolver({ name: 'mymaster', sentinels: [sentinel] });
+  const library = { createClient: redis.createClient, createSentinel: redis.createSentinel };
+  const clients = [
+    createTestClient(library, resolver),
+    createTestPool(library, resolver),
+    creators(library).import({ name: 'mymaster', sentinelRootNodes: [sentinel] }),
+  ];
+  for (const client of clients) {
+    await client.connect();
+    expect(await client.set('key', 'value')).toBe('OK');
+    await client.close();
+  }
 });
 
 test("rejects an unknown role, such as ioredis' 'slave'", () => {

@@ -95,6 +95,16 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     }
   });
 
+  test('`ready` waits for the end of an open transaction', async () => {
+    const client = await connect();
+    const setups: Promise<unknown>[] = [];
+    client.on('ready', () => setups.push(client.echo('setup')));
+    await client.sendCommand(['MULTI']);
+    expect(await duringHold(() => client.sendCommand(['ECHO', 'mine']))).toBe('QUEUED');
+    expect(await client.sendCommand(['EXEC'])).toEqual(['mine']);
+    expect(await Promise.all(setups)).toEqual(['setup']);
+  });
+
   test("a large pipeline and a sentinel object's subscriptions survive a failover", async () => {
     const client = await connect();
     const sentinel = creators(library)['preload hook']({

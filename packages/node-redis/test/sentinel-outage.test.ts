@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { libraries } from './harness.ts';
@@ -10,7 +11,11 @@ const kinds = libraries.flatMap(([version, library]) =>
 );
 
 /** A connected sentinel object whose master has just become unreachable. */
-async function startOutage(create: Create, options: object = {}): Promise<[Sentinel, FakeNode]> {
+async function startOutage(
+  create: Create,
+  options: object = {},
+  before?: (sentinel: Sentinel, node: FakeNode) => Promise<void>,
+): Promise<[Sentinel, FakeNode]> {
   const node = await startFakeNode();
   const server = await startFakeSentinel({ master: node });
   const sentinelRootNodes = [{ host: server.host, port: server.port }];
@@ -20,6 +25,7 @@ async function startOutage(create: Create, options: object = {}): Promise<[Senti
     await Promise.all([node, server].map((one) => one[Symbol.asyncDispose]()));
   });
   await sentinel.connect();
+  await before?.(sentinel, node);
   await node.refuse();
   node.dropConnections();
   await eventually(() => !sentinel.isReady);
@@ -61,6 +67,25 @@ describe.each(kinds)('%s: during an outage', (_, create) => {
     const calls = [sentinel.subscribe('news', () => {}), sentinel.set('key', 'value')];
     await node.accept();
     expect(await Promise.all(calls)).toEqual([undefined, 'OK']);
+  });
+
+  test('a command in flight waits for the master, beyond its timeout and until its abort signal', async () => {
+    const abort = new AbortController();
+    const calls: Promise<unknown>[] = [];
+    const [sentinel, node] = await startOutage(create, {}, async (connected, server) => {
+      server.hang('SET');
+      calls.push(connected.withCommandOptions({ timeout: 500 }).set('key', 'value'));
+      calls.push(
+        connected.sendCommand(false, ['SET', 'other', '1'], { abortSignal: abort.signal }).catch(String),
+      );
+      await new Promise(setImmediate);
+    });
+    abort.abort();
+    expect(await calls[1]).toMatch(/abort/i);
+    await sleep(600);
+    node.resume();
+    await node.accept();
+    expect([await calls[0], sentinel.isReady]).toEqual(['OK', true]);
   });
 
   test('close() rejects a call that waits for a lease', async () => {

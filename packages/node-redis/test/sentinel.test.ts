@@ -237,7 +237,9 @@ describe.each(libraries)('%s', (version, library) => {
       ]);
       await sentinel.watch('hash');
       await master.command('HSET', 'hash', 'field', 'changed');
-      await expect(sentinel.multi().del('hash').exec()).rejects.toBeInstanceOf(library.WatchError);
+      await expect(sentinel.multi().del('hash').exec()).rejects.toBeInstanceOf(
+        (library as typeof redis).WatchError,
+      );
       const pool = sentinel.createPool();
       await pool.connect();
       const other = await sentinel.duplicate({ database: 5 }).connect();

@@ -20,6 +20,13 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
   // node-redis tracks the state of its connection only if these are called by name.
   const methods: Readonly<Record<string, (args: string[]) => Promise<unknown>>> = {
     SELECT: ([database]) => redis.select(Number(database)),
+    // After a lost connection, node-redis authenticates with its options, so an application has to update them.
+    AUTH: async (args) => {
+      await redis.sendCommand(['AUTH', ...args]);
+      const credentials = async (): Promise<object> => ({ username: args.at(-2), password: args.at(-1) });
+      const credentialsProvider = { type: 'async-credentials-provider', credentials };
+      Object.assign(redis.options ?? {}, { credentialsProvider });
+    },
     WATCH: (keys) => redis.watch(keys),
     UNWATCH: () => redis.unwatch(),
     // oxlint-disable-next-line typescript/no-deprecated -- Unlike close(), it sends QUIT.

@@ -2,8 +2,9 @@ import type { EventEmitter } from 'node:events';
 import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
 import { renameOptionsInError, ResolverLease } from '@switchmaster/core/adapter';
 import type { Command, LeaseBackend } from '../internals.ts';
-import type { Library } from '../library.ts';
+import { clientClosedError, respOf, type Library } from '../library.ts';
 import { Connections, type NodeType } from './connections.ts';
+import type { LeaseKind } from './lease-pool.ts';
 import type { NodeConnection } from './node-connection.ts';
 import { optionNames, parseSentinelOptions, type SentinelConfig, type SentinelOptions } from './options.ts';
 
@@ -21,6 +22,8 @@ export interface LeaseHandle {
 
 const forwardedEvents = ['connect', 'ready', 'reconnecting', 'end', 'invalidate', 'ping-interval'];
 
+const invalidationChannel = '__redis__:invalidate';
+
 /** Replaces node-redis' own discovery and connections behind a sentinel object and its leases. */
 export class Backend implements LeaseBackend<LeaseHandle> {
   readonly keyPrefix: unknown;
@@ -28,11 +31,18 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   readonly #config: SentinelConfig;
   readonly #lease: ResolverLease;
   readonly #owner: BackendOwner;
+  readonly #isClient: boolean;
   readonly #closing = new Set<Connections>();
   #connections: Connections | undefined;
 
-  /** @throws SwitchmasterError `INVALID_OPTION`. */
-  constructor(library: Library, options: SentinelOptions, owner: BackendOwner) {
+  /**
+   * With `isClient`, the object also behaves like an ordinary client: it emits the errors and reconnects of all its
+   * connections, and `close()` lets `use()` finish.
+   *
+   * @throws SwitchmasterError `INVALID_OPTION`.
+   */
+  constructor(library: Library, options: SentinelOptions, owner: BackendOwner, isClient: boolean) {
+    this.#isClient = isClient;
     this.#library = library;
     this.#config = parseSentinelOptions(options);
     this.#lease = new ResolverLease(this.#config.resolver);
@@ -92,7 +102,9 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     const connections = this.#detach();
     if (!connections) return;
     this.#closing.add(connections);
-    await connections.close().finally(() => this.#closing.delete(connections));
+    const onClosed = (): void => void this.#closing.delete(connections);
+    if (this.#isClient && connections.leases.isInUse) await connections.closeAfterUse(onClosed);
+    else await connections.close().finally(onClosed);
   }
 
   /** Also destroys connections that `close()` is still draining. */
@@ -105,13 +117,16 @@ export class Backend implements LeaseBackend<LeaseHandle> {
     return ((isReadOnly && replicas.next()) || master).run(command);
   }
 
-  async runOnSubscriber<T>(command: Command<T>): Promise<T> {
-    return await this.#openConnections().subscriber.run(command);
+  async runOnSubscriber<T>(channels: unknown, command: Command<T>): Promise<T> {
+    const connections = this.#openConnections();
+    const isResp3 = respOf(this.#library, connections.master.client) === 3;
+    const isForTracking = [channels].flat().some((channel) => String(channel) === invalidationChannel);
+    return await connections.subscriber(isResp3 || isForTracking).run(command);
   }
 
-  async acquire(): Promise<LeaseHandle> {
+  async acquire(kind: LeaseKind): Promise<LeaseHandle> {
     const { leases } = this.#openConnections();
-    const connection = await leases.acquire();
+    const connection = await leases.acquire(kind);
     let released: Promise<void> | undefined;
     return { connection, release: () => (released ??= leases.release(connection)) };
   }
@@ -125,7 +140,7 @@ export class Backend implements LeaseBackend<LeaseHandle> {
   }
 
   #openConnections(): Connections {
-    if (!this.isOpen) throw new this.#library.ClientClosedError();
+    if (!this.isOpen) throw clientClosedError(this.#library);
     return this.connections;
   }
 
@@ -144,6 +159,8 @@ export class Backend implements LeaseBackend<LeaseHandle> {
       config: this.#config,
       clientSideCache: owner.clientSideCache,
       onError: (type, error, isLoss) => this.#emitError(type, error, isLoss),
+      // While the main connection is down too, its own events report the outage.
+      onSubscriberEvent: (event) => this.#isClient && this.isReady && owner.emit(event),
       onMasterChange: (node) => owner.emit('topology-change', { type: 'MASTER_CHANGE', node }),
     });
     for (const event of forwardedEvents)
@@ -153,12 +170,13 @@ export class Backend implements LeaseBackend<LeaseHandle> {
 
   /**
    * Always emits `client-error`. Emits `error` if no master can be found; for other errors, such as a lost
-   * connection, only if `passthroughClientErrorEvents` is set.
+   * connection, only with `passthroughClientErrorEvents`, which is the default for a client.
    */
   #emitError(type: NodeType, cause: Error, isLoss: boolean): void {
     const error = renameOptionsInError(cause, optionNames);
     this.#owner.emit('client-error', { type, node: this.#lease.current?.topology.master, error });
-    const isWanted = this.#config.emitsClientErrors || (!isLoss && isSwitchmasterError(error));
+    const isWanted =
+      (this.#config.emitsClientErrors ?? this.#isClient) || (!isLoss && isSwitchmasterError(error));
     if (isWanted && this.#owner.listenerCount('error') > 0) this.#owner.emit('error', error);
   }
 

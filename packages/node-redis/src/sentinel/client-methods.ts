@@ -25,6 +25,7 @@ export const clientMethods: Extension = {
       get: () => Reflect.get(subscriberOf(backend), 'isPubSubActive') as unknown,
     });
     addClientMethods(self, () => backend.connections.master.client);
+    Object.assign(self, idMethods(backend));
   },
   lease: (self, { connection }) => addClientMethods(self, () => connection.client),
 };
@@ -41,6 +42,24 @@ function lifecycleMethods(backend: Backend): object {
     disconnect: async () => backend.destroy(),
     ref: () => backend.connections.setRef(true),
     unref: () => backend.connections.setRef(false),
+  };
+}
+
+/** Records that the application knows the ID of the main connection. */
+function idMethods(backend: Backend): object {
+  function clientId(this: View): Promise<unknown> {
+    backend.connections.isIdKnown = true;
+    return execute(this, false, (client) => invoke(viewOf(client, this), 'clientId', []) as Promise<unknown>);
+  }
+  return {
+    clientId,
+    CLIENT_ID: clientId,
+    sendCommand(this: View, ...all: unknown[]): Promise<unknown> {
+      const [args] = withoutReadOnlyFlag(all) as [unknown[]?];
+      if (args?.length === 2 && /^client$/i.test(String(args[0])) && /^id$/i.test(String(args[1])))
+        backend.connections.isIdKnown = true;
+      return commandMethods.sendCommand.apply(this, all);
+    },
   };
 }
 

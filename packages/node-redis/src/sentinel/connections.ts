@@ -2,7 +2,7 @@ import { sameAddress, type NodeAddress, type Resolver } from '@switchmaster/core
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import { createClientIn } from '../create-client.ts';
-import type { Client, Library } from '../library.ts';
+import { clientClosedError, type Client, type Library } from '../library.ts';
 import { LeasePool } from './lease-pool.ts';
 import { NodeConnection } from './node-connection.ts';
 import { discoveryIntervalMs, type SentinelConfig } from './options.ts';
@@ -16,6 +16,8 @@ export interface ConnectionsOptions {
   readonly config: SentinelConfig;
   readonly clientSideCache: object | undefined;
   readonly onError: (type: NodeType, error: Error, isLoss: boolean) => void;
+  /** Called with `reconnecting` and `ready` after the subscriptions' own connection was lost. */
+  readonly onSubscriberEvent: (event: 'reconnecting' | 'ready') => void;
   readonly onMasterChange: (master: NodeAddress) => void;
 }
 
@@ -25,9 +27,12 @@ export class Connections {
   readonly master: NodeConnection;
   readonly leases: LeasePool;
   readonly replicas: ReplicaPool;
+  /** Whether the application has asked for the ID of `master`, to which it may redirect invalidations. */
+  isIdKnown = false;
   readonly #options: ConnectionsOptions;
   readonly #all = new Set<NodeConnection>();
   readonly #ended = new AbortController();
+  readonly #stopUpdates = new AbortController();
   #subscriber: NodeConnection | undefined;
   #isRef = true;
 
@@ -35,7 +40,7 @@ export class Connections {
     const { library, lease, config, clientSideCache } = options;
     const discard = (connection: NodeConnection): void => void this.#close(connection).catch(() => {});
     this.#options = options;
-    const clientOptions: object = { ...config.client, clientSideCache };
+    const clientOptions: object = { ...config.client, ...(clientSideCache && { clientSideCache }) };
     this.master = this.#add(
       'MASTER',
       createClientIn({ library, lease, identity: config.identity }, clientOptions),
@@ -44,9 +49,12 @@ export class Connections {
     this.replicas = new ReplicaPool(config.replicaPoolSize, (one) => this.#openToReplica(one), discard);
   }
 
-  /** Subscriptions have their own connection, since in RESP2 a subscriber cannot run other commands. */
-  get subscriber(): NodeConnection {
-    return (this.#subscriber ??= this.#openToMaster());
+  /**
+   * Subscriptions have their own connection, since in RESP2 a subscriber cannot run other commands. If the application knows
+   * the ID of `master` and `mayShare` is true for its first subscription, they use `master`.
+   */
+  subscriber(mayShare: boolean): NodeConnection {
+    return (this.#subscriber ??= this.isIdKnown && mayShare ? this.master : this.#openSubscriber());
   }
 
   get currentSubscriber(): NodeConnection | undefined {
@@ -55,7 +63,7 @@ export class Connections {
 
   async connect(): Promise<void> {
     const resolver = this.#options.lease.acquire(this);
-    const { signal } = this.#ended;
+    const { signal } = this.#stopUpdates;
     const listen = (unsubscribe: () => void): void => signal.addEventListener('abort', unsubscribe);
     listen(resolver.on('switch', ({ to }) => this.#options.onMasterChange(to)));
     this.master.open();
@@ -74,11 +82,24 @@ export class Connections {
 
   /** Also closes leased connections: some programs keep a lease for as long as they run. */
   async close(): Promise<void> {
-    this.#end(new this.#options.library.ClientClosedError());
+    this.#end(clientClosedError(this.#options.library));
     await Promise.all([...this.#all].map((connection) => this.#close(connection)));
   }
 
-  destroy(reason: unknown = new this.#options.library.ClientClosedError()): void {
+  /** Closes the shared connections now, and resolves. `onClosed` is called when the last `use()` has finished too. */
+  async closeAfterUse(onClosed: () => void): Promise<void> {
+    const shared = new Set([this.master, this.#subscriber ?? this.master]);
+    const reason = clientClosedError(this.#options.library);
+    this.#stopUpdates.abort(reason);
+    this.replicas.update([]);
+    void this.leases
+      .drain(reason)
+      .then(() => this.close())
+      .then(onClosed, onClosed);
+    await Promise.all([...shared].map((connection) => this.#close(connection)));
+  }
+
+  destroy(reason: unknown = clientClosedError(this.#options.library)): void {
     this.#end(reason);
     for (const connection of this.#all) connection.destroy(reason);
     this.#all.clear();
@@ -86,7 +107,8 @@ export class Connections {
 
   #end(reason: unknown): void {
     this.#ended.abort(reason);
-    this.leases.rejectWaiting(reason);
+    this.#stopUpdates.abort(reason);
+    this.leases.end(reason);
     this.#options.lease.release(this);
   }
 
@@ -112,6 +134,20 @@ export class Connections {
    */
   #openToMaster(): NodeConnection {
     return this.#openDuplicate('MASTER', { clientSideCache: undefined, sharesWrites: true });
+  }
+
+  #openSubscriber(): NodeConnection {
+    const subscriber = this.#openToMaster();
+    const { client } = subscriber;
+    const { onSubscriberEvent } = this.#options;
+    let isLost = false;
+    client.on('error', () => (isLost ||= !client.isReady));
+    client.on('reconnecting', () => isLost && onSubscriberEvent('reconnecting'));
+    client.on('ready', () => {
+      if (isLost) onSubscriberEvent('ready');
+      isLost = false;
+    });
+    return subscriber;
   }
 
   #openToReplica(replica: NodeAddress): NodeConnection {

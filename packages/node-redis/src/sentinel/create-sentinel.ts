@@ -3,7 +3,7 @@ import { renameOptionsInError } from '@switchmaster/core/adapter';
 import { isExecuteReplaced, newSentinelLike } from '../internals.ts';
 import type { Library } from '../library.ts';
 import { clientMethods } from './client-methods.ts';
-import { optionNames, type SentinelOptions } from './options.ts';
+import { liftClientOptions, optionNames, type SentinelOptions } from './options.ts';
 import { patchSentinel, type Sentinel } from './patch.ts';
 
 /** The methods of node-redis' sentinel object that an ordinary client lacks. */
@@ -42,7 +42,8 @@ export type SentinelClient<Client> = {
   SentinelCommands &
   SentinelMethods<Client>;
 
-export function createFailoverSentinel(library: Library, options: SentinelOptions): Sentinel {
+export function createFailoverSentinel(library: Library, given: SentinelOptions): Sentinel {
+  const options = liftClientOptions(given);
   const created = library.createSentinel(options as never) as Sentinel;
   // If the preload hook has already patched the object, it lacks the client methods, so start from an
   // unpatched copy.

@@ -1,4 +1,4 @@
-import { AsyncResource } from 'node:async_hooks';
+import { Backlog } from '../commands/backlog.ts';
 import type { Command } from '../internals.ts';
 import type { Client } from '../library.ts';
 
@@ -10,11 +10,6 @@ export interface NodeConnectionOptions {
   readonly onError: (error: Error, isLoss: boolean) => void;
 }
 
-interface WaitingCommand {
-  readonly send: () => void;
-  readonly reject: (error: unknown) => void;
-}
-
 /**
  * One client of a sentinel object. As in node-redis, a command waits outside the client until the client is ready, so
  * `commandOptions.timeout` does not count the outage. The wait ends after `masterTimeoutMs`; the client keeps reconnecting.
@@ -22,7 +17,7 @@ interface WaitingCommand {
 export class NodeConnection {
   readonly client: Client;
   readonly #options: NodeConnectionOptions;
-  #waiting: WaitingCommand[] = [];
+  readonly #waiting = new Backlog();
   #timer: NodeJS.Timeout | undefined;
   #lastError: Error | undefined;
 
@@ -51,11 +46,8 @@ export class NodeConnection {
   run<T>(command: Command<T>): Promise<T> {
     const { client } = this;
     if (client.isReady || !client.isOpen) return command(client);
-    return new Promise((resolve, reject) => {
-      const send = async (): Promise<T> => await command(client);
-      this.#waiting.push({ send: AsyncResource.bind(() => resolve(send())), reject });
-      this.#timer ??= setTimeout(() => this.#timeOut(), this.#options.masterTimeoutMs);
-    });
+    this.#timer ??= setTimeout(() => this.#timeOut(), this.#options.masterTimeoutMs);
+    return this.#waiting.add(() => command(client));
   }
 
   ready(): Promise<void> {
@@ -68,27 +60,28 @@ export class NodeConnection {
   }
 
   destroy(reason: unknown): void {
-    for (const { reject } of this.#takeWaiting()) reject(reason);
+    this.#rejectWaiting(reason);
     this.client.destroy();
   }
 
-  #sendWaiting(): void {
-    for (const { send } of this.#takeWaiting()) send();
-  }
-
   #timeOut(): void {
-    const waiting = this.#takeWaiting();
     const { diagnose, masterTimeoutMs } = this.#options;
     const fallback = new Error(`The master did not complete the handshake within ${masterTimeoutMs} ms.`);
-    const reason = diagnose() ?? this.#lastError ?? fallback;
-    for (const { reject } of waiting) reject(reason);
+    this.#rejectWaiting(diagnose() ?? this.#lastError ?? fallback);
   }
 
-  #takeWaiting(): readonly WaitingCommand[] {
-    const waiting = this.#waiting;
-    this.#waiting = [];
+  #sendWaiting(): void {
+    this.#stopTimer();
+    this.#waiting.send();
+  }
+
+  #rejectWaiting(reason: unknown): void {
+    this.#stopTimer();
+    this.#waiting.reject(reason);
+  }
+
+  #stopTimer(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    return waiting;
   }
 }

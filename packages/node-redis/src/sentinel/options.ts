@@ -34,7 +34,7 @@ export interface SentinelConfig {
   readonly replicaPoolSize: number;
   /** How long `connect()` and commands wait for a master. */
   readonly masterTimeoutMs: number;
-  readonly emitsClientErrors: boolean;
+  readonly emitsClientErrors: boolean | undefined;
   readonly keyPrefix: unknown;
 }
 
@@ -65,6 +65,20 @@ const sentinelOnlyOptions = new Set([
 
 export function isSentinelOnlyOption(name: string): boolean {
   return sentinelOnlyOptions.has(name);
+}
+
+/** The options that a sentinel object reads only at the top level, because they shape its commands. */
+const topLevelOptions = new Set(['RESP', 'keyPrefix', 'modules', 'functions', 'scripts', 'commandOptions']);
+
+/** Makes all options in `nodeClientOptions` apply, as they do for an ordinary client. The top level takes precedence. */
+export function liftClientOptions(options: SentinelOptions): SentinelOptions {
+  // A sentinel object would take a cache instance that is not made for pools for the options of a new cache.
+  const lifted = Object.entries(options.nodeClientOptions ?? {}).filter(
+    ([name, value]: [string, object | undefined]) =>
+      Reflect.get(options, name) === undefined &&
+      (topLevelOptions.has(name) || (name === 'clientSideCache' && !(value && 'invalidate' in value))),
+  );
+  return { ...options, ...Object.fromEntries(lifted) };
 }
 
 /** node-redis retries discovery once a second. */
@@ -126,7 +140,7 @@ export function parseSentinelOptions(options: SentinelOptions): SentinelConfig {
     masterPoolSize: options.masterPoolSize ?? 1,
     replicaPoolSize: options.replicaPoolSize ?? 0,
     masterTimeoutMs,
-    emitsClientErrors: options.passthroughClientErrorEvents ?? false,
+    emitsClientErrors: options.passthroughClientErrorEvents,
     keyPrefix,
   };
 }

@@ -7,7 +7,7 @@ import {
   selfOf,
   type LeaseClass,
 } from '../internals.ts';
-import { invoke, type Library } from '../library.ts';
+import { invoke, subscriptionMethods, type Library } from '../library.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
 
@@ -25,15 +25,6 @@ export interface Extension {
   lease(self: object, handle: LeaseHandle): void;
 }
 
-const subscriptionMethods = [
-  'subscribe',
-  'unsubscribe',
-  'pSubscribe',
-  'pUnsubscribe',
-  'sSubscribe',
-  'sUnsubscribe',
-];
-
 /**
  * Makes a sentinel object of node-redis follow the master. It keeps its class and its commands; only discovery and connections
  * are replaced. If this throws, the object is unchanged.
@@ -48,7 +39,7 @@ export function patchSentinel(
 ): Sentinel {
   assertSentinelInternals(sentinel);
   const self = selfOf(sentinel);
-  const backend = new Backend(library, options, self);
+  const backend = new Backend(library, options, self, extension !== undefined);
   replaceExecute(self, (isReadOnly, command) => backend.run(isReadOnly, command));
   Object.defineProperties(self, {
     isOpen: { get: () => backend.isOpen },
@@ -66,7 +57,7 @@ export function patchSentinel(
   });
   for (const name of subscriptionMethods) {
     const method = (...args: unknown[]): Promise<unknown> =>
-      backend.runOnSubscriber((client) => invoke(client, name, args) as Promise<unknown>);
+      backend.runOnSubscriber(args[0], (client) => invoke(client, name, args) as Promise<unknown>);
     Object.assign(self, { [name]: method, [name.toUpperCase()]: method });
   }
   extension?.sentinel(self, backend);
@@ -94,10 +85,10 @@ function leaseMethods(backend: Backend, extension: Extension | undefined): objec
   };
   return {
     async acquire(this: Sentinel) {
-      return await createLease(this, await backend.acquire());
+      return await createLease(this, await backend.acquire('acquire'));
     },
     async use<T>(this: Sentinel, run: (lease: object) => Promise<T>) {
-      const handle = await backend.acquire();
+      const handle = await backend.acquire('use');
       try {
         return await run(await createLease(this, handle));
       } finally {

@@ -10,6 +10,7 @@ export class ReplicaPool {
   readonly #open: (replica: NodeAddress) => NodeConnection;
   readonly #discard: (connection: NodeConnection) => void;
   readonly #byReplica = new Map<string, readonly NodeConnection[]>();
+  #connections: readonly NodeConnection[] = [];
   #next = 0;
 
   /** `open` connects to the given replica, or to another node while that replica is down. */
@@ -24,7 +25,7 @@ export class ReplicaPool {
   }
 
   get connections(): readonly NodeConnection[] {
-    return [...this.#byReplica.values()].flat();
+    return this.#connections;
   }
 
   /** The next ready connection, round robin. */
@@ -47,6 +48,7 @@ export class ReplicaPool {
       const connections = Array.from({ length: this.#size }, () => this.#open(replica));
       this.#byReplica.set(key, connections);
     }
+    this.#connections = [...this.#byReplica.values()].flat();
   }
 
   countConnectionsTo(replica: NodeAddress): number {

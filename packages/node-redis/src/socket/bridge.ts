@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { FailoverStream } from '@switchmaster/core';
+import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import { pushChunk } from '@switchmaster/core/adapter';
 
 /** Receives the state changes of a bridged socket on behalf of its client. */
@@ -8,11 +8,11 @@ export interface BridgeListener {
   onFlowChange(): void;
   /** node-redis is about to write a batch of commands. */
   onBatch(): void;
-  /** The connection was lost, or an attempt to restore it failed. The socket stays open. */
-  onOffline(cause: Error): void;
   /** The session continues on a new connection. */
-  onMove(wasOffline: boolean): void;
+  onMove(): void;
   onClose(): void;
+  /** node-redis is about to receive the error that ended the connection. */
+  onLoss(cause: Error, neverSent: number): void;
 }
 
 const multi = '*1\r\n$5\r\nMULTI\r\n';
@@ -28,9 +28,10 @@ let lastReferenced: SocketBridge | undefined;
 export class SocketBridge {
   readonly socket: Socket;
   readonly stream: FailoverStream;
+  readonly createdAt: number = performance.now();
   /** For a client of a pool, this is `undefined` until the client is first used. */
   listener: BridgeListener | undefined;
-  state: 'connecting' | 'online' | 'offline' | 'closed' = 'connecting';
+  state: 'connecting' | 'online' | 'closed' = 'connecting';
   readonly #idleTimeoutMs: number | undefined;
   #hasReplied = false;
   #isInTransaction = false;
@@ -65,14 +66,13 @@ export class SocketBridge {
       this.#resetIdleTimer();
       pushChunk(socket, chunk);
     });
-    stream.on('disconnect', () => {
-      this.state = 'offline';
-      this.#resetIdleTimer();
-    });
-    stream.on('move', () => this.#onMove());
+    stream.on('move', () => this.listener?.onMove());
+    for (const event of ['hold', 'release']) stream.on(event, () => this.#resetIdleTimer());
     for (const event of ['hold', 'release', 'drain']) stream.on(event, () => this.#onFlowChange());
     const onEnd = (error?: Error): void =>
-      void socket.destroy(stream.lostBy ?? error ?? new Error('The server closed the connection.'));
+      void socket.destroy(
+        stream.lostBy ?? error ?? new SwitchmasterError('MASTER_UNREACHABLE', 'The connection was lost.'),
+      );
     stream.on('error', onEnd).on('end', onEnd);
   }
 
@@ -109,18 +109,14 @@ export class SocketBridge {
   }
 
   /** Called when the socket has been destroyed. */
-  close(): void {
+  close(error: Error | null): void {
+    const { stream } = this;
+    const neverSent = (Reflect.get(stream, 'neverSent') as number | undefined) ?? stream.unsent;
+    if (error && this.state === 'online')
+      this.socket.prependOnceListener('error', () => this.listener?.onLoss(error, neverSent));
     this.state = 'closed';
-    this.stream.destroy();
+    stream.destroy();
     this.listener?.onClose();
-  }
-
-  #onMove(): void {
-    const wasOffline = this.state === 'offline';
-    this.state = 'online';
-    this.#resetIdleTimer();
-    this.#onFlowChange();
-    this.listener?.onMove(wasOffline);
   }
 
   #onFlowChange(): void {
@@ -130,9 +126,9 @@ export class SocketBridge {
     this.socket.emit('drain');
   }
 
-  /** The idle timer (`socketTimeout`) is stopped during an outage. */
+  /** The idle timer (`socketTimeout`) is stopped while a failover holds traffic. */
   #resetIdleTimer(): void {
-    if (this.#idleTimeoutMs) this.socket.setTimeout(this.state === 'online' ? this.#idleTimeoutMs : 0);
+    if (this.#idleTimeoutMs) this.socket.setTimeout(this.stream.isHeld ? 0 : this.#idleTimeoutMs);
   }
 }
 

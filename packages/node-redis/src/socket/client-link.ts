@@ -1,45 +1,37 @@
 import type { HeldCommands } from '@switchmaster/core';
-import { restoreError } from '@switchmaster/core/adapter';
-import {
-  originalOf,
-  pendingCountOf,
-  rejectQueued,
-  selfOf,
-  setPaused,
-  wrapBatches,
-  type Batch,
-} from '../internals.ts';
+import type { Args } from '../commands/calls.ts';
+import { ConnectionState } from '../commands/connection-state.ts';
+import { Resender, type ResendOptions } from '../commands/resender.ts';
+import { wrapCommands, type CommandObserver } from '../commands/wrap-commands.ts';
+import { originalOf, pendingCountOf, selfOf, setPaused } from '../internals.ts';
 import type { Client } from '../library.ts';
 import { SocketBridge, type BridgeListener } from './bridge.ts';
 
 /**
- * Keeps a client's state in sync with its current socket. The socket stays open across failovers, so this
- * class pauses the client's queue, and reports outages and master changes through `isReady` and the client's
- * usual events.
+ * Connects a client with its current socket. The socket stays open in a planned failover, so this class pauses the client's
+ * queue, and reports the new master through the client's usual events. After a lost connection, node-redis reconnects by itself.
  */
-export class ClientLink implements BridgeListener {
+export class ClientLink implements BridgeListener, CommandObserver {
+  readonly resender: Resender;
+  readonly state: ConnectionState = new ConnectionState(() => this.#reportMove());
   readonly #client: Client;
-  readonly #original: Client;
   readonly #isRef: () => boolean;
   #bridge: SocketBridge | undefined;
   #isPaused = false;
+  #hasUnreportedMove = false;
   /** The commands that were enqueued during this pause. */
   #sample = { commands: 0, bytes: 0 };
   #pipelines = 0;
-  #watchedTransactions = 0;
 
-  constructor(client: Client, isRef: () => boolean) {
+  constructor(client: Client, options: ResendOptions, isRef: () => boolean) {
     this.#client = selfOf(client);
-    this.#original = originalOf(client);
     this.#isRef = isRef;
     // Prevents an unhandled `error` event from crashing the process.
     client.on('error', () => {});
     client.on('connect', () => this.#attach());
     client.on('ready', () => this.onFlowChange());
-    Object.defineProperty(this.#client, 'isReady', {
-      get: () => this.#isSocketReady && this.#bridge?.state !== 'offline',
-    });
-    this.#wrapCommands();
+    this.resender = new Resender(this.#client, options);
+    wrapCommands(client, this.resender, this.state, this);
     if (client.isOpen) this.#attach();
   }
 
@@ -62,7 +54,7 @@ export class ClientLink implements BridgeListener {
   onFlowChange(): void {
     const bridge = this.#bridge;
     const isClosed = !bridge || bridge.state === 'closed';
-    const isPaused = isClosed || (bridge.mustPause && this.#isSocketReady);
+    const isPaused = isClosed || (bridge.mustPause && this.#client.isReady);
     if (isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;
     this.#sample = { commands: 0, bytes: 0 };
@@ -73,92 +65,54 @@ export class ClientLink implements BridgeListener {
     if (this.#pipelines > 0) this.#bridge?.stream.preferMaster();
   }
 
-  onOffline(cause: Error): void {
-    this.onFlowChange();
-    this.#client.clientSideCache?.onError();
-    this.#client.emit('error', cause);
-    if (this.#client.isOpen) this.#client.emit('reconnecting');
+  onPipeline(replies: Promise<unknown>): void {
+    const settle = (): void => void this.#pipelines--;
+    this.#pipelines++;
+    replies.then(settle, settle);
   }
 
-  /**
-   * Emits the events of a reconnect, because applications repeat their setup on `ready`, for example to load
-   * scripts.
-   */
-  onMove(wasOffline: boolean): void {
-    const events = wasOffline ? ['connect', 'ready'] : ['reconnecting', 'connect', 'ready'];
-    for (const event of events) if (this.#client.isOpen && this.#isSocketReady) this.#client.emit(event);
-  }
-
-  /**
-   * `WATCH` state is lost with the socket, so transactions that depend on `WATCH` must not be sent on the
-   * next socket.
-   */
-  onClose(): void {
-    this.onFlowChange();
-    const client = this.#client;
-    if (client.isWatching) client.setDirtyWatch('Client reconnected after WATCH');
-    if (this.#watchedTransactions > 0 && client.isOpen)
-      rejectQueued(client, this.#bridge?.socket.errored ?? new Error('The connection closed after WATCH.'));
-  }
-
-  get #isSocketReady(): boolean {
-    return Reflect.get(this.#original, 'isReady', this.#client);
-  }
-
-  #attach(): void {
-    const method = this.#isRef() ? 'ref' : 'unref';
-    this.#bridge = SocketBridge.referencedBy(() => this.#original[method].call(this.#client));
-    if (this.#bridge) this.#bridge.listener = this;
-    this.onFlowChange();
-  }
-
-  #wrapCommands(): void {
-    const { sendCommand } = this.#original;
-    const record = (args: readonly unknown[]): void => this.#record(args);
-    Object.assign(this.#client, {
-      sendCommand(this: Client, args: readonly unknown[], options?: object) {
-        record(args);
-        return sendCommand.call(this, args, options).catch(rethrow);
-      },
-    });
-    wrapBatches(this.#client, (kind, commands, send) => this.#sendBatch(kind, commands, send));
-  }
-
-  async #sendBatch(
-    kind: 'multi' | 'pipeline',
-    commands: Batch,
-    send: () => Promise<unknown>,
-  ): Promise<unknown> {
-    const pipelines = kind === 'pipeline' ? 1 : 0;
-    const watched = kind === 'multi' && this.#client.isWatching ? 1 : 0;
-    for (const { args } of commands) this.#record(args);
-    this.#pipelines += pipelines;
-    this.#watchedTransactions += watched;
-    try {
-      return await send().catch(rethrow);
-    } finally {
-      this.#pipelines -= pipelines;
-      this.#watchedTransactions -= watched;
-    }
-  }
-
-  #record(args: readonly unknown[]): void {
+  onCommand(args: Args): void {
     if (!this.#isPaused) return;
     this.#sample.commands++;
     this.#sample.bytes += encodedSize(args);
   }
+
+  onMove(): void {
+    this.#hasUnreportedMove = true;
+    this.#reportMove();
+  }
+
+  onClose(): void {
+    this.#hasUnreportedMove = false;
+    this.state.onClose();
+    this.onFlowChange();
+  }
+
+  onLoss(cause: Error, neverSent: number): void {
+    this.resender.onLoss(cause, neverSent);
+  }
+
+  /**
+   * Emits the events of a reconnect, because applications repeat their setup on `ready`, for example to load scripts. Waits
+   * for the end of an open transaction, which the setup commands would join.
+   */
+  #reportMove(): void {
+    if (!this.#hasUnreportedMove || this.state.isInTransaction) return;
+    this.#hasUnreportedMove = false;
+    const client = this.#client;
+    for (const event of ['reconnecting', 'connect', 'ready'])
+      if (client.isOpen && client.isReady) client.emit(event);
+  }
+
+  #attach(): void {
+    const method = this.#isRef() ? 'ref' : 'unref';
+    this.#bridge = SocketBridge.referencedBy(() => originalOf(this.#client)[method].call(this.#client));
+    if (this.#bridge) this.#bridge.listener = this;
+    this.onFlowChange();
+  }
 }
 
-/**
- * The stream encodes its own errors as RESP error replies. This restores the original error's details and
- * rethrows.
- */
-function rethrow(error: unknown): never {
-  restoreError(error);
-  throw error;
-}
-
-function encodedSize(args: readonly unknown[]): number {
+function encodedSize(args: Args): number {
   const lengths = args.map((arg) => Buffer.byteLength(Buffer.isBuffer(arg) ? arg : String(arg)));
   return lengths.reduce(
     (sum, length) => sum + `$${length}\r\n\r\n`.length + length,

@@ -3,21 +3,20 @@ import type { ReconnectStrategy, SocketOptions } from '../options.ts';
 
 type Decision = ReturnType<ReconnectStrategy>;
 
-/** Applies the user's `reconnectStrategy`, both to node-redis' connection attempts and to outages of an open socket. */
+/** Wraps the user's `reconnectStrategy`, which node-redis calls after a lost connection and after each failed attempt. */
 export class ReconnectPolicy {
   readonly #strategy: ReconnectStrategy;
   readonly #isWaitingForCredentials: () => boolean;
   readonly #decided = new WeakMap<Error, Decision>();
+  readonly #attemptMs = new WeakMap<Error, number>();
   /**
    * The client or pool whose `connect()` is pending. `failure` is the error that aborted the `connect()`
    * because the application has no `error` listener.
    */
   #connecting: { readonly owner: EventEmitter; failure?: Error } | undefined;
 
-  constructor(
-    { reconnectStrategy: strategy = linearBackoff }: SocketOptions,
-    isWaitingForCredentials: () => boolean,
-  ) {
+  constructor({ reconnectStrategy }: SocketOptions, isWaitingForCredentials: () => boolean) {
+    const strategy = reconnectStrategy ?? this.#linearBackoff.bind(this);
     this.#strategy = typeof strategy === 'function' ? strategy : () => strategy;
     this.#isWaitingForCredentials = isWaitingForCredentials;
   }
@@ -41,6 +40,11 @@ export class ReconnectPolicy {
     return error;
   }
 
+  /** Records how long the connection attempt took that failed with `error`. */
+  onFailedAttempt(error: Error, durationMs: number): void {
+    this.#attemptMs.set(error, Math.floor(durationMs));
+  }
+
   /** The `reconnectStrategy` that is passed to node-redis. */
   next(retries: number, cause: Error): Decision {
     const decided = this.#decided.get(cause);
@@ -54,18 +58,11 @@ export class ReconnectPolicy {
     return false;
   }
 
-  /** Like node-redis, this keeps trying if the strategy throws or returns an invalid value. */
-  duringOutage(retries: number, cause: Error): Decision {
-    try {
-      const decision: unknown = this.#strategy(retries, cause);
-      if (decision === false || decision instanceof Error || typeof decision === 'number') return decision;
-    } catch {
-      // The default applies.
-    }
-    return linearBackoff(retries);
+  /**
+   * The default strategy. The duration of the failed attempt counts toward the delay, so a client whose attempt has waited for
+   * a master starts the next one at once.
+   */
+  #linearBackoff(retries: number, cause: Error): number {
+    return Math.max(0, Math.min(retries * 50, 500) - (this.#attemptMs.get(cause) ?? 0));
   }
-}
-
-function linearBackoff(retries: number): number {
-  return Math.min(retries * 50, 500);
 }

@@ -5,10 +5,11 @@ import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { createFailoverStream, type Credentials, type FailoverStream } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
-import type { ClientIdentity } from '../credentials.ts';
+import { markInFlight } from '../commands/resender.ts';
+import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
-import { defaultCommandTimeoutMs, type Client, type Library } from '../library.ts';
-import type { ClientConfig } from '../options.ts';
+import { clientClosedError, defaultCommandTimeoutMs, type Client, type Library } from '../library.ts';
+import type { ClientConfig, ReconnectStrategy } from '../options.ts';
 import { SocketBridge } from './bridge.ts';
 import { ClientLink } from './client-link.ts';
 import { ReconnectPolicy } from './reconnect-policy.ts';
@@ -37,7 +38,7 @@ export class SocketManager {
   readonly #policy: ReconnectPolicy;
   readonly #bridges = new Map<Duplex, SocketBridge>();
   readonly #links = new WeakMap<Client, ClientLink>();
-  #owner: EventEmitter | undefined;
+  #delayTimer: NodeJS.Timeout | undefined;
   #isDestroyed = false;
   /** Not set for a pool, whose sockets belong to different clients. */
   #lastStream: FailoverStream | undefined;
@@ -57,7 +58,7 @@ export class SocketManager {
   get libraryOptions(): object {
     const socket = {
       ...this.#config.socket,
-      reconnectStrategy: (retries: number, cause: Error) => this.#policy.next(retries, cause),
+      reconnectStrategy: (retries: number, cause: Error) => this.#nextDelay(retries, cause),
       // This DNS lookup never calls back, so the socket itself never connects.
       lookup() {},
       ...streamOptions(
@@ -76,14 +77,22 @@ export class SocketManager {
     return { ...this.#config.library, maintNotifications: 'disabled', socket };
   }
 
-  attach(client: Client): void {
-    if (this.#links.has(client)) return;
+  attach(client: Client): ClientLink {
+    const known = this.#links.get(client);
+    if (known) return known;
+    const { own, library } = this.#config;
+    const resendOptions = {
+      repeat: own.repeat === true && !library.disableOfflineQueue,
+      masterTimeoutMs: own.masterTimeoutMs,
+      diagnose: () => diagnose(this.#context.lease.current),
+    };
+    const link = new ClientLink(client, resendOptions, () => this.isRef);
     this.#canPause = canPause(client);
-    this.#links.set(client, new ClientLink(client, () => this.isRef));
+    this.#links.set(client, link);
+    return link;
   }
 
   connect(owner: EventEmitter, connect: () => Promise<unknown>): Promise<void> {
-    this.#owner = owner;
     this.#isDestroyed = false;
     if (this.#isPool) return this.#policy.connect(owner, connect);
     // A retry loop that started before `destroy()` may establish the connection. The original `connect()`
@@ -117,7 +126,10 @@ export class SocketManager {
   destroy(): void {
     this.#isDestroyed = true;
     this.#lastStream = undefined;
-    this.#abortConnect?.(new this.#context.library.ClientClosedError());
+    this.#abortConnect?.(clientClosedError(this.#context.library));
+    if (this.#delayTimer) this.#context.lease.release(this);
+    clearTimeout(this.#delayTimer);
+    this.#delayTimer = undefined;
     for (const socket of this.#bridges.keys()) this.#abandon(socket);
   }
 
@@ -126,7 +138,7 @@ export class SocketManager {
    * would close the client even if `connect()` has been called again since.
    */
   #abandon(socket: Duplex): void {
-    const error = new this.#context.library.ClientClosedError();
+    const error = clientClosedError(this.#context.library);
     socket.destroy(this.#isPool ? this.#policy.decide(error, false) : undefined);
   }
 
@@ -154,15 +166,23 @@ export class SocketManager {
       ...this.#config.stream,
       previous: this.#lastStream,
       masterTimeoutMs: this.#masterTimeoutMs,
-      credentials: () => identity.current(),
-      waiting: () => (bridge.listener as ClientLink | undefined)?.queued,
+      ...this.#credentialOptions(() => bridge),
+      waiting: () => linkOf(bridge)?.queued,
     });
     const bridge: SocketBridge = new SocketBridge(socket, stream, this.#config.socket.socketTimeout);
     this.#bridges.set(socket, bridge);
     if (!this.#isPool) this.#lastStream = stream;
     if (!this.isRef) stream.unref();
     stream.on('auth', (credentials: Credentials) => identity.onAuth(credentials));
-    stream.on('disconnect', (cause: Error) => void this.#reportOutage(bridge, cause));
+  }
+
+  /** As for a connection of its own, node-redis' provider chooses the user after a planned failover. */
+  #credentialOptions(bridge: () => SocketBridge): object {
+    const provider = this.#config.library.credentialsProvider;
+    if (!provider) return { credentials: () => this.#context.identity.current() };
+    const keepsUser = (): boolean =>
+      bridge().state === 'connecting' || linkOf(bridge())?.state.hasOwnAuth === true;
+    return { replacesUser: true, credentials: () => (keepsUser() ? undefined : credentialsOf(provider)) };
   }
 
   /**
@@ -182,26 +202,21 @@ export class SocketManager {
     const bridge = this.#bridges.get(socket);
     this.#bridges.delete(socket);
     if (error && bridge && bridge.state !== 'connecting' && !this.#canPause) this.#brokenSockets++;
-    bridge?.close();
+    if (error && bridge?.state === 'connecting')
+      this.#policy.onFailedAttempt(error, performance.now() - bridge.createdAt);
+    bridge?.close(error);
     this.#context.lease.release(socket);
   }
 
-  /** The stream reconnects by itself. The client reports a failed attempt after each `connectTimeout`, as node-redis would. */
-  async #reportOutage(bridge: SocketBridge, lostBy: Error): Promise<void> {
-    const over = new AbortController();
-    const end = (): void => over.abort();
-    bridge.stream.once('move', end).once('close', end);
-    for (let retries = 0, cause = lostBy; !over.signal.aborted; retries++) {
-      const decision = this.#policy.duringOutage(retries, cause);
-      if (typeof decision !== 'number')
-        return void bridge.socket.destroy(this.#policy.decide(cause, decision));
-      if (bridge.listener) bridge.listener.onOffline(cause);
-      else this.#owner?.emit('error', cause);
-      const attemptMs = decision + (this.#config.stream.connectTimeoutMs || 5000);
-      await sleep(attemptMs, undefined, { signal: over.signal, ref: this.isRef }).catch(() => {});
-      cause = diagnose(this.#context.lease.current) ?? cause;
-    }
-    bridge.stream.off('move', end).off('close', end);
+  /** The client's own resolver stays open during the delay, because it knows the current sentinels. */
+  #nextDelay(retries: number, cause: Error): ReturnType<ReconnectStrategy> {
+    const decision = this.#policy.next(retries, cause);
+    if (typeof decision !== 'number' || decision === 0 || this.#isDestroyed) return decision;
+    const { lease } = this.#context;
+    lease.acquire(this);
+    clearTimeout(this.#delayTimer);
+    this.#delayTimer = setTimeout(() => lease.release(this), decision).unref();
+    return decision;
   }
 
   /**
@@ -211,9 +226,16 @@ export class SocketManager {
    */
   #failOnce(socket: Socket): void {
     this.#brokenSockets--;
-    const error = this.#policy.decide(new Error('The command was written to a broken connection.'), 0);
+    const error = this.#policy.decide(
+      markInFlight(new Error('The command was written to a broken connection.')),
+      0,
+    );
     void setImmediate().then(() => socket.destroy(error));
   }
+}
+
+function linkOf({ listener }: SocketBridge): ClientLink | undefined {
+  return listener as ClientLink | undefined;
 }
 
 function streamOptions(

@@ -1,0 +1,149 @@
+import { withRemainingTimeout } from '@switchmaster/core/adapter';
+import { commandInfo } from '@switchmaster/core/internal';
+import type { Batch } from '../internals.ts';
+
+export type Args = readonly unknown[];
+
+/** What had happened to a command when its connection was lost. */
+export type Progress = 'in-flight' | 'never-sent';
+
+/** One call of the application: a command, a pipeline, a transaction or a subscription. */
+export interface Call {
+  send(): Promise<unknown>;
+  readonly signal?: AbortSignal | undefined;
+  /** The name of a command in this call that has a side effect. */
+  readonly sideEffect: string | undefined;
+  /** Returns the call that completes this one on a new connection, or `undefined` if that could give a wrong result. */
+  resume(progress: Progress, elapsedMs: number): Call | undefined | Promise<Call | undefined>;
+}
+
+export function infoOf(args: Args): ReturnType<typeof commandInfo> {
+  return commandInfo(String(args[0]));
+}
+
+export class CommandCall implements Call {
+  readonly signal: AbortSignal | undefined;
+  readonly #args: Args;
+  readonly #send: (args: Args) => Promise<unknown>;
+  readonly #needsConnection: boolean;
+
+  /** `needsConnection` is true for a command that is valid only on its own connection, such as one after `MULTI`. */
+  constructor(
+    args: Args,
+    send: (args: Args) => Promise<unknown>,
+    needsConnection: boolean,
+    signal: AbortSignal | undefined,
+  ) {
+    this.signal = signal;
+    this.#args = args;
+    this.#send = send;
+    this.#needsConnection = needsConnection;
+  }
+
+  get sideEffect(): string | undefined {
+    return sideEffectIn([{ args: this.#args }]);
+  }
+
+  send(): Promise<unknown> {
+    return this.#send(this.#args);
+  }
+
+  resume(_: Progress, elapsedMs: number): Call | undefined {
+    if (this.#needsConnection) return undefined;
+    const unconfirmed = unconfirmedReply(this.#args);
+    if (unconfirmed !== undefined)
+      return new CommandCall([], () => Promise.resolve(unconfirmed), false, undefined);
+    return new CommandCall(shortened(this.#args, elapsedMs), this.#send, false, this.signal);
+  }
+}
+
+export interface SentPipeline {
+  readonly replies: Promise<unknown>;
+  /** The reply of each command. `undefined` if this version of node-redis does not expose them. */
+  readonly parts: readonly Promise<unknown>[] | undefined;
+}
+
+/** A pipeline continues after its last reply, so that the commands before it do not run twice. */
+export class PipelineCall implements Call {
+  readonly #commands: Batch;
+  readonly #send: (commands: Batch) => SentPipeline;
+  readonly #needsConnection: boolean;
+  #parts: SentPipeline['parts'];
+
+  constructor(commands: Batch, send: (commands: Batch) => SentPipeline, needsConnection: boolean) {
+    this.#commands = commands;
+    this.#send = send;
+    this.#needsConnection = needsConnection;
+  }
+
+  get sideEffect(): string | undefined {
+    return sideEffectIn(this.#commands);
+  }
+
+  send(): Promise<unknown> {
+    const { replies, parts } = this.#send(this.#commands);
+    this.#parts = parts;
+    return replies;
+  }
+
+  async resume(progress: Progress, elapsedMs: number): Promise<Call | undefined> {
+    if (this.#needsConnection || (!this.#parts && progress === 'never-sent')) return undefined;
+    const outcomes = await Promise.allSettled(this.#parts ?? []);
+    const received = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
+    const commands = this.#commands;
+    if (commands.slice(0, received.length).some(changesConnection)) return undefined;
+    const rest = commands.slice(received.length);
+    const complete = (replies: unknown): unknown[] => [
+      ...received,
+      ...rest.map(({ args }, index) => unconfirmedReply(args) ?? (replies as unknown[])[index]),
+    ];
+    const remaining = rest.map((command) => ({ ...command, args: shortened(command.args, elapsedMs) }));
+    return mapReply(new PipelineCall(remaining, this.#send, false), complete);
+  }
+}
+
+/** A transaction that may have run is not resent if it has watched keys: its first outcome would be hidden. */
+export function transactionCall(send: () => Promise<unknown>, isWatched: boolean): Call {
+  const call: Call = {
+    send,
+    sideEffect: 'EXEC',
+    resume: (progress) => (isWatched && progress === 'in-flight' ? undefined : call),
+  };
+  return call;
+}
+
+export function subscriptionCall(send: () => Promise<unknown>): Call {
+  const call: Call = { send, sideEffect: undefined, resume: () => call };
+  return call;
+}
+
+function mapReply(call: Call, map: (reply: unknown) => unknown): Call {
+  return {
+    send: () => call.send().then(map),
+    sideEffect: call.sideEffect,
+    async resume(progress, elapsedMs) {
+      const next = await call.resume(progress, elapsedMs);
+      return next && mapReply(next, map);
+    },
+  };
+}
+
+function sideEffectIn(commands: Batch): string | undefined {
+  const infos = commands.map(({ args }) => infoOf(args));
+  return infos.find(({ effect }) => effect === 'write' || effect === 'other')?.name.toUpperCase();
+}
+
+function changesConnection({ args }: Batch[number]): boolean {
+  return !['data', 'scan', 'script', 'wait'].includes(infoOf(args).kind);
+}
+
+/** A `WAIT` that was pending reports no replicas, because the writes before it may have been lost with the connection. */
+function unconfirmedReply(args: Args): number | number[] | undefined {
+  const { name } = infoOf(args);
+  return name === 'wait' ? 0 : name === 'waitaof' ? [0, 0] : undefined;
+}
+
+function shortened(args: Args, elapsedMs: number): Args {
+  const isBlocking = elapsedMs > 0 && infoOf(args).isBlocking;
+  return (isBlocking && withRemainingTimeout(args as readonly string[], elapsedMs)) || args;
+}

@@ -1,0 +1,119 @@
+import { createResolver, type Resolver } from '@switchmaster/core';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { createTestClient, libraries, type Client } from './harness.ts';
+
+let cluster: Cluster;
+let master: ClusterNode;
+let resolver: Resolver;
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 60_000 });
+  master = await cluster.master();
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+});
+beforeEach(async () => void (await master.command('FLUSHALL')));
+afterAll(async () => {
+  await resolver.close();
+  await cluster.stop();
+});
+
+const outcomeOf = (reply: Promise<unknown>): Promise<unknown> => reply.catch((error: unknown) => error);
+const clientInfo = async (id: number): Promise<unknown> => await master.command('CLIENT', 'LIST', 'ID', id);
+
+describe.each(libraries)('%s: after a lost connection', (_, library) => {
+  /** `loseWhileBlocked` kills the connection once the server has blocked it. */
+  async function connect(options: object = {}): Promise<[Client, loseWhileBlocked: () => Promise<void>]> {
+    const client = createTestClient(library, resolver, {
+      commandOptions: { timeout: undefined },
+      ...options,
+    });
+    onTestFinished(() => client.destroy());
+    await client.on('error', () => {}).connect();
+    const id = await client.clientId();
+    const loseWhileBlocked = async (): Promise<void> => {
+      await eventually(async () => expect(await clientInfo(id)).toContain('flags=b'));
+      await master.command('CLIENT', 'KILL', 'ID', id);
+    };
+    return [client, loseWhileBlocked];
+  }
+
+  test.each([false, true])('a pending close() resolves (repeat: %s)', async (repeat) => {
+    const [client, lose] = await connect({ repeat });
+    const onEnd = vi.fn<() => void>();
+    client.on('end', onEnd);
+    const calls = [client.blPop('jobs', 0), client.close()].map(outcomeOf);
+    await lose();
+    expect(await Promise.all(calls)).toMatchObject([{ code: 'IN_DOUBT' }, undefined]);
+    expect(onEnd).toHaveBeenCalledOnce();
+  });
+
+  test('`repeat` resends commands in their order, before later ones', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const calls: Promise<unknown>[] = [
+      client.blPop('jobs', 0),
+      client.multi().rPush('order', 'transaction').exec(),
+      client.multi().rPush('order', 'pipeline').execAsPipeline(),
+      client.rPush('order', 'command'),
+    ];
+    client.once('error', () => calls.push(client.rPush('order', 'later')));
+    await lose();
+    await master.command('RPUSH', 'jobs', 'job');
+    await calls[0];
+    expect(await Promise.all(calls)).toEqual([{ key: 'jobs', element: 'job' }, [1], [2], 3, 4]);
+  });
+
+  test('`repeat` continues a pipeline after its last reply', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const replies = client
+      .multi()
+      .incr('visits')
+      .brPopLPush('jobs', 'done', 0)
+      .incr('visits')
+      .execAsPipeline();
+    await lose();
+    await master.command('RPUSH', 'jobs', 'job');
+    expect(await replies).toEqual([1, 'job', 2]);
+  });
+
+  test('a resent WAIT confirms nothing', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const calls = [client.wait(1, 0)];
+    await lose();
+    expect(await Promise.all(calls)).toEqual([0]);
+  });
+
+  test('queued commands run once, but not after a lost WATCH', async () => {
+    const [client, lose] = await connect({ RESP: 3 });
+    await client.sendCommand(['WATCH', 'visits']);
+    const blocked = outcomeOf(client.blPop('jobs', 0));
+    await new Promise(setImmediate);
+    // As in a hold.
+    (client as unknown as { _pause(): void })['_pause']();
+    const calls = [
+      client.incr('visits'),
+      client.multi().incr('visits').exec(),
+      client.multi().incr('visits').exec(),
+      client.subscribe('news', () => {}),
+    ].map(outcomeOf);
+    await lose();
+    expect(await blocked).toMatchObject({ code: 'IN_DOUBT' });
+    const watchError = { message: 'Client reconnected after WATCH' };
+    expect(await Promise.all(calls)).toMatchObject([1, watchError, [2], undefined]);
+  });
+
+  test("node-redis waits for reconnectStrategy's delay, and applies abort signals to resent commands", async () => {
+    const calledAt: number[] = [];
+    const reconnectStrategy = (): number => (calledAt.push(performance.now()), 200);
+    const [client, lose] = await connect({ repeat: true, socket: { reconnectStrategy } });
+    const abort = new AbortController();
+    const read = outcomeOf(client.withAbortSignal(abort.signal).blPop('jobs', 0));
+    const refusing = vi.spyOn(resolver, 'connect').mockRejectedValue(new Error('refused'));
+    onTestFinished(() => refusing.mockRestore());
+    await lose();
+    await eventually(() => calledAt.length >= 3);
+    const [, second = 0, third = 0] = calledAt;
+    expect(third - second).toBeGreaterThan(190);
+    abort.abort();
+    expect(String(await read)).toMatch(/abort/i);
+  });
+});
