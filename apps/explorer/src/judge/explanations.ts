@@ -48,7 +48,8 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (!answer)
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
-  const firstAttempt = outcome.mayHaveResent && errorOf(call.result?.reply) ? [unseen] : [];
+  const firstAttempt =
+    errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call)) ? [unseen] : [];
   if (wasRefused(outcome, call)) return [answer === call.result ? skipped : [failing], ...firstAttempt];
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];

@@ -59,10 +59,9 @@ export class Outcome {
     return isOpen ? this.calls.slice(at).find(({ command }) => isEnd(command.name)) : undefined;
   }
 
-  /** Whether `call` may have run, as far as its error says. That of a queued command says nothing without `EXEC`. */
+  /** Whether a failed `call` may have run, as far as its error says. That of a queued command says nothing without `EXEC`. */
   isInDoubt(call: Call): boolean {
-    const code = ownErrorOf(call.answer?.reply);
-    if (code === undefined || code === 'IN_DOUBT') return code !== undefined;
+    if (ownErrorOf(call.answer?.reply) === 'IN_DOUBT') return true;
     const end = this.endOfTransaction(call);
     return end !== undefined && ownErrorOf(end.answer?.reply) === 'IN_DOUBT';
   }

@@ -23,7 +23,9 @@ export type Flag =
   | 'noAcks'
   | 'slowReplica';
 
-export interface Options extends Readonly<Partial<Record<Flag, boolean>>> {
+export type Flags = Readonly<Partial<Record<Flag, boolean>>>;
+
+export interface Options extends Flags {
   readonly inFlight: 'reject' | 'resend' | 'close';
   /** Which of several possible steps comes next. A number seeds a random choice. */
   readonly order: 'server first' | 'replies first' | number;
