@@ -42,8 +42,8 @@ const moveAfterDemotion: Phase = ({ resolver, master }) => {
 
 /** The sentinels give up a promotion, and traffic returns to the former master. */
 const undo: Phase = (world) => {
-  const { master, nodes, resolver } = world;
-  const former = nodes.findLast((node) => node !== master && !node.isReplica) ?? master;
+  const { master, resolver } = world;
+ const { former = master } = master;
   world.replace(former, master.inherited);
   world.lose();
   const phases = { movedAt: performance.timeOrigin + clock.now };

@@ -72,9 +72,14 @@ export class Node {
     return (this.state === 'up' || this.state === 'demoted') && !this.isPaused;
   }
 
+  /** The master that this node has replaced. */
+  get former(): Node | undefined {
+ return this.#options.promotion?.from;
+ }
+
   /** The reply to `INFO`. */
   get info(): string {
-    const former = this.#options.promotion?.from;
+    const { former } = this;
     const lines = [
       `loading:${Number(this.refusal === 'LOADING')}`,
       `role:${this.#role}`,
