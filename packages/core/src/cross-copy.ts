@@ -9,6 +9,8 @@ export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
 export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel-set');
 /** The property of a socket from `Resolver.connect()` that holds the announced address of its node. */
 export const addressBrand: unique symbol = Symbol.for('switchmaster.address');
+/** On a socket from a resolver: whether its password was sent there. Older copies do not set it. */
+export const authenticatedBrand: unique symbol = Symbol.for('switchmaster.authenticated');
 /** The property of a credentials provider that tells which client option it reads. */
 export const clientCredentialsBrand: unique symbol = Symbol.for('switchmaster.client-credentials');
 /** The resolver method that returns the connection options for nodes. It is not public because it returns a password. */

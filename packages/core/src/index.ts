@@ -71,5 +71,5 @@ export { addressOf } from './wire/socket-address.ts';
 export * from './compat.ts';
 export { confirmWrite } from './connection/reply-gate.ts';
 export { createFailoverStream } from './stream/failover-stream.ts';
-export type { FailoverStream } from './engine/types.ts';
-export type { AdapterStreamOptions, FailoverStreamOptions } from './engine/options.ts';
+export type { FailoverStream, StreamAddress } from './stream/types.ts';
+export type { AdapterStreamOptions, FailoverStreamOptions } from './stream/options.ts';

@@ -31,12 +31,15 @@ export function roleOf(role: unknown = 'master'): 'master' | 'replica' {
 
 export function streamOptionsOf(options: ClientOptions): AdapterStreamOptions {
   const role = roleOf(options.role);
+  const { durable, readReplicas } = options.switchmaster ?? {};
   return {
     role,
-    ...(role === 'master' && options.switchmaster),
+    ...(role === 'master' && { durable, readReplicas }),
     prefer: options.preferredSlaves ? selectorOf(options.preferredSlaves) : undefined,
     inFlight: options.autoResendUnfulfilledCommands === false ? 'reject' : 'resend',
     blockingGraceMs: options.blockingTimeout ? (options.blockingTimeoutGrace ?? 100) / 2 : undefined,
+    // ioredis selects its database by itself.
+    database: 0,
     failFast: true,
     connectTimeoutMs: options.connectTimeout,
     credentials: () => credentialsIn(options),

@@ -127,6 +127,8 @@ export function parseOptions(options: ClientOptions, parent?: ClientConfig): Cli
     commandOptions: options.commandOptions ?? parent?.commandOptions,
     library,
     stream: {
+      // node-redis selects its database by itself.
+      database: 0,
       role: parsedRole,
       prefer,
       masterTimeoutMs,

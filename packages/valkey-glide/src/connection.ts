@@ -137,7 +137,7 @@ export class Connection {
   }
 
   #createStream(options: AdapterStreamOptions): FailoverStream {
-    const stream = createFailoverStream(this.resolver, options);
+    const stream = createFailoverStream(this.resolver, { ...options, database: 0 });
     this.#streams.push(stream);
     this.#lease.acquire(stream);
     stream.on('close', () => {

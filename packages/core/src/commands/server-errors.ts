@@ -10,18 +10,28 @@ export type Refusal = 'not-master' | 'no-replicas';
 const wrapped = String.raw`^(?:EXECABORT Transaction discarded because of: |ERR Error running script .* -)?`;
 
 /** The server's messages are matched, and not only their codes, because a script can return any code after it has written. */
-const notMasterMessages = [
+const demotionMessages = [
   "READONLY (?:You can't write|Can ?not run script)",
   String.raw`REDIRECT \S*:\d+\b`,
-  'MASTERDOWN Link with',
-  String.raw`LOADING \w+ is loading`,
   'UNBLOCKED .*instance state changed',
+  'ERR WAIT(?:AOF)? cannot be used with replica',
 ];
-const notMaster = new RegExp(`${wrapped}(?:${notMasterMessages.join('|')})`);
+const demotion = new RegExp(`${wrapped}(?:${demotionMessages.join('|')})`);
+const unavailable = new RegExp(String.raw`${wrapped}(?:MASTERDOWN Link with|LOADING \w+ is loading)`);
 const noReplicas = new RegExp(`${wrapped}NOREPLICAS Not enough good`);
 
 /** Classifies the text of an error reply. Returns `undefined` if the error is unrelated to a failover. */
 export function classifyServerError(text: string): Refusal | undefined {
-  if (notMaster.test(text)) return 'not-master';
+  if (isDemotion(text) || isUnavailable(text)) return 'not-master';
   return noReplicas.test(text) ? 'no-replicas' : undefined;
+}
+
+/** Whether the error shows that the server is a replica. */
+export function isDemotion(text: string): boolean {
+  return demotion.test(text);
+}
+
+/** Whether the server refuses reads too, because it has no current data. */
+export function isUnavailable(text: string): boolean {
+  return unavailable.test(text);
 }

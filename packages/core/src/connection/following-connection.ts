@@ -27,6 +27,8 @@ export interface FollowingConnectionOptions {
   readonly failFast?: boolean | undefined;
   /** Chooses the replica to read from. Default: the resolver's `prefer`. */
   readonly prefer?: ReplicaSelector | undefined;
+  /** See {@link ConnectOptions.anonymous}. */
+  readonly anonymous?: boolean | undefined;
 }
 
 /** How often a reader checks for a better node, in addition to every topology change. */
@@ -53,6 +55,7 @@ export class FollowingConnection {
   readonly #role: ConnectRole;
   readonly #timeoutMs: number | undefined;
   readonly #attempt: ConnectOptions['attempt'];
+  readonly #anonymous: boolean | undefined;
   readonly #follower: ConnectionFollower;
   readonly #replicas: PreferredReplicas;
   /** Dropped after the dial to save memory, because a process may have many connections. */
@@ -66,6 +69,7 @@ export class FollowingConnection {
     this.#role = role;
     this.#timeoutMs = timeoutMs;
     this.#attempt = failFast ? { timeoutMs, onWaiting: (reason) => owner.onWaiting?.(reason) } : undefined;
+    this.#anonymous = options.anonymous;
     this.#follower = new ConnectionFollower(owner);
     this.#replicas = new PreferredReplicas(resolver, prefer);
     this.#unfollow = this.#follow();
@@ -139,7 +143,8 @@ export class FollowingConnection {
   async #connect(attempt?: ConnectOptions['attempt']): Promise<Socket> {
     const { signal } = (this.#dialing ??= new AbortController());
     signal.throwIfAborted();
-    return await this.#resolver.connect({ role: this.#role, prefer: this.#replicas.prefer, signal, attempt });
+    const options = { role: this.#role, prefer: this.#replicas.prefer, anonymous: this.#anonymous };
+    return await this.#resolver.connect({ ...options, signal, attempt });
   }
 
   #giveUpIfFatal(): void {

@@ -1,9 +1,9 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { keepProcessAlive, now } from '../clock.ts';
-import { safeUntilBrand } from '../cross-copy.ts';
+import { safeUntilOf } from '../cross-copy.ts';
 import { applyDueHolds } from '../resolver/due-holds.ts';
 import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
-import { advancePollClock, fullPoll, polledThrough } from '../resolver/poll-clock.ts';
+import { advancePollClock, fullPoll, keepPollClockRecent, polledThrough } from '../resolver/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 
 /**
@@ -13,18 +13,9 @@ import type { Resolver } from '../resolver/types.ts';
  */
 const noticeMs = { usual: 50, duringFailover: 10 } as const;
 
-/**
- * When the last known poll is this old, schedule another in the background, so that replies rarely have to wait for
- * one.
- */
-const refreshAfterMs = 10;
-
-/**
- * Returns the earliest time at which a failover known to the resolver can promote a replica. Replies that were read
- * earlier are safe to deliver.
- */
-export function safeUntil(resolver: Resolver & { [safeUntilBrand]?: () => number }): number {
-  return resolver[safeUntilBrand]?.() ?? Infinity;
+/** Until this time, no promotion can have happened without the resolver knowing. */
+export function knownThrough(): number {
+  return polledThrough() + (isPromotionExpected() ? noticeMs.duringFailover : noticeMs.usual);
 }
 
 /**
@@ -48,14 +39,10 @@ export class ReplyGate {
     if (readAt <= this.#safeThrough) return true;
     if (this.#isClosed) return false;
     applyDueHolds();
-    const polledAt = polledThrough();
-    const knownThrough = polledAt + (isPromotionExpected() ? noticeMs.duringFailover : noticeMs.usual);
-    this.#safeThrough = Math.max(
-      this.#safeThrough,
-      Math.min(readAt, knownThrough, safeUntil(this.#resolver)),
-    );
-    if (readAt > knownThrough) advancePollClock(this.#onProgress);
-    else if (readAt - polledAt > refreshAfterMs) advancePollClock();
+    const knownAt = knownThrough();
+    this.#safeThrough = Math.max(this.#safeThrough, Math.min(readAt, knownAt, safeUntilOf(this.#resolver)));
+    if (readAt > knownAt) advancePollClock(this.#onProgress);
+    else keepPollClockRecent(readAt);
     return readAt <= this.#safeThrough;
   }
 

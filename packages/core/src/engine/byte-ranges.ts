@@ -1,3 +1,6 @@
+/** A buffer of this size is passed on by itself, because copying it costs more than a separate write. */
+const largeBytes = 32 * 1024;
+
 /** Collects ranges of buffers for one write. Adjacent ranges are merged, so that usually nothing is copied. */
 export class ByteRanges {
   #parts: Buffer[] = [];
@@ -5,29 +8,46 @@ export class ByteRanges {
   #from = 0;
   #to = 0;
 
+  get isEmpty(): boolean {
+    return this.#source === undefined;
+  }
+
   add(source: Buffer, from: number = 0, to: number = source.length): void {
     if (source !== this.#source || from !== this.#to) {
-      const range = this.#takeRange();
-      if (range) this.#parts.push(range);
+      this.#endRange();
       this.#source = source;
       this.#from = from;
     }
     this.#to = to;
   }
 
-  /** Removes the collected ranges and returns them as one buffer. */
-  take(): Buffer | undefined {
-    const range = this.#takeRange();
-    if (this.#parts.length === 0) return range;
-    const parts = range ? [...this.#parts, range] : this.#parts;
+  /** Removes the collected ranges, and returns them with the small ones joined. */
+  take(): Buffer[] {
+    this.#endRange();
+    const parts = this.#parts;
     this.#parts = [];
-    return Buffer.concat(parts);
+    return parts.length > 1 ? joinSmall(parts) : parts;
   }
 
-  #takeRange(): Buffer | undefined {
+  #endRange(): void {
     const source = this.#source;
     this.#source = undefined;
-    if (!source || this.#from === this.#to) return undefined;
-    return this.#to - this.#from === source.length ? source : source.subarray(this.#from, this.#to);
+    if (!source || this.#from === this.#to) return;
+    this.#parts.push(
+      this.#to - this.#from === source.length ? source : source.subarray(this.#from, this.#to),
+    );
   }
+}
+
+function joinSmall(parts: readonly Buffer[]): Buffer[] {
+  const joined: Buffer[] = [];
+  let start = 0;
+  for (let at = 0; at <= parts.length; at++) {
+    const part = parts[at];
+    if (part && part.length < largeBytes) continue;
+    if (at > start) joined.push(Buffer.concat(parts.slice(start, at)));
+    if (part) joined.push(part);
+    start = at + 1;
+  }
+  return joined;
 }

@@ -1,5 +1,9 @@
+import { isBlocked, isDrained } from './connection.ts';
+import { close, halfClose, isDue } from './effects.ts';
 import type { Exchange } from './exchange.ts';
 import { argsOf, type Request } from './protocol/request.ts';
+import { sendAll } from './sending/send.ts';
+import { isHeld, mainConnection, replicaConnection, type Engine } from './state.ts';
 
 /*
  * What happens to a client's commands after it has ended its side of the stream. The client may have exited, so they
@@ -11,14 +15,33 @@ export const endTimeoutMs = 500;
 
 const roundTripMarginMs = 25;
 
+/** Whether the client needs no further connection. */
+export function isEnding(e: Engine): boolean {
+  return e.session.mode === 'quit' || (e.input === 'ended' && !mayWaitAfterEnd(e.requests.toArray()));
+}
+
+/** Closes the stream after the last reply. Half-closes the connection to cancel a command that is blocked on it. */
+export function finishAfterEnd(e: Engine): void {
+  const main = mainConnection(e);
+  const blocked = main && isBlocked(main) ? main.reader.inFlight.peek() : undefined;
+  // The server runs these if the blocking command returns at once.
+  if (main && blocked && e.state.kind === 'ready') sendAll(e, main);
+  const hasQueued = e.requests.peek() !== undefined;
+  if (main && blocked) {
+    if (isDue(e, cancelBlockedAt(blocked, main.flow.slowestMs(e.now)))) halfClose(e, main);
+  } else if (main?.reader.predict().mode === 'passthrough' && !hasQueued) halfClose(e, main);
+  else if (isDrained(main) && isDrained(replicaConnection(e)) && (!hasQueued || (isHeld(e) && isEnding(e))))
+    close(e);
+}
+
 /** Whether the queued commands may wait for a server. */
 export function mayWaitAfterEnd(queued: readonly Request[]): boolean {
   return queued.length > 0 && !queued.some(({ command }) => command.isBlocking && command.effect === 'write');
 }
 
 /**
- * Returns when to half-close the server connection, which cancels the command that is blocked on it. That also cancels
- * the `WAIT` of a durable write, so such a command first gets the time to return an item at once.
+ * Returns when to cancel a blocked command. That also cancels the `WAIT` of a durable write, so such a command first
+ * gets the time to return an item at once.
  */
 export function cancelBlockedAt({ sent, durable, batch }: Exchange, slowestMs: number): number {
   const endsByItself = sent.command.kind === 'wait' && argsOf(sent).at(-1) !== '0';

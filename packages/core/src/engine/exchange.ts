@@ -1,16 +1,19 @@
 import type { History } from '../topology/replication.ts';
 import { other, type Header } from './protocol/header.ts';
 import type { Request } from './protocol/request.ts';
+import type { Result, Session } from './session/session.ts';
 
 /** Commands that were written to a server together. */
 export interface Batch {
   readonly server: string;
-  readonly isReplica: boolean;
-  /** The time immediately before the socket write. */
+  /** A time before the socket write. */
   readonly sentAt: number;
   /** When the callback that wrote the batch had returned. The I/O poll that delivers the replies starts later. */
   yieldedAt: number;
-  /** The master's replication offset before and after the batch, if it was queried. */
+}
+
+/** The master's replication offset before and after some commands. Each is set when the master has reported it. */
+export interface Offsets {
   before: History | undefined;
   after: History | undefined;
 }
@@ -20,35 +23,61 @@ export type Confirmation =
   | { readonly status: 'pending' | 'confirmed' }
   | { readonly status: 'failed'; readonly reason: string };
 
-/** A request on one connection, from its write until its reply. */
+/** A request on one connection, from its write until its reply is delivered. */
 export interface Exchange {
   readonly request: Request;
-  /** The request as sent to the server, which may be a rewritten form of `request`. */
+  /** The request as sent to the server: `request` itself, a rewritten form, or a substitute. */
   readonly sent: Request;
   readonly batch: Batch;
+  /** The position among the client's commands, on all connections. -1 for the engine's own commands. */
+  sequence: number;
+  /** The state of the connection before the command: predicted at first, and confirmed when its reply begins. */
+  session: Session;
+  /** If set, the client receives this in place of the server's reply, and `sent` is only a substitute. */
+  localReply: Buffer | undefined;
   /** If set, transforms the complete reply before the client receives it. */
-  rewriteReply: ((reply: Reply) => Buffer) | undefined;
-  /** Set for the engine's own commands, whose replies the client does not see. */
+  rewriteReply: ((reply: Buffer, exchange: Exchange) => Buffer) | undefined;
+  /** Set for the engine's own commands, whose replies the client does not see. Gets the raw reply. */
   onReply: ((text: string) => void) | undefined;
+  /** If set, this is resent in place of `request`. */
+  resendAs: Request | undefined;
+  offsets: Offsets | undefined;
   durable: { confirmation: Confirmation } | undefined;
   reply: Reply | undefined;
+  /** Set when the reply is complete. */
+  result: Result | undefined;
 }
 
-export function createExchange(request: Request, batch: Batch, sent: Request = request): Exchange {
+export function createExchange(
+  request: Request,
+  batch: Batch,
+  session: Session,
+  sent: Request = request,
+): Exchange {
   return {
     request,
     sent,
     batch,
+    sequence: -1,
+    session,
+    localReply: undefined,
     rewriteReply: undefined,
     onReply: undefined,
+    resendAs: undefined,
+    offsets: undefined,
     durable: undefined,
     reply: undefined,
+    result: undefined,
   };
 }
 
-/** An exchange for one of the engine's own commands. `onReply` gets the raw reply. */
-export function internalExchange(request: Request, batch: Batch, onReply: (text: string) => void): Exchange {
-  return { ...createExchange(request, batch), onReply };
+/** The command that changes the session: the client's, unless a substitute was sent. */
+export function appliedRequest({ request, sent, localReply }: Exchange): Request {
+  return localReply ? sent : request;
+}
+
+export function errorOf({ reply }: Exchange): string | undefined {
+  return reply?.header.type === 'error' ? reply.header.text : undefined;
 }
 
 /** One message from a server: a command reply or a push message. Usually a byte range within a single chunk. */

@@ -4,7 +4,8 @@ import { after, sleep, keepProcessAlive } from '../clock.ts';
 import { isTransient, type SwitchmasterError } from '../errors.ts';
 import { linkSignals, throwIfAborted } from '../waiters.ts';
 import { backoff } from '../wire/backoff.ts';
-import { markAddress } from '../wire/socket-address.ts';
+import { markAddress, markAuthenticated } from '../wire/socket-address.ts';
+import { withoutLogin } from './anonymous.ts';
 import { selectReadNode } from './select-read-node.ts';
 import type { ReplicaSelector } from './replica-selector.ts';
 import {
@@ -31,6 +32,7 @@ export interface DialRequest {
   readonly role: ConnectRole;
   readonly prefer?: ReplicaSelector | undefined;
   readonly attempt?: Attempt | undefined;
+  readonly anonymous?: boolean | undefined;
 }
 
 /** Retries until a node with the requested role replies; see {@link Resolver.connect}. */
@@ -46,6 +48,7 @@ export async function connect(
       ? await attempt(context, request, request.attempt, signal)
       : await dialWithRetries(context, request, signal);
     const socket = markAddress(result.connection.detach(), result.address);
+    markAuthenticated(socket, !request.anonymous && result.connection.hasPassword);
     context.trackSocket(socket, request.role);
     return socket;
   } finally {
@@ -108,7 +111,9 @@ async function dialWithRetries(
   const diagnose = (): SwitchmasterError => failure ?? context.diagnose();
   for (let delay = backoff({ initialMs: 10, maxMs: 500 }); ; delay = delay.next()) {
     throwIfAborted(signal, diagnose);
-    const result = await dialOnce(context, request, signal);
+    const dialed = await dialOnce(context, request, signal);
+    const result =
+      request.anonymous && dialed.connection ? await withoutLogin(context, dialed, signal) : dialed;
     // A connection can close while other nodes are still being probed.
     if (result.connection && !result.connection.isClosed) return result;
     throwIfAborted(signal, diagnose);

@@ -10,6 +10,9 @@ import { isNode } from '../runtime.ts';
 /** How often the bound is refreshed while a promotion is expected. */
 const refreshMs = 2;
 
+/** When the last known poll is this old, another is scheduled, so that replies rarely have to wait for one. */
+const recentMs = 10;
+
 let processedThrough = -Infinity;
 /** A time that is known to be earlier than the I/O poll that precedes the next check phase. */
 let beforePoll = -Infinity;
@@ -36,6 +39,11 @@ export function advancePollClock(callback?: () => void): void {
   if (isScheduled) return;
   isScheduled = true;
   immediate(advance);
+}
+
+/** To be called when a reply has been read at the time `at`. */
+export function keepPollClockRecent(at: number): void {
+  if (at - processedThrough > recentMs) advancePollClock();
 }
 
 /** Resolves when everything that has arrived by now has been processed. */

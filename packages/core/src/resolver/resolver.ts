@@ -138,9 +138,15 @@ class MasterResolver implements Resolver {
     prefer,
     signal,
     attempt,
+    anonymous,
     waitForName = false,
   }: ConnectOptions = {}): Promise<Socket> {
-    const request = { role: parseRole(role), prefer: parseReplicaSelector(prefer) ?? this.prefer, attempt };
+    const request = {
+      role: parseRole(role),
+      prefer: parseReplicaSelector(prefer) ?? this.prefer,
+      attempt,
+      anonymous,
+    };
     if (waitForName) await this.master({ signal, waitForName });
     const { credentials } = this.#options.node;
     if (attempt && credentials instanceof ProviderCredentials) await this.#prefetch(credentials, signal);

@@ -31,13 +31,15 @@ export interface ConnectOptions extends MasterOptions {
    * when the node refuses the connection, rejects the credentials or has the wrong role.
    */
   readonly attempt?: Attempt | undefined;
+  /** Returns a socket on which no password was sent. The role is then checked on a second connection. Default `false`. */
+  readonly anonymous?: boolean | undefined;
 }
 
 /** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */
 export interface Resolver extends AsyncDisposable {
   /** The master's name, as in `sentinel monitor`. */
   readonly name: string;
-  /** The database number from the URL. Adapters select it; sockets from `connect()` start in database 0. */
+  /** The database number from the URL. Adapters and failover streams select it; sockets from `connect()` start in database 0. */
   readonly database?: number | undefined;
   /** The value of the option `prefer`. */
   readonly prefer?: ReplicaSelector | undefined;

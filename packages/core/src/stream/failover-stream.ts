@@ -1,16 +1,21 @@
 import type { Socket } from 'node:net';
-import { Duplex } from 'node:stream';
 import type { NodeAddress } from '../address.ts';
-import { immediate, nextTick } from '../clock.ts';
+import { after, immediate, nextTick, now } from '../clock.ts';
+import type { Connection } from '../engine/connection.ts';
+import { enqueue } from '../engine/engine.ts';
+import type { ClientEffect, Event } from '../engine/events.ts';
+import type { Args, Request } from '../engine/protocol/request.ts';
+import { mayHaveRun } from '../engine/recovery/settle.ts';
+import { isHeld, mainConnection, replicaConnection } from '../engine/state.ts';
+import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
-import { Engine } from '../engine/engine.ts';
-import { parseStreamOptions, type AdapterStreamOptions } from '../engine/options.ts';
-import type { Args } from '../engine/protocol/request.ts';
-import { mayHaveRun } from '../engine/recovery/settle.ts';
+import { Driver } from './driver.ts';
+import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
+import { SocketLike } from './socket-like.ts';
+import type { FailoverStream } from './types.ts';
 import { WriteBuffer } from './write-buffer.ts';
-import type { FailoverStream } from '../engine/types.ts';
 
 /**
  * Opens a stream that behaves like a connection to one Redis server, and stays open through a failover. It holds commands
@@ -29,65 +34,69 @@ export function createFailoverStream(resolver: Resolver, options: AdapterStreamO
 
 const highWaterMark = 65_536;
 
+/** A stream that has no other way to report a missing master prints a warning after this time. */
+const warnAfterMs = 3000;
+
 type Callback = (error?: Error | null) => void;
 
-class EngineStream extends Duplex implements FailoverStream {
-  address: NodeAddress | undefined;
-  remoteAddress: string | undefined;
-  remotePort: number | undefined;
-  encrypted = false;
+class EngineStream extends SocketLike implements FailoverStream {
   lostBy: Error | undefined;
-  readonly #engine: Engine;
+  readonly #driver: Driver;
   readonly #writes: WriteBuffer;
+  readonly #cancelWarning: (() => void) | undefined;
   #prefersMaster = false;
   #needsDrain = false;
   #wasHeld: boolean | undefined;
   #auth: Args | undefined;
-  #isPaused = false;
-  #isRef = true;
-  #keepAlive: Parameters<Socket['setKeepAlive']> | undefined;
-  #configured: readonly [master?: Socket | undefined, replica?: Socket | undefined] = [];
 
   constructor(resolver: Resolver, options: AdapterStreamOptions) {
     super({ autoDestroy: false });
-    const parsed = parseStreamOptions(options);
+    const previous = options?.previous instanceof EngineStream ? options.previous.#driver : undefined;
+    const parsed = parseStreamOptions(resolver, options, previous?.engine.reads?.recentWrites);
     // With `durable`, always buffer until the end of the tick, so that the writes of one tick share a single WAIT.
     this.#writes = new WriteBuffer(() => this.#flush(), parsed.durable !== undefined);
-    this.#engine = new Engine(
-      resolver,
-      parsed,
-      {
-        onData: (bytes) => this.#receive(bytes),
-        onConnect: (address, hasMoved) => this.#connected(address, hasMoved),
-        onDisconnect: (error) => this.emit('disconnect', error),
-        onAdvanced: () => (this.#emitStateChanges(), parsed.onReceived?.()),
-        onClose: (error, isLoss) => this.#closed(error, isLoss),
-      },
-      options.previous instanceof EngineStream ? options.previous.#engine : undefined,
-    );
+    const client = {
+      perform: (effect: ClientEffect) => this.#perform(effect),
+      onSocketEvent: (type: Event['type']) =>
+        type === 'connected' ? this.configureSockets() : type === 'data' && this.markActive(),
+      onIdle: () => this.#emitStateChanges(),
+    };
+    this.#driver = new Driver(resolver, { ...options, previous: undefined }, parsed, client, previous);
+    const isSilent =
+      !options.failFast &&
+      [options.onWaiting, options.connectTimeoutMs, options.masterTimeoutMs].every(
+        (one) => one === undefined,
+      );
+    this.#cancelWarning = isSilent ? after(warnAfterMs, () => warnOfWait(resolver)) : undefined;
   }
 
   get isHeld(): boolean {
-    return this.#engine.isHeld;
+    return isHeld(this.#driver.engine);
   }
 
   get pending(): number {
     this.#enqueue();
-    return this.#engine.pending;
+    const { requests, sent, answered } = this.#driver.engine;
+    return requests.held.commands + sent - answered;
   }
 
   get unsent(): number {
-    this.#enqueue();
-    const requests = this.#engine.requests.toArray();
-    return requests.length - 1 - requests.findLastIndex(mayHaveRun);
+    return this.#countAfterLast(mayHaveRun);
+  }
+
+  get neverSent(): number {
+    return this.#countAfterLast(({ retry }) => retry !== undefined);
   }
 
   get queuedBytes(): number {
-    return this.#engine.requests.bytes + this.#writes.length;
+    return this.#driver.engine.requests.bytes + this.#writes.length;
   }
 
   get unreadBytes(): number {
-    return this.#engine.heldReplyBytes + this.readableLength;
+    const { engine } = this.#driver;
+    return (
+      heldBackBytes(mainConnection(engine)) + heldBackBytes(replicaConnection(engine)) + this.readableLength
+    );
   }
 
   // @ts-expect-error -- Declared as a property, but Node.js defines a getter.
@@ -95,11 +104,13 @@ class EngineStream extends Duplex implements FailoverStream {
     return (this.#needsDrain ||= this.#isFull);
   }
 
-  /**
-   * The queue is not full while it contains only an incomplete command, which needs more input regardless of its size.
-   */
+  protected get sockets(): readonly Socket[] {
+    return this.#driver.sockets;
+  }
+
+  /** The queue is not full while it contains only an incomplete command, which needs more input regardless of its size. */
   get #isFull(): boolean {
-    const { requests } = this.#engine;
+    const { requests } = this.#driver.engine;
     return requests.bytes >= highWaterMark && requests.peek() !== undefined;
   }
 
@@ -109,7 +120,9 @@ class EngineStream extends Duplex implements FailoverStream {
     encoding?: BufferEncoding | Callback,
     callback?: Callback,
   ): boolean {
-    if (this.writableEnded || this.destroyed) return super.write(chunk, encoding as BufferEncoding, callback);
+    const isValid = typeof chunk === 'string' || ArrayBuffer.isView(chunk);
+    if (!isValid || this.writableEnded || this.destroyed)
+      return super.write(chunk, encoding as BufferEncoding, callback);
     const done = typeof encoding === 'function' ? encoding : callback;
     if (typeof chunk === 'string')
       this.#writes.add(typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk);
@@ -128,7 +141,7 @@ class EngineStream extends Duplex implements FailoverStream {
   }
 
   preferMaster(): void {
-    if (this.#prefersMaster || !this.#engine.readsFromReplicas) return;
+    if (this.#prefersMaster || !this.#driver.engine.reads) return;
     this.#prefersMaster = true;
     nextTick(() => {
       this.#enqueue();
@@ -136,30 +149,8 @@ class EngineStream extends Duplex implements FailoverStream {
     });
   }
 
-  ref(): this {
-    this.#isRef = true;
-    return this.#applySocketOptions();
-  }
-
-  unref(): this {
-    this.#isRef = false;
-    return this.#applySocketOptions();
-  }
-
-  setKeepAlive(...args: Parameters<Socket['setKeepAlive']>): this {
-    this.#keepAlive = args;
-    return this.#applySocketOptions();
-  }
-
-  setNoDelay(): this {
-    return this;
-  }
-
   override _read(): void {
-    if (!this.#isPaused) return;
-    this.#isPaused = false;
-    this.#engine.master?.socket?.resume();
-    this.#engine.replica?.socket?.resume();
+    this.#driver.setPaused(false);
   }
 
   override _write(chunk: Buffer, _: BufferEncoding, callback: Callback): void {
@@ -169,38 +160,68 @@ class EngineStream extends Duplex implements FailoverStream {
 
   override _final(callback: Callback): void {
     this.#flush();
-    this.#engine.end();
+    this.#driver.dispatch({ type: 'end' });
     callback();
   }
 
   override _destroy(error: Error | null, callback: Callback): void {
-    this.#engine.close();
+    this.stopTimeout();
+    this.#cancelWarning?.();
+    this.#driver.dispatch({ type: 'destroy' });
     callback(error);
   }
 
   #flush(): void {
     this.#enqueue();
-    this.#engine.send();
+    this.#driver.flush();
   }
 
   #enqueue(): void {
-    const bytes = this.#writes.take();
-    if (bytes) this.#engine.requests.append(bytes, this.#prefersMaster);
+    if (this.#writes.length === 0) return;
+    const { engine } = this.#driver;
+    const before = engine.requests.bytes;
+    enqueue(
+      engine,
+      this.#writes.take(),
+      this.#prefersMaster,
+      engine.options.blockingGraceMs === undefined ? 0 : now(),
+    );
+    this.bytesWritten += engine.requests.bytes - before;
+    this.markActive();
   }
 
-  #receive(bytes: Buffer): void {
+  /** How many commands are queued behind the last one that matches. */
+  #countAfterLast(matches: (request: Request) => boolean): number {
+    this.#enqueue();
+    const requests = this.#driver.engine.requests.toArray();
+    return requests.length - 1 - requests.findLastIndex(matches);
+  }
+
+  #perform(effect: ClientEffect): void {
+    if (this.destroyed) return;
+    switch (effect.type) {
+      case 'deliver':
+        return this.#deliver(effect.chunks);
+      case 'ready':
+        return this.#connected(this.#driver.socketOf(effect.connection), effect.address, effect.hasMoved);
+      case 'disconnect':
+        return void this.emit('disconnect', effect.error);
+      case 'close':
+        return this.#closed(effect.error, effect.isLoss);
+    }
+  }
+
+  #deliver(chunks: readonly Buffer[]): void {
     this.#writes.startRound();
     this.#reportAuth();
-    if (this.destroyed || pushChunk(this, bytes)) return;
-    this.#isPaused = true;
-    const { master, replica } = this.#engine;
-    // Never pause the socket of a replaced master: recovery would conclude that the master had stopped replying.
-    if (!master?.isReplaced) master?.socket?.pause();
-    replica?.socket?.pause();
+    for (const chunk of chunks) {
+      this.bytesRead += chunk.length;
+      if (!this.destroyed && !pushChunk(this, chunk)) this.#driver.setPaused(true);
+    }
   }
 
   #reportAuth(): void {
-    const { auth } = this.#engine.session.settings;
+    const { auth } = this.#driver.engine.session.settings;
     if (auth === this.#auth) return;
     this.#auth = auth;
     const [password, username] = (auth ?? [])
@@ -210,43 +231,30 @@ class EngineStream extends Duplex implements FailoverStream {
     if (auth) this.emit('auth', { username, password } satisfies Credentials);
   }
 
-  #connected(address: NodeAddress | undefined, hasMoved: boolean): void {
-    const socket = this.#engine.master?.socket;
-    this.address = address;
-    this.remoteAddress = socket?.remoteAddress;
-    this.remotePort = socket?.remotePort;
-    this.encrypted = socket !== undefined && 'encrypted' in socket;
+  #connected(socket: Socket | undefined, address: NodeAddress | undefined, hasMoved: boolean): void {
+    this.#cancelWarning?.();
+    this.describeSocket(socket, address);
+    this.markActive();
     this.#wasHeld ??= false;
     this.emit(hasMoved ? 'move' : 'connect', address);
+    if (!hasMoved) this.emit('ready');
   }
 
   #emitStateChanges(): void {
-    const { isHeld, master, replica } = this.#engine;
-    if (this.destroyed || !this.writable) return;
-    if (master?.socket !== this.#configured[0] || replica?.socket !== this.#configured[1])
-      this.#applySocketOptions();
-    if (this.#wasHeld === !isHeld) {
-      this.#wasHeld = isHeld;
-      this.emit(isHeld ? 'hold' : 'release');
+    const { isHeld: isHeldNow } = this;
+    if (this.writable && this.#wasHeld === !isHeldNow && this.#driver.engine.state.kind !== 'closed') {
+      this.#wasHeld = isHeldNow;
+      this.emit(isHeldNow ? 'hold' : 'release');
     }
-    if (this.#needsDrain && !this.#isFull) {
+    if (this.#needsDrain && this.writable && !this.#isFull) {
       this.#needsDrain = false;
       this.emit('drain');
     }
-  }
-
-  #applySocketOptions(): this {
-    this.#configured = [this.#engine.master?.socket, this.#engine.replica?.socket];
-    for (const socket of this.#configured) {
-      socket?.[this.#isRef ? 'ref' : 'unref']();
-      if (this.#keepAlive) socket?.setKeepAlive(...this.#keepAlive);
-    }
-    return this;
+    this.#driver.options.onReceived?.();
   }
 
   /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */
   #closed(error: Error | undefined, isLoss: boolean): void {
-    if (this.destroyed) return;
     if (isLoss) this.lostBy = error;
     const reported = isLoss ? (error?.cause as Error | undefined) : error;
     Reflect.set(this, 'writable', false);
@@ -261,4 +269,24 @@ class EngineStream extends Duplex implements FailoverStream {
     this.once('end', () => this.destroy(reported)).push(null);
     if (!isUnread) this.resume();
   }
+}
+
+function heldBackBytes(connection: Connection | undefined): number {
+  const messages = connection?.reader.messages;
+  return messages?.length ? messages.toArray().reduce((sum, { length }) => sum + length, 0) : 0;
+}
+
+const warnedAbout = new WeakSet<Resolver>();
+
+function warnOfWait(resolver: Resolver): void {
+  const reason = warnedAbout.has(resolver) ? undefined : diagnose(resolver)?.message;
+  if (reason === undefined) return;
+  warnedAbout.add(resolver);
+  process.emitWarning(
+    `A failover stream is still waiting for "${resolver.name}". ${reason} Set \`masterTimeoutMs\` to limit the wait.`,
+    {
+      type: 'SwitchmasterWarning',
+      code: 'SWITCHMASTER_WAITING',
+    },
+  );
 }

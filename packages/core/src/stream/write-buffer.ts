@@ -1,4 +1,5 @@
 import { nextTick } from '../clock.ts';
+import { ByteRanges } from '../engine/byte-ranges.ts';
 import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
 
 /** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
@@ -12,7 +13,7 @@ export class WriteBuffer {
   length = 0;
   readonly #flush: () => void;
   readonly #alwaysWaits: boolean;
-  readonly #chunks: Uint8Array[] = [];
+  readonly #chunks = new ByteRanges();
   #text = '';
   #corks = 0;
   #isScheduled = false;
@@ -35,7 +36,10 @@ export class WriteBuffer {
   add(chunk: string | Uint8Array): void {
     this.length += chunk.length;
     if (typeof chunk === 'string') this.#text += chunk;
-    else this.#encodeText().push(chunk);
+    else
+      this.#encodeText().add(
+        Buffer.isBuffer(chunk) ? chunk : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length),
+      );
     if (this.length >= maxLength) return this.#flush();
     if (this.#corks > 0) return;
     const isAlone = ++this.#writesSinceReply === 1 && !this.#expectsMore && !this.#isScheduled;
@@ -60,17 +64,13 @@ export class WriteBuffer {
     this.#writesSinceReply = 0;
   }
 
-  take(): Buffer | undefined {
-    if (this.length === 0) return undefined;
-    const chunks = this.#encodeText();
+  take(): Buffer[] {
     this.length = 0;
-    return chunks.length === 1 && Buffer.isBuffer(chunks[0])
-      ? (chunks.pop() as Buffer)
-      : Buffer.concat(chunks.splice(0));
+    return this.#encodeText().take();
   }
 
-  #encodeText(): Uint8Array[] {
-    if (this.#text !== '') this.#chunks.push(Buffer.from(this.#text));
+  #encodeText(): ByteRanges {
+    if (this.#text !== '') this.#chunks.add(Buffer.from(this.#text));
     this.#text = '';
     return this.#chunks;
   }

@@ -72,6 +72,10 @@ export class Connection {
     return remoteAddress && `${remoteAddress} ${remotePort}`;
   }
 
+  get hasPassword(): boolean {
+    return this.#credentials.password !== undefined;
+  }
+
   get certificate(): PeerCertificate | undefined {
     return this.#socket instanceof TLSSocket ? this.#socket.getPeerCertificate() : undefined;
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Pipeline, resp } from './support.ts';
 
-const wait = { replicas: 2, timeoutMs: 500 };
+const durable = { replicas: 2, timeoutMs: 500 };
 const noOp = 'PUBLISH __switchmaster__:wait ';
 
 test.each([
@@ -18,7 +18,7 @@ test.each([
   ['SET a 1, SUBSCRIBE a', 'SET a 1, WAIT, SUBSCRIBE a'],
   ['SET a 1, BLPOP a 0', `SET a 1, WAIT, BLPOP a 0, ${noOp}, WAIT`],
 ])('%s is sent as %s', (commands, sent) => {
-  expect(new Pipeline().send(commands.split(', '), { wait })).toEqual(
+  expect(new Pipeline({ durable }).send(commands.split(', '))).toEqual(
     sent.replaceAll('WAIT', 'WAIT 2 500').split(', '),
   );
 });
@@ -42,30 +42,65 @@ test.each<[commands: string, received: string, passed: RegExp]>([
   ['MULTI, SET a 1', '-NOPERM no|+OK', /^-NOPERM no\r\n-IN_DOUBT /],
   ['CLIENT REPLY OFF', '+PONG', /^-INVALID_OPTION /],
 ])('%s, answered with %s', (commands, received, passed) => {
-  const pipeline = new Pipeline();
-  pipeline.send(commands.split(', '), { wait });
-  expect(pipeline.receive(resp(received), { isDurable: true })).toMatch(passed);
+  const pipeline = new Pipeline({ durable });
+  pipeline.send(commands.split(', '));
+  expect(pipeline.receive(resp(received))).toMatch(passed);
 });
 
 test("the client's own WAIT after a move covers its earlier writes", () => {
   const pipeline = new Pipeline();
   expect(pipeline.send(['WAIT 1 0'])).toEqual(['WAIT 1 0']);
-  const [next] = pipeline.move();
-  expect(next.send(['WAIT 1 0', 'WAIT 1 0'])).toEqual([noOp, 'WAIT 1 0', noOp, 'WAIT 1 0']);
-  expect(next.receive(resp(':0|:1|-NOPERM no|:1'))).toMatch(/^:1\r\n-IN_DOUBT /);
+  pipeline.receive(resp(':1'));
+  pipeline.move();
+  expect(pipeline.send(['WAIT 1 0', 'WAIT 1 0'])).toEqual([noOp, 'WAIT 1 0', noOp, 'WAIT 1 0']);
+  expect(pipeline.receive(resp(':0|:1|-NOPERM no|:1'))).toMatch(/^:1\r\n-IN_DOUBT /);
 });
 
 test('after a move, WAIT needs no channel permission once the client has written', () => {
-  const [next] = new Pipeline().move();
+  const next = new Pipeline();
+  next.move();
   next.send(['SET a 1', 'WAIT 1 0']);
   expect(next.receive(resp('+OK|-NOPERM no|:1'))).toBe(resp('+OK|:1'));
 });
 
 test('no offset is queried between CLIENT CACHING and the next command', () => {
   const pipeline = new Pipeline();
-  const send = (...commands: string[]): string[] => pipeline.send(commands, { recordsOffsets: true });
+  pipeline.isPromotionExpected = true;
+  const send = (...commands: string[]): string[] => pipeline.send(commands);
   expect([...send('SET a 1', 'CLIENT CACHING YES'), ...send('GET a', 'SET a 2')]).toEqual([
     ...['INFO replication', 'SET a 1', 'CLIENT CACHING YES'],
     ...['GET a', 'SET a 2', 'INFO replication'],
   ]);
 });
+
+test('a write after a refused MULTI is durable', () => {
+  const pipeline = new Pipeline({ durable });
+  pipeline.send(['MULTI', 'BLPOP a 0']);
+  pipeline.receive(resp('-NOPERM no'));
+  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', 'WAIT 2 500']);
+});
+
+test.each([
+  [undefined, 1],
+  [3, 3],
+])("`replicas: 'all'` with %s promotable replicas waits for %i", (promotableReplicas, count) => {
+  const pipeline = new Pipeline({ durable: { replicas: 'all', timeoutMs: 5 } });
+  pipeline.topology = { promotableReplicas };
+  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', `WAIT ${count} 5`]);
+});
+
+test.each([
+  [':0', true, /^:0\r\n$/],
+  ['-NOPERM no', true, /^-IN_DOUBT .* PUBLISH/],
+  ['-NOPERM no', false, /^:0\r\n$/],
+])(
+  'the first WAIT of a stream that replaces another covers its writes (%s, in doubt: %s)',
+  (reply, isInDoubt, passed) => {
+    const previous = new Pipeline({ durable });
+    if (isInDoubt) previous.send(['SADD a 1']);
+    const pipeline = new Pipeline({ durable, previous: previous.engine });
+    expect(pipeline.send(['SADD a 1'])).toEqual(['SADD a 1', noOp, 'WAIT 2 500']);
+    expect(pipeline.receive(resp(`:0|${reply}|:2`))).toMatch(passed);
+    expect(pipeline.send(['SADD a 2'])).toEqual(['SADD a 2', 'WAIT 2 500']);
+  },
+);

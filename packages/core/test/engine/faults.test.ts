@@ -127,7 +127,7 @@ test('a write in doubt is not counted as unsent when the session cannot be resto
   const { stream, send, all } = connect({ reconnect: true, inFlight: 'reject' });
   await send('AUTH app old');
   stream.cork();
-  const replies = all('XREAD BLOCK 0 STREAMS s 0', 'INCR n');
+  const replies = all('WAIT 9 0', 'INCR n');
   stream.uncork();
   await untilBlocked();
   await master.command('ACL', 'SETUSER', 'app', 'resetpass', '>new');

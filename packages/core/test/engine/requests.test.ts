@@ -31,7 +31,31 @@ test.each([
     expect([queue.peek(), queue.bytes]).toEqual([undefined, at]);
     queue.append(source.subarray(at, at + 65_536));
   }
-  expect(queue.shift()?.source.equals(source)).toBe(true);
+  const { source: first = Buffer.alloc(0), tail = [], size, command } = queue.shift() ?? {};
+  expect([Buffer.concat([first, ...tail]).equals(source), size, command?.name]).toEqual([
+    true,
+    source.length,
+    args[0]?.toLowerCase(),
+  ]);
+});
+
+test('a large value is not copied', () => {
+  const value = Buffer.alloc(100_000, 'x');
+  const queue = new RequestQueue();
+  for (const chunk of [Buffer.from(resp('*3|$3|SET|$1|a|$100000')), value, Buffer.from('\r\nPING\r\n')])
+    queue.append(chunk);
+  expect(queue.peek()?.tail?.[0]?.buffer).toBe(value.buffer);
+  expect([takeAll(queue), queue.bytes]).toEqual([[`SET a ${value.toString()}`, 'PING'], 0]);
+});
+
+test('a protocol error in a later chunk of a command loses no byte', () => {
+  const queue = new RequestQueue();
+  for (const text of ['*2\r\n$3\r\nGET\r\n$', 'x\r\nrest']) queue.append(Buffer.from(text));
+  expect([String(queue.peek()?.source), takeAll(queue), queue.bytes]).toEqual([
+    '*2\r\n$3\r\nGET\r\n$x\r\nrest',
+    ['invalid'],
+    0,
+  ]);
 });
 
 test.each(['*x', '*1|PING', '*1|$-1', '*1|$600000000', '*01', '*3000000000', 'x'.repeat(70_000)])(

@@ -1,14 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { Scripts } from '../../src/engine/session/scripts.ts';
-import { createSession, Pipeline, request, resp } from './support.ts';
+import { Pipeline, resp } from './support.ts';
 
 /** `command` is answered with `+OK`, and `command => reply` with that reply. */
-function after(steps: readonly string[], pipeline: Pipeline = new Pipeline(createSession(true))): Pipeline {
+function after(steps: readonly string[], pipeline: Pipeline = new Pipeline({ inFlight: 'close' })): Pipeline {
   for (const step of steps) {
     const [command = '', reply = '+OK'] = step.split(' => ');
     pipeline.send([command]);
     pipeline.receive(resp(command.includes('.') ? `*1|$-1|${reply}` : reply));
   }
+  return pipeline;
+}
+
+function moved(steps: readonly string[]): Pipeline {
+  const pipeline = after(steps);
+  pipeline.move();
   return pipeline;
 }
 
@@ -32,10 +38,10 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
       'CLIENT NO-EVICT on',
     ],
     [
-      'AUTH app secret',
-      'HELLO 3',
-      'SELECT 4',
       'CLIENT SETINFO LIB-NAME redis-py',
+      'HELLO 3',
+      'AUTH app secret',
+      'SELECT 4',
       'CLIENT SETNAME other',
       'CLIENT NO-EVICT on',
     ],
@@ -59,7 +65,7 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
     ['AUTH app secret', 'HELLO 3', 'CLIENT SETNAME worker'],
   ],
   ['refused commands', ['AUTH wrong => -WRONGPASS', 'SELECT 99 => -ERR', 'SUBSCRIBE a b => -NOPERM'], []],
-  ['RESET', ['SELECT 1', `SUBSCRIBE a => ${confirmed(1)}`, 'RESET'], ['RESET']],
+  ['RESET', ['SELECT 1', `SUBSCRIBE a => ${confirmed(1)}`, 'RESET'], ['RESET', 'PING']],
   [
     'subscriptions on RESP3',
     ['HELLO 3', `PSUBSCRIBE a* => ${confirmed(1, '>')}`],
@@ -74,6 +80,25 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
     ],
     ['SUBSCRIBE a'],
   ],
+  [
+    'a change of user',
+    ['AUTH a 1', 'SELECT 1', 'AUTH b 2', 'AUTH c 3'],
+    ['AUTH a 1', 'SELECT 1', 'AUTH c 3'],
+  ],
+  ['a new password', ['AUTH a 1', 'SELECT 1', 'AUTH a 2'], ['AUTH a 2', 'SELECT 1']],
+  [
+    'a change of user that no setting needs',
+    ['AUTH a 1', 'SELECT 1', 'AUTH b 2', 'SELECT 2'],
+    ['AUTH b 2', 'SELECT 2'],
+  ],
+  ['CLIENT ID', ['CLIENT ID => :1', 'CLIENT INFO', `SUBSCRIBE a => ${confirmed(1)}`], ['SUBSCRIBE a']],
+  [
+    'errors on which servers disagree',
+    ['MULTI', 'MULTI => -ERR', 'WATCH a => -ERR'],
+    ['MULTI', 'MULTI', 'WATCH a'],
+  ],
+  ['a refused DISCARD', ['MULTI', 'DISCARD => -NOPERM'], ['MULTI', 'GET']],
+  ['a scan in a transaction', ['MULTI', 'SCAN 0'], ['MULTI', 'SCAN 0']],
   ['MONITOR', ['MONITOR'], ['MONITOR']],
   ['an open transaction', ['MULTI', 'SET a 1', 'SELECT 1'], ['MULTI', 'SET a 1', 'SELECT 1']],
   ['a transaction that will abort', ['MULTI', 'SET a => -ERR'], ['MULTI', 'GET']],
@@ -81,26 +106,29 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
   ['an aborted transaction', ['WATCH a', 'MULTI', 'SELECT 1', 'EXEC => *-1'], []],
   ['a discarded transaction', ['MULTI', 'SELECT 1', 'DISCARD'], []],
   ['a refused MULTI', ['MULTI => -NOPERM', 'INCR a'], []],
-  ['RESET in a transaction', ['MULTI', 'RESET', 'INCR a'], ['RESET']],
+  ['RESET in a transaction', ['MULTI', 'RESET', 'INCR a'], ['RESET', 'PING']],
   ['a known script', ['EVAL return 0', `EVALSHA ${digest.toUpperCase()} 0`], []],
   ['a missing script', [`EVALSHA ${digest} 0 => -NOSCRIPT`], []],
 ])('a session moves after %s', (_, steps, replayed) => {
-  const pipeline = after(steps);
-  expect([pipeline.session.canMove, pipeline.move()[1]]).toEqual([true, replayed]);
+  expect(after(steps).move()).toEqual(replayed);
 });
 
 test.each([
-  [['CLIENT ID']],
+  [['CLIENT ID', 'BLPOP a 1 => *-1']],
+  [['CLIENT ID', `SUBSCRIBE __redis__:invalidate => ${confirmed(1)}`]],
+  [Array.from({ length: 1001 }, (_, index) => `CLIENT CAPA c${index}`)],
+  [[`SUBSCRIBE ${'x'.repeat(4_200_000)} => ${confirmed(1)}`]],
   [['CLIENT TRACKING ON']],
-  [['MULTI', 'SCAN 0']],
+  [['MULTI', `SET a ${'x'.repeat(1_100_000)}`, 'SELECT 1', 'EXEC => *2|+OK|+OK']],
   [[`EVALSHA ${digest} 0`]],
   [['MULTI', `SET a ${'x'.repeat(1_100_000)}`]],
 ])('case %#: only a client that is told of the move can move', (steps) => {
-  expect([after(steps).session.canMove, after(steps, new Pipeline()).session.canMove]).toEqual([false, true]);
+  expect(after(steps).move()).toEqual(['closed']);
+  expect(after(steps, new Pipeline()).move()).not.toEqual(['closed']);
 });
 
 test('replies cannot be matched after a subscription in a transaction', () => {
-  expect(after(['MULTI', 'SUBSCRIBE a']).isPassthrough).toBe(true);
+  expect(after(['MULTI', 'SUBSCRIBE a'], new Pipeline()).move()).toEqual(['closed']);
 });
 
 test.each([
@@ -116,7 +144,7 @@ test.each([
   ],
   [['CLIENT TRACKING ON BCAST PREFIX a', 'CLIENT TRACKING OFF'], ['CLIENT TRACKING OFF']],
 ])('client-side caching: %j is restored as %j', (steps, replayed) => {
-  expect(after(steps, new Pipeline()).move()[1]).toEqual(replayed);
+  expect(after(steps, new Pipeline()).move()).toEqual(replayed);
 });
 
 describe('after a move', () => {
@@ -125,7 +153,7 @@ describe('after a move', () => {
     [['HELLO 3', 'WATCH a'], '_'],
     [['WATCH a', 'EXEC => -ERR', 'DISCARD => -ERR'], '*-1'],
   ])('a transaction fails after %j, and the next one runs', (steps, reply) => {
-    const [next] = after(steps).move();
+    const next = moved(steps);
     expect(next.send(['MULTI', 'SET a 2', 'EXEC', 'MULTI', 'EXEC'])).toEqual([
       'MULTI',
       'SET a 2',
@@ -142,7 +170,7 @@ describe('after a move', () => {
   test.each([[['WATCH a', 'UNWATCH']], [['WATCH a', 'MULTI', 'EXEC => *0']]])(
     'a transaction runs after %j',
     (steps) => {
-      expect(after(steps).move()[0].send(['MULTI', 'EXEC'])).toEqual(['MULTI', 'EXEC']);
+      expect(moved(steps).send(['MULTI', 'EXEC'])).toEqual(['MULTI', 'EXEC']);
     },
   );
 
@@ -151,25 +179,68 @@ describe('after a move', () => {
     pipeline.send(['HSCAN key 0']);
     const cursor = pipeline.receive(resp('*2|$3|352|*0')).split('\r\n')[2];
     expect(pipeline.send([`HSCAN key ${cursor} COUNT 9`])).toEqual(['HSCAN key 352 COUNT 9']);
-    expect(pipeline.move()[0].send([`HSCAN key ${cursor} COUNT 9`])).toEqual(['HSCAN key 0 COUNT 9']);
+    pipeline.receive(resp('*2|$1|0|*0'));
+    pipeline.move();
+    expect(pipeline.send([`HSCAN key ${cursor} COUNT 9`])).toEqual(['HSCAN key 0 COUNT 9']);
   });
 
-  test.each(['SCRIPT LOAD return', 'EVAL return 0', 'EVAL return 0 => -ERR in the script'])(
+  test('a scan inside a transaction starts over too', () => {
+    const pipeline = new Pipeline();
+    pipeline.send(['MULTI', 'GET a', 'MULTI', 'HSCAN key 0', 'EXEC']);
+    const reply = pipeline.receive(resp('+OK|+QUEUED|-ERR nested|+QUEUED|*2|$1|x|*2|$3|352|*0'));
+    const [, cursor] = /\*2\r\n\$1\r\nx\r\n\*2\r\n\$\d+\r\n(\d{12,})\r\n\*0\r\n$/.exec(reply) ?? [];
+    after(['MULTI', `HSCAN key ${cursor} => +QUEUED`], pipeline);
+    expect(pipeline.move()).toEqual(['MULTI', 'HSCAN key 0']);
+  });
+
+  const call = `EVALSHA ${digest} 0`;
+
+  test.each(['EVAL return 0', 'EVAL return 0 => -ERR in the script'])(
     'the script of %s is sent in full once',
     (load) => {
-      const call = `EVALSHA ${digest} 0`;
-      const pipeline = after([load]);
-      expect(pipeline.send([call])).toEqual([call]);
-      const sent = pipeline.move()[0].send(['MULTI', call, 'DISCARD', call, call]);
+      const sent = moved([load]).send(['MULTI', call, 'DISCARD', call, call]);
       expect(sent).toEqual(['MULTI', 'eval return 0', 'DISCARD', 'eval return 0', call]);
     },
   );
 
-  test('a new client gets the script that another one loaded on the old master', () => {
+  test.each([
+    [['SCRIPT LOAD return'], [call, call], ['SCRIPT LOAD return', call, call]],
+    [['SCRIPT LOAD return', 'EVAL return 0'], [call], ['SCRIPT LOAD return', call]],
+    [['SCRIPT LOAD return'], ['MULTI', call, 'EXEC'], ['SCRIPT LOAD return', 'MULTI', call, 'EXEC']],
+    [['SCRIPT LOAD return', 'MULTI'], [call], ['eval return 0']],
+    [['EVAL return 0', 'AUTH other secret'], [call], ['SCRIPT LOAD return', call]],
+    [['MULTI', 'SCRIPT LOAD return', 'EXEC => *1|+OK'], [call], ['SCRIPT LOAD return', call]],
+    [['SCRIPT LOAD return', 'SCRIPT FLUSH'], [call], [call]],
+    [['SCRIPT LOAD return', 'SCRIPT FLUSH => -NOPERM no'], [call], ['SCRIPT LOAD return', call]],
+    [['SCRIPT LOAD return'], ['SCRIPT FLUSH', call], ['SCRIPT FLUSH', call]],
+    [['SCRIPT LOAD return', `${call} => -NOSCRIPT no`], [call], [call]],
+    [['EVAL return 0 => -NOPERM no'], [call], [call]],
+  ])('after %j, %j is sent as %j', (steps, commands, sent) => {
+    expect(moved(steps).send(commands)).toEqual(sent);
+  });
+
+  test('the scripts of an open transaction are loaded before it', () => {
+    expect(after(['SCRIPT LOAD return', 'MULTI', call]).move()).toEqual([
+      'SCRIPT LOAD return',
+      'MULTI',
+      call,
+    ]);
+  });
+
+  test('a new client gets the script that another one loaded on the old master, and only there', () => {
     const scripts = new Scripts();
-    after(['SCRIPT LOAD return'], new Pipeline(createSession(false, scripts)));
-    expect(new Pipeline(createSession(false, scripts), '10.0.0.2').send([`EVALSHA ${digest} 0`])).toEqual([
-      'eval return 0',
+    after(['SCRIPT LOAD return'], new Pipeline({ scripts }));
+    expect(['A', 'B'].map((server) => new Pipeline({ scripts }, server).send([call]))).toEqual([
+      [call],
+      ['SCRIPT LOAD return', call],
+    ]);
+  });
+
+  test('a server that may have restarted gets its scripts again', () => {
+    expect(after(['SCRIPT LOAD return', 'MULTI', call]).move('A2')).toEqual([
+      'SCRIPT LOAD return',
+      'MULTI',
+      call,
     ]);
   });
 
@@ -179,8 +250,11 @@ describe('after a move', () => {
     ['BLPOP list 5', 6000, 'PING'],
     ['BLPOP list 0', 9000, 'BLPOP list 0'],
     ['XREAD BLOCK 5000 STREAMS s 0', 2000, 'XREAD BLOCK 3000 STREAMS s 0'],
-  ])('%s is resent after %i ms as %s', (line, elapsedMs, sent) => {
-    const resent = Object.assign(request(line), { retry: { firstSentAt: 0 } });
-    expect(new Pipeline().send([resent], {}, elapsedMs)).toEqual([sent]);
+  ])('%s that has waited for %i ms is sent as %s', (line, elapsedMs, sent) => {
+    const pipeline = new Pipeline({ blockingGraceMs: 400 });
+    pipeline.dispatch({ type: 'hold', connection: pipeline.main });
+    pipeline.send([line]);
+    pipeline.pass(elapsedMs);
+    expect(pipeline.move()).toEqual([sent]);
   });
 });

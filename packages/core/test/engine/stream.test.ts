@@ -68,7 +68,7 @@ test('a planned failover keeps the stream open and restores its session', async 
     client.stream.on(event, () => events.push(event));
   await client.all('AUTH app old', 'SELECT 2', 'CLIENT SETNAME me', 'MULTI', 'INCR n');
   await cached.all('HELLO 3', 'CLIENT TRACKING ON', 'GET cached');
-  await Promise.all([monitor.send('MONITOR'), strict.send('PING'), pinned.send('CLIENT ID')]);
+  await Promise.all([monitor.send('MONITOR'), strict.send('PING'), pinned.send('CLIENT TRACKING ON')]);
   const popped = worker.all('BLPOP jobs 0', 'INCR behind');
   password = 'new';
   for (const node of cluster.nodes) await node.command('ACL', 'SETUSER', 'app', '>new', '<old');

@@ -1,5 +1,19 @@
 import { expect, test } from 'vitest';
-import { Pipeline, request, resp } from './support.ts';
+import { Pipeline, resp } from './support.ts';
+
+const list = (lines: string): string[] => lines.split(', ').filter(Boolean);
+
+/** Runs `before`, and loses its writes in a failover while `pending` is queued. Returns what the new master gets. */
+function lose(pipeline: Pipeline, before: string, pending: string): string[] {
+  for (const line of list(before)) {
+    pipeline.send([line]);
+    pipeline.receive(resp(':1'));
+  }
+  pipeline.dispatch({ type: 'hold', connection: pipeline.main });
+  pipeline.send(list(pending));
+  pipeline.countMove({ isLossy: true });
+  return pipeline.move();
+}
 
 test.each<[before: string, pending: string, later: string, sent: string]>([
   ['SET a 1', 'WAIT 1 0, WAITAOF 1 0 0', 'WAIT 1 0', 'PING, PING, WAIT 1 0'],
@@ -13,28 +27,21 @@ test.each<[before: string, pending: string, later: string, sent: string]>([
 ])(
   'after %s and a loss with [%s] pending, and then [%s], the server gets %s',
   (before, pending, later, sent) => {
-    const list = (lines: string): string[] => lines.split(', ').filter(Boolean);
     const pipeline = new Pipeline();
-    pipeline.receive(
-      resp(
-        pipeline
-          .send(list(before))
-          .map(() => ':1')
-          .join('|'),
-      ),
-    );
-    const queued = list(pending).map(request);
-    pipeline.session.unconfirmedWrites.lost(queued);
-    expect(new Pipeline(pipeline.session).send([...queued, ...list(later)])).toEqual(list(sent));
+    const lines = [...lose(pipeline, before, pending), ...pipeline.send(list(later))];
+    expect(lines.filter((line) => !line.startsWith('PUBLISH'))).toEqual(list(sent));
   },
 );
 
 test('a WAIT or WAITAOF that must fail reports no replicas', () => {
   const pipeline = new Pipeline();
-  pipeline.send(['SET a 1']);
-  pipeline.receive(resp('+OK'));
-  const waits = ['WAIT 1 0', 'WAITAOF 1 0 0'].map(request);
-  pipeline.session.unconfirmedWrites.lost(waits);
-  pipeline.send(waits);
+  lose(pipeline, 'SET a 1', 'WAIT 1 0, WAITAOF 1 0 0');
   expect(pipeline.receive(resp('+PONG|+PONG'))).toBe(resp(':0|*2|:0|:0'));
+});
+
+test('a stream that replaces another one knows its unconfirmed writes', () => {
+  const previous = new Pipeline();
+  previous.send(['SET a 1']);
+  previous.receive(resp('+OK'));
+  expect(new Pipeline({ previous: previous.engine }).send(['WAIT 1 0'])).toEqual(['PING']);
 });

@@ -43,6 +43,7 @@ export class ClientConnection {
     const stream = (this.#stream = createFailoverStream(resolver, {
       role,
       ...(role === 'master' && { durable: settings.durable, readReplicas: settings.readReplicas }),
+      database: 0,
       inFlight: 'close',
       masterTimeoutMs: settings.waitMs,
       shareCredentials: settings.lendCredentials,

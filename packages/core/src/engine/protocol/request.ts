@@ -1,4 +1,5 @@
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
+import { commandNamed } from './command-name.ts';
 import { splitInline } from './inline.ts';
 
 /** Command arguments, decoded as Latin-1 so that binary data is preserved. */
@@ -10,29 +11,34 @@ export interface Request {
   readonly source: Buffer;
   readonly from: number;
   readonly to: number;
+  /** The bytes after `to`, if the command is so large that it is not copied into one buffer. */
+  readonly tail: readonly Buffer[] | undefined;
+  readonly size: number;
   /** Whether the request must be sent to the master even if it is a read. */
   masterOnly: boolean;
-  /** Set when the request was requeued because the connection on which it was sent has ended. */
+  /** When the timeout of a blocking command began to run, if that was before it is sent. */
+  timeoutFrom: number | undefined;
+  /** Set if the request was sent on an earlier connection. */
   retry: Retry | undefined;
 }
 
 export interface Retry {
-  readonly firstSentAt: number;
-  /** How many times the request was resent although it may already have run. */
-  readonly attempts?: number | undefined;
-  /**
-   * The server that last rejected the request, for example with `READONLY`. If the same server rejects it again, the
-   * client receives the error.
-   */
-  readonly refusedBy?: string | undefined;
+  /** How many of the earlier attempts may have run. */
+  readonly attempts: number;
+  /** The server that refused the last attempt. If it refuses again, the client receives the error. */
+  readonly refusedBy: string | undefined;
+  /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */
+  readonly absentOn: string | undefined;
   /** If set, the request is not resent. The client receives this reply after the replies to all earlier requests. */
-  readonly reply?: Buffer | undefined;
+  readonly reply: Buffer | undefined;
 }
 
-/** Returned by {@link parseRequest} if the command is incomplete. */
-export interface Incomplete {
-  /** The command has at least this many bytes. */
-  readonly minLength: number;
+/** How far the arguments of a command have been scanned. */
+export interface Scan {
+  /** The offset of the next argument. It is past the end of the buffer if a value is incomplete. */
+  readonly at: number;
+  readonly argsLeft: number;
+  readonly isMalformed: boolean;
 }
 
 const CR = 0x0d;
@@ -47,27 +53,45 @@ const maxArgLength = 512 * 1024 * 1024;
 const maxLineLength = 64 * 1024;
 
 const maxNameLength = 64;
-const shortestArg = '$0\r\n\r\n'.length;
+/** The two header lines and the name of a command fit into this many bytes. */
+const headLength = 32 + maxNameLength;
 const truncated = -1;
 const malformed = -2;
 const invalid: CommandInfo = { name: '', effect: 'other', kind: 'invalid', isBlocking: false, isKnown: true };
 
-/** Parses the RESP or inline command at offset `from`, as Redis does. A blank line or empty array has the name `''`. */
-export function parseRequest(source: Buffer, from: number): Request | Incomplete {
+/**
+ * Parses the RESP or inline command at offset `from`, as Redis does. A blank line or empty array has the name `''`.
+ * Returns a {@link Scan} if arguments are missing, and `undefined` if even the first line is incomplete.
+ */
+export function parseRequest(source: Buffer, from: number): Request | Scan | undefined {
   if (source[from] !== star) return parseInline(source, from);
   const count = numberAt(source, from + 1, maxArgs);
-  if (count < 0) return invalidOrIncomplete(count, source, from);
-  let at = lineEnd(source, from);
-  let name = '';
-  for (let index = 0; index < count; index++) {
-    if (at >= source.length) return { minLength: at - from + (count - index) * shortestArg };
-    const length = source[at] === dollar ? numberAt(source, at + 1, maxArgLength) : malformed;
-    if (length < 0) return invalidOrIncomplete(length, source, from);
-    at = lineEnd(source, at);
-    if (index === 0) name = source.toString('latin1', at, at + Math.min(length, maxNameLength));
-    at += length + 2;
+  if (count < 0) return count === malformed ? invalidRequest(source, from) : undefined;
+  const first = lineEnd(source, from);
+  const scan = scanArgs(source, first, count);
+  if (scan.isMalformed) return invalidRequest(source, from);
+  if (scan.argsLeft > 0 || scan.at > source.length) return scan;
+  return requestAt(count === 0 ? commandInfo('') : commandAt(source, first), source, from, scan.at);
+}
+
+/** Skips up to `count` arguments. Stops before a header line that is incomplete. */
+export function scanArgs(source: Buffer, from: number, count: number): Scan {
+  let at = from;
+  let argsLeft = count;
+  let length = 0;
+  for (; argsLeft > 0 && at < source.length; argsLeft--) {
+    length = source[at] === dollar ? numberAt(source, at + 1, maxArgLength) : malformed;
+    if (length < 0) break;
+    at = lineEnd(source, at) + length + 2;
   }
-  return at > source.length ? { minLength: at - from } : requestAt(commandInfo(name), source, from, at);
+  return { at, argsLeft, isMalformed: length === malformed };
+}
+
+/** Makes a request of a complete RESP command, without copying its parts. */
+export function requestOfParts(parts: readonly Buffer[], size: number): Request {
+  const head = Buffer.concat(parts, headLength);
+  const [source = head, ...tail] = parts;
+  return { ...requestAt(commandAt(head, lineEnd(head, 0)), source, 0, source.length), tail, size };
 }
 
 /** Returns the rest of `source` as one invalid request. Used after a protocol error. */
@@ -83,16 +107,22 @@ export function isBlank(request: Request): boolean {
 }
 
 /** The first `limit` arguments, including the name. */
-export function argsOf({ source, from, to }: Request, limit: number = Infinity): Args {
+export function argsOf({ source, from, to, tail }: Request, limit: number = Infinity): Args {
   if (source[from] !== star) return splitInline(source.toString('latin1', from, to))?.slice(0, limit) ?? [];
+  const bytes = tail ? Buffer.concat([source, ...tail]) : source;
   const args: string[] = [];
-  for (let at = lineEnd(source, from); at < to && args.length < limit;) {
-    const start = lineEnd(source, at);
-    const end = start + numberAt(source, at + 1, maxArgLength);
-    args.push(source.toString('latin1', start, end));
+  for (let at = lineEnd(bytes, from); at < (tail ? bytes.length : to) && args.length < limit;) {
+    const start = lineEnd(bytes, at);
+    const end = start + numberAt(bytes, at + 1, maxArgLength);
+    args.push(bytes.toString('latin1', start, end));
     at = end + 2;
   }
   return args;
+}
+
+/** The second argument in lowercase, such as `setname` for `CLIENT SETNAME`. */
+export function subcommandOf(request: Request): string {
+  return argsOf(request, 2)[1]?.toLowerCase() ?? '';
 }
 
 export function createRequest(args: Args): Request {
@@ -100,25 +130,32 @@ export function createRequest(args: Args): Request {
   return requestAt(commandInfo(args[0] ?? ''), Buffer.from(text, 'latin1'), 0, text.length);
 }
 
-/** A copy that does not keep the client's whole chunk in memory. */
-export function detach({ command, source, from, to }: Request): Request {
-  return requestAt(command, Buffer.from(source.subarray(from, to)), 0, to - from);
-}
-
 function requestAt(command: CommandInfo, source: Buffer, from: number, to: number): Request {
-  return { command, source, from, to, masterOnly: false, retry: undefined };
+  const size = to - from;
+  return {
+    command,
+    source,
+    from,
+    to,
+    tail: undefined,
+    size,
+    masterOnly: false,
+    timeoutFrom: undefined,
+    retry: undefined,
+  };
 }
 
-function parseInline(source: Buffer, from: number): Request | Incomplete {
+/** The command whose name is the argument at offset `at`. */
+function commandAt(source: Buffer, at: number): CommandInfo {
+  const length = Math.min(numberAt(source, at + 1, maxArgLength), maxNameLength);
+  return commandNamed(source, lineEnd(source, at), length);
+}
+
+function parseInline(source: Buffer, from: number): Request | undefined {
   const end = source.indexOf(LF, from);
-  if (end === -1)
-    return invalidOrIncomplete(source.length - from > maxLineLength ? malformed : truncated, source, from);
+  if (end === -1) return source.length - from > maxLineLength ? invalidRequest(source, from) : undefined;
   const args = end - from <= maxLineLength && splitInline(source.toString('latin1', from, end));
   return args ? requestAt(commandInfo(args[0] ?? ''), source, from, end + 1) : invalidRequest(source, from);
-}
-
-function invalidOrIncomplete(code: number, source: Buffer, from: number): Request | Incomplete {
-  return code === malformed ? invalidRequest(source, from) : { minLength: source.length - from + 1 };
 }
 
 /**

@@ -1,38 +1,41 @@
+import { Queue } from '../../queue.ts';
 import { MessageCounter } from '../../wire/resp/message-counter.ts';
-import { Reply, type Exchange } from '../exchange.ts';
+import { appliedRequest, Reply, type Exchange } from '../exchange.ts';
+import { elementErrors } from '../protocol/elements.ts';
 import { parseHeader, type Header } from '../protocol/header.ts';
 import { argsOf } from '../protocol/request.ts';
-import { Queue } from '../../queue.ts';
-import { Subscriptions } from '../session/subscriptions.ts';
+import {
+  isResp2Subscriber,
+  nextSession,
+  startsPassthrough,
+  type Result,
+  type Session,
+} from '../session/session.ts';
+import { confirmationsOf } from '../session/subscriptions.ts';
 
 const messageTypes: ReadonlySet<string> = new Set(['message', 'pmessage', 'smessage']);
 
-/** Splits the bytes of one connection into messages, and matches each reply to its command. */
+/** Splits the bytes of one connection into messages, matches each reply to its command, and tracks the session. */
 export class ReplyReader {
   /** The exchanges whose reply is not complete, in order. */
   readonly inFlight: Queue<Exchange> = new Queue();
+  /** The messages for the client that have not been delivered. The last one may be incomplete. */
+  readonly messages: Queue<Reply> = new Queue();
   inFlightBytes = 0;
   /** How many exchanges have been answered. */
   answered = 0;
-  /** Once set, all further bytes are forwarded without parsing. */
-  #isPassthrough = false;
-  #expectsPassthrough = false;
-  readonly #onMessage: (reply: Reply) => void;
+  /** The state after the last complete reply. */
+  confirmed: Session;
+  /** `undefined` after a reply has contradicted the prediction. */
+  #predicted: Session | undefined;
   readonly #counter = new MessageCounter();
-  /** The subscriptions that the server has confirmed. The session records them only when the replies are delivered. */
-  #subscriptions: Subscriptions | undefined;
-  #isResp2Subscriber = false;
-  #isMonitoring = false;
   #current: Reply | undefined;
   /** A subscription command gets one message per channel. */
   #remainingMessages = 0;
   #partialHeader: Buffer | undefined;
 
-  /**
-   * `onMessage` is called as soon as the header of a message has been read, except for replies to internal commands.
-   */
-  constructor(onMessage: (reply: Reply) => void) {
-    this.#onMessage = onMessage;
+  constructor(session: Session) {
+    this.confirmed = session;
   }
 
   /** Whether the next bytes begin a new message. */
@@ -40,11 +43,20 @@ export class ReplyReader {
     return !this.#current && !this.#partialHeader;
   }
 
-  expect(exchange: Exchange): void {
-    if (this.#expectsPassthrough) return;
-    this.#expectsPassthrough = exchange.sent.command.kind === 'invalid';
-    this.inFlight.push(exchange);
-    this.inFlightBytes += exchange.sent.to - exchange.sent.from;
+  /** The state after all commands in flight, if they succeed. */
+  predict(): Session {
+    if (this.inFlight.length === 0) return this.confirmed;
+    return (this.#predicted ??= this.inFlight.toArray().reduce(predictAfter, this.confirmed));
+  }
+
+  /** Records exchanges that are about to be sent. `predicted` is the state after them. */
+  expect(exchanges: readonly Exchange[], predicted: Session): void {
+    this.#predicted = predicted;
+    for (const exchange of exchanges) {
+      if (exchange.session.mode === 'passthrough') return;
+      this.inFlight.push(exchange);
+      this.inFlightBytes += exchange.sent.size;
+    }
   }
 
   read(chunk: Buffer, readAt: number): void {
@@ -61,57 +73,72 @@ export class ReplyReader {
   }
 
   #begin(bytes: Buffer, at: number, readAt: number): Reply | undefined {
+    const { confirmed } = this;
     const next = this.inFlight.peek();
-    const kind = next?.sent.command.kind;
-    if (this.#isPassthrough || kind === 'invalid') return this.#forwardUnparsed(bytes.subarray(at), readAt);
-    const header = parseHeader(bytes, at, this.#isResp2Subscriber || kind === 'subscription');
+    if (confirmed.mode === 'passthrough' || (next && isUnmatched(next, confirmed)))
+      return this.#forwardUnparsed(bytes.subarray(at), readAt);
+    const subscribes = next?.sent.command.kind === 'subscription';
+    const header = parseHeader(bytes, at, subscribes || isResp2Subscriber(confirmed));
     if (!header) return void (this.#partialHeader = bytes.subarray(at));
-    const exchange = this.#isPush(header, kind === 'subscription') ? undefined : next;
+    const exchange = isPush(header, confirmed, subscribes) ? undefined : next;
     const reply = (this.#current = new Reply(exchange, header, readAt, bytes, at));
-    const isConfirmation = exchange && kind === 'subscription' && header.type !== 'error';
-    this.#remainingMessages = isConfirmation ? this.#subscribe(exchange, header) : 1;
-    if (exchange) exchange.reply = reply;
-    if (!exchange?.onReply) this.#onMessage(reply);
+    const isConfirmation = exchange && subscribes && header.type !== 'error';
+    this.#remainingMessages = isConfirmation
+      ? confirmationsOf(confirmed.subscriptions, argsOf(exchange.sent))
+      : 1;
+    if (exchange) {
+      exchange.reply = reply;
+      exchange.session = confirmed;
+    }
+    if (!exchange?.onReply) this.messages.push(reply);
     return reply;
   }
 
-  #isPush({ type, text }: Header, awaitsConfirmation: boolean): boolean {
-    if (type === 'push') return !awaitsConfirmation || !text.endsWith('subscribe');
-    return type === 'monitor' ? this.#isMonitoring : type === 'array' && messageTypes.has(text);
-  }
-
-  /** Applies a subscribe or unsubscribe command, and returns how many confirmation messages to expect. */
-  #subscribe({ sent }: Exchange, { type }: Header): number {
-    const args = argsOf(sent);
-    const subscriptions = (this.#subscriptions ??= new Subscriptions());
-    const confirmations = subscriptions.confirmations(args);
-    subscriptions.apply(args);
-    this.#isResp2Subscriber = type === 'array' && !subscriptions.isEmpty;
-    return confirmations;
-  }
-
   #finish(reply: Reply): void {
-    const { exchange, header } = reply;
+    const { exchange } = reply;
     reply.isComplete = true;
     this.#current = undefined;
     if (!exchange) return;
-    const { command, from, to } = exchange.sent;
     this.inFlight.shift();
-    this.inFlightBytes -= to - from;
+    this.inFlightBytes -= exchange.sent.size;
     this.answered++;
-    if (header.type !== 'error' && command.kind === 'monitor') this.#isMonitoring = true;
-    if (header.type !== 'error' && command.kind === 'reset') {
-      this.#subscriptions = undefined;
-      this.#isResp2Subscriber = this.#isMonitoring = false;
-    }
+    exchange.result = resultOf(exchange, reply);
+    this.confirmed = nextSession(this.confirmed, appliedRequest(exchange), exchange.result);
+    const { kind } = exchange.sent.command;
+    if (exchange.result !== 'succeeded' && kind !== 'data' && kind !== 'script') this.#predicted = undefined;
     exchange.onReply?.(reply.toBuffer().toString('latin1'));
   }
 
   #forwardUnparsed(bytes: Buffer, readAt: number): undefined {
-    this.#isPassthrough = true;
+    this.confirmed = { ...this.confirmed, mode: 'passthrough' };
     this.inFlight.takeAll();
     this.inFlightBytes = 0;
-    this.#onMessage(Reply.of(bytes, readAt));
+    this.messages.push(Reply.of(bytes, readAt));
     return undefined;
   }
+}
+
+/** The commands behind an unmatched one are not recorded, so no reply can take that prediction back. */
+function isUnmatched({ session: predicted, sent }: Exchange, session: Session): boolean {
+  return (
+    sent.command.kind !== 'data' && (startsPassthrough(predicted, sent) || startsPassthrough(session, sent))
+  );
+}
+
+function predictAfter(session: Session, exchange: Exchange): Session {
+  if (isUnmatched(exchange, session)) return { ...session, mode: 'passthrough' };
+  exchange.session = session;
+  return nextSession(session, appliedRequest(exchange), 'succeeded');
+}
+
+function isPush({ type, text }: Header, { mode }: Session, awaitsConfirmation: boolean): boolean {
+  if (type === 'push') return !awaitsConfirmation || !text.endsWith('subscribe');
+  return type === 'monitor' ? mode === 'monitor' : type === 'array' && messageTypes.has(text);
+}
+
+function resultOf({ sent, session }: Exchange, reply: Reply): Result {
+  const { type } = reply.header;
+  if (sent.command.kind !== 'exec') return type === 'error' ? 'failed' : 'succeeded';
+  if (type === 'error' || type === 'null') return 'failed';
+  return session.transaction?.hasSettings ? elementErrors(reply.toBuffer()) : 'succeeded';
 }

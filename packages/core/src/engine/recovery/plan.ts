@@ -1,18 +1,33 @@
-import { classifyServerError } from '../../commands/server-errors.ts';
+import { isDemotion } from '../../commands/server-errors.ts';
 import type { History } from '../../topology/replication.ts';
-import type { Batch, Exchange } from '../exchange.ts';
-import { acknowledgesWrite } from '../receiving/reply-queue.ts';
+import { errorOf, type Exchange } from '../exchange.ts';
+import { acknowledgesWrite, hasSideEffect, isOpaque, mayHaveWritten } from '../side-effects.ts';
 
-/** What is known about a connection that has ended. */
+/*
+ * What happens to the commands that are in flight when their connection ends. First each gets an outcome, from what is
+ * known. The action then follows from the outcome, the client's retry policy, and the order of the commands.
+ */
+
+/**
+ * Whether a command has taken effect on the server to which the client connects next.
+ *
+ * - `not-run`: certainly not. The server refused it or never ran it.
+ * - `too-late`: it has no effect there either, because offsets show that the old master ran it after the promotion.
+ * - `has-run`: the reply is complete. For a write, it was read before any promotion, or offsets show that the new master
+ *   has the write.
+ * - `may-have-run`: anything else, if the command has side effects.
+ */
+export type Outcome = 'not-run' | 'too-late' | 'may-have-run' | 'has-run';
+
+/** `deliver`: the client gets the server's reply. `reject`: it gets an `IN_DOUBT` error. */
+export type Action = 'deliver' | 'resend' | 'reject';
+
 export interface Evidence {
-  /** Whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
-  isSafe(readAt: number): boolean;
-  /** Whether this error reply means that the command should be resent. */
-  willResend(exchange: Exchange, error: string): boolean;
-  /**
-   * The old master stayed connected after the promotion but sent no more replies, so the commands without a reply were
-   * not replicated.
-   */
+  /** Whether no replica can have been promoted before the reply was read. */
+  isSafe(exchange: Exchange): boolean;
+  /** Whether the reply is an error such as `READONLY`, after which the command may succeed elsewhere. */
+  isRefused(exchange: Exchange): boolean;
+  /** The old master closed the connection in order and sent no further reply, so it has run no further command. */
   readonly wasSilent: boolean;
   /** The offset in the old master's replication stream at which the new master was promoted. */
   readonly promotedAt: History | undefined;
@@ -20,113 +35,89 @@ export interface Evidence {
   readonly finalOffset: History | undefined;
 }
 
-/**
- * - `deliver`: the client gets the reply.
- * - `resend`: the command has had no effect on the next server, so it is safe to send again.
- * - `in-doubt`: the command may or may not have taken effect. The `inFlight` option decides whether it is resent.
- * - `reject`: the outcome is unknown, and a resend could return a wrong result. The client gets an `IN_DOUBT` error.
- */
-export type Action = 'deliver' | 'resend' | 'in-doubt' | 'reject';
-
-/** Whether the new master has received a command. `too-late`: the old master ran it after the promotion. */
-type Replication = 'replicated' | 'too-late' | 'unknown';
-
-interface TransactionState {
-  readonly inTransaction: boolean;
-  readonly isWatching: boolean;
+/** Returns the outcome of each exchange whose reply the client has not yet received. */
+export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): Outcome[] {
+  // Replication preserves order, so the offsets of one command also apply to those before or after it.
+  const lastReplicated = exchanges.findLastIndex((exchange) => wasReplicated(exchange, evidence));
+  const firstLate = firstIndex(exchanges, (exchange) => ranAfterPromotion(exchange, evidence));
+  // A replica runs no write, although a script succeeds there if it only reads. A later write shows that it is a master again.
+  const lastPlainWrite = exchanges.findLastIndex(
+    (exchange) => acknowledgesWrite(exchange) && !isOpaque(exchange),
+  );
+  const demoted = firstIndex(
+    exchanges,
+    (exchange, at) => at > lastPlainWrite && isDemotion(errorOf(exchange) ?? ''),
+  );
+  return exchanges.map((exchange, at): Outcome => {
+    const { reply, sent } = exchange;
+    if (evidence.isRefused(exchange)) return 'not-run';
+    if (!hasSideEffect(exchange)) return reply?.isComplete ? 'has-run' : 'not-run';
+    if (sent.command.effect === 'write' && at > demoted) return 'not-run';
+    if (sent.command.effect === 'write' && at >= firstLate) return 'too-late';
+    if (!reply?.isComplete) return !reply && evidence.wasSilent ? 'not-run' : 'may-have-run';
+    const isKept = sent.command.effect !== 'write' || evidence.isSafe(exchange) || at <= lastReplicated;
+    return isKept ? 'has-run' : 'may-have-run';
+  });
 }
 
-/** Returns one action for each exchange whose reply the client has not yet received. */
-export function planRecovery(
+/** `mayRepeat` is the client's retry policy: whether it accepts that a command runs twice. */
+export function actionsFor(
   exchanges: readonly Exchange[],
-  start: TransactionState,
-  evidence: Evidence,
+  outcomes: readonly Outcome[],
+  mayRepeat: (exchange: Exchange) => boolean,
 ): Action[] {
-  const states = transactionStates(exchanges, start);
-  const lastWrite = exchanges.findLastIndex(
-    (exchange, index) =>
-      exchange.reply && acknowledgesWrite(exchange, exchange.reply, states[index]?.inTransaction === true),
+  const actions = exchanges.map((exchange, at) => actionFor(exchange, outcomes[at], mayRepeat));
+  const lastChange = exchanges.findLastIndex(
+    (exchange, at) => actions[at] !== 'resend' && mayHaveWritten(exchange),
   );
-  // Replication preserves order, so the offsets of one batch also apply to the commands before or after it.
-  const lastReplicated = exchanges.findLastIndex(
-    ({ reply, batch }) => reply?.isComplete && wasReplicated(batch, evidence),
-  );
-  const firstLate = exchanges.findIndex(({ batch }) => ranAfterPromotion(batch, evidence));
-  const replicationAt = (index: number): Replication =>
-    index <= lastReplicated ? 'replicated' : firstLate !== -1 && index >= firstLate ? 'too-late' : 'unknown';
-  let isResending = false;
-  let wasDemoted = false;
-  return exchanges.map((exchange, index) => {
-    const state = states[index] ?? start;
-    const error = exchange.reply?.header.type === 'error' ? exchange.reply.header.text : undefined;
-    // Resending a refused command after a later write has succeeded would reorder the two.
-    const isRefused = error !== undefined && index > lastWrite && evidence.willResend(exchange, error);
-    wasDemoted ||= isRefused && classifyServerError(error ?? '') === 'not-master';
-    let action = isRefused
-      ? 'resend'
-      : actionFor(exchange, state, evidence, replicationAt(index), wasDemoted);
-    // A later command may depend on a resent command, so resend it too, unless it has already had a side effect.
-    if (action === 'deliver' && isResending && !hasSideEffect(exchange, state)) action = 'resend';
-    // The WATCH is lost with the connection, so a resent EXEC would return null although the first EXEC may have run.
-    if (action === 'in-doubt' && exchange.sent.command.kind === 'exec' && state.isWatching) action = 'reject';
-    isResending ||= action === 'resend' || action === 'in-doubt';
-    return action;
+  const firstUnsettled = firstIndex(outcomes, (outcome) => outcome !== 'has-run');
+  return exchanges.map((exchange, at) => {
+    const action = actions[at] ?? 'reject';
+    const hasReply = exchange.reply?.isComplete === true;
+    // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
+    const wouldOvertake = at < lastChange && outcomes[at] !== 'may-have-run' && dependsOnData(exchange);
+    if (wouldOvertake)
+      return hasReply && (outcomes[at] === 'has-run' || errorOf(exchange) !== undefined)
+        ? 'deliver'
+        : 'reject';
+    // The reply may depend on an earlier command that the next server does not have.
+    return action === 'deliver' && at > firstUnsettled && !hasSideEffect(exchange) ? 'resend' : action;
   });
 }
 
 function actionFor(
   exchange: Exchange,
-  state: TransactionState,
-  evidence: Evidence,
-  replication: Replication,
-  wasDemoted: boolean,
+  outcome: Outcome | undefined,
+  mayRepeat: (exchange: Exchange) => boolean,
 ): Action {
-  const { reply, sent } = exchange;
-  if (!reply?.isComplete) {
-    const isWrite = sent.command.effect === 'write';
-    const wasNotRun =
-      (!reply && (evidence.wasSilent || (wasDemoted && isWrite))) || (isWrite && replication === 'too-late');
-    return wasNotRun || !mayHaveSideEffect(exchange, state) ? 'resend' : 'in-doubt';
-  }
-  if (!acknowledgesWrite(exchange, reply, state.inTransaction)) return 'deliver';
-  if (evidence.isSafe(reply.readAt) || replication === 'replicated') return 'deliver';
-  if (replication === 'too-late') return 'resend';
-  return exchange.durable ? 'reject' : 'in-doubt';
+  if (outcome !== 'may-have-run') return outcome === 'has-run' ? 'deliver' : 'resend';
+  const { sent, session, durable, reply } = exchange;
+  // The WATCH is lost with the connection, so a resent EXEC would return null although the first one may have run.
+  const isWatched = sent.command.kind === 'exec' && session.watch !== 'none';
+  return !isWatched && !(durable && reply?.isComplete) && mayRepeat(exchange) ? 'resend' : 'reject';
 }
 
-function wasReplicated({ after }: Batch, { promotedAt, finalOffset }: Evidence): boolean {
-  const end = after ?? finalOffset;
+function dependsOnData({ sent: { command }, session }: Exchange): boolean {
+  if (session.transaction) return command.kind === 'exec' && command.effect === 'write';
+  return (
+    command.effect === 'read' ||
+    command.effect === 'write' ||
+    command.kind === 'scan' ||
+    command.name === 'xread'
+  );
+}
+
+function wasReplicated({ reply, offsets }: Exchange, { promotedAt, finalOffset }: Evidence): boolean {
+  const end = reply?.isComplete ? (offsets?.after ?? finalOffset) : undefined;
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
 }
 
-function ranAfterPromotion({ before }: Batch, { promotedAt }: Evidence): boolean {
-  return before !== undefined && before.id === promotedAt?.id && before.offset >= promotedAt.offset;
+function ranAfterPromotion({ offsets }: Exchange, { promotedAt }: Evidence): boolean {
+  const start = offsets?.before;
+  return start !== undefined && start.id === promotedAt?.id && start.offset >= promotedAt.offset;
 }
 
-function mayHaveSideEffect({ sent: { command } }: Exchange, { inTransaction }: TransactionState): boolean {
-  if (inTransaction) return command.kind === 'exec';
-  return (command.effect === 'write' || command.effect === 'other') && command.kind !== 'client';
-}
-
-function hasSideEffect(exchange: Exchange, state: TransactionState): boolean {
-  const type = exchange.reply?.header.type;
-  const { kind, isBlocking } = exchange.sent.command;
-  // A script may have written before it failed.
-  if (type === 'error') return kind === 'script' && mayHaveSideEffect(exchange, state);
-  return mayHaveSideEffect(exchange, state) && !(type === 'null' && (isBlocking || kind === 'exec'));
-}
-
-/** Returns the transaction state before each command. */
-function transactionStates(exchanges: readonly Exchange[], start: TransactionState): TransactionState[] {
-  let state: TransactionState = { inTransaction: start.inTransaction, isWatching: start.isWatching };
-  return exchanges.map(({ sent: { command }, reply }) => {
-    const before = state;
-    const { kind } = command;
-    const ends = kind === 'reset' || (before.inTransaction && (kind === 'exec' || kind === 'discard'));
-    if (ends) state = { inTransaction: false, isWatching: false };
-    else if (reply?.header.type === 'error' || before.inTransaction) return before;
-    else if (kind === 'multi') state = { ...before, inTransaction: true };
-    else if (kind === 'watch' || kind === 'unwatch') state = { ...before, isWatching: kind === 'watch' };
-    return before;
-  });
+function firstIndex<Item>(items: readonly Item[], matches: (item: Item, at: number) => boolean): number {
+  const at = items.findIndex(matches);
+  return at === -1 ? Infinity : at;
 }

@@ -1,70 +1,193 @@
-import type { Exchange } from '../exchange.ts';
+import { isDrained, type Connection } from '../connection.ts';
+import { closeConnection } from '../effects.ts';
+import { errorOf, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
-import type { Request } from '../protocol/request.ts';
-import type { ReplyQueue } from '../receiving/reply-queue.ts';
-import type { Action } from './plan.ts';
+import { argsOf, type Request } from '../protocol/request.ts';
+import { isSafe, willResend } from '../receiving/checks.ts';
+import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
+import { replicaConnection, type Engine } from '../state.ts';
+import { actionsFor, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
+
+export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
+
+interface SettleOptions extends Findings {
+  /** The first words of an error message, such as "The master changed". */
+  readonly reason: string;
+  readonly mayContinue: boolean;
+  /** The server that has reported `promotedAt`. */
+  readonly nextServer?: string | undefined;
+}
 
 /** A command that crashes its server must not be resent indefinitely. */
 const maxAttempts = 16;
 
-export interface SettleOptions {
-  /**
-   * What to do with a command whose outcome is unknown. `keep` requeues it without a reply, for a stream that is about
-   * to close.
-   */
-  readonly policy: 'resend' | 'reject' | 'keep';
-  readonly isDurable: boolean;
-  /** The first words of the error message, such as "The master changed". */
-  readonly reason: string;
+export function hasUnknownOutcome(e: Engine, main: Connection, findings: Findings): boolean {
+  return outcomesOf(unsettled(main), evidenceOf(e, main, findings)).includes('may-have-run');
 }
 
 /**
- * Applies a recovery plan. Replies are delivered up to the first command that must be resent. That command and all
- * later ones are returned for the next connection, which preserves the order of replies.
+ * Delivers, rejects or requeues every command whose reply the client has not received. Returns whether the stream can
+ * continue. If not, commands in doubt are requeued without a reply, and the client library decides about them.
  */
-export function settle(
-  exchanges: readonly Exchange[],
-  actions: readonly Action[],
-  replies: ReplyQueue,
-  { policy, isDurable, reason }: SettleOptions,
-): Request[] {
-  const requests: Request[] = [];
-  for (const [index, exchange] of exchanges.entries()) {
-    const { request, reply, batch } = exchange;
-    const action = actions[index];
-    const attempts = request.retry?.attempts ?? 0;
-    const isRejected =
-      action === 'reject' || (action === 'in-doubt' && (policy === 'reject' || attempts >= maxAttempts));
-    if (requests.length === 0 && action === 'deliver' && reply) replies.deliver(reply, isDurable);
-    else if (requests.length === 0 && isRejected) replies.reject(request, inDoubt(request, reason));
-    else {
-      request.retry = {
-        firstSentAt: request.retry?.firstSentAt ?? batch.sentAt,
-        attempts: attempts + (action === 'in-doubt' ? 1 : 0),
-        refusedBy: reply?.header.type === 'error' ? batch.server : undefined,
-        reply: isRejected
-          ? inDoubt(request, reason)
-          : action === 'deliver'
-            ? storedReply(exchange, reason)
-            : request.retry?.reply,
-      };
-      requests.push(request);
-    }
+export function settle(e: Engine, main: Connection, options: SettleOptions): boolean {
+  const hasCommands = unsettled(main).length > 0 || main.reader.messages.length > 0;
+  const replica = replicaConnection(e);
+  // The replies of the two connections have one order, so the replica's commands are requeued too.
+  const affected = hasCommands && replica && !isDrained(replica) ? replica : undefined;
+  const continues = settleAll(e, main, affected, options);
+  if (affected && e.reads) {
+    closeConnection(e, affected);
+    e.reads.state = { kind: 'none', retryAt: -Infinity };
   }
-  return requests;
+  return continues;
+}
+
+/** Requeues the reads of a replica that has failed, with the master's later replies. Returns whether that was possible. */
+export function requeueReads(e: Engine, main: Connection | undefined): boolean {
+  const options = {
+    wasSilent: false,
+    promotedAt: undefined,
+    reason: 'The replica failed',
+    mayContinue: true,
+  };
+  return settleAll(e, main, replicaConnection(e), options);
 }
 
 /** Whether a queued request was sent on an earlier connection and may have taken effect there. */
 export function mayHaveRun({ retry }: Request): boolean {
-  return (retry?.attempts ?? 0) > 0 || retry?.reply !== undefined;
+  return retry !== undefined && (retry.attempts > 0 || (retry.reply ?? retry.absentOn) !== undefined);
 }
 
-function storedReply({ request, reply, durable }: Exchange, reason: string): Buffer {
-  const isConfirmed = durable === undefined || durable.confirmation.status === 'confirmed';
-  return reply && isConfirmed ? reply.toBuffer() : inDoubt(request, reason);
+/**
+ * A write that ran too late is in doubt after all if the client continues on another server than expected, as after an
+ * undone promotion. Returns whether there is such a write.
+ */
+export function reviewLateWrites(e: Engine, server: string | undefined): boolean {
+  const affected = e.requests
+    .toArray()
+    .filter(({ retry }) => retry?.absentOn !== undefined && retry.absentOn !== server);
+  for (const request of affected) {
+    const isResent =
+      mayRepeat(e, request, true) && !(request.command.kind === 'exec' && e.session.watch !== 'none');
+    const reply = isResent ? undefined : inDoubtReply(request, 'The master changed');
+    request.retry = {
+      attempts: (request.retry?.attempts ?? 0) + 1,
+      refusedBy: undefined,
+      absentOn: undefined,
+      reply,
+    };
+  }
+  return affected.length > 0;
 }
 
-function inDoubt({ command }: Request, reason: string): Buffer {
-  const message = `${reason}, so whether ${command.name.toUpperCase()} took effect is unknown. Check before you retry it.`;
-  return errorReply('IN_DOUBT', message);
+export function inDoubtReply({ command }: Request, reason: string): Buffer {
+  const name = command.name.toUpperCase();
+  const isRead = command.effect === 'read' || command.effect === 'none';
+  const consequence = isRead
+    ? `${name} has no reply. It was not resent, because a later write may have run.`
+    : `whether ${name} took effect is unknown. Check before you retry it.`;
+  return errorReply('IN_DOUBT', `${reason}, so ${consequence}`);
+}
+
+function settleAll(
+  e: Engine,
+  main: Connection | undefined,
+  replica: Connection | undefined,
+  options: SettleOptions,
+): boolean {
+  const messages = [main, replica].flatMap((connection) => connection?.reader.messages.toArray() ?? []);
+  // The client has received a part of a message, or commands were sent without a record.
+  if (messages.some(({ isStreaming }) => isStreaming) || main?.reader.predict().mode === 'passthrough')
+    return false;
+  const exchanges = [...unsettled(main), ...unsettled(replica)].toSorted((a, b) => a.sequence - b.sequence);
+  const outcomes = outcomesOf(exchanges, evidenceOf(e, main, options));
+  const isUnsafe =
+    e.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
+  const continues = options.mayContinue && !isUnsafe;
+  const actions = actionsFor(exchanges, outcomes, ({ request }) => mayRepeat(e, request, continues));
+  if (main) deliverPushes(e, main);
+  apply(e, exchanges, outcomes, actions, options);
+  e.answered += exchanges.length;
+  return continues;
+}
+
+function unsettled(connection: Connection | undefined): Exchange[] {
+  if (!connection) return [];
+  const { reader } = connection;
+  reader.predict();
+  const answered = reader.messages
+    .toArray()
+    .flatMap(({ exchange, isComplete }) => (exchange && isComplete ? [exchange] : []));
+  return [...answered, ...reader.inFlight.toArray().filter(({ onReply }) => !onReply)];
+}
+
+function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promotedAt }: Findings): Evidence {
+  const replica = replicaConnection(e);
+  const fromReplica = new Set(unsettled(replica));
+  const sourceOf = (exchange: Exchange): Connection | undefined =>
+    fromReplica.has(exchange) ? replica : main;
+  return {
+    isSafe: ({ reply }) => main !== undefined && reply !== undefined && isSafe(e, main, reply.readAt),
+    isRefused(exchange) {
+      const connection = sourceOf(exchange);
+      return connection !== undefined && willResend(e, connection, exchange);
+    },
+    wasSilent,
+    promotedAt,
+    finalOffset: main?.finalOffset,
+  };
+}
+
+function mayRepeat({ options }: Engine, request: Request, continues: boolean): boolean {
+  if ((request.retry?.attempts ?? 0) >= maxAttempts) return false;
+  return (
+    !continues || (options.inFlight === 'resend' && options.isResendable?.(request.command.name) !== false)
+  );
+}
+
+/** A push that follows a subscription must not overtake its confirmation, and is dropped. */
+function deliverPushes(e: Engine, { reader }: Connection): void {
+  for (const reply of reader.messages.takeAll()) {
+    if (reply.exchange && reply.exchange.sent.command.kind !== 'data') return;
+    if (!reply.exchange && reply.isComplete) deliver(e, reply);
+  }
+}
+
+/** Replies are delivered up to the first command that is resent. That one and all later ones are requeued, in order. */
+function apply(
+  e: Engine,
+  exchanges: readonly Exchange[],
+  outcomes: readonly Outcome[],
+  actions: readonly Action[],
+  { reason, nextServer }: SettleOptions,
+): void {
+  const requeued: Request[] = [];
+  for (const [at, exchange] of exchanges.entries()) {
+    const { request, reply, batch } = exchange;
+    const delivered = actions[at] === 'deliver' ? reply : undefined;
+    const rejection = actions[at] === 'reject' ? inDoubtReply(request, reason) : undefined;
+    if (requeued.length === 0 && delivered) deliver(e, delivered);
+    else if (requeued.length === 0 && rejection) rejectRequest(e, request, rejection);
+    else {
+      const next = exchange.resendAs ?? request;
+      next.timeoutFrom = request.timeoutFrom ?? batch.sentAt;
+      next.retry = {
+        attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
+        absentOn: outcomes[at] === 'too-late' ? nextServer : request.retry?.absentOn,
+        refusedBy: errorOf(exchange) === undefined ? undefined : batch.server,
+        reply:
+          rejection ??
+          (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),
+      };
+      requeued.push(next);
+    }
+  }
+  e.requests.requeue(requeued);
+}
+
+/** Whether the command is an unanswered `XREAD` with the ID `$` or `+`, whose resend could skip entries. */
+function readsEndOfStream({ request, resendAs = request, reply }: Exchange): boolean {
+  return (
+    !reply && request.command.name === 'xread' && argsOf(resendAs).some((arg) => arg === '$' || arg === '+')
+  );
 }

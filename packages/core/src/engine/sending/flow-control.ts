@@ -1,20 +1,14 @@
 import { InFlightWindow } from '../../connection/in-flight-window.ts';
 import { LatencyTracker } from '../../connection/latency-tracker.ts';
-import { StallGate } from '../../connection/stall-gate.ts';
-import { now } from '../../clock.ts';
-import { isPromotionExpected, msSinceLastPoll } from '../../resolver/event-loop-lag.ts';
 import type { Exchange } from '../exchange.ts';
 
-/** Commands in flight are kept for a resend, so their memory is limited. */
-const maxInFlightBytes = 64 * 1024 * 1024;
+/** Commands in flight are kept for a resend, so their memory is limited. The proxy has thousands of strict streams. */
+const maxInFlightBytes = { strict: 16 * 1024 * 1024, usual: 64 * 1024 * 1024 } as const;
 /** The memory of a command in flight, apart from its bytes. */
 const overheadBytes = 256;
 
-/** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
-const maxBatchCommands = 1000;
-
 /** From this batch size on, the cost of two extra `INFO` commands is negligible. */
-const largeBatch = 200;
+export const largeBatch = 200;
 
 /** A reply that takes longer than this suggests an event-loop stall. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
@@ -23,41 +17,32 @@ const stallMemoryMs = 10_000;
 /** Outside a failover, the minimum interval between offset queries for small batches. */
 const recordIntervalMs = 20;
 
-/**
- * Limits the commands in flight on one connection while a failover is running, so that the master can answer all of
- * them before a replica is promoted.
- */
+/** Measures one connection, and decides how much is sent on it. */
 export class FlowControl {
   readonly #window = new InFlightWindow();
   readonly #latency = new LatencyTracker();
-  readonly #stallGate: StallGate;
   #stalledAt = -Infinity;
   #recordedAt = -Infinity;
 
-  /** `resume` is called when sending may continue after an event-loop stall. */
-  constructor(resume: () => void) {
-    this.#stallGate = new StallGate(resume);
-  }
-
   /** The longest recent round trip, without the time that the process itself was busy. */
-  get slowestMs(): number {
-    return this.#latency.slowestMs(now());
-  }
-
-  /** How many commands may be sent now. Replies cannot be counted in passthrough mode. */
-  capacity({ inFlightBytes }: { readonly inFlightBytes: number }, isPassthrough: boolean): number {
-    if (this.#stallGate.isBlocked) return 0;
-    if (isPassthrough) return largeBatch;
-    if (inFlightBytes + this.#window.inFlight * overheadBytes >= maxInFlightBytes) return 0;
-    return isPromotionExpected() ? this.#window.capacity : maxBatchCommands;
+  slowestMs(now: number): number {
+    return this.#latency.slowestMs(now);
   }
 
   /**
-   * Whether to query replication offsets around a batch. This is worth the cost only if the replies might be read after
-   * a promotion.
+   * How many commands may be sent now. While a promotion is expected, that is what the master can answer before then. At
+   * other times only memory counts, because a limit that depends on latency would cost throughput.
    */
+  capacity(inFlightBytes: number, isStrict: boolean, isPromotionExpected: boolean): number {
+    const window = this.#window;
+    if (inFlightBytes + window.inFlight * overheadBytes >= maxInFlightBytes[isStrict ? 'strict' : 'usual'])
+      return 0;
+    return isPromotionExpected ? window.capacity : Infinity;
+  }
+
+  /** Whether to query replication offsets around a batch, in case its replies are read after a promotion. */
   shouldRecordOffsets(commands: number, at: number): boolean {
-    if (commands >= largeBatch || isPromotionExpected()) return true;
+    if (commands >= largeBatch) return true;
     if (at - this.#stalledAt >= stallMemoryMs || at - this.#recordedAt < recordIntervalMs) return false;
     this.#recordedAt = at;
     return true;
@@ -73,9 +58,9 @@ export class FlowControl {
   }
 
   /** Records received replies. `first` is the exchange that was the oldest in flight before this socket read. */
-  received(answered: number, at: number, first: Exchange | undefined): void {
+  received(answered: number, at: number, first: Exchange | undefined, unreadMs: () => number): void {
     if (first && at - first.batch.sentAt > stallMs && !first.sent.command.isBlocking) this.#stalledAt = at;
-    this.#latency.received(at, msSinceLastPoll);
-    this.#window.received(answered, at, msSinceLastPoll);
+    this.#latency.received(at, unreadMs);
+    this.#window.received(answered, at, unreadMs);
   }
 }

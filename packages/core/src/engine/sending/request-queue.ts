@@ -1,7 +1,7 @@
-import { now } from '../../clock.ts';
-import type { HeldCommands } from '../../topology/follower.ts';
-import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
 import { Queue } from '../../queue.ts';
+import type { HeldCommands } from '../../topology/follower.ts';
+import { PartialRequest } from '../protocol/partial-request.ts';
+import { invalidRequest, isBlank, parseRequest, type Request } from '../protocol/request.ts';
 
 const empty = Buffer.alloc(0);
 
@@ -13,14 +13,14 @@ export class RequestQueue {
   readonly #chunks = new Queue<Buffer>();
   #source: Buffer = empty;
   #at = 0;
+  #partial: PartialRequest | undefined;
   #unparsedBytes = 0;
-  /** The number of bytes needed before the next command is worth parsing again. */
-  #minLength = 1;
   #masterOnlyBytes = 0;
   /** After a protocol error, everything goes to the server as it is. The server reports the error. */
   #isInvalid = false;
   /** When each blocking command arrived. */
   readonly #arrivals: WeakMap<Request, number> | undefined;
+  #appendedAt = 0;
 
   /** `recordsArrivals` enables {@link backdateBlocking}. */
   constructor(recordsArrivals: boolean = false) {
@@ -40,26 +40,31 @@ export class RequestQueue {
   }
 
   /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */
-  append(chunk: Buffer, masterOnly: boolean = false): void {
+  append(chunk: Buffer, masterOnly: boolean = false, now: number = 0): void {
     this.#chunks.push(chunk);
     this.#unparsedBytes += chunk.length;
     this.bytes += chunk.length;
+    this.#appendedAt = now;
     if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
     if (this.#arrivals) while (this.#parse());
   }
 
   /** Makes the timeout of each queued blocking command run from its arrival, as if it had been sent then. */
   backdateBlocking(): void {
-    for (const request of this.#arrivals ? this.toArray() : []) {
-      const firstSentAt = this.#arrivals?.get(request);
-      if (firstSentAt !== undefined) request.retry ??= { firstSentAt };
-    }
+    for (const request of this.#arrivals ? this.toArray() : [])
+      request.timeoutFrom ??= this.#arrivals?.get(request);
+  }
+
+  /** Stops parsing if the next command is incomplete and announces more than `maxBytes`. */
+  forwardIfLarger(maxBytes: number): void {
+    if (!this.peek() && this.#partial && this.#partial.declaredSize > maxBytes)
+      this.#accept(this.#partial.toInvalid());
   }
 
   /** Puts requests that must be resent at the front of the queue. */
   requeue(requests: readonly Request[]): void {
     this.#parsed.prepend(requests);
-    for (const { from, to } of requests) this.bytes += to - from;
+    for (const { size } of requests) this.bytes += size;
   }
 
   peek(): Request | undefined {
@@ -69,46 +74,53 @@ export class RequestQueue {
 
   shift(): Request | undefined {
     const request = this.peek() && this.#parsed.shift();
-    if (request) this.bytes -= request.to - request.from;
+    if (request) this.bytes -= request.size;
     return request;
   }
 
   /** Returns whether it made progress. */
   #parse(): boolean {
-    if (this.#unparsedBytes < this.#minLength) return false;
-    if (this.#source.length - this.#at < this.#minLength) this.#refill();
+    if (this.#unparsedBytes === 0) return false;
+    if (this.#at === this.#source.length) return this.#nextChunk();
+    const from = this.#at;
+    const request = this.#partial ? this.#continueRequest(this.#partial) : this.#beginRequest();
+    if (request) this.#accept(request);
+    return this.#at > from || request !== undefined || this.#nextChunk();
+  }
+
+  #beginRequest(): Request | undefined {
     const result = (this.#isInvalid ? invalidRequest : parseRequest)(this.#source, this.#at);
-    if ('minLength' in result) this.#minLength = result.minLength;
-    else this.#accept(result);
-    return true;
+    if (!result) return undefined;
+    if ('command' in result) return ((this.#at = result.to), result);
+    this.#partial = new PartialRequest();
+    this.#at = this.#partial.add(this.#source, this.#at, result);
+    return undefined;
+  }
+
+  #continueRequest(partial: PartialRequest): Request | undefined {
+    this.#at = partial.read(this.#source, this.#at);
+    return partial.toRequest();
   }
 
   #accept(request: Request): void {
-    const length = request.to - request.from;
     request.masterOnly = this.#masterOnlyBytes > 0;
-    if (request.masterOnly) this.#masterOnlyBytes -= length;
-    if (request.command.isBlocking) this.#arrivals?.set(request, now());
+    if (request.masterOnly) this.#masterOnlyBytes -= request.size;
+    if (request.command.isBlocking) this.#arrivals?.set(request, this.#appendedAt);
     this.#isInvalid = request.command.kind === 'invalid';
-    this.#unparsedBytes -= length;
-    this.#minLength = 1;
-    this.#at = request.to;
-    if (this.#at === this.#source.length) this.#setSource(empty);
-    if (isBlank(request)) this.bytes -= length;
+    this.#partial = undefined;
+    this.#unparsedBytes -= request.size;
+    if (this.#unparsedBytes === 0) this.#setSource(empty);
+    if (isBlank(request)) this.bytes -= request.size;
     else this.#parsed.push(request);
   }
 
-  #refill(): void {
-    let length = this.#source.length - this.#at;
-    if (length === 0) return this.#setSource(this.#chunks.shift() ?? empty);
-    const parts = [this.#source.subarray(this.#at)];
-    // Doubling keeps the copying linear for a command with very many arguments.
-    const wanted = Math.max(this.#minLength, 2 * length);
-    while (length < wanted && this.#chunks.length > 0) {
-      const chunk = this.#chunks.shift() ?? empty;
-      parts.push(chunk);
-      length += chunk.length;
-    }
-    this.#setSource(Buffer.concat(parts, length));
+  /** Continues with the next chunk, after what is left of an incomplete line. Returns whether there is one. */
+  #nextChunk(): boolean {
+    const chunk = this.#chunks.shift();
+    if (!chunk) return false;
+    const hasRest = this.#at < this.#source.length;
+    this.#setSource(hasRest ? Buffer.concat([this.#source.subarray(this.#at), chunk]) : chunk);
+    return true;
   }
 
   #setSource(source: Buffer): void {

@@ -1,229 +1,174 @@
-import { argsOf, createRequest, detach, type Args, type Request } from '../protocol/request.ts';
-import type { Scripts } from './scripts.ts';
-import { Settings } from './settings.ts';
-import { Subscriptions } from './subscriptions.ts';
-import { UnconfirmedWrites } from './unconfirmed-writes.ts';
+import { argsOf, subcommandOf, type Args, type Request } from '../protocol/request.ts';
+import { noSettings, withSetting, type Settings } from './settings.ts';
+import { hasChannel, noSubscriptions, withSubscription, type Subscriptions } from './subscriptions.ts';
+import {
+  emptyTransaction,
+  invalidCommand,
+  queuedCommands,
+  withCommand,
+  type Transaction,
+} from './transaction.ts';
 
-/** With `inFlight: 'close'` (strict mode), a session that exceeds these limits is not restored on another server. */
+/**
+ * The state of a connection. The engine applies {@link nextSession} at three points: to predict the state when it sends
+ * a command, to confirm it when the reply is read, and to record what the client knows when the reply is delivered. The
+ * last one is restored after a failover.
+ */
+export interface Session {
+  readonly settings: Settings;
+  readonly subscriptions: Subscriptions;
+  readonly transaction: Transaction | undefined;
+  /** `lost`: `WATCH` ran on an earlier connection. Changes to its keys are undetectable, so `EXEC` must abort. */
+  readonly watch: 'none' | 'active' | 'lost';
+  /** `passthrough`: replies can no longer be matched to commands, for example after `CLIENT REPLY OFF`. */
+  readonly mode: 'commands' | 'monitor' | 'passthrough' | 'quit';
+  /** `CLIENT CACHING`, which applies to the next command or transaction only. */
+  readonly caching: Args | undefined;
+  /** Whether the client has the permissions of the resolver's user until it authenticates. */
+  readonly sharesCredentials: boolean;
+  /**
+   * What the client would notice on another server. `client-id`: it has asked for its ID, which matters only once
+   * others have a reason to use that ID. `server`: some state cannot be restored.
+   */
+  readonly tiedTo: 'nothing' | 'client-id' | 'server';
+  /** The client is not notified of a failover, so the session moves only if all of its state can be restored. */
+  readonly isStrict: boolean;
+}
+
+/**
+ * What became of a command. `failed`: the server answered with an error, or with null for `EXEC`. `rejected`: the engine
+ * answered with an error. An array says which of the commands in a successful `EXEC` have failed.
+ */
+export type Result = 'succeeded' | 'failed' | 'rejected' | readonly boolean[];
+
+/** A strict session that exceeds these limits is not restored on another server. */
 const limits = { transactionBytes: 1024 * 1024, subscriptionBytes: 4 * 1024 * 1024, settings: 1000 } as const;
 
-const multi = createRequest(['MULTI']);
-/**
- * A deliberately invalid command (`GET` without a key). Queuing it makes the server abort the transaction at `EXEC`.
- */
-export const invalidCommand: Request = createRequest(['GET']);
+export function createSession(options: Pick<Session, 'sharesCredentials' | 'isStrict'>): Session {
+  return {
+    settings: noSettings,
+    subscriptions: noSubscriptions,
+    transaction: undefined,
+    watch: 'none',
+    mode: 'commands',
+    caching: undefined,
+    sharesCredentials: options.sharesCredentials,
+    tiedTo: 'nothing',
+    isStrict: options.isStrict,
+  };
+}
 
-/** The connection state to restore after a failover. It is updated only when a reply is delivered to the client. */
-export class Session {
-  readonly settings: Settings = new Settings();
-  readonly subscriptions: Subscriptions = new Subscriptions();
-  readonly scripts: Scripts;
-  isWatching = false;
-  isMonitoring = false;
-  /** Whether the client has the permissions of the resolver's user until it authenticates. */
-  sharesCredentials: boolean;
-  hasMoved = false;
-  hasQuit = false;
-  unconfirmedWrites: UnconfirmedWrites = new UnconfirmedWrites();
-  /** Incremented whenever a rejected command changes the transaction. */
-  transactionVersion = 0;
-  /** Replies are no longer matched to commands, so later changes to the session are unknown. */
-  isPassthrough = false;
-  readonly isStrict: boolean;
-  /** A blocking command is not resent if its timeout expired longer ago, because the client may no longer be waiting. */
-  readonly blockingGraceMs: number;
-  /** `MULTI` and the commands that the server has queued. */
-  #transaction: Request[] | undefined;
-  #transactionBytes = 0;
-  #isTiedToServer = false;
-  /** `CLIENT CACHING` applies to the next command or transaction only. */
-  #caching: Args | undefined;
+/** Returns the state after a command. */
+export function nextSession(session: Session, request: Request, result: Result): Session {
+  const { kind, isBlocking } = request.command;
+  if (kind === 'data' && !isBlocking && !session.transaction && !session.caching) return session;
+  if (session.mode === 'passthrough' || session.mode === 'quit') return session;
+  if (result === 'succeeded' && startsPassthrough(session, request))
+    return { ...session, mode: 'passthrough' };
+  if (result === 'succeeded' && kind === 'quit') return { ...session, mode: 'quit' };
+  if (result === 'succeeded' && kind === 'reset')
+    return { ...createSession(session), sharesCredentials: false };
+  if (session.transaction) return inTransaction(session, session.transaction, request, result);
+  // The commands behind a rejected MULTI are on their way, and must not run on their own.
+  if (result === 'rejected' && kind === 'multi')
+    return { ...session, transaction: withCommand(emptyTransaction, invalidCommand, false) };
+  const current = session.caching && kind !== 'multi' ? { ...session, caching: undefined } : session;
+  return result === 'succeeded' ? afterSuccess(current, request) : current;
+}
 
-  /**
-   * With `isStrict`, the client is not notified of a failover, so the session moves only if all of its state can be
-   * restored.
-   */
-  constructor(options: {
-    scripts: Scripts;
-    sharesCredentials: boolean;
-    isStrict: boolean;
-    blockingGraceMs?: number | undefined;
-  }) {
-    this.blockingGraceMs = options.blockingGraceMs ?? 400;
-    this.scripts = options.scripts;
-    this.sharesCredentials = options.sharesCredentials;
-    this.isStrict = options.isStrict;
+/** Whether the server's messages cannot be matched to commands after this request. */
+export function startsPassthrough({ transaction }: Session, request: Request): boolean {
+  const { kind } = request.command;
+  if (kind === 'subscription') return transaction !== undefined;
+  if (kind === 'client') return /^reply,(?:off|skip)$/i.test(argsOf(request, 3).slice(1).join());
+  return kind === 'replication' || kind === 'invalid';
+}
+
+export function canMove({ isStrict, tiedTo, transaction, subscriptions, settings }: Session): boolean {
+  if (!isStrict) return true;
+  // With RESP2, other connections send their invalidations to the ID of a subscriber.
+  const isTied =
+    tiedTo === 'server' || (tiedTo === 'client-id' && hasChannel(subscriptions, '__redis__:invalidate'));
+  const isTooLarge =
+    (transaction?.bytes ?? 0) > limits.transactionBytes ||
+    subscriptions.bytes > limits.subscriptionBytes ||
+    settings.entries.length > limits.settings;
+  return !isTied && !isTooLarge;
+}
+
+/** Whether the server may send messages that answer no command. */
+export function receivesPushes({ mode, subscriptions, settings }: Session): boolean {
+  return mode === 'monitor' || mode === 'passthrough' || subscriptions.size > 0 || settings.isTracking;
+}
+
+/** Such a connection accepts only Pub/Sub commands, and its messages look like replies. */
+export function isResp2Subscriber({ subscriptions, settings }: Session): boolean {
+  return subscriptions.size > 0 && !settings.isResp3;
+}
+
+function inTransaction(
+  session: Session,
+  transaction: Transaction,
+  request: Request,
+  result: Result,
+): Session {
+  const { kind } = request.command;
+  if (kind === 'exec' || (kind === 'discard' && result !== 'failed'))
+    return afterTransaction(session, kind === 'exec' ? result : 'failed');
+  // Servers disagree on whether these two errors abort the transaction, so the next server is sent the same command.
+  const isNested = (kind === 'multi' || kind === 'watch') && result !== 'rejected';
+  const isQueued = result === 'succeeded' && !isNested;
+  if (session.isStrict && transaction.bytes > limits.transactionBytes)
+    return kind === 'data' ? session : { ...session, tiedTo: 'server' };
+  return {
+    ...session,
+    transaction: withCommand(transaction, isQueued || isNested ? request : invalidCommand, isQueued),
+  };
+}
+
+function afterTransaction(session: Session, result: Result): Session {
+  const ended: Session = { ...session, transaction: undefined, watch: 'none', caching: undefined };
+  if (!session.transaction?.hasSettings || result === 'failed' || result === 'rejected') return ended;
+  const succeeded = queuedCommands(session.transaction).filter(
+    (_, at) => result === 'succeeded' || !result[at],
+  );
+  return succeeded.reduce(afterSuccess, ended);
+}
+
+function afterSuccess(session: Session, request: Request): Session {
+  switch (request.command.kind) {
+    case 'client':
+      return afterClient(session, request);
+    case 'setting':
+      return afterSetting(session, request);
+    case 'subscription':
+      return { ...session, subscriptions: withSubscription(session.subscriptions, argsOf(request)) };
+    case 'multi':
+      return { ...session, transaction: emptyTransaction };
+    case 'watch':
+      return session.watch === 'none' ? { ...session, watch: 'active' } : session;
+    case 'unwatch':
+      return { ...session, watch: 'none' };
+    case 'monitor':
+      return { ...session, mode: 'monitor' };
+    default:
+      // Another client may cancel a blocking command with CLIENT UNBLOCK and the ID.
+      return request.command.isBlocking && session.tiedTo === 'client-id'
+        ? { ...session, tiedTo: 'server' }
+        : session;
   }
+}
 
-  get inTransaction(): boolean {
-    return this.#transaction !== undefined;
-  }
+function afterClient(session: Session, request: Request): Session {
+  const subcommand = subcommandOf(request);
+  if (subcommand === 'caching') return { ...session, caching: argsOf(request) };
+  if (subcommand === 'id' || subcommand === 'info')
+    return session.tiedTo === 'nothing' ? { ...session, tiedTo: 'client-id' } : session;
+  return afterSetting(subcommand === 'tracking' ? { ...session, tiedTo: 'server' } : session, request);
+}
 
-  /** The requests that reopen the transaction on another connection. */
-  get transaction(): readonly Request[] {
-    return this.#transaction ?? [];
-  }
-
-  get canMove(): boolean {
-    if (!this.isStrict) return true;
-    const isTooLarge =
-      this.#transactionBytes > limits.transactionBytes ||
-      this.subscriptions.bytes > limits.subscriptionBytes ||
-      this.settings.size > limits.settings;
-    return !this.#isTiedToServer && !isTooLarge;
-  }
-
-  /**
-   * Whether there is no transaction, `WATCH`, subscription, `MONITOR` or tracking. Only then may a replica serve reads.
-   */
-  get isPlain(): boolean {
-    return !this.inTransaction && !this.isWatching && !this.receivesPushes && !this.isPassthrough;
-  }
-
-  get isAfterCaching(): boolean {
-    return this.#caching !== undefined;
-  }
-
-  /** Whether the server may send messages that answer no command. */
-  get receivesPushes(): boolean {
-    return this.isMonitoring || !this.subscriptions.isEmpty || this.settings.isTracking;
-  }
-
-  /** Whether the open transaction contains a command that changes the session. */
-  get hasQueuedChanges(): boolean {
-    return this.transaction.some(({ command: { kind } }) => kind === 'setting' || kind === 'client');
-  }
-
-  /** Takes over the state of a closed stream that a client library does not restore by itself. */
-  inherit({ settings: { name }, unconfirmedWrites }: Session): void {
-    if (name) this.settings.apply(['CLIENT', 'SETNAME', name]);
-    this.unconfirmedWrites = unconfirmedWrites;
-    unconfirmedWrites.lost();
-  }
-
-  /** Applies a request that `server` has run or queued. For `EXEC`, `errors` says which queued commands have failed. */
-  succeeded(request: Request, server: string, errors?: readonly boolean[]): void {
-    const { kind, effect } = request.command;
-    if (effect === 'write') this.unconfirmedWrites.acknowledged();
-    if (kind !== 'multi' && !this.#transaction) this.#caching = undefined;
-    if (kind === 'data' && !this.#transaction) return;
-    if (kind === 'quit') this.hasQuit = true;
-    if (kind === 'script') this.#recordScript(request, server);
-    if (kind === 'exec' || kind === 'discard' || kind === 'reset')
-      this.#endTransaction(kind === 'exec', server, errors);
-    if (this.#transaction) this.#queue(request);
-    else this.#apply(request);
-  }
-
-  /** Records the script of an `EVAL` that got an error. The server has still loaded it, and client libraries assume so. */
-  scriptFailed(request: Request, server: string): void {
-    if (/^eval(?:_ro)?$/.test(request.command.name)) this.#recordScript(request, server);
-  }
-
-  /** Applies a request that got an error reply from the server. */
-  failed({ command: { kind } }: Request): void {
-    if (!this.#transaction || kind === 'multi' || kind === 'watch') return;
-    if (kind === 'exec') this.#endTransaction(false, '');
-    else this.#queue(invalidCommand);
-  }
-
-  /**
-   * Applies a request that the engine rejected without sending it. The transaction that contains the request must then
-   * abort.
-   */
-  rejected(request: Request): void {
-    const { kind } = request.command;
-    this.scriptFailed(request, '');
-    if (kind === 'multi' || this.#transaction) this.transactionVersion++;
-    if (kind === 'multi') this.#transaction ??= [multi, invalidCommand];
-    else if (kind === 'discard') this.#endTransaction(false, '');
-    else this.failed(request);
-  }
-
-  /** The commands that restore everything but the transaction. */
-  toCommands(): Args[] {
-    return [
-      ...(this.sharesCredentials ? [] : [['RESET']]),
-      ...this.settings.toCommands(),
-      ...this.subscriptions.toCommands(),
-      ...(this.isMonitoring ? [['MONITOR']] : []),
-      ...(this.#caching ? [this.#caching] : []),
-    ];
-  }
-
-  #apply(request: Request): void {
-    switch (request.command.kind) {
-      case 'client':
-        return this.#applyClient(request);
-      case 'setting':
-        return this.#set(request);
-      case 'subscription':
-        return this.subscriptions.apply(argsOf(request));
-      case 'multi':
-        this.#transaction = [multi];
-        return;
-      case 'watch':
-      case 'unwatch':
-        this.isWatching = request.command.kind === 'watch';
-        return;
-      case 'monitor':
-        this.isMonitoring = true;
-        return;
-      case 'reset':
-        return this.#reset();
-      default:
-    }
-  }
-
-  #applyClient(request: Request): void {
-    const subcommand = argsOf(request, 2)[1]?.toLowerCase() ?? '';
-    // These subcommands expose or use the client ID, which would identify a different client on another server.
-    this.#isTiedToServer ||= ['id', 'info', 'tracking'].includes(subcommand);
-    if (subcommand === 'caching') this.#caching = argsOf(request);
-    this.#set(request);
-  }
-
-  #set(request: Request): void {
-    if (this.canMove || this.settings.size <= limits.settings) this.settings.apply(argsOf(request));
-  }
-
-  #queue(request: Request): void {
-    // A cursor inside an EXEC reply is not tagged with its server, so its use on another server could not be detected.
-    this.#isTiedToServer ||= request.command.kind === 'scan';
-    this.#transactionBytes += request.to - request.from;
-    if (!this.isStrict) this.#transaction?.push(request);
-    else if (this.canMove) this.#transaction?.push(detach(request));
-    else if (request.command.kind !== 'data') this.#isTiedToServer = true;
-  }
-
-  #endTransaction(hasRun: boolean, server: string, errors?: readonly boolean[]): void {
-    const queued = this.#transaction;
-    if (!queued) return;
-    this.#transaction = undefined;
-    this.#transactionBytes = 0;
-    this.isWatching = false;
-    this.#caching = undefined;
-    for (const [index, request] of queued.slice(1).entries()) {
-      if (hasRun && !errors?.[index]) this.succeeded(request, server);
-      else this.scriptFailed(request, '');
-    }
-  }
-
-  #reset(): void {
-    this.settings.clear();
-    this.subscriptions.clear();
-    this.isWatching = this.isMonitoring = this.sharesCredentials = false;
-  }
-
-  /** `EVAL text …`, `EVALSHA digest …` or `SCRIPT LOAD text` */
-  #recordScript(request: Request, server: string): void {
-    const { name } = request.command;
-    const [, first = '', second] = argsOf(request, name === 'script' ? 3 : 2);
-    if (name.startsWith('evalsha')) {
-      const script = this.scripts.get(first);
-      if (script) this.scripts.touch(Object.assign(script, { server }));
-      else this.#isTiedToServer = true;
-    } else if (name !== 'script') this.scripts.add(first, server);
-    else if (second !== undefined && first.toLowerCase() === 'load') this.scripts.add(second, server);
-  }
+function afterSetting(session: Session, request: Request): Session {
+  if (session.isStrict && session.settings.entries.length > limits.settings) return session;
+  const settings = withSetting(session.settings, argsOf(request));
+  return settings === session.settings ? session : { ...session, settings };
 }

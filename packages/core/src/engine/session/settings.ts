@@ -1,66 +1,84 @@
 import type { Args } from '../protocol/request.ts';
 
-/** These are restored first, in this order. The others follow in the order in which they were set. */
-const first = ['auth', 'hello', 'select'];
+/** A command that changed the connection, and the key of what it changed. */
+type Entry = readonly [key: string, command: Args];
+
+/** The user, protocol, database, name and modes of a connection, each as the command that set it. */
+export interface Settings {
+  /** In their original order, because a later user may lack the permissions of an earlier one. */
+  readonly entries: readonly Entry[];
+  /** The last `AUTH`. */
+  readonly auth: Args | undefined;
+  readonly isResp3: boolean;
+  /** Whether the client uses client-side caching. */
+  readonly isTracking: boolean;
+}
+
+export const noSettings: Settings = settingsFrom([]);
 
 const clientSettings = new Set(['setname', 'tracking', 'no-evict', 'no-touch', 'import-source']);
 
-/** The user, protocol, database, name and modes of a connection, each as the command that sets it. */
-export class Settings {
-  /** Incremented whenever a setting changes. */
-  version = 0;
-  /** Whether the client uses client-side caching. */
-  isTracking = false;
-  readonly #commands = new Map<string, Args>();
-
-  get size(): number {
-    return this.#commands.size;
-  }
-
-  get isResp3(): boolean {
-    return this.#commands.get('hello')?.[1] === '3';
-  }
-
-  get name(): string | undefined {
-    return this.#commands.get('setname')?.[2];
-  }
-
-  get auth(): Args | undefined {
-    return this.#commands.get('auth');
-  }
-
-  /** Applies a command that the server has run. Ignores commands that set nothing. */
-  apply(args: Args): void {
-    for (const [key, command] of settingsOf(args)) {
-      if (key.startsWith('tracking')) this.#setTracking(command[2]?.toLowerCase() === 'on');
-      this.#commands.delete(key);
-      this.#commands.set(key, command);
-      this.version++;
-    }
-  }
-
-  clear(): void {
-    this.#commands.clear();
-    this.isTracking = false;
-    this.version++;
-  }
-
-  /** The commands that restore the settings on a new connection. */
-  toCommands(): Args[] {
-    const keys = [...first, ...[...this.#commands.keys()].filter((key) => !first.includes(key))];
-    const commands = keys.map((key) => this.#commands.get(key)).filter((command) => command !== undefined);
-    // The client ID after REDIRECT belongs to the old server.
-    return commands.filter((command) => !/^client,tracking,.*\bredirect,/i.test(command.join()));
-  }
-
-  #setTracking(isOn: boolean): void {
-    this.isTracking = isOn;
-    if (!isOn)
-      for (const key of this.#commands.keys()) if (key.startsWith('tracking')) this.#commands.delete(key);
-  }
+/** Applies a command that the server has run. Returns `settings` itself if the command sets nothing. */
+export function withSetting(settings: Settings, args: Args): Settings {
+  const changes = entriesOf(args);
+  return changes.length === 0 ? settings : settingsFrom(changes.reduce(withEntry, settings.entries));
 }
 
-function settingsOf(args: Args): [key: string, command: Args][] {
+/** Replaces every `AUTH` by `auth`, which comes first. */
+export function withOnlyAuth({ entries }: Settings, auth: Args): Settings {
+  return settingsFrom([['auth', auth], ...entries.filter(([key]) => key !== 'auth')]);
+}
+
+/** The command that set `key`, such as `setname`. */
+export function settingOf(entries: readonly Entry[], key: string): Args | undefined {
+  return entries.findLast(([other]) => other === key)?.[1];
+}
+
+export function userOf(auth: Args | undefined): string {
+  return (auth?.length === 3 ? auth[1] : undefined) ?? 'default';
+}
+
+/** The commands that restore the settings on a new connection. */
+export function settingCommands({ entries }: Settings): Args[] {
+  // The client ID after REDIRECT belongs to the old server.
+  return entries
+    .map(([, command]) => command)
+    .filter((args) => !/^client,tracking,.*\bredirect,/i.test(args.join()));
+}
+
+function settingsFrom(entries: readonly Entry[]): Settings {
+  return {
+    entries,
+    auth: settingOf(entries, 'auth'),
+    isResp3: settingOf(entries, 'hello')?.[1] === '3',
+    isTracking: entries.some(turnsTrackingOn),
+  };
+}
+
+function turnsTrackingOn([key, command]: Entry): boolean {
+  return key.startsWith('tracking') && command[2]?.toLowerCase() === 'on';
+}
+
+function withEntry(entries: readonly Entry[], entry: Entry): readonly Entry[] {
+  const [key] = entry;
+  if (key === 'auth') return withAuth(entries, entry);
+  const endsTracking = key === 'tracking' && !turnsTrackingOn(entry);
+  const others = entries.filter(([other]) => (endsTracking ? !other.startsWith(key) : other !== key));
+  return withoutUnusedAuth([...others, entry]);
+}
+
+/** A new password for the current user replaces the old one, which may stop working. */
+function withAuth(entries: readonly Entry[], entry: Entry): readonly Entry[] {
+  const last = entries.findLastIndex(([key]) => key === 'auth');
+  const isSameUser = last !== -1 && userOf(entries[last]?.[1]) === userOf(entry[1]);
+  return isSameUser ? entries.with(last, entry) : withoutUnusedAuth([...entries, entry]);
+}
+
+function withoutUnusedAuth(entries: readonly Entry[]): readonly Entry[] {
+  return entries.filter(([key], at) => key !== 'auth' || entries[at + 1]?.[0] !== 'auth');
+}
+
+function entriesOf(args: Args): Entry[] {
   const [name = '', subcommand = '', subject = ''] = args.slice(0, 3).map((arg) => arg.toLowerCase());
   switch (name) {
     case 'auth':
@@ -84,14 +102,15 @@ function settingsOf(args: Args): [key: string, command: Args][] {
   }
 }
 
-/** Splits `HELLO 3 AUTH user password SETNAME name` into separate `HELLO`, `AUTH` and `CLIENT SETNAME` commands. */
-function splitHello([, protocol = '', ...options]: Args): [string, Args][] {
-  const settings: [string, Args][] = [['hello', ['HELLO', protocol]]];
+/** Splits `HELLO 3 AUTH user password SETNAME name` into `AUTH`, `HELLO` and `CLIENT SETNAME`, in that order. */
+function splitHello([, protocol = '', ...options]: Args): Entry[] {
+  const entries: Entry[] = [['hello', ['HELLO', protocol]]];
   for (let at = 0; at < options.length;) {
     const isAuth = options[at]?.toLowerCase() === 'auth';
     const values = options.slice(at + 1, at + (isAuth ? 3 : 2));
-    settings.push(isAuth ? ['auth', ['AUTH', ...values]] : ['setname', ['CLIENT', 'SETNAME', ...values]]);
+    if (isAuth) entries.unshift(['auth', ['AUTH', ...values]]);
+    else entries.push(['setname', ['CLIENT', 'SETNAME', ...values]]);
     at += 1 + values.length;
   }
-  return settings;
+  return entries;
 }

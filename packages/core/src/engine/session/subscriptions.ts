@@ -1,49 +1,70 @@
 import type { Args } from '../protocol/request.ts';
 
 /** The channels, patterns and shard channels of a connection. */
-export class Subscriptions {
-  /** The total length of all channel names and patterns. */
-  bytes = 0;
-  #size = 0;
-  /** Keyed by `SUBSCRIBE`, `PSUBSCRIBE` or `SSUBSCRIBE`. */
-  readonly #names = new Map<string, Set<string>>();
+export interface Subscriptions {
+  readonly size: number;
+  /** The total length of all names. */
+  readonly bytes: number;
+  /** The names, split by their type and a hash, so that a change copies only a few of them. */
+  readonly buckets: ReadonlyMap<number, ReadonlySet<string>>;
+}
 
-  get isEmpty(): boolean {
-    return this.#size === 0;
-  }
+export const noSubscriptions: Subscriptions = { size: 0, bytes: 0, buckets: new Map() };
 
-  /** How many confirmations a command gets: one per channel, and at least one. */
-  confirmations([command = '', ...channels]: Args): number {
-    return Math.max(1, channels.length || this.#namesFor(command).size);
-  }
+const types = ['SUBSCRIBE', 'PSUBSCRIBE', 'SSUBSCRIBE'];
+const bucketsPerType = 128;
 
-  /** Applies a command that the server has confirmed. */
-  apply([command = '', ...channels]: Args): void {
-    const names = this.#namesFor(command);
-    const subscribes = !/un/i.test(command);
-    for (const channel of channels.length > 0 ? channels : [...names]) {
-      if (names.has(channel) === subscribes) continue;
-      if (subscribes) names.add(channel);
-      else names.delete(channel);
-      this.#size += subscribes ? 1 : -1;
-      this.bytes += subscribes ? channel.length : -channel.length;
-    }
+/** Applies a command such as `SUBSCRIBE` or `PUNSUBSCRIBE`. */
+export function withSubscription(
+  subscriptions: Subscriptions,
+  [command = '', ...names]: Args,
+): Subscriptions {
+  const type = typeOf(command);
+  const subscribes = !/un/i.test(command);
+  const copies = new Map<number, Set<string>>();
+  let { size, bytes } = subscriptions;
+  for (const name of names.length > 0 || subscribes ? names : namesOf(subscriptions, type)) {
+    const key = bucketOf(type, name);
+    const bucket = copies.get(key) ?? new Set(subscriptions.buckets.get(key));
+    copies.set(key, bucket);
+    if (bucket.has(name) === subscribes) continue;
+    bucket[subscribes ? 'add' : 'delete'](name);
+    size += subscribes ? 1 : -1;
+    bytes += subscribes ? name.length : -name.length;
   }
+  return size === 0
+    ? noSubscriptions
+    : { size, bytes, buckets: new Map([...subscriptions.buckets, ...copies]) };
+}
 
-  clear(): void {
-    this.#names.clear();
-    this.bytes = this.#size = 0;
-  }
+/** How many confirmations a command gets: one per name, and at least one. */
+export function confirmationsOf(subscriptions: Subscriptions, [command = '', ...names]: Args): number {
+  return Math.max(1, names.length || namesOf(subscriptions, typeOf(command)).length);
+}
 
-  /** The commands that restore the subscriptions on a new connection. */
-  toCommands(): Args[] {
-    return [...this.#names].filter(([, { size }]) => size > 0).map(([command, names]) => [command, ...names]);
-  }
+export function hasChannel({ buckets }: Subscriptions, name: string): boolean {
+  return buckets.get(bucketOf(0, name))?.has(name) === true;
+}
 
-  #namesFor(command: string): Set<string> {
-    const subscribe = command.toUpperCase().replace('UN', '');
-    const names = this.#names.get(subscribe) ?? new Set();
-    this.#names.set(subscribe, names);
-    return names;
-  }
+/** The commands that restore the subscriptions on a new connection. */
+export function subscriptionCommands(subscriptions: Subscriptions): Args[] {
+  return types
+    .map((command, type) => [command, ...namesOf(subscriptions, type)])
+    .filter(({ length }) => length > 1);
+}
+
+function typeOf(command: string): number {
+  return types.indexOf(command.toUpperCase().replace('UN', ''));
+}
+
+function namesOf({ buckets }: Subscriptions, type: number): string[] {
+  return [...buckets].flatMap(([key, names]) =>
+    Math.floor(key / bucketsPerType) === type ? [...names] : [],
+  );
+}
+
+function bucketOf(type: number, name: string): number {
+  let hash = 0;
+  for (let at = 0; at < name.length; at++) hash = (hash * 31 + name.charCodeAt(at)) % bucketsPerType;
+  return type * bucketsPerType + hash;
 }

@@ -1,15 +1,15 @@
 import { argsOf, type Request } from '../protocol/request.ts';
 
-const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
-
 /**
  * Keeps `WAIT` and `WAITAOF` from confirming a write that may have been lost with an earlier connection. The new master
  * knows nothing of that write, and would confirm it regardless.
  */
 export class UnconfirmedWrites {
-  #exist = false;
   /** Whether the client's latest write may have been lost, and no `WAIT` has reported that yet. */
-  #isLatestLost = false;
+  isLatestLost = false;
+  #exist = false;
+  /** The commands that were pending when the writes before them were lost. */
+  readonly #failedWaits = new WeakSet<Request>();
 
   /** Records that a write was acknowledged to the client. */
   acknowledged(): void {
@@ -24,29 +24,23 @@ export class UnconfirmedWrites {
       this.#exist = false;
   }
 
-  /** Records that acknowledged writes may have been lost, and fails each queued `WAIT` that would cover one. */
-  lost(queued: readonly Request[] = [], inTransaction: boolean = false): void {
-    let isOpen = inTransaction;
+  /** Records that acknowledged writes may have been lost. Each queued `WAIT` that would cover one will fail. */
+  lost(queued: readonly Request[] = []): void {
     let isLost = this.#exist;
-    this.#isLatestLost ||= isLost;
+    this.isLatestLost ||= isLost;
     for (const request of queued) {
       const { kind, effect } = request.command;
-      if (kind === 'multi') isOpen = true;
-      if (kind === 'exec' || kind === 'discard' || kind === 'reset') isOpen = false;
       isLost ||= effect === 'write' && request.retry?.reply !== undefined;
-      if (kind === 'wait' && isLost && !isOpen) fail(request);
+      if (kind === 'wait' && isLost) this.#failedWaits.add(request);
     }
   }
 
-  /** To be called for each request that is sent outside a transaction. Fails a `WAIT` for a lost write. */
-  sending(request: Request): void {
-    if (!this.#isLatestLost) return;
+  /** To be called for each request that is sent outside a transaction. Returns whether it is a `WAIT` that must fail. */
+  sending(request: Request): boolean {
     const { kind, effect } = request.command;
-    if (kind === 'wait') fail(request);
-    this.#isLatestLost = kind !== 'wait' && effect !== 'write';
+    const mustFail = kind === 'wait' && (this.isLatestLost || this.#failedWaits.has(request));
+    if (mustFail) this.#failedWaits.add(request);
+    if (kind === 'wait' || effect === 'write') this.isLatestLost = false;
+    return mustFail;
   }
-}
-
-function fail(wait: Request): void {
-  wait.retry = { firstSentAt: 0, reply: noReplicas[wait.command.name === 'waitaof' ? 'waitaof' : 'wait'] };
 }

@@ -1,17 +1,23 @@
-import type { RecentWrites } from '../connection/recent-writes.ts';
-import type { SwitchmasterError } from '../errors.ts';
+import { now } from '../clock.ts';
+import { RecentWrites } from '../connection/recent-writes.ts';
+import type { EngineOptions } from '../engine/state.ts';
+import { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
+import { parseReplicaSelector } from '../options/client.ts';
 import {
   parseDurable,
   parseReadReplicas,
   parseRole,
   type DurableOptions,
-  type ParsedDurable,
   type ReadReplicasOptions,
 } from '../options/client.ts';
+import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
-import { duration, oneOf } from '../validate.ts';
-import type { CurrentCredentials } from './recovery/replay.ts';
+import { duration, flag, invalid, kindOf, knownKeys, oneOf, show } from '../validate.ts';
+import type { Credentials } from '../wire/credentials.ts';
+
+/** Returns the credentials that the client would use for a new connection. */
+export type CurrentCredentials = () => Credentials | undefined | Promise<Credentials | undefined>;
 
 /** Options of {@link createFailoverStream}. */
 export interface FailoverStreamOptions {
@@ -19,6 +25,8 @@ export interface FailoverStreamOptions {
   readonly role?: 'master' | 'replica' | undefined;
   /** Which replica to read from. Default: the resolver's `prefer`. */
   readonly prefer?: ReplicaSelector | undefined;
+  /** The database to select. Default: that of the resolver's URL, or 0. */
+  readonly database?: number | undefined;
   /**
    * What happens to a write whose outcome is unknown. Default: `'reject'`.
    *
@@ -64,6 +72,13 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
    * Default: `true`.
    */
   readonly shareCredentials?: boolean | undefined;
+  /** Calls `credentials` for each new connection, and uses the result even if it names another user. */
+  readonly replacesUser?: boolean | undefined;
+  /**
+   * With `inFlight: 'resend'`: whether a command that may have run is resent. If not, it gets an `IN_DOUBT` error. The
+   * name is in lowercase.
+   */
+  readonly isResendable?: ((commandName: string) => boolean) | undefined;
   /**
    * For a library that reconnects by itself: the closed stream that this one replaces. The connection keeps its name,
    * and `readReplicas` and `WAIT` take the earlier writes into account.
@@ -84,26 +99,67 @@ export interface AdapterStreamOptions extends FailoverStreamOptions {
   readonly scheduleDial?: ((dial: () => Promise<void>, isSubscriber: boolean) => Promise<void>) | undefined;
 }
 
-export interface EngineOptions extends Omit<AdapterStreamOptions, 'durable' | 'previous'> {
-  readonly role: 'master' | 'replica';
-  readonly inFlight: 'reject' | 'resend' | 'close';
-  readonly durable: ParsedDurable | undefined;
-  /** Set for `readReplicas`. */
-  readonly afterWriteMs: number | undefined;
-}
+const optionNames = Object.keys({
+  role: 0,
+  prefer: 0,
+  database: 0,
+  inFlight: 0,
+  reconnect: 0,
+  masterTimeoutMs: 0,
+  durable: 0,
+  readReplicas: 0,
+  credentials: 0,
+  connectTimeoutMs: 0,
+  failFast: 0,
+  onWaiting: 0,
+  recentWrites: 0,
+  replicaCommands: 0,
+  shareCredentials: 0,
+  replacesUser: 0,
+  isResendable: 0,
+  previous: 0,
+  blockingGraceMs: 0,
+  waiting: 0,
+  onSent: 0,
+  onReceived: 0,
+  scheduleDial: 0,
+} satisfies Record<keyof AdapterStreamOptions, 0>);
 
-/** @throws SwitchmasterError `INVALID_OPTION`. */
-export function parseStreamOptions(options: AdapterStreamOptions): EngineOptions {
+/**
+ * `earlierWrites` are those of the stream that this one replaces.
+ *
+ * @throws SwitchmasterError `INVALID_OPTION`.
+ */
+export function parseStreamOptions(
+  resolver: Resolver,
+  options: AdapterStreamOptions,
+  earlierWrites: RecentWrites | undefined,
+): EngineOptions {
+  if (typeof (resolver as Partial<Resolver> | undefined)?.connect !== 'function')
+    throw new SwitchmasterError(
+      'INVALID_OPTION',
+      `createFailoverStream() expects a resolver from createResolver(), got ${kindOf(resolver)}`,
+    );
+  knownKeys(options, 'createFailoverStream()', optionNames);
   const { previous: _, ...own } = options;
-  const { durable, readReplicas, masterTimeoutMs } = options;
+  const { durable, readReplicas, masterTimeoutMs, database = resolver.database ?? 0 } = options;
+  if (!Number.isInteger(database) || database < 0)
+    throw invalid('database', 'a database number', show(database));
+  parseReplicaSelector(options.prefer);
   const role = parseRole(options.role);
+  const afterWriteMs = readReplicas ? parseReadReplicas(readReplicas, role) : undefined;
   return {
     ...own,
     role,
+    database,
     inFlight: oneOf(options.inFlight, 'inFlight', ['reject', 'resend', 'close']),
+    reconnect: flag(options.reconnect, 'reconnect', false),
     masterTimeoutMs:
       masterTimeoutMs === undefined ? undefined : duration(masterTimeoutMs, 'masterTimeoutMs', 0),
     durable: durable && parseDurable(durable, role),
-    afterWriteMs: readReplicas ? parseReadReplicas(readReplicas, role) : undefined,
+    recentWrites:
+      afterWriteMs === undefined
+        ? undefined
+        : (options.recentWrites ?? earlierWrites ?? new RecentWrites(afterWriteMs, now)),
   };
 }

@@ -1,9 +1,23 @@
+import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { NodeAddress } from '../address.ts';
 
+/** The announced address of a server. Called like `socket.address()`, it returns the local address of the connection. */
+export type StreamAddress = NodeAddress & (() => AddressInfo);
+
+/** The members that a failover stream shares with `net.Socket`. The addresses are those of the current or last server. */
+type SocketMembers = Pick<
+  Socket,
+  'bytesRead' | 'bytesWritten' | 'connecting' | 'readyState' | 'destroySoon'
+> & {
+  readonly [Name in 'timeout' | 'localAddress' | 'localPort' | 'localFamily' | 'remoteFamily']:
+    | Socket[Name]
+    | undefined;
+};
+
 /**
  * A connection to whichever server is the master: write RESP commands to it, and read the replies. It emits these events
- * besides those of a `Duplex`:
+ * besides those of a `net.Socket`:
  *
  * - `connect`: the first server was reached. Commands may be written before that.
  * - `hold`: new commands are queued until a server is available.
@@ -15,22 +29,24 @@ import type { NodeAddress } from '../address.ts';
  * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking write, such
  * as `BLPOP`.
  */
-export interface FailoverStream extends Duplex {
+export interface FailoverStream extends Duplex, SocketMembers {
   /** Whether new commands would wait for a server. */
   readonly isHeld: boolean;
-  /** The announced address of the current or last server. */
-  readonly address: NodeAddress | undefined;
+  /** The current or last server. `undefined` until `connect`. */
+  readonly address: StreamAddress | undefined;
   readonly remoteAddress: string | undefined;
   readonly remotePort: number | undefined;
   /** Whether the connection uses TLS. */
   readonly encrypted: boolean;
-  /** How many commands have no reply yet. */
+  /** How many commands have no reply yet. On a socket, this member has another meaning. */
   readonly pending: number;
   /**
    * How many of the most recently written commands are known not to have run. After `close`, they can safely be resent
    * on another stream.
    */
   readonly unsent: number;
+  /** Like {@link unsent}, but without the commands that a server may have received, such as reads in flight. */
+  readonly neverSent: number;
   /** The size of the commands that no server has received. */
   readonly queuedBytes: number;
   /** The size of the replies that were received from a server, but not read from the stream. */
@@ -45,18 +61,10 @@ export interface FailoverStream extends Duplex {
   unref(): this;
   /** As for a socket. */
   setKeepAlive(enable?: boolean, initialDelay?: number): this;
+  /** As for a socket. */
+  setTimeout(timeoutMs: number, callback?: () => void): this;
+  /** Like `destroy()`. */
+  resetAndDestroy(): this;
   /** Does nothing: connections never use Nagle's algorithm. */
-  setNoDelay(): this;
-}
-
-/** The callbacks through which the engine reports to its stream. */
-export interface EngineClient {
-  onData(bytes: Buffer): void;
-  onConnect(address: NodeAddress | undefined, hasMoved: boolean): void;
-  /** Called when the server connection is lost but the stream stays open. */
-  onDisconnect(error: Error): void;
-  /** Called at the end of each processing step. */
-  onAdvanced(): void;
-  /** `isLoss` is true if an established connection was lost, and false if connecting failed. */
-  onClose(error: Error | undefined, isLoss: boolean): void;
+  setNoDelay(noDelay?: boolean): this;
 }

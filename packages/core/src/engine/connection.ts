@@ -1,0 +1,130 @@
+import type { NodeAddress } from '../address.ts';
+import type { ScanCursors } from '../connection/scan-cursors.ts';
+import type { History } from '../topology/replication.ts';
+import type { Credentials } from '../wire/credentials.ts';
+import type { Exchange } from './exchange.ts';
+import { ReplyReader } from './receiving/reply-reader.ts';
+import { FlowControl } from './sending/flow-control.ts';
+import { createSession } from './session/session.ts';
+
+/** How to open a connection. */
+export interface Dial {
+  readonly role: 'master' | 'replica';
+  readonly failFast: boolean;
+  readonly timeoutMs: number | undefined;
+  readonly delayMs: number;
+  /**
+   * What becomes of the resolver's credentials. `keep`: the client may use them. `reset`: they are dropped with
+   * `RESET`. `none`: the connection must never have had them.
+   */
+  readonly login: 'keep' | 'reset' | 'none';
+  /** Whether the client's current credentials are needed: to replace its user, or to renew a refused password. */
+  readonly credentials: 'replace' | 'renew' | undefined;
+  readonly isSubscriber: boolean;
+}
+
+/** The server at the other end of an open connection. */
+export interface Peer {
+  /** As the sentinels announce it. */
+  readonly address: NodeAddress | undefined;
+  /** The IP address and port. */
+  readonly server: string;
+  readonly cursors: ScanCursors;
+  /** Whether the resolver has sent its password on this connection. */
+  readonly isAuthenticated: boolean;
+}
+
+/** One connection to one server, from the dial until the engine closes it. */
+export interface Connection {
+  readonly dial: Dial;
+  /** `ended`: closed after the server had ended its side. `lost`: closed in any other way. */
+  status: 'dialing' | 'aborting' | 'failed' | 'aborted' | 'open' | 'half-closed' | 'ended' | 'lost';
+  /** What the resolver has said last. `moved` is final: the connection stays open only for its last replies. */
+  traffic: 'flowing' | 'held' | 'moved';
+  /** Why the dial failed, or why the connection was lost. */
+  error: Error | undefined;
+  peer: Peer | undefined;
+  credentials: Credentials | undefined;
+  readonly reader: ReplyReader;
+  readonly flow: FlowControl;
+  /** Replies that were read by this time were sent before any promotion. */
+  safeThrough: number;
+  lastReadAt: number;
+  /** Like `lastReadAt`, but messages do not count while a command is blocked, because they can arrive indefinitely. */
+  progressAt: number;
+  /** The replication offset after the client's last command. */
+  finalOffset: History | undefined;
+  /** The last durable write that was sent. */
+  lastDurable: Exchange['durable'];
+  /** What has happened on this connection, and what the engine therefore need not send again. */
+  readonly notes: Set<Note>;
+}
+
+export type Note =
+  | `denied ${'info' | 'publish' | 'xrevrange'}`
+  | `looked up ${string}`
+  | `loaded ${string}`
+  | 'flushed scripts'
+  | 'has written'
+  | 'wait covers earlier writes'
+  | 'requires auth'
+  | 'lacked replicas'
+  | 'abandoned';
+
+const blank = createSession({ sharesCredentials: true, isStrict: false });
+
+export function createConnection(dial: Dial): Connection {
+  return {
+    dial,
+    status: 'dialing',
+    traffic: 'flowing',
+    error: undefined,
+    peer: undefined,
+    credentials: undefined,
+    reader: new ReplyReader(blank),
+    flow: new FlowControl(),
+    safeThrough: -Infinity,
+    lastReadAt: -Infinity,
+    progressAt: -Infinity,
+    finalOffset: undefined,
+    lastDurable: undefined,
+    notes: new Set(),
+  };
+}
+
+export function isDialing({ status }: Connection): boolean {
+  return status === 'dialing' || status === 'aborting';
+}
+
+export function isClosed({ status }: Connection): boolean {
+  return status === 'ended' || status === 'lost';
+}
+
+/** Whether the connection must be replaced. */
+export function hasEnded(connection: Connection): boolean {
+  return connection.traffic === 'moved' || isClosed(connection);
+}
+
+export function isIdle({ reader }: Connection): boolean {
+  return reader.inFlight.length === 0;
+}
+
+/** Whether the client has received everything that it can expect from the connection. */
+export function isDrained(connection: Connection | undefined): boolean {
+  return !connection || (isIdle(connection) && connection.reader.messages.length === 0);
+}
+
+/** Whether the oldest command in flight is a blocking command of the client that has no reply yet. */
+export function isBlocked({ reader }: Connection): boolean {
+  const next = reader.inFlight.peek();
+  return next !== undefined && next.sent.command.isBlocking && !next.onReply && !next.reply;
+}
+
+export function receive(connection: Connection, bytes: Buffer, now: number, unreadMs: () => number): void {
+  const { reader, flow } = connection;
+  const first = reader.inFlight.peek();
+  reader.read(bytes, now);
+  connection.lastReadAt = now;
+  if (first?.reply ?? first?.onReply) connection.progressAt = now;
+  flow.received(reader.answered, now, first, unreadMs);
+}

@@ -1,0 +1,63 @@
+import { createConnection, type Connection, type Dial } from './connection.ts';
+import type { ClientEffect } from './events.ts';
+import type { Engine } from './state.ts';
+
+/** Tells the client something, after the replies that precede it. */
+export function notify(e: Engine, effect: ClientEffect): void {
+  flushOutput(e);
+  e.effects.push(effect);
+}
+
+export function flushOutput(e: Engine): void {
+  if (!e.output.isEmpty) e.effects.push({ type: 'deliver', chunks: e.output.take() });
+}
+
+/** Opens a connection for the current session. */
+export function dial(
+  e: Engine,
+  options: Pick<Dial, 'role' | 'failFast' | 'timeoutMs'> & Partial<Dial>,
+): Connection {
+  const { sharesCredentials, settings, subscriptions } = e.session;
+  const connection = createConnection({
+    delayMs: 0,
+    login: sharesCredentials ? 'keep' : 'reset',
+    credentials: e.options.replacesUser && settings.auth ? 'replace' : undefined,
+    isSubscriber: subscriptions.size > 0,
+    ...options,
+  });
+  e.effects.push({ type: 'dial', connection });
+  return connection;
+}
+
+export function halfClose(e: Engine, connection: Connection): void {
+  if (connection.status !== 'open') return;
+  connection.status = 'half-closed';
+  e.effects.push({ type: 'half-close', connection });
+}
+
+export function closeConnection(e: Engine, connection: Connection | undefined): void {
+  if (connection) e.effects.push({ type: 'close-connection', connection });
+}
+
+/** Closes the stream. The driver closes all its connections. */
+export function close(e: Engine, error?: Error, isLoss: boolean = false): void {
+  e.state = { kind: 'closed' };
+  e.wakeAt = Infinity;
+  e.reads?.writes?.done();
+  if (e.reads) e.reads.state = { kind: 'none', retryAt: Infinity };
+  notify(e, { type: 'close', error, isLoss });
+}
+
+/** Whether `at` has come. If not, there will be a step then. */
+export function isDue(e: Engine, at: number): boolean {
+  if (e.now < at) e.wakeAt = Math.min(e.wakeAt, at);
+  return e.now >= at;
+}
+
+/** Whether everything that had arrived by `at` has been read. If not, there will be a step when it has. */
+export function hasReadThrough(e: Engine, at: number): boolean {
+  if (!isDue(e, at)) return false;
+  if (e.facts.polledThrough() >= at) return true;
+  e.effects.push({ type: 'poll' });
+  return false;
+}

@@ -1,0 +1,104 @@
+import type { NodeAddress } from '../address.ts';
+import type { SwitchmasterError } from '../errors.ts';
+import type { Credentials } from '../wire/credentials.ts';
+import type { Connection, Peer } from './connection.ts';
+import type { Batch } from './exchange.ts';
+
+/** What can happen to an engine. */
+export type Event =
+  /** The client has written commands. Only sends them: nothing reaches the client while it is still in `write()`. */
+  | { readonly type: 'flush' }
+  /** The client has half-closed the stream. */
+  | { readonly type: 'end' }
+  | { readonly type: 'destroy' }
+  /** One of the {@link Facts} may have changed. */
+  | { readonly type: 'wake' }
+  | { readonly type: 'timer' }
+  | {
+      readonly type: 'connected';
+      readonly connection: Connection;
+      readonly peer: Peer;
+      readonly credentials: Credentials | undefined;
+    }
+  | { readonly type: 'dial-failed'; readonly connection: Connection; readonly error: Error }
+  | { readonly type: 'data'; readonly connection: Connection; readonly bytes: Buffer }
+  /** `isOrderly`: the server has ended its side, so everything that it sent has been read. */
+  | {
+      readonly type: 'closed';
+      readonly connection: Connection;
+      readonly error: Error | undefined;
+      readonly isOrderly: boolean;
+    }
+  | { readonly type: 'hold' | 'release' | 'move'; readonly connection: Connection };
+
+/** What an engine asks its driver to do with sockets, timers and the resolver. */
+export type ServerEffect =
+  /** Answered by `connected` or `dial-failed`. */
+  | { readonly type: 'dial'; readonly connection: Connection }
+  /** Answered by `dial-failed`, with the reason why no server is available. */
+  | { readonly type: 'abort-dial'; readonly connection: Connection; readonly error: Error }
+  /** `commands` counts only the client's. */
+  | {
+      readonly type: 'write';
+      readonly connection: Connection;
+      readonly chunks: readonly Buffer[];
+      readonly batch: Batch;
+      readonly commands: number;
+    }
+  | { readonly type: 'half-close' | 'close-connection'; readonly connection: Connection }
+  | { readonly type: 'suspect'; readonly connection: Connection; readonly error: Error | undefined }
+  /** Answered by `flush`, once the earlier writes have been made. */
+  | { readonly type: 'continue' }
+  /** Answered by `wake`, after the next I/O poll. */
+  | { readonly type: 'poll' }
+  /** Replaces the earlier timer. Answered by `timer`, unless `at` is `Infinity`. */
+  | { readonly type: 'set-timer'; readonly at: number };
+
+/** What the client learns. */
+export type ClientEffect =
+  | { readonly type: 'deliver'; readonly chunks: readonly Buffer[] }
+  /** Answered by `wake`. Queued commands wait until then, so the client may still withdraw them by closing. */
+  | {
+      readonly type: 'ready';
+      readonly connection: Connection;
+      readonly address: NodeAddress | undefined;
+      readonly hasMoved: boolean;
+    }
+  /** The connection was lost, but the stream stays open. */
+  | { readonly type: 'disconnect'; readonly error: Error }
+  /** `isLoss` is true if an established connection ended, and false if connecting failed. */
+  | { readonly type: 'close'; readonly error: Error | undefined; readonly isLoss: boolean };
+
+export type Effect = ServerEffect | ClientEffect;
+
+/** The failovers that a resolver has reported. */
+export interface Moves {
+  readonly total: number;
+  /** Those after which the new master may lack a write that was acknowledged. */
+  readonly lossy: number;
+  /** Whether the sentinels had marked the old master of the last one as down. */
+  readonly wasMasterDown: boolean;
+}
+
+/** What an engine can look up about the deployment and the event loop. */
+export interface Facts {
+  /** Everything that had arrived on any socket by this time has been read. */
+  polledThrough(): number;
+  /** Until this time, no promotion can have happened without the resolver knowing. */
+  knownThrough(): number;
+  /** The earliest time of the promotion for which traffic is held, or `Infinity`. */
+  safeUntil(): number;
+  isPromotionExpected(): boolean;
+  readonly msSinceLastPoll: () => number;
+  /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */
+  mayWrite(connection: Connection): boolean;
+  moves(): Moves;
+  /** Whether Sentinel may be closing the client connections of replicas, as it does in a failover. */
+  isReconfiguring(): boolean;
+  topology(): {
+    readonly lacksReplicas?: boolean | undefined;
+    readonly promotableReplicas?: number | undefined;
+  };
+  /** Why there is no master. */
+  diagnose(): SwitchmasterError | undefined;
+}

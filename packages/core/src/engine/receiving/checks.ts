@@ -1,0 +1,39 @@
+import { classifyServerError, isUnavailable } from '../../commands/server-errors.ts';
+import type { Connection } from '../connection.ts';
+import { errorOf, type Exchange } from '../exchange.ts';
+import { canMove } from '../session/session.ts';
+import { replicaConnection, type Engine } from '../state.ts';
+
+/** The reply check: whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
+export function isSafe(e: Engine, connection: Connection, readAt: number): boolean {
+  if (readAt <= connection.safeThrough || connection.dial.role === 'replica') return true;
+  if (connection.traffic === 'moved') return false;
+  const knownThrough = e.facts.knownThrough();
+  connection.safeThrough = Math.max(
+    connection.safeThrough,
+    Math.min(readAt, knownThrough, e.facts.safeUntil()),
+  );
+  if (readAt > knownThrough) e.effects.push({ type: 'poll' });
+  return readAt <= connection.safeThrough;
+}
+
+/** Whether the server has refused a command that may succeed on another connection. The client must not see that error. */
+export function willResend(e: Engine, connection: Connection, exchange: Exchange): boolean {
+  const error = exchange.localReply ? undefined : errorOf(exchange);
+  const refusal = error === undefined ? undefined : classifyServerError(error);
+  if (error === undefined || refusal === undefined) return false;
+  if (connection === replicaConnection(e)) return isUnavailable(error);
+  if (!canMove(e.session) || connection.reader.predict().mode === 'passthrough') return false;
+  const isFirst = exchange.request.retry?.refusedBy !== exchange.batch.server;
+  if (connection.dial.role === 'replica') return isFirst && isUnavailable(error);
+  if (refusal === 'not-master') return isFirst;
+  // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
+  if (e.facts.topology().lacksReplicas) connection.notes.add('lacked replicas');
+  return connection.notes.has('lacked replicas');
+}
+
+/** Whether the resolver should check the server after this error. */
+export function isSuspicious({ dial }: Connection, error: string): boolean {
+  if (dial.role === 'replica') return isUnavailable(error);
+  return error.startsWith('READONLY') || classifyServerError(error) !== undefined;
+}

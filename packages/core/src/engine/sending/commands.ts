@@ -1,0 +1,111 @@
+import { learnCommand } from '../../commands/table.ts';
+import type { Connection } from '../connection.ts';
+import type { Exchange, Offsets } from '../exchange.ts';
+import { errorReply } from '../protocol/error-reply.ts';
+import { argsOf, createRequest, type Request } from '../protocol/request.ts';
+import { startsPassthrough } from '../session/session.ts';
+import type { Engine } from '../state.ts';
+import {
+  acceptsInternal,
+  addInternal,
+  addProbe,
+  beginBatch,
+  isDenied,
+  writeBatch,
+  type Draft,
+} from './batch.ts';
+import { addRewritten, addSubstitute, loadScriptsOf } from './rewrite.ts';
+import { addClientWait, addDurableWaits } from './waits.ts';
+
+/** While a promotion is expected, offsets are queried after this many commands, and after each script or transaction. */
+const commandsPerOffset = 16;
+/** Bounds the memory for a client that sends ever new command names. */
+const maxNotes = 200;
+
+/** Sends the client's requests as one batch, with the engine's own commands between them. */
+export function sendCommands(e: Engine, connection: Connection, requests: readonly Request[]): void {
+  const draft = beginBatch(e, connection);
+  const isMaster = connection.dial.role === 'master';
+  const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
+  const isUrgent = writes && e.facts.isPromotionExpected();
+  const recordsOffsets = isUrgent || (writes && connection.flow.shouldRecordOffsets(requests.length, e.now));
+  let offsets = recordsOffsets ? probe(draft, undefined) : undefined;
+  for (let at = 0; at < requests.length; at++) {
+    const request = requests[at] as Request;
+    const { kind } = request.command;
+    if (kind === 'multi') loadScriptsOf(draft, transactionAt(requests, at));
+    const exchange = addCommand(draft, request);
+    exchange.offsets = offsets;
+    if (draft.session.mode !== 'passthrough') exchange.sequence = e.sent++;
+    const endsRange =
+      isUrgent && (kind === 'script' || kind === 'exec' || (at + 1) % commandsPerOffset === 0);
+    if (recordsOffsets && (endsRange || at === requests.length - 1)) offsets = probe(draft, offsets);
+  }
+  if (writes) connection.notes.add('has written');
+  if (writes && e.options.durable) addDurableWaits(draft, e.options.durable);
+  writeBatch(draft, requests.length);
+}
+
+/** Ends a range of commands with a query for the offset, and returns the next range. If that is impossible, the range goes on. */
+function probe(draft: Draft, range: Offsets | undefined): Offsets {
+  const next: Offsets = { before: undefined, after: undefined };
+  const isAdded = addProbe(draft, (offset) => {
+    if (range) range.after = offset;
+    next.before = offset;
+  });
+  return isAdded ? next : (range ?? next);
+}
+
+function transactionAt(requests: readonly Request[], multi: number): readonly Request[] {
+  let end = multi + 1;
+  while (end < requests.length && !['exec', 'multi'].includes(requests[end]?.command.kind ?? '')) end++;
+  return requests.slice(multi + 1, end);
+}
+
+function addCommand(draft: Draft, request: Request): Exchange {
+  const { engine, session } = draft;
+  const { kind, name, isKnown } = request.command;
+  const coversLostWrite = !session.transaction && engine.unconfirmedWrites.sending(request);
+  if (request.retry?.reply) return addSubstitute(draft, request, request.retry.reply);
+  if (kind === 'wait' && !session.transaction) return addClientWait(draft, request, coversLostWrite);
+  if (engine.options.durable && kind !== 'invalid' && startsPassthrough(session, request))
+    return addSubstitute(draft, request, unsupported(name));
+  if (!isKnown) lookUp(draft, name);
+  return name === 'xread' ? addStreamRead(draft, request) : addRewritten(draft, request);
+}
+
+function lookUp(draft: Draft, name: string): void {
+  const { notes } = draft.connection;
+  if (!acceptsInternal(draft) || notes.has(`looked up ${name}`) || notes.size >= maxNotes) return;
+  notes.add(`looked up ${name}`);
+  addInternal(draft, ['COMMAND', 'INFO', name], (text) => learnCommand(name, text));
+}
+
+/**
+ * A blocking `XREAD` with the ID `$` would skip entries if it were resent as it is. The last ID of each such stream is
+ * therefore queried first.
+ */
+function addStreamRead(draft: Draft, request: Request): Exchange {
+  const { notes } = draft.connection;
+  const args = [...argsOf(request)];
+  const firstKey = args.findIndex((arg) => /^streams$/i.test(arg)) + 1;
+  const keys = (args.length - firstKey) / 2;
+  const blocks = args.slice(0, firstKey).some((arg) => /^block$/i.test(arg));
+  const mayQuery =
+    blocks && Number.isInteger(keys) && acceptsInternal(draft) && !notes.has('denied xrevrange');
+  if (!mayQuery) return addRewritten(draft, request);
+  for (let at = firstKey + keys; at < args.length; at++) {
+    if (args[at] !== '$') continue;
+    addInternal(draft, ['XREVRANGE', args[at - keys] ?? '', '+', '-', 'COUNT', '1'], (text) => {
+      if (isDenied(text)) notes.add('denied xrevrange');
+      args[at] = text === '*0\r\n' ? '0-0' : (/^\*1\r\n\*2\r\n\$\d+\r\n(\d+-\d+)\r\n/.exec(text)?.[1] ?? '$');
+      exchange.resendAs = createRequest(args);
+    });
+  }
+  const exchange = addRewritten(draft, request);
+  return exchange;
+}
+
+function unsupported(name: string): Buffer {
+  return errorReply('INVALID_OPTION', `This use of ${name.toUpperCase()} is not supported with \`durable\`.`);
+}

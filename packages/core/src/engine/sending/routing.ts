@@ -1,0 +1,20 @@
+import type { Request } from '../protocol/request.ts';
+import { isResp2Subscriber } from '../session/session.ts';
+import { mainConnection, type Engine } from '../state.ts';
+
+/** Whether a replica should answer the request. */
+export function goesToReplica(e: Engine, { command, masterOnly, retry }: Request): boolean {
+  const { reads, options } = e;
+  if (!reads || masterOnly || retry || (reads.state.kind === 'none' && e.now < reads.state.retryAt))
+    return false;
+  if (command.effect !== 'read' && options.replicaCommands?.includes(command.name) !== true) return false;
+  const session = mainConnection(e)?.reader.predict() ?? e.session;
+  const { transaction, watch, mode, settings } = session;
+  const isPlain = !transaction && watch === 'none' && mode === 'commands' && !settings.isTracking;
+  return isPlain && !isResp2Subscriber(session) && !reads.recentWrites.areRecent;
+}
+
+/** Whether the request may run before or after a read on the replica, with the same result for both. */
+export function isIndependent({ command: { kind, effect, isBlocking } }: Request): boolean {
+  return kind === 'data' && effect !== 'write' && !isBlocking;
+}

@@ -1,0 +1,115 @@
+import { SwitchmasterError } from '../../errors.ts';
+import { isIdle, type Connection, type Dial } from '../connection.ts';
+import type { Args } from '../protocol/request.ts';
+import { addInternal, beginBatch, writeBatch, type Draft } from '../sending/batch.ts';
+import { addRewritten, loadScriptsOf } from '../sending/rewrite.ts';
+import type { Engine, Restore } from '../state.ts';
+import type { Session } from './session.ts';
+import { settingCommands, userOf, withOnlyAuth } from './settings.ts';
+import { subscriptionCommands } from './subscriptions.ts';
+import { sentCommands } from './transaction.ts';
+
+/** Replays the session on a connection. A connection for replica reads needs only the `settings`. */
+export function beginRestore(e: Engine, connection: Connection, scope: 'session' | 'settings'): Restore {
+  e.session = withCurrentCredentials(e.session, connection);
+  connection.credentials = undefined;
+  if (e.lastReady?.end ?? e.inherited !== 'nothing') e.scripts.forgetServer(connection.peer?.server ?? '');
+  const { session } = e;
+  const reopens = scope === 'session' && session.transaction !== undefined;
+  const restore: Restore = {
+    connection,
+    session,
+    step: reopens ? 'settings' : 'transaction',
+    refusal: undefined,
+  };
+  const draft = beginBatch(e, connection);
+  const replay = (args: Args): void => addReplayed(draft, restore, args);
+  if (!session.sharesCredentials) addLogout(draft, restore);
+  settingCommands(session.settings).forEach(replay);
+  if (reopens) loadScriptsOf(draft, sentCommands(session.transaction));
+  if (scope === 'session') modeCommands(session).forEach(replay);
+  writeBatch(draft, 0);
+  return restore;
+}
+
+/**
+ * Returns whether the replay is complete. The commands of an open transaction are sent only when the server has accepted
+ * `MULTI`, because they would otherwise run at once.
+ */
+export function continueRestore(e: Engine, restore: Restore): boolean {
+  const { connection, session, step } = restore;
+  if (step === 'settings' && isIdle(connection)) {
+    restore.step = 'transaction';
+    const draft = beginBatch(e, connection);
+    for (const request of sentCommands(session.transaction)) addRewritten(draft, request).onReply = () => {};
+    writeBatch(draft, 0);
+  }
+  return isIdle(connection);
+}
+
+/** How to open a connection on which the replay may succeed after a refusal. */
+export function remedyFor({ connection: { dial }, session, refusal }: Restore): Partial<Dial> | undefined {
+  if (refusal?.name === 'RESET') return dial.login === 'none' ? undefined : { login: 'none' };
+  return session.settings.auth && !dial.credentials ? { credentials: 'renew' } : undefined;
+}
+
+export function restoreError({ name, error }: NonNullable<Restore['refusal']>): SwitchmasterError {
+  if (name === 'RESET') {
+    const message =
+      "The connection still has the resolver's credentials after RESET, so it cannot be given to a client. Create the resolver with this version of @switchmaster/core.";
+    return new SwitchmasterError('AUTH_REFUSED', message);
+  }
+  // Include only the error code: an "unknown command" error echoes the arguments, which may contain a password.
+  const message = `Could not restore the connection on the new server: ${name} failed with ${error.split(' ')[0]}.`;
+  return new SwitchmasterError(
+    /^(?:WRONGPASS|NOAUTH|NOPERM)/.test(error) ? 'AUTH_REFUSED' : 'PROTOCOL_ERROR',
+    message,
+  );
+}
+
+/** Only `NOAUTH` proves that the resolver's credentials are gone: some servers accept `RESET` and keep them. */
+function addLogout(draft: Draft, restore: Restore): void {
+  const { connection } = restore;
+  addInternal(draft, ['RESET'], () => {});
+  addInternal(draft, ['PING'], (text) => {
+    if (text.startsWith('-NOAUTH')) connection.notes.add('requires auth');
+    else if (connection.peer?.isAuthenticated) restore.refusal ??= { name: 'RESET', error: text };
+  });
+}
+
+function modeCommands({ subscriptions, mode, caching, transaction }: Session): Args[] {
+  const others = [mode === 'monitor' ? ['MONITOR'] : undefined, caching, transaction && ['MULTI']];
+  return [...subscriptionCommands(subscriptions), ...others.filter((args) => args !== undefined)];
+}
+
+function addReplayed(draft: Draft, restore: Restore, args: Args): void {
+  addInternal(draft, args, (text) => {
+    if (text.startsWith('-') && isRequired(args, restore.session))
+      restore.refusal ??= { name: args[0]?.toUpperCase() ?? '', error: text.slice(1).trim() };
+  });
+}
+
+/** Optional are the commands that older servers lack, such as `CLIENT SETINFO`, and the login of an earlier user. */
+function isRequired(args: Args, { settings }: Session): boolean {
+  const [name, subcommand] = args.slice(0, 2).map((arg) => arg.toLowerCase());
+  if (name === 'auth') return args === settings.auth;
+  if (name === 'client') return subcommand === 'tracking';
+  return name !== 'himport';
+}
+
+/** After a refusal, the last user comes first, with its current password. Only `replace` changes the user. */
+function withCurrentCredentials(session: Session, { dial, credentials }: Connection): Session {
+  const { auth } = session.settings;
+  if (!auth || (!credentials && dial.credentials !== 'renew')) return session;
+  const user = asBytes(credentials?.username || 'default');
+  const applies =
+    credentials?.password !== undefined && (dial.credentials === 'replace' || user === userOf(auth));
+  const current = ['AUTH', ...(user === 'default' ? [] : [user]), asBytes(credentials?.password ?? '')];
+  const isChanged = applies && (user !== userOf(auth) || current.at(-1) !== auth.at(-1));
+  if (!isChanged && session.settings.entries[0]?.[1] === auth) return session;
+  return { ...session, settings: withOnlyAuth(session.settings, isChanged ? current : auth) };
+}
+
+function asBytes(text: string): string {
+  return Buffer.from(text).toString('latin1');
+}

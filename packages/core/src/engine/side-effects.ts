@@ -1,0 +1,36 @@
+import { errorOf, type Exchange } from './exchange.ts';
+
+/** Whether the command has, or without a reply may have, an effect that must not be repeated. */
+export function hasSideEffect(exchange: Exchange): boolean {
+  const { sent, session, reply } = exchange;
+  const { kind, effect, isBlocking } = sent.command;
+  if (session.transaction && kind !== 'exec') return false;
+  if (kind === 'client' || (effect !== 'write' && effect !== 'other')) return false;
+  const error = errorOf(exchange);
+  // A script, a function or a module command may have written before it failed.
+  if (error !== undefined)
+    return (
+      kind !== 'exec' && isOpaque(exchange) && !/^(?:NOSCRIPT|NOAUTH|BUSY|ERR unknown command) /.test(error)
+    );
+  return reply?.header.type !== 'null' || !(isBlocking || kind === 'exec');
+}
+
+/** Whether only the server knows what the command does. */
+export function isOpaque({ sent: { command } }: Exchange): boolean {
+  return (
+    command.kind === 'script' ||
+    command.kind === 'exec' ||
+    command.name === 'fcall' ||
+    command.name.includes('.') ||
+    !command.isKnown
+  );
+}
+
+export function mayHaveWritten(exchange: Exchange): boolean {
+  return exchange.sent.command.effect === 'write' && hasSideEffect(exchange);
+}
+
+/** Whether the reply tells the client that a write has succeeded. */
+export function acknowledgesWrite(exchange: Exchange): boolean {
+  return exchange.reply !== undefined && errorOf(exchange) === undefined && mayHaveWritten(exchange);
+}

@@ -1,0 +1,77 @@
+import { formatAddress } from '../../address.ts';
+import { SwitchmasterError } from '../../errors.ts';
+import { isBlocked, isClosed, isDrained, isIdle, type Connection } from '../connection.ts';
+import { hasReadThrough, notify } from '../effects.ts';
+import { isEnding } from '../ending.ts';
+import { sendInternal, sendProbe } from '../sending/batch.ts';
+import { canMove, receivesPushes } from '../session/session.ts';
+import type { Cause, Engine, Recovery } from '../state.ts';
+import { connect } from './connecting.ts';
+import { beginVerifying } from './verifying.ts';
+
+/**
+ * How long to wait for a reply from the old master after a promotion. The wait is shorter for a blocking command, which
+ * has already been waiting.
+ */
+const silenceMs = { usual: 100, blocked: 25 } as const;
+
+/** The delay before reconnecting, which prevents a tight loop if the server keeps refusing commands. */
+const refusalDelayMs = 20;
+
+/** Stops sending on a connection, and opens the next one if the stream may continue. */
+export function beginDraining(e: Engine, connection: Connection, cause: Cause): void {
+  const error = cause === 'lost' ? connectionLost(connection) : undefined;
+  const continues = mayContinue(e, connection, cause);
+  if (error) reportLoss(e, connection, error, continues);
+  const delayMs = cause === 'abandoned' ? refusalDelayMs : 0;
+  const next = continues ? connect(e, { mayFail: cause === 'moved', delayMs }) : undefined;
+  if (cause === 'moved' && connection.status === 'open') askForLastReplies(e, connection);
+  e.state = { kind: 'draining', connection, next, cause, error, since: e.now };
+}
+
+export function stepDraining(e: Engine, recovery: Recovery): void {
+  const { connection } = recovery;
+  const expectsReplies = !isIdle(connection) && !isClosed(connection);
+  if (!expectsReplies || hasReadThrough(e, silentAt(e, recovery)))
+    beginVerifying(e, recovery, expectsReplies);
+}
+
+function mayContinue(e: Engine, connection: Connection, cause: Cause): boolean {
+  const { session, options, reads } = e;
+  if (isEnding(e) || connection.reader.predict().mode === 'passthrough' || !canMove(session)) return false;
+  if (session.isStrict && session.tiedTo === 'client-id' && isBlocked(connection)) return false;
+  if (cause !== 'lost' || options.reconnect) return true;
+  const hasState = session.transaction !== undefined || session.watch !== 'none' || receivesPushes(session);
+  return reads !== undefined && !session.isStrict && !hasState && isDrained(connection);
+}
+
+function reportLoss(e: Engine, connection: Connection, error: Error, continues: boolean): void {
+  const { mode } = connection.reader.predict();
+  const wasExpected = mode === 'quit' || mode === 'passthrough' || isEnding(e);
+  if (!wasExpected) e.effects.push({ type: 'suspect', connection, error: connection.error });
+  if (continues && e.options.reconnect) notify(e, { type: 'disconnect', error });
+  else if (continues && e.reads) e.reads.masterLoss = error;
+}
+
+function askForLastReplies(e: Engine, connection: Connection): void {
+  if (!isDrained(connection) && !isBlocked(connection))
+    sendProbe(e, connection, (offset) => (connection.finalOffset = offset));
+  // Messages that a slow subscriber has not read yet come before this reply.
+  if (receivesPushes(e.session) && isIdle(connection) && connection.reader.predict().mode !== 'passthrough')
+    sendInternal(e, connection, ['PING'], () => {});
+}
+
+/** When to stop waiting for replies. For a master that is down, the silence before the promotion counts too. */
+function silentAt(e: Engine, { connection, cause, since }: Recovery): number {
+  const { reader, flow, progressAt } = connection;
+  const waitMs = (isBlocked(connection) ? silenceMs.blocked : silenceMs.usual) + 2 * flow.slowestMs(since);
+  if (cause !== 'moved' || !e.facts.moves().wasMasterDown) return Math.max(since, progressAt) + waitMs;
+  const sentAt = reader.inFlight.peek()?.batch.sentAt ?? since;
+  return Math.max(since, Math.max(progressAt, sentAt < since ? sentAt : -Infinity) + waitMs);
+}
+
+function connectionLost({ peer, error: cause }: Connection): SwitchmasterError {
+  const where = peer?.address ? formatAddress(peer.address) : 'the server';
+  const message = `The connection to ${where} was lost${cause ? `: ${cause.message}` : '.'}`;
+  return new SwitchmasterError('MASTER_UNREACHABLE', message, cause && { cause });
+}

@@ -1,0 +1,24 @@
+import { asSwitchmasterError } from '../errors.ts';
+import { Connection } from '../wire/connection.ts';
+import type { DialContext, DialFailure, DialSuccess } from './dial-context.ts';
+
+/** Replaces a connection whose role has been checked by another one to the same server, on which no password is sent. */
+export async function withoutLogin(
+  context: DialContext,
+  checked: DialSuccess,
+  signal: AbortSignal,
+): Promise<DialSuccess | DialFailure> {
+  if (!checked.connection.hasPassword) return checked;
+  const { peer } = checked.connection;
+  try {
+    const connection = await Connection.open(context.endpoint(checked.address), signal);
+    if (connection.peer === peer) return { ...checked, connection };
+    // The host name has resolved to another server this time.
+    connection.destroy();
+    return {};
+  } catch (error) {
+    return { error: asSwitchmasterError(error, 'MASTER_UNREACHABLE') };
+  } finally {
+    checked.connection.destroy();
+  }
+}

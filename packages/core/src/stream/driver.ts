@@ -1,0 +1,205 @@
+import type { Socket } from 'node:net';
+import { after, nextTick, now } from '../clock.ts';
+import { StallGate } from '../connection/stall-gate.ts';
+import type { Connection } from '../engine/connection.ts';
+import { createEngine, handle } from '../engine/engine.ts';
+import type { ClientEffect, Effect, Event, ServerEffect } from '../engine/events.ts';
+import { scriptsOf } from '../engine/session/scripts.ts';
+import { replicaConnection, type Engine, type EngineOptions } from '../engine/state.ts';
+import { Queue } from '../queue.ts';
+import { applyDueHolds } from '../resolver/due-holds.ts';
+import { advancePollClock } from '../resolver/poll-clock.ts';
+import type { Resolver } from '../resolver/types.ts';
+import type { HeldCommands } from '../topology/follower.ts';
+import { factsOf } from './facts.ts';
+import type { AdapterStreamOptions } from './options.ts';
+import { ServerSocket, type SocketOwner } from './server-socket.ts';
+
+/** The stream of a driver. */
+export interface DriverClient {
+  perform(effect: ClientEffect): void;
+  /** Called before the engine learns of an event on a socket. */
+  onSocketEvent(type: Event['type']): void;
+  /** Called when all effects have been performed. */
+  onIdle(): void;
+}
+
+const wake: Event = { type: 'wake' };
+const flush: Event = { type: 'flush' };
+
+/** Owns the sockets and the timer of one engine: passes their events to it, and performs its effects. */
+export class Driver implements SocketOwner {
+  readonly engine: Engine;
+  readonly resolver: Resolver;
+  readonly options: AdapterStreamOptions;
+  readonly #client: DriverClient;
+  readonly #sockets = new Map<Connection, ServerSocket>();
+  /** An effect can cause an event, for example when the client writes as soon as it has a reply. Effects keep their order. */
+  readonly #effects = new Queue<Effect>();
+  #isPerforming = false;
+  #isWakeScheduled = false;
+  #isPaused = false;
+  #cancelTimer: (() => void) | undefined;
+
+  constructor(
+    resolver: Resolver,
+    options: AdapterStreamOptions,
+    parsed: EngineOptions,
+    client: DriverClient,
+    previous?: Driver,
+  ) {
+    this.resolver = resolver;
+    this.options = options;
+    this.#client = client;
+    const stallGate = new StallGate(this.#wake);
+    const mayWrite = (connection: Connection): boolean =>
+      !this.socketOf(connection)?.writableNeedDrain && !stallGate.isBlocked;
+    this.engine = createEngine(
+      parsed,
+      { ...factsOf(resolver), mayWrite },
+      scriptsOf(resolver.name),
+      previous?.engine,
+    );
+    for (const effect of this.engine.effects) this.#performOnServer(effect as ServerEffect);
+  }
+
+  get sockets(): Socket[] {
+    return [...this.#sockets.values()].flatMap(({ socket }) => socket ?? []);
+  }
+
+  socketOf(connection: Connection): Socket | undefined {
+    return this.#sockets.get(connection)?.socket;
+  }
+
+  held(): HeldCommands {
+    const own = this.engine.requests.held;
+    const { commands = 0, bytes = 0 } = this.options.waiting?.() ?? {};
+    return { commands: own.commands + commands, bytes: own.bytes + bytes };
+  }
+
+  dispatch(event: Event): void {
+    this.#client.onSocketEvent(event.type);
+    this.#handle(event);
+    if (this.#isPerforming) return;
+    this.#isPerforming = true;
+    try {
+      do {
+        this.#perform(true);
+        if (this.#isPaused) this.#applyBackpressure();
+        this.#client.onIdle();
+      } while (this.#effects.length > 0);
+    } finally {
+      this.#isPerforming = false;
+      if (this.#effects.length > 0) this.#wakeSoon();
+    }
+  }
+
+  /** Sends what the client has just written. No reply or event reaches the client before its `write()` has returned. */
+  flush(): void {
+    const wasPerforming = this.#isPerforming;
+    const { state } = this.engine;
+    this.#isPerforming = true;
+    try {
+      this.#handle(flush);
+      if (!wasPerforming) this.#perform(false);
+    } finally {
+      this.#isPerforming = wasPerforming;
+    }
+    const hasMore = this.engine.requests.bytes > 0 || (!wasPerforming && this.#effects.length > 0);
+    if (hasMore || this.engine.state !== state) this.#wakeSoon();
+  }
+
+  /** Stops or resumes reading from the servers. */
+  setPaused(isPaused: boolean): void {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.#applyBackpressure();
+  }
+
+  #handle(event: Event): void {
+    applyDueHolds();
+    for (const effect of handle(this.engine, event, now())) this.#effects.push(effect);
+  }
+
+  #perform(reachesClient: boolean): void {
+    for (let effect = this.#effects.peek(); effect; effect = this.#effects.peek()) {
+      if (isForClient(effect) && !reachesClient) return;
+      this.#effects.shift();
+      if (isForClient(effect)) this.#performOnClient(effect);
+      else this.#performOnServer(effect);
+    }
+  }
+
+  #performOnClient(effect: ClientEffect): void {
+    if (effect.type === 'close') this.#closeAll();
+    this.#client.perform(effect);
+    if (effect.type === 'ready') this.#handle(wake);
+  }
+
+  #performOnServer(effect: ServerEffect): void {
+    switch (effect.type) {
+      case 'write':
+        this.#sockets.get(effect.connection)?.write(effect.chunks, effect.batch);
+        return effect.commands > 0 ? this.options.onSent?.(effect.commands) : undefined;
+      case 'dial':
+        return void this.#sockets.set(effect.connection, new ServerSocket(effect.connection, this));
+      case 'abort-dial':
+        return this.#sockets.get(effect.connection)?.abort(effect.error);
+      case 'half-close':
+        return void this.socketOf(effect.connection)?.end();
+      case 'close-connection':
+        this.#sockets.get(effect.connection)?.close();
+        return void this.#sockets.delete(effect.connection);
+      case 'suspect':
+        return this.#sockets.get(effect.connection)?.suspect(effect.error);
+      case 'continue':
+        this.#handle(flush);
+        return this.#wakeSoon();
+      case 'poll':
+        return advancePollClock(this.#wake);
+      case 'set-timer':
+        return this.#setTimer(effect.at);
+    }
+  }
+
+  readonly #wake = (): void => this.dispatch(wake);
+
+  #wakeSoon(): void {
+    if (this.#isWakeScheduled) return;
+    this.#isWakeScheduled = true;
+    nextTick(() => {
+      this.#isWakeScheduled = false;
+      this.#wake();
+    });
+  }
+
+  #setTimer(at: number): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer =
+      at === Infinity
+        ? undefined
+        : after(Math.max(1, Math.ceil(at - now())), () => this.dispatch({ type: 'timer' }));
+  }
+
+  /** A connection that is being replaced is never paused: the engine would conclude that its server had stopped replying. */
+  #applyBackpressure(): void {
+    const { state } = this.engine;
+    const main = state.kind === 'ready' || state.kind === 'held' ? state.connection : undefined;
+    const replica = replicaConnection(this.engine);
+    for (const [connection, { socket }] of this.#sockets) {
+      if (this.#isPaused && (connection === main || connection === replica)) socket?.pause();
+      else if (connection.peer) socket?.resume();
+    }
+  }
+
+  #closeAll(): void {
+    this.#setTimer(Infinity);
+    for (const socket of this.#sockets.values()) socket.close();
+    this.#sockets.clear();
+  }
+}
+
+function isForClient(effect: Effect): effect is ClientEffect {
+  const { type } = effect;
+  return type === 'deliver' || type === 'ready' || type === 'disconnect' || type === 'close';
+}

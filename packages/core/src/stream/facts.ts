@@ -1,0 +1,45 @@
+import { now } from '../clock.ts';
+import { knownThrough } from '../connection/reply-gate.ts';
+import { safeUntilOf } from '../cross-copy.ts';
+import type { Facts, Moves } from '../engine/events.ts';
+import { diagnose } from '../resolver/diagnose.ts';
+import { isPromotionExpected, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
+import { polledThrough } from '../resolver/poll-clock.ts';
+import type { Resolver } from '../resolver/types.ts';
+import { keepsCheckedWrites } from '../topology/lossless.ts';
+
+type ResolverFacts = Omit<Facts, 'mayWrite'>;
+
+/** After a failover, the old master is reconfigured last, usually within 20 s. */
+const reconfigurationMs = 30_000;
+
+const byResolver = new WeakMap<Resolver, ResolverFacts>();
+
+/** The facts that all streams of a resolver share. Its failovers are counted from the first call. */
+export function factsOf(resolver: Resolver): ResolverFacts {
+  const facts = byResolver.get(resolver) ?? createFacts(resolver);
+  byResolver.set(resolver, facts);
+  return facts;
+}
+
+function createFacts(resolver: Resolver): ResolverFacts {
+  let moves: Moves = { total: 0, lossy: 0, wasMasterDown: false };
+  let movedAt = -Infinity;
+  resolver.on('switch', (event) => {
+    if (!event.from) return;
+    const lossy = moves.lossy + (keepsCheckedWrites(event) ? 0 : 1);
+    moves = { total: moves.total + 1, lossy, wasMasterDown: event.phases.downAt !== undefined };
+    movedAt = event.phases.movedAt ?? -Infinity;
+  });
+  return {
+    polledThrough,
+    knownThrough,
+    isPromotionExpected,
+    msSinceLastPoll,
+    safeUntil: () => safeUntilOf(resolver),
+    moves: () => moves,
+    isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,
+    topology: () => resolver.topology,
+    diagnose: () => diagnose(resolver),
+  };
+}
