@@ -43,7 +43,7 @@ const moveAfterDemotion: Phase = ({ resolver, master }) => {
 /** The sentinels give up a promotion, and traffic returns to the former master. */
 const undo: Phase = (world) => {
   const { master, resolver } = world;
- const { former = master } = master;
+  const { former = master } = master;
   world.replace(former, master.inherited);
   world.lose();
   const phases = { movedAt: performance.timeOrigin + clock.now };

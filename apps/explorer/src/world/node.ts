@@ -74,8 +74,8 @@ export class Node {
 
   /** The master that this node has replaced. */
   get former(): Node | undefined {
- return this.#options.promotion?.from;
- }
+    return this.#options.promotion?.from;
+  }
 
   /** The reply to `INFO`. */
   get info(): string {

@@ -15,6 +15,7 @@ import type { Node } from './node.ts';
 export interface Move {
   readonly reason: MoveReason;
   readonly phases: FailoverPhases;
+  /** Whether the new master has every write that was acknowledged before the hold. */
   readonly lossless: boolean;
 }
 
@@ -69,7 +70,8 @@ export class ScriptedResolver {
     this.#epoch++;
     this.#endHold((follower) => follower.move(to.address, reason));
     const { name, configEpoch } = this.topology;
-    this.#events.emit('switch', { name, from, to: to.address, reason, configEpoch, phases, lossless });
+    const verdict = { lossless, [Symbol.for('switchmaster.keeps-checked-writes')]: lossless };
+    this.#events.emit('switch', { name, from, to: to.address, reason, configEpoch, phases, ...verdict });
   }
 
   publish(): void {
