@@ -80,10 +80,10 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
   /** How often the master's role is checked, in milliseconds, with 20% jitter. Default 1000. */
   readonly roleIntervalMs?: number | undefined;
   /**
-   * The longest wait for a majority of the sentinels at startup, in milliseconds. Default 300.
+   * How long startup waits for the other sentinels after the first has replied, in milliseconds. Default 300.
    *
-   * The wait ends earlier once the first reported master has confirmed its role: the other sentinels then get half the
-   * time that the first one took, and at least 10 ms. With `onMinority: 'hold'` they get the full timeout.
+   * Any of them may be leading a failover. Startup does not wait for one that refuses the connection, or that the others
+   * report as unresponsive.
    */
   readonly discoveryTimeoutMs?: number | undefined;
   /**

@@ -1,10 +1,10 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
-import { after, deadline, microtask, now } from '../clock.ts';
+import { microtask, now } from '../clock.ts';
 import { unreachableAfterMsOf } from '../cross-copy.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
-import { nextDeadline, step } from '../topology/decisions.ts';
+import { step } from '../topology/decisions.ts';
 import { pollTargets } from '../topology/poll-targets.ts';
 import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
@@ -18,7 +18,6 @@ import type { NodeRole } from '../topology/node-role.ts';
 import { isMaster } from '../topology/selectors.ts';
 import { busyMaster } from '../nodes/busy.ts';
 import { foreignNodeError, type NodeEndpoint } from '../nodes/node.ts';
-import { nextHoldAt } from '../topology/holding.ts';
 import { isSameTopology, hasSameInputs, snapshot, type TopologySnapshot } from '../topology/snapshot.ts';
 import { emptyTopology, type Change, type Observation, type Topology } from '../topology/topology.ts';
 import { NodeMonitors } from '../nodes/node-monitors.ts';
@@ -28,7 +27,7 @@ import { CommandFallbacks } from '../wire/permissions.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
-import { scheduleHold } from './due-holds.ts';
+import { TickTimer } from './tick-timer.ts';
 import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
@@ -61,8 +60,7 @@ export class MasterMonitor {
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
   #acknowledgedThrough = -Infinity;
-  readonly #tick = (): void => this.observe({ type: 'tick' });
-  #cancelDeadline: () => void = () => {};
+  readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
   #closed = false;
 
   /** Returns the shared monitor for these options, or creates it. It closes when its last subscriber leaves. */
@@ -238,7 +236,7 @@ export class MasterMonitor {
     const [topology, changes] = step(before, observation, at);
     this.#topology = topology;
     this.#nodeMonitors.set(pollTargets(topology, at));
-    this.#scheduleTick(nextDeadline(topology, at), at);
+    this.#timer.schedule(topology, at);
     if (!hasSameInputs(topology, before)) this.#refreshSnapshot();
     for (const change of changes) this.#apply(change, at, acknowledgedThrough);
     if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
@@ -273,16 +271,6 @@ export class MasterMonitor {
     if (hasChanged) this.#subscribers.forEach((subscriber) => subscriber.emit('topology', fresh));
   }
 
-  #scheduleTick(due: number, at: number): void {
-    this.#cancelDeadline();
-    const holdAt = this.#closed ? Infinity : nextHoldAt(this.#topology);
-    scheduleHold(this.#tick, holdAt);
-    if (due === Infinity || this.#closed) return;
-    // A hold must start on time, so its timer does not wait for pending I/O.
-    const wait = due === holdAt ? after : deadline;
-    this.#cancelDeadline = wait(Math.ceil(due - at), this.#tick);
-  }
-
   #createGuard(settings: GuardSettings): Guard {
     return new Guard({
       name: this.#options.name,
@@ -302,8 +290,7 @@ export class MasterMonitor {
 
   #close(): void {
     this.#closed = true;
-    this.#cancelDeadline();
-    scheduleHold(this.#tick, Infinity);
+    this.#timer.close();
     this.#nodeMonitors.close();
     this.#guard?.close();
     this.#trace.close();

@@ -1,6 +1,6 @@
 import { addressKey, sameAddress } from '../address.ts';
-import type { Replication } from './replication.ts';
-import type { Loss, RoleReport, MasterChange, Topology } from './topology.ts';
+import type { Loss, Replication } from './replication.ts';
+import type { RoleReport, MasterChange, Topology } from './topology.ts';
 
 /** The data lost in the last change of master; `undefined` until the old master has been polled again. */
 export function lossOf(t: Topology, { from, since, replication, loss }: MasterChange): Loss | undefined {

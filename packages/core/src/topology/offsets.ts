@@ -2,7 +2,8 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { NodeRole } from './node-role.ts';
 import { fitnessOf } from './replica-fitness.ts';
 import { isMaster } from './selectors.ts';
-import type { Offsets, Topology, Unreachable } from './topology.ts';
+import type { Offsets } from './replication.ts';
+import type { Topology, Unreachable } from './topology.ts';
 
 /*
  * The master's offset in the reply to a query covers every write that was acknowledged before the query was sent. If the

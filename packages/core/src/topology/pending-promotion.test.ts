@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isPromotionPending, finishWithinMs } from './pending-promotion.ts';
 import { defaults } from '../../test/histories/history.ts';
-import { parseNotice } from './sentinel-messages.ts';
+import { parseNotice } from './notices.ts';
 import { emptyTopology } from './topology.ts';
 
 test.each<[channel: string, payload: string, finishWithinMs: number | undefined, isPending: boolean]>([

@@ -1,3 +1,4 @@
+import type { NodeAddress } from '../address.ts';
 import { parseInfo } from '../wire/resp/fields.ts';
 
 /** A replication ID and offset. */
@@ -18,6 +19,28 @@ export interface Replication {
   readonly before?: History;
   /** Whether `min-replicas-to-write` is set. */
   readonly wantsReplicas?: boolean;
+}
+
+/** The replication offsets that can prove a move lossless. */
+export interface Offsets {
+  /** The master's replication ID; `undefined` until a poll has included `INFO`. */
+  readonly id?: string | undefined;
+  /** The master's last offset before the hold, and those during the hold. */
+  readonly samples: readonly {
+    readonly askedAt: number;
+    readonly offset: number;
+    readonly changes: number | undefined;
+  }[];
+  /** The candidate's last offset while it replicated from the master. */
+  readonly candidate?: { readonly address: NodeAddress; readonly offset: number } | undefined;
+}
+
+/** The writes that only the old master has. */
+export interface Loss {
+  /** `undefined` if unknown. */
+  readonly bytes: number | undefined;
+  /** The old master was demoted, or has been down for a minute, so the result no longer changes. */
+  readonly isFinal: boolean;
 }
 
 export function parseReplication(info: string): Replication {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ReplyError, type Reply } from '../wire/resp/reply.ts';
-import { CHANNELS, parseNotice, parseReport } from './sentinel-messages.ts';
+import { CHANNELS, parseNotice } from './notices.ts';
+import { parseReport } from './sentinel-messages.ts';
 
 const A = { host: '10.0.0.1', port: 6379 };
 const B = { host: '10.0.0.2', port: 6379 };

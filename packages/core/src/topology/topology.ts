@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import type { Restriction } from '../wire/permissions.ts';
 import type { SentinelViews, SentinelView } from './consensus.ts';
-import type { Replication } from './replication.ts';
+import type { Loss, Offsets, Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { Instance, NodeRole } from './node-role.ts';
@@ -186,14 +186,6 @@ export type RoleReport = (NodeRole | Unreachable) & {
   readonly lastWriteOffset?: number | undefined;
 };
 
-/** The writes that only the old master has. */
-export interface Loss {
-  /** `undefined` if unknown. */
-  readonly bytes: number | undefined;
-  /** The old master was demoted, or has been down for a minute, so the result no longer changes. */
-  readonly isFinal: boolean;
-}
-
 /** The most recent change of master. */
 export interface MasterChange {
   readonly from: NodeAddress;
@@ -218,20 +210,6 @@ export interface MasterInstance extends Instance {
   readonly since: number;
   /** Recent run IDs at the master's address: those we connected to, and those the sentinels reported then. */
   readonly knownRunIds: readonly string[];
-}
-
-/** The replication offsets that can prove a move lossless. */
-export interface Offsets {
-  /** The master's replication ID; `undefined` until a poll has included `INFO`. */
-  readonly id?: string | undefined;
-  /** The master's last offset before the hold, and those during the hold. */
-  readonly samples: readonly {
-    readonly askedAt: number;
-    readonly offset: number;
-    readonly changes: number | undefined;
-  }[];
-  /** The candidate's last offset while it replicated from the master. */
-  readonly candidate?: { readonly address: NodeAddress; readonly offset: number } | undefined;
 }
 
 /** The immutable state that all decisions are based on. */
