@@ -6,7 +6,7 @@ import { runSideBySide } from './side-by-side.ts';
 const options = parseCommandLine(
   new Command('chaos lossless')
     .description(
-      'Runs planned failovers with replication lag, broken replication links and unreachable leaders, and compares `lossless` with the writes that are missing.',
+      'Runs planned failovers with replication lag, broken replication links, unreachable or distant leaders, or without a hold, and compares `lossless` with the writes that are missing.',
     )
     .addOption(listOption('--fault <names>', 'faults to choose from', lossFaults).default(lossFaults, 'all'))
     .option('--failovers <number>', 'number of failovers', integerParser(1), 20)

@@ -12,7 +12,14 @@ import {
 import { type Random, seededRandom } from './random.ts';
 import { type ClientName, RunningClient } from './resolver-clients.ts';
 
-export const lossFaults = ['none', 'lag', 'broken-link', 'unreachable-leader'] as const;
+export const lossFaults = [
+  'none',
+  'lag',
+  'broken-link',
+  'unreachable-leader',
+  'distant-leader',
+  'no-hold',
+] as const;
 export type LossFault = (typeof lossFaults)[number];
 
 export interface LossOptions {
@@ -63,15 +70,25 @@ async function runRound(cluster: Cluster, options: LossOptions, seed: number): P
   const old = await cluster.settled();
   await old.command('FLUSHALL');
   await using link = await startProxy({ to: old });
-  await using blackhole = await startProxy({ to: old, mode: 'blackhole' });
   if (fault === 'lag' || fault === 'broken-link') await replicateThrough(link, cluster);
   const via = random.int(0, 2);
-  const isUnreachable = ({ port }: NodeAddress): boolean =>
-    fault === 'unreachable-leader' && port === cluster.sentinels[via]?.port;
+  const leader = cluster.sentinels[via] ?? old;
+  await using route = await startProxy({
+    to: leader,
+    delayMs: 100,
+    mode: fault === 'distant-leader' ? 'pass' : 'blackhole',
+  });
+  const isRerouted = ({ port }: NodeAddress): boolean => fault.endsWith('-leader') && port === leader.port;
   const clients = subjects.map(({ client, node }, index) => {
     const mapAddress = (address: NodeAddress): NodeAddress =>
-      isUnreachable(address) ? { host: blackhole.host, port: blackhole.port } : address;
-    const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels, node, mapAddress });
+      isRerouted(address) ? { host: route.host, port: route.port } : address;
+    const resolver = createResolver({
+      name: cluster.name,
+      sentinels: cluster.sentinels,
+      node,
+      mapAddress,
+      ...(fault === 'no-hold' && { hold: false }),
+    });
     const verdicts: boolean[] = [];
     resolver.on('switch', ({ from, lossless = false }) => from && verdicts.push(lossless));
     const running = new RunningClient(client, resolver, `${seed}:${index}:`, options.rate);
@@ -82,6 +99,10 @@ async function runRound(cluster: Cluster, options: LossOptions, seed: number): P
   const other = new Writer({ set: (key, value) => plain.command('SET', key, value), perSecond: 500 });
   try {
     await Promise.all(clients.map(({ running }) => running.writer.more(3)));
+    if (fault === 'distant-leader')
+      await until(() =>
+        clients.every(({ resolver }) => resolver.topology.sentinels.every(({ master }) => master)),
+      );
     other.start();
     if (fault === 'lag') await sleep((link.delayMs = options.lag ?? random.pick([2, 5, 10, 25, 100, 300])));
     const [master] = await Promise.all([
