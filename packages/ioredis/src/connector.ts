@@ -19,10 +19,11 @@ import {
   type CredentialOptions,
   type SharedCredentials,
 } from './credentials.ts';
-import { rejectQueued, setHandshakeAuth } from './internals.ts';
+import { rejectQueued } from './internals.ts';
 import { emitAfterMove, needsNewConnection } from './move-events.ts';
 import { roleOf, streamOptionsOf, type ClientOptions } from './options.ts';
 import { clientWith, resetEvent } from './patch.ts';
+import { restoreIdentity } from './reconnect/identity.ts';
 import { wrapRetryHooks, type RetryPolicy } from './retry-hooks.ts';
 import { usesTls } from './sentinel-options.ts';
 
@@ -155,8 +156,7 @@ export class FailoverConnector implements RetryPolicy {
 
   #adopt(stream: FailoverStream, attempt: Attempt, emit: Emit): FailoverStream {
     const client = clientWith(this.#options);
-    const { username, password } = this.#identity ?? {};
-    if (client && password !== undefined) setHandshakeAuth(client, username, password);
+    if (client && this.#identity) restoreIdentity(client, this.#identity);
     if (this.#options.enableReadyCheck === false) attempt.markReady();
     this.#setReportedAddress(stream.address);
     stream.on('auth', (credentials: Credentials) => this.#authenticated(credentials));

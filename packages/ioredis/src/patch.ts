@@ -6,6 +6,7 @@ import {
   monitorAtOnce,
   reconnectToLastDatabase,
 } from './reconnect/handshake.ts';
+import { selectBeforeAuth } from './reconnect/identity.ts';
 import { settleInFlight } from './reconnect/in-flight.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
 
@@ -78,6 +79,7 @@ function reportReset(client: Client, command: Command): void {
 
 /** A separate function, so that commands on a ready connection do not allocate this closure. */
 function sendWhileConnecting(client: Client, command: Command, pipeline: unknown): unknown {
+  selectBeforeAuth(client, command);
   return afterHandshake(client, command, () => original(client).sendCommand.call(client, command, pipeline));
 }
 

@@ -113,6 +113,18 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect([await result, await redis.get('n')]).toMatchObject([{ code: 'IN_DOUBT' }, '1']);
   });
 
+  test('the database is restored for a user that may not run SELECT', async () => {
+    const { cluster, master } = await startWithMaster();
+    await master.command('ACL', 'SETUSER', 'limited', 'on', '>secret', '~*', '+@all', '-select');
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    await redis.select(1);
+    await redis.auth('limited', 'secret');
+    redis.stream.destroy();
+    await once(redis, 'ready');
+    expect(await redis.client('INFO')).toMatch(/ db=1 .* user=limited /);
+    expect(redis.errors).toEqual([]);
+  });
+
   test('WAIT does not confirm the writes of that connection', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster({ replicas: 1 });
     const redis = track(createRedis(resolverOf(cluster), { client }));

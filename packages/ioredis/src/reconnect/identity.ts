@@ -1,0 +1,52 @@
+import type { Credentials } from '@switchmaster/core';
+import { setHandshakeAuth, type Client, type Command } from '../internals.ts';
+
+interface EarlySelect {
+  hasSucceeded: boolean;
+}
+
+/** By connection: `due` until the handshake begins, and then the state of the early `SELECT`. */
+const earlySelects = new WeakMap<object, 'due' | EarlySelect>();
+
+/** Makes the handshake of the connection that is being made authenticate as the user of the application's `AUTH`. */
+export function restoreIdentity(client: Client, { username, password }: Credentials): void {
+  if (password === undefined || !client.condition) return;
+  setHandshakeAuth(client, username, password);
+  if (client.condition.select) earlySelects.set(client.condition, 'due');
+}
+
+/**
+ * The application may have selected its database before it changed to a user that may not run `SELECT`. ioredis would
+ * then continue in database 0, so the database is also selected before the handshake's `AUTH`.
+ */
+export function selectBeforeAuth(client: Client, command: Command): void {
+  const { condition } = client;
+  const early = condition && earlySelects.get(condition);
+  if (!early || client.status !== 'connect') return;
+  if (early === 'due') {
+    earlySelects.delete(condition);
+    earlySelects.set(condition, sendSelect(client, command, condition.select));
+  } else if (command.name === 'select') {
+    earlySelects.delete(condition);
+    const reject = command.reject.bind(command);
+    command.reject = (error) =>
+      early.hasSucceeded && error.message.startsWith('NOPERM')
+        ? command.resolve(Buffer.from('OK'))
+        : reject(error);
+  }
+}
+
+/** The flag is set while the reply is parsed, before the next reply of the same chunk. */
+function sendSelect(client: Client, template: Command, database: number): EarlySelect {
+  const Class = template.constructor as new (name: string, args: unknown[]) => Command;
+  const command = new Class('select', [database]);
+  const early = { hasSucceeded: false };
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => {
+    early.hasSucceeded = true;
+    resolve(reply);
+  };
+  command.promise.catch(() => {});
+  client.sendCommand(command);
+  return early;
+}
