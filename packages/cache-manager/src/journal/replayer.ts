@@ -35,15 +35,19 @@ export class Replayer {
   }
 
   /**
-   * Resolves with `done` once all keys are deleted. Ranges are then cleared in the background; until that finishes,
-   * their keys are misses.
+   * Deletes the keys that are in the journal now, in one round trip. It does not wait for keys that are added meanwhile,
+   * because writes keep timing out until the breaker closes. Ranges are then cleared in the background; until that
+   * finishes, their keys are misses.
    */
   async replay(options: { readonly probe?: boolean } = {}): Promise<ReplayResult> {
     const { journal } = this.#options;
-    let result = options.probe === true && !journal.hasKeys ? await this.#unlink([]) : 'done';
-    while (result === 'done' && journal.hasKeys) result = await this.#unlink(journal.take(maxKeysPerCommand));
-    if (result === 'done') void this.#clearAll();
-    return result;
+    const batches: string[][] = options.probe === true && !journal.hasKeys ? [[]] : [];
+    while (journal.hasKeys) batches.push(journal.take(maxKeysPerCommand));
+    const results = await Promise.all(batches.map((keys) => this.#unlink(keys)));
+    if (results.includes('failed')) return 'failed';
+    if (results.includes('refused')) return 'refused';
+    void this.#clearAll();
+    return 'done';
   }
 
   async #unlink(keys: readonly string[]): Promise<ReplayResult> {

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { layouts } from '../layout/layout.ts';
+import type { RequestQueue } from '../redis/request-queue.ts';
+import { Journal } from './journal.ts';
+import { Replayer } from './replayer.ts';
+
+it('a replay ends although further writes fail during each round trip', async () => {
+  const journal = new Journal({ maxKeys: 10_000, windowMs: 1000 });
+  for (let id = 0; id < 1200; id++) journal.invalidate(`n::${id}`, 'n::');
+  let requests = 0;
+  const request = async (): Promise<number> => {
+    await Promise.resolve();
+    if (++requests < 100) journal.invalidate(`n::later:${requests}`, 'n::');
+    return 0;
+  };
+  const queue = { request } as unknown as RequestQueue;
+  const replayer = new Replayer({ queue, journal, layout: layouts.keyv, timeoutMs: 500, onRejected() {} });
+  expect([await replayer.replay(), requests, replayer.count]).toEqual(['done', 3, 1200]);
+  expect(journal.isInvalid('n::later:1')).toBe(true);
+});
