@@ -10,24 +10,31 @@ import type { Guide } from './docs.ts';
  */
 export async function expectExamples(
   project: TempProject,
-  { examples }: Guide,
+  { examples }: Pick<Guide, 'examples'>,
   cluster: Cluster,
 ): Promise<void> {
-  const master = await cluster.master();
   for (const { code, expectedOutput } of examples) {
-    await master.command('FLUSHALL');
+    for (const name of new Set(cluster.nodes.map((node) => node.name)))
+      await (await cluster.master(name)).command('FLUSHALL');
     const program = withSentinels(code, cluster.sentinels).replace('listen: 6379', 'listen: 0');
-    const output = code.includes('@nestjs/')
-      ? await project.runFile('main.js', await compileForNest(program))
-      : await project.runFile(/^\/\/ Run: node (\S+)/.exec(code)?.[1] ?? 'app.mjs', program);
+    const output = await runProgram(project, program);
     for (const line of expectedOutput) expectLine(output, line);
   }
 }
 
-/** Compiles to CommonJS, the default of a Nest project, where top-level `await` is not allowed. */
-async function compileForNest(source: string): Promise<string> {
-  const tsconfigRaw = { compilerOptions: { experimentalDecorators: true } };
-  return (await transform(source, { loader: 'ts', format: 'cjs', tsconfigRaw })).code;
+/** A program that states its file name runs unchanged. Others are TypeScript, and are compiled first. */
+async function runProgram(project: TempProject, program: string): Promise<string> {
+  const statedName = /^\/\/ Run: node (\S+)/.exec(program)?.[1];
+  if (statedName) return await project.runFile(statedName, program);
+  // CommonJS is the default of a Nest project. It does not allow top-level `await`.
+  const isCommonJs = program.includes('@nestjs/') && !/^(const .* = )?await /m.test(program);
+  const { code } = await transform(program, {
+    loader: 'ts',
+    format: isCommonJs ? 'cjs' : 'esm',
+    target: 'node20',
+    tsconfigRaw: { compilerOptions: { experimentalDecorators: true } },
+  });
+  return await project.runFile(isCommonJs ? 'main.cjs' : 'app.mjs', code);
 }
 
 export function expectLine(output: string, text: string): void {

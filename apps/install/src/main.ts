@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { withSentinels } from '@switchmaster/test-support/examples';
 import { startCluster } from '@switchmaster/testing';
 import { bundlers } from './bundlers.ts';
+import { Checks } from './checks.ts';
 import {
   buildScriptOf,
   containerCommand,
@@ -30,8 +31,8 @@ import {
   missingPeersApp,
 } from './sample-apps.ts';
 
-const filters = process.argv.slice(2);
-const allNames: string[] = [];
+const checks = new Checks(process.argv.slice(2));
+const check = checks.run;
 
 // Installing loads the machine, so give the master longer before the sentinels mark it as down.
 await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
@@ -150,12 +151,7 @@ await check('npm install, without a client: messages name the package to install
     expectLine(output, `Cannot find package '${name}'`);
 });
 
-for (const text of filters) {
-  ok(
-    allNames.some((name) => name.includes(text)),
-    `No check has '${text}' in its name.`,
-  );
-}
+checks.assertFiltersMatched();
 
 async function expectDoctor(project: TempProject): Promise<void> {
   const doctor = withLocalAddresses('node_modules/.bin/switchmaster doctor --sentinel s1:26379', cluster);
@@ -175,18 +171,5 @@ async function expectBundles(project: TempProject, entry: string): Promise<void>
       await emptyProject.runFile(name, await readFile(join(project.path, name), 'utf8')),
       'bundled: PONG',
     );
-  }
-}
-
-async function check(name: string, work: () => Promise<void>): Promise<void> {
-  allNames.push(name);
-  if (filters.length > 0 && !filters.some((text) => name.includes(text))) return;
-  const startedAt = performance.now();
-  try {
-    await work();
-    console.log(`ok     ${name}, ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
-  } catch (error) {
-    process.exitCode = 1;
-    console.log(`FAILED ${name}: ${(error as Error).message}`);
   }
 }

@@ -1,0 +1,34 @@
+import { ok } from 'node:assert/strict';
+
+/** Runs named checks and prints their results. A failure sets the exit code, and does not stop later checks. */
+export class Checks {
+  readonly #filters: readonly string[];
+  readonly #names: string[] = [];
+
+  /** With filters, only the checks whose name contains one of them run. */
+  constructor(filters: readonly string[]) {
+    this.#filters = filters;
+  }
+
+  readonly run = async (name: string, work: () => Promise<void>): Promise<void> => {
+    this.#names.push(name);
+    if (this.#filters.length > 0 && !this.#filters.some((text) => name.includes(text))) return;
+    const startedAt = performance.now();
+    try {
+      await work();
+      console.log(`ok     ${name}, ${((performance.now() - startedAt) / 1000).toFixed(1)} s`);
+    } catch (error) {
+      process.exitCode = 1;
+      console.log(`FAILED ${name}: ${(error as Error).message}`);
+    }
+  };
+
+  assertFiltersMatched(): void {
+    for (const text of this.#filters) {
+      ok(
+        this.#names.some((name) => name.includes(text)),
+        `No check has '${text}' in its name.`,
+      );
+    }
+  }
+}
