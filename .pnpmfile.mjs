@@ -8,7 +8,22 @@ const root = JSON.parse(readFileSync(new URL('package.json', import.meta.url), '
 export const hooks = { beforePacking };
 
 function beforePacking(manifest, folder) {
-  return { ...manifest, ...addressOf(folder), exports: withoutSources(manifest.exports) };
+  return {
+    ...manifest,
+    ...addressOf(folder),
+    ...peersOf(manifest),
+    exports: withoutSources(manifest.exports),
+  };
+}
+
+/**
+ * Our packages need each other in the same version. In the repository the range is open, because Changesets makes a major
+ * release whenever a peer leaves its range, which before 1.0 would be every minor release.
+ */
+function peersOf({ peerDependencies, version }) {
+  if (!peerDependencies) return {};
+  const rangeOf = ([name, range]) => [name, name.startsWith('@switchmaster/') ? `^${version}` : range];
+  return { peerDependencies: Object.fromEntries(Object.entries(peerDependencies).map(rangeOf)) };
 }
 
 /** The public address of the project is set once: `repository`, `homepage`, `bugs` and `author` of the root. */

@@ -44,7 +44,7 @@ overrides:
 
 packageExtensionsChecksum: sha256-EjNMO4DfekU3M8hK8gWEGmz/Rpthv2bYAq93hzGxCeM=
 
-pnpmfileChecksum: sha256-JA+lqlkmHmfHfN0XdnPAXBbVbhpowuY0CNj0DNe3yLc=
+pnpmfileChecksum: sha256-z4l50RwsblLeupDmRT/06cYWXEYiwifQc8tKMjVJe7A=
 
 importers:
 

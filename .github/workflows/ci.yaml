@@ -13,6 +13,19 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # The same checks as before a merge. The other jobs repeat the tests on other versions.
+  check:
+    runs-on: ubuntu-latest
+    # `.ci/run` installs servers and a browser from Debian.
+    container: { image: 'node:20-bookworm', options: --init }
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run
+
   test:
     name: test (Node ${{ matrix.node }})
     runs-on: ubuntu-latest
@@ -58,66 +71,3 @@ jobs:
         with:
           node-version: 22
       - run: npx --yes pnpm@12 matrix --runtime bun,deno
-
-  lint:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npx --yes pnpm@12 lint
-
-  format:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npx --yes pnpm@12 format:check
-
-  typecheck:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
-      - run: npx --yes pnpm@12 typecheck
-
-  packages:
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - run: npx --yes pnpm@12 pack:all
-      - run: npx --yes pnpm@12 check:packages
-      - run: npx --yes pnpm@12 check:install
-
-  applications:
-    runs-on: ubuntu-latest
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - run: npx --yes pnpm@12 build
-      - run: npx --yes pnpm@12 --filter @switchmaster/nestjs e2e
-
-  demo:
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - run: npx --yes pnpm@12 demo --json

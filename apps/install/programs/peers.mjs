@@ -43,6 +43,7 @@ const ofClient = (client, close) =>
 const ignoreErrors = (client) => client.on('error', () => {});
 
 function nestModule(metadata) {
+  // oxlint-disable-next-line typescript/no-extraneous-class -- A Nest module is an empty class.
   const type = class AppModule {};
   Module(metadata)(type);
   return type;

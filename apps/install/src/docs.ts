@@ -4,9 +4,11 @@ import { parseExamples, type Example } from '@switchmaster/test-support/examples
 import { withInstallLines } from './install-lines.ts';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
-const { version } = JSON.parse(readFileSync(join(root, 'packages/core/package.json'), 'utf8')) as {
-  version: string;
-};
+export const version: string = (
+  JSON.parse(readFileSync(join(root, 'packages/core/package.json'), 'utf8')) as {
+    version: string;
+  }
+).version;
 
 /** Rewrites install commands to use the tarballs from `pnpm pack:all`, even after a release. */
 export function fromTarballs(text: string): string {

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { installedBy, withInstallLines } from './install-lines.ts';
+import { currentRelease, markdownFiles } from './pages.ts';
 
 const published = { published: true, version: '1.2.3' };
 const unpublished = { published: false, version: '0.0.0' };
@@ -30,9 +30,6 @@ test('removes the "not published yet" note once the packages are published', () 
 });
 
 test('the install commands in the docs are up to date (run `pnpm install-lines`)', () => {
-  const root = new URL('../../../', import.meta.url);
-  const read = (page: string): string => readFileSync(new URL(page, root), 'utf8');
-  const release = JSON.parse(read('package.json')) as typeof published;
-  const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' }).trim().split('\n');
-  expect(pages.filter((page) => withInstallLines(read(page), release) !== read(page))).toEqual([]);
+  const isCurrent = (page: string): boolean => withInstallLines(page, currentRelease()) === page;
+  expect(markdownFiles().filter((path) => !isCurrent(readFileSync(path, 'utf8')))).toEqual([]);
 });

@@ -57,11 +57,23 @@ export class Registry implements AsyncDisposable {
     }
   }
 
-  /** Makes npm and pnpm use this registry in a folder. */
-  async useIn(folder: string): Promise<void> {
-    // npm does not publish without a token. This registry accepts any.
-    const lines = [`registry=${this.url}`, `${this.url.replace('http:', '')}:_authToken=any`];
+  /** Makes npm and pnpm use this registry in a folder: for all packages, or only for our scope, which is faster. */
+  async useIn(folder: string, packages: 'all' | 'scoped'): Promise<void> {
+    const lines = [
+      ...(packages === 'all' ? [`registry=${this.url}`] : []),
+      `@switchmaster:registry=${this.url}`,
+      // npm does not publish without a token. This registry accepts any.
+      `${this.url.replace('http:', '')}:_authToken=any`,
+    ];
     await writeFile(join(folder, '.npmrc'), `${lines.join('\n')}\n`);
+  }
+
+  /** Overrides inherited variables, which would win over `.npmrc`. */
+  get environment(): NodeJS.ProcessEnv {
+    const names = ['npm_config_registry', 'pnpm_config_registry'];
+    return Object.fromEntries(
+      [...names, ...names.map((name) => name.toUpperCase())].map((name) => [name, this.url]),
+    );
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

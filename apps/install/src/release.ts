@@ -1,43 +1,92 @@
-// `pnpm release:try` rehearses a release: it versions a clone of HEAD, publishes to a local registry, and
-// installs each package from there as its README describes.
+// `pnpm release:try` rehearses the release procedure of CONTRIBUTING.md in a clone of HEAD. It publishes to a local
+// registry, and installs each package from there as its README describes.
 
-import { readFile } from 'node:fs/promises';
+import { deepEqual, equal, match, rejects } from 'node:assert/strict';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { startCluster } from '@switchmaster/testing';
+import { guides, root, version as currentVersion } from './docs.ts';
 import { expectExamples, expectLine } from './expect.ts';
-import { TempProject } from './temp-project.ts';
 import { withInstallLines } from './install-lines.ts';
-import { guides, root } from './docs.ts';
 import { Registry } from './registry.ts';
 import { run } from './run.ts';
+import { TempProject } from './temp-project.ts';
+
+const repository = { type: 'git', url: 'git+https://example.invalid/switchmaster.git' };
 
 await using scratch = await TempProject.create();
 await using registry = await Registry.start(scratch.path);
-
 const clone = join(scratch.path, 'copy');
+const inClone = (script: string, env: NodeJS.ProcessEnv = {}): Promise<string> =>
+  run('bash', ['-ec', script], clone, env);
+
 await run('git', ['clone', '--quiet', root, clone], scratch.path);
-await registry.useIn(clone);
-// Set explicitly, because an inherited `npm_config_registry` would override the clone's `.npmrc`.
-const publishEnv = { npm_config_registry: registry.url };
-for (const step of ['install', 'run version', 'run release']) {
-  await run('npx', ['--yes', 'pnpm@12', ...step.split(' ')], clone, publishEnv);
-}
-const { version } = JSON.parse(await readFile(join(clone, 'packages/core/package.json'), 'utf8')) as {
-  version: string;
-};
+await inClone('git config user.name rehearsal; git config user.email rehearsal@example.invalid');
+await inClone('pnpm install --prefer-offline');
+const version = await setVersion();
+await publish();
 console.log(`published: ${version}`);
+await expectGuides();
+await expectCli();
 
-await using cluster = await startCluster({ replicas: 1 });
-for (const guide of guides()) {
-  await using project = await TempProject.create(guide.dependencies);
-  await registry.useIn(project.path);
-  await project.shell(withInstallLines(guide.install, { published: true, version }));
-  await expectExamples(project, guide, cluster);
-  console.log(`ok: ${guide.page}`);
+async function readJson(path: string): Promise<Record<string, unknown>> {
+  return JSON.parse(await readFile(path, 'utf8')) as Record<string, unknown>;
 }
 
-await using project = await TempProject.create();
-await registry.useIn(project.path);
-await project.shell('npm install switchmaster');
-expectLine(await project.shell('node_modules/.bin/switchmaster --version'), version);
-console.log('ok: the CLI');
+async function setVersion(): Promise<string> {
+  const path = join(clone, 'package.json');
+  const manifest = await readJson(path);
+  const edit = (fields: object): Promise<void> =>
+    writeFile(path, `${JSON.stringify({ ...manifest, ...fields }, null, 2)}\n`);
+  await edit({ published: true, repository: undefined });
+  await rejects(inClone('node scripts/check-release.mjs'), /Set `repository`/);
+  await edit({ published: true, repository });
+
+  // Between releases there may be no changeset, and `changeset version` would then do nothing.
+  if (currentVersion !== '0.0.0')
+    await writeFile(
+      join(clone, '.changeset/rehearsal.md'),
+      "---\n'switchmaster': patch\n---\n\nA rehearsal.\n",
+    );
+  await inClone('pnpm run version; git add --all; git commit --quiet --message "Set the version"');
+  const next = String((await readJson(join(clone, 'packages/core/package.json')))['version']);
+  if (currentVersion === '0.0.0') equal(next, '0.1.0');
+  expectLine(await readFile(join(clone, 'packages/core/CHANGELOG.md'), 'utf8'), `## ${next}`);
+  match(await readFile(join(clone, 'README.md'), 'utf8'), /^npm install @switchmaster\//m);
+  return next;
+}
+
+async function publish(): Promise<void> {
+  await registry.useIn(clone, 'all');
+  // Whatever this machine's configuration says, nothing may be published elsewhere.
+  for (const tool of ['npm', 'pnpm']) {
+    for (const key of ['registry', '@switchmaster:registry'])
+      equal(
+        (await inClone(`${tool} config get ${key} 2>/dev/null`, registry.environment)).trim(),
+        registry.url,
+      );
+  }
+  await inClone('pnpm run release', registry.environment);
+  const view = await inClone('npm view @switchmaster/proxy --json 2>/dev/null', registry.environment);
+  const published = JSON.parse(view) as Record<string, unknown>;
+  deepEqual(published['peerDependencies'], { '@switchmaster/core': `^${version}` });
+  deepEqual(published['repository'], { ...repository, directory: 'packages/proxy' });
+}
+
+async function expectGuides(): Promise<void> {
+  await using cluster = await startCluster({ replicas: 1, downAfterMs: 5000 });
+  for (const guide of guides()) {
+    await using project = await TempProject.create(guide.dependencies);
+    await registry.useIn(project.path, 'scoped');
+    await project.shell(withInstallLines(guide.install, { published: true, version }));
+    await expectExamples(project, guide, cluster);
+    console.log(`ok: ${guide.page}`);
+  }
+}
+
+async function expectCli(): Promise<void> {
+  await using project = await TempProject.create();
+  await project.shell('npm install switchmaster', registry.environment);
+  expectLine(await project.shell('node_modules/.bin/switchmaster --version'), version);
+  console.log('ok: the CLI');
+}

@@ -1,0 +1,18 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root, version } from './docs.ts';
+import type { Release } from './install-lines.ts';
+
+/** The paths of all Markdown files. Git still lists the changesets that `changeset version` has just deleted. */
+export function markdownFiles(): string[] {
+  const listed = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' })
+    .trim()
+    .split('\n');
+  return listed.map((page) => join(root, page)).filter((path) => existsSync(path));
+}
+
+export function currentRelease(): Release {
+  const { published } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Release;
+  return { published, version };
+}
