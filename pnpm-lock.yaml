@@ -511,6 +511,9 @@ importers:
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../testing
+      '@types/redis-parser':
+        specifier: ^3.0.3
+        version: 3.0.3
       commander:
         specifier: 'catalog:'
         version: 14.0.3
@@ -520,6 +523,9 @@ importers:
       pure-rand:
         specifier: ^8.4.2
         version: 8.4.2
+      redis-parser:
+        specifier: ^3.0.0
+        version: 3.0.0
       tinyqueue:
         specifier: ^3.0.0
         version: 3.0.0
@@ -2641,6 +2647,12 @@ packages:
 
   '@types/range-parser@1.2.7':
     resolution: {integrity: sha512-hKormJbkJqzQGhziax5PItDUTMAM9uE2XXQmM37dyd4hVM+5aVl7oVxMVUiVQn2oCQFN/LKCZdvSM0pFRqbSmQ==}
+
+  '@types/redis-errors@1.2.3':
+    resolution: {integrity: sha512-ybB72cxcXNRExWZzQsQNmhmkRc4YG++1/Jcgbx46JitiLf0fNEHGN3VQ4kfjPtgFTxGXzBlH3EIclTEjLTswGw==}
+
+  '@types/redis-parser@3.0.3':
+    resolution: {integrity: sha512-s535FnYymHzvhvYgWmyJLzfWFK0gwISeMlPchRykyP+NGRnw+4YKlmGDAzG2dcBZSvUlBa+QuKqt+jk4Y+q3KA==}
 
   '@types/resolve@1.20.2':
     resolution: {integrity: sha512-60BCwRFOZCQhDncwQdxxeOEEkbc5dIMccYLwbxsS4TUNeVECQ/pBJ0j09mrHOl/JJvpRPGwO9SvE4nR2Nb/a4Q==}
@@ -6972,6 +6984,13 @@ snapshots:
   '@types/qs@6.15.1': {}
 
   '@types/range-parser@1.2.7': {}
+
+  '@types/redis-errors@1.2.3': {}
+
+  '@types/redis-parser@3.0.3':
+    dependencies:
+      '@types/node': 26.6.12
+      '@types/redis-errors': 1.2.3
 
   '@types/resolve@1.20.2': {}
 

@@ -2,13 +2,21 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { publicEntries, readReference } from '../src/reference.ts';
 
-test('every public export has JSDoc', { timeout: 300_000 }, async () => {
-  const entries = publicEntries();
-  expect([...entries.values()]).toEqual(
-    expect.arrayContaining(['@switchmaster/core', '@switchmaster/core/adapter', '@switchmaster/nestjs']),
-  );
-  // The fixture shows that the check finds missing JSDoc.
-  entries.set(join(import.meta.dirname, 'fixture.ts'), 'fixture');
-  const { undocumented } = await readReference(entries);
-  expect(undocumented.toSorted()).toEqual(['fixture: Undocumented', 'fixture: undocumented']);
-});
+test(
+  'every public export has JSDoc, main functions come first, and deprecated names are hidden',
+  { timeout: 300_000 },
+  async () => {
+    const entries = publicEntries();
+    expect([...entries.values()]).toEqual(
+      expect.arrayContaining(['@switchmaster/core', '@switchmaster/core/adapter', '@switchmaster/nestjs']),
+    );
+    // The fixture shows that the check finds missing JSDoc.
+    entries.set(join(import.meta.dirname, 'fixture.ts'), 'fixture');
+    const { undocumented, pages } = await readReference(entries);
+    expect(undocumented.toSorted()).toEqual(['fixture', 'fixture: Undocumented', 'fixture: undocumented']);
+    const core = pages.get('@switchmaster/core');
+    expect(core?.slice(0, 3)).toEqual(['createClientFactory', 'createFailoverStream', 'createResolver']);
+    expect(core).not.toContain('checkDurable');
+    expect(pages.has('@switchmaster/testing/twins')).toBe(false);
+  },
+);

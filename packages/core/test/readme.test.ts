@@ -73,7 +73,7 @@ describe('the examples', () => {
         append: 'export { send, stream, resolver };',
       });
       const { send, stream, resolver } = exports as {
-        send: (command: string) => Promise<string>;
+        send: (...args: string[]) => Promise<unknown>;
         stream: FailoverStream;
         resolver: Resolver;
       };
@@ -81,7 +81,7 @@ describe('the examples', () => {
         const { calls } = new Recorder(resolver);
         const old = await cluster.settled();
         const writer = new Writer({
-          set: async (key, value) => expect(await send(`SET ${key} ${value}`)).toBe('+OK'),
+          set: async (key, value) => expect(await send('SET', key, value)).toBe('OK'),
         });
         writer.start();
         await writer.more(100);
