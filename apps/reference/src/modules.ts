@@ -6,7 +6,10 @@ export const moduleSummaries: ReadonlyMap<string, string> = new Map([
   ],
   ['@switchmaster/core/adapter', 'Building blocks for authors of client adapters.'],
   ['@switchmaster/ioredis', 'An ioredis or iovalkey client that follows the master.'],
-  ['@switchmaster/ioredis/bundle', 'What bundlers load for `@switchmaster/ioredis`. It imports ioredis statically.'],
+  [
+    '@switchmaster/ioredis/bundle',
+    'What bundlers load for `@switchmaster/ioredis`. It imports ioredis statically.',
+  ],
   ['@switchmaster/ioredis/register', 'The preload hook for ioredis and iovalkey.'],
   ['@switchmaster/node-redis', 'A node-redis client, pool and sentinel object that follow the master.'],
   ['@switchmaster/node-redis/client', 'The same for `@redis/client`, which has no Redis modules.'],

@@ -24,7 +24,9 @@ export function publicEntries(): Map<string, string> {
     const base = join(root, 'packages', folder);
     const { name, exports = {} } = JSON.parse(readFileSync(join(base, 'package.json'), 'utf8')) as Manifest;
     return Object.entries(exports).flatMap(([subpath, { '@switchmaster/source': source }]) =>
-      source && subpath !== './internal' && !source.includes('/compat/') ? [[join(base, source), name + subpath.slice(1)] as const] : [],
+      source && subpath !== './internal' && !source.includes('/compat/')
+        ? [[join(base, source), name + subpath.slice(1)] as const]
+        : [],
     );
   });
   return new Map(entries);

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root } from '../docs.ts';
 import { expectLine } from '../expect.ts';
+import { run } from '../run.ts';
 import { TempProject } from '../temp-project.ts';
 
 interface Manifest {
@@ -24,18 +26,27 @@ export async function installTarballs(project: TempProject): Promise<void> {
 
 /** Runs every library through connect, failover and close, at one end of its peer range. */
 export async function expectPeers(end: 'lowest' | 'newest'): Promise<void> {
-  const peers = manifests
+  const ranges = manifests
     .flatMap(({ peerDependencies = {} }) => Object.entries(peerDependencies))
-    .filter(([name]) => !name.startsWith('@switchmaster/'))
-    .map(([name, range]) => `${name}@${end === 'lowest' ? lowestOf(range) : range}`);
+    .filter(([name]) => !name.startsWith('@switchmaster/'));
+  const peers: string[] = [];
+  for (const [name, range] of new Map(ranges))
+    peers.push(`${name}@${end === 'lowest' ? await lowestOf(name, range) : range}`);
   await using project = await TempProject.create([...peers, 'reflect-metadata@0.1', 'rxjs@7']);
   await installTarballs(project);
   const program = readFileSync(join(root, 'apps/install/programs/peers.mjs'), 'utf8');
   expectLine(await project.runFile('peers.mjs', program), 'all closed');
 }
 
-/** The first version of a range such as `^5.0.0 || ^6.0.0` or `>=14 <16`. */
-function lowestOf(range: string): string {
-  const [major = '0', minor = '0', patch = '0'] = /[\d.]+/.exec(range)?.[0].split('.') ?? [];
-  return `${major}.${minor}.${patch}`;
+/** The lowest published version in a range. The range's own lower bound need not exist. */
+async function lowestOf(name: string, range: string): Promise<string> {
+  const output = await run(
+    'npm',
+    ['view', `${name}@${range}`, 'version', '--json', '--prefer-offline'],
+    tmpdir(),
+  );
+  const versions = output.match(/(?<=")\d+\.\d+\.\d+(?=")/g) ?? [];
+  const [lowest] = versions.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  if (lowest === undefined) throw new Error(`No version of ${name} matches ${range}.`);
+  return lowest;
 }
