@@ -160,13 +160,16 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
     expect([...node.data.keys()]).toEqual(['key']);
   });
 
-  test('disableOfflineQueue rejects commands until the master is back', async () => {
-    const { client, node } = await startOutage({ disableOfflineQueue: true });
-    await expect(client.get('key')).rejects.toThrow('The client is offline');
-    await node.accept();
-    await eventually(() => client.isReady);
-    expect(await client.set('key', 'value')).toBe('OK');
-  });
+  test.each([false, true])(
+    'disableOfflineQueue rejects commands until the master is back (readReplicas: %s)',
+    async (readReplicas) => {
+      const { client, node } = await startOutage({ disableOfflineQueue: true, readReplicas });
+      await expect(client.get('key')).rejects.toThrow('The client is offline');
+      await node.accept();
+      await eventually(() => client.isReady);
+      expect(await client.set('key', 'value')).toBe('OK');
+    },
+  );
 
   test('reconnectStrategy can give up, with the reason', async () => {
     const calls: number[] = [];

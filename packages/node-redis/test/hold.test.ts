@@ -95,6 +95,42 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     }
   });
 
+  test("a failover uses the provider's current user, unless the application has sent AUTH", async () => {
+    const setUser = (...args: string[]): Promise<unknown> =>
+      Promise.all(cluster.nodes.map((node) => node.command('ACL', 'SETUSER', ...args)));
+    for (const name of ['blue', 'green', 'own']) await setUser(name, 'on', '>secret', '~*', '+@all');
+    let username = 'blue';
+    const credentials = async (): Promise<object> => ({ username, password: 'secret' });
+    const credentialsProvider = { type: 'async-credentials-provider', credentials };
+    const client = await connect({ credentialsProvider, socket: { reconnectStrategy: false } });
+    const [duplicate, authenticated] = [client.duplicate(), client.duplicate()];
+    for (const one of [duplicate, authenticated]) {
+      onTestFinished(() => one.destroy());
+      await one.connect();
+    }
+    await authenticated.auth({ username: 'own', password: 'secret' });
+    username = 'green';
+    await setUser('blue', 'off');
+    const whoAmI = (): Promise<unknown> =>
+      Promise.all([client, duplicate, authenticated].map((one) => one.aclWhoAmI()));
+    expect(await duringHold(whoAmI)).toEqual(['green', 'green', 'own']);
+  });
+
+  test('a scan inside a transaction skips nothing', async () => {
+    const client = await connect();
+    await client.hSet('users', Object.fromEntries(Array.from({ length: 2000 }, (__, i) => [`user${i}`, ''])));
+    await client.wait(1, 0);
+    const fields = new Set<string>();
+    const scan = async (cursor: string): Promise<string> => {
+      const [page] = await client.multi().hScan('users', cursor, { COUNT: 1000 }).execTyped();
+      for (const { field } of page.entries) fields.add(field);
+      return page.cursor;
+    };
+    const halfway = await scan('0');
+    for (let cursor = await duringHold(() => scan(halfway)); cursor !== '0';) cursor = await scan(cursor);
+    expect(fields.size).toBe(2000);
+  });
+
   test('`ready` waits for the end of an open transaction', async () => {
     const client = await connect();
     const setups: Promise<unknown>[] = [];

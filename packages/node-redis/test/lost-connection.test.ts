@@ -37,6 +37,20 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     return [client, loseWhileBlocked];
   }
 
+  test('a read in flight is rejected, and a write is in doubt', async () => {
+    const [client, lose] = await connect();
+    const calls = [client.xRead({ key: 'events', id: '$' }, { BLOCK: 0 })].map(outcomeOf);
+    await lose();
+    expect(await Promise.all(calls)).toMatchObject([{ code: 'MASTER_UNREACHABLE' }]);
+    const [other, loseOther] = await connect();
+    const write = outcomeOf(other.blPop('jobs', 0));
+    await loseOther();
+    expect(await write).toMatchObject({
+      code: 'IN_DOUBT',
+      message: expect.stringContaining('BLPOP') as string,
+    });
+  });
+
   test.each([false, true])('a pending close() resolves (repeat: %s)', async (repeat) => {
     const [client, lose] = await connect({ repeat });
     const onEnd = vi.fn<() => void>();
@@ -73,6 +87,28 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     await lose();
     await master.command('RPUSH', 'jobs', 'job');
     expect(await replies).toEqual([1, 'job', 2]);
+  });
+
+  test('`repeat` resends nothing that depends on the lost connection', async () => {
+    const programs: ((client: Client) => Promise<unknown>)[] = [
+      (client) => client.multi().select(1).blPop('jobs', 0).incr('visits').execAsPipeline(),
+      async (client) => {
+        await client.watch('visits');
+        client.blPop('jobs', 0).catch(() => {});
+        return await client.multi().incr('visits').exec();
+      },
+      (client) => {
+        client.blPop('jobs', 0).catch(() => {});
+        client.sendCommand(['MULTI']).catch(() => {});
+        return client.incr('visits');
+      },
+    ];
+    for (const program of programs) {
+      const [client, lose] = await connect({ repeat: true });
+      const outcome = outcomeOf(program(client));
+      await lose();
+      expect(await outcome).toMatchObject({ code: 'IN_DOUBT' });
+    }
   });
 
   test('a resent WAIT confirms nothing', async () => {

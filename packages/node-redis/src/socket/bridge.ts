@@ -32,7 +32,7 @@ export class SocketBridge {
   /** For a client of a pool, this is `undefined` until the client is first used. */
   listener: BridgeListener | undefined;
   state: 'connecting' | 'online' | 'closed' = 'connecting';
-  readonly #idleTimeoutMs: number | undefined;
+  #idleTimeoutMs = 0;
   #hasReplied = false;
   #isInTransaction = false;
   #mustEmitDrain = false;
@@ -49,10 +49,9 @@ export class SocketBridge {
     return bridge;
   }
 
-  constructor(socket: Socket, stream: FailoverStream, idleTimeoutMs: number | undefined) {
+  constructor(socket: Socket, stream: FailoverStream) {
     this.socket = socket;
     this.stream = stream;
-    this.#idleTimeoutMs = idleTimeoutMs;
     // Disable node-redis' connect timeout: the stream has its own, whose error explains why there is no
     // connection.
     socket.setTimeout(0);
@@ -63,11 +62,11 @@ export class SocketBridge {
     });
     stream.on('data', (chunk: Buffer) => {
       this.#hasReplied = true;
-      this.#resetIdleTimer();
       pushChunk(socket, chunk);
     });
     stream.on('move', () => this.listener?.onMove());
-    for (const event of ['hold', 'release']) stream.on(event, () => this.#resetIdleTimer());
+    for (const event of ['hold', 'release']) stream.on(event, () => this.setIdleTimeout());
+    stream.on('timeout', () => socket.emit('timeout'));
     for (const event of ['hold', 'release', 'drain']) stream.on(event, () => this.#onFlowChange());
     const onEnd = (error?: Error): void =>
       void socket.destroy(
@@ -91,8 +90,13 @@ export class SocketBridge {
     return (this.#mustEmitDrain = true);
   }
 
+  /** Applies node-redis' `socketTimeout`, except while a failover holds traffic. */
+  setIdleTimeout(timeoutMs: number = this.#idleTimeoutMs): void {
+    this.#idleTimeoutMs = timeoutMs;
+    this.stream.setTimeout(this.stream.isHeld ? 0 : timeoutMs);
+  }
+
   beginBatch(): void {
-    this.#resetIdleTimer();
     this.stream.cork();
     this.listener?.onBatch();
   }
@@ -111,7 +115,7 @@ export class SocketBridge {
   /** Called when the socket has been destroyed. */
   close(error: Error | null): void {
     const { stream } = this;
-    const neverSent = (Reflect.get(stream, 'neverSent') as number | undefined) ?? stream.unsent;
+    const { neverSent } = stream;
     if (error && this.state === 'online')
       this.socket.prependOnceListener('error', () => this.listener?.onLoss(error, neverSent));
     this.state = 'closed';
@@ -125,11 +129,6 @@ export class SocketBridge {
     this.#mustEmitDrain = false;
     this.socket.emit('drain');
   }
-
-  /** The idle timer (`socketTimeout`) is stopped while a failover holds traffic. */
-  #resetIdleTimer(): void {
-    if (this.#idleTimeoutMs) this.socket.setTimeout(this.stream.isHeld ? 0 : this.#idleTimeoutMs);
-  }
 }
 
 function socketMembers(bridge: SocketBridge): object {
@@ -142,6 +141,7 @@ function socketMembers(bridge: SocketBridge): object {
     cork: () => bridge.beginBatch(),
     uncork: () => bridge.endBatch(),
     write: (chunk: string | Buffer) => (bridge.write(chunk), true),
+    setTimeout: (timeoutMs: number) => (bridge.setIdleTimeout(timeoutMs), bridge.socket),
     ref: reference('ref'),
     unref: reference('unref'),
     get writableNeedDrain() {

@@ -2,7 +2,12 @@ import type { EventEmitter } from 'node:events';
 import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import { createFailoverStream, type Credentials, type FailoverStream } from '@switchmaster/core';
+import {
+  createFailoverStream,
+  type AdapterStreamOptions,
+  type Credentials,
+  type FailoverStream,
+} from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
@@ -169,7 +174,7 @@ export class SocketManager {
       ...this.#credentialOptions(() => bridge),
       waiting: () => linkOf(bridge)?.queued,
     });
-    const bridge: SocketBridge = new SocketBridge(socket, stream, this.#config.socket.socketTimeout);
+    const bridge: SocketBridge = new SocketBridge(socket, stream);
     this.#bridges.set(socket, bridge);
     if (!this.#isPool) this.#lastStream = stream;
     if (!this.isRef) stream.unref();
@@ -177,11 +182,10 @@ export class SocketManager {
   }
 
   /** As for a connection of its own, node-redis' provider chooses the user after a planned failover. */
-  #credentialOptions(bridge: () => SocketBridge): object {
+  #credentialOptions(bridge: () => SocketBridge): AdapterStreamOptions {
     const provider = this.#config.library.credentialsProvider;
     if (!provider) return { credentials: () => this.#context.identity.current() };
-    const keepsUser = (): boolean =>
-      bridge().state === 'connecting' || linkOf(bridge())?.state.hasOwnAuth === true;
+    const keepsUser = (): boolean => linkOf(bridge())?.state.hasOwnAuth === true;
     return { replacesUser: true, credentials: () => (keepsUser() ? undefined : credentialsOf(provider)) };
   }
 
