@@ -1,7 +1,7 @@
 import { withManualWait } from './manual-wait.ts';
 import { cache, cacheDeletes, plainCache, sentinelCache } from './cache.ts';
 import type { ClientSpec } from './types.ts';
-import { ioredis, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
+import { ioredis, ioredisFactory, ioredisSentinel, plainIoredis, tuned as tunedIoredis } from './ioredis.ts';
 import { nodeRedis, nodeRedisSentinel, plainNodeRedis, tuned as tunedNodeRedis } from './node-redis.ts';
 import { startHaproxy, startOurProxy } from './proxies.ts';
 import { glide, plainGlide } from './valkey-glide.ts';
@@ -42,6 +42,7 @@ export const clientSpecs: readonly ClientSpec[] = [
   ]),
   ...comparedWith('plain-ioredis6', [
     ours('switchmaster-ioredis6-durable', '`durable`', ioredis('ioredis6', {}, { durable: { replicas: 1 } })),
+    ours('switchmaster-factory', 'plain ioredis behind `createClientFactory()`', ioredisFactory),
     ours('switchmaster-ioredis6-wait', manualWait, withManualWait(ioredis('ioredis6'))),
   ]),
   ...comparedWith('plain-node-redis6', [

@@ -33,6 +33,23 @@ export function ioredis(
   };
 }
 
+/** Plain ioredis clients behind `createClientFactory()`. */
+export const ioredisFactory: ClientSpec['connect'] = async ({ name, sentinels }) => {
+  const { createClientFactory, createResolver } = await import('@switchmaster/core');
+  const Client = await libraries.ioredis6();
+  const resolver = createResolver({ name, sentinels });
+  const clients = createClientFactory(resolver, {
+    create: ({ host, port }) => new Client({ host, port }).on('error', () => {}),
+    close: (redis) => redis.disconnect(),
+  });
+  await clients.run((redis) => redis.ping());
+  return {
+    set: (key, value) => clients.run((redis) => redis.set(key, value)),
+    get: (key) => clients.run((redis) => redis.get(key)),
+    close: () => clients.close().then(() => resolver.close()),
+  };
+};
+
 /** ioredis with its built-in Sentinel support, configured as in its README. */
 export function ioredisSentinel(library: Library, options: Options = {}): ClientSpec['connect'] {
   return async ({ name, sentinels }, { role, onEvent } = {}) => {
