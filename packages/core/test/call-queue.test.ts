@@ -10,6 +10,7 @@ import {
   type Resolver,
   type RunOptions,
 } from '../src/index.ts';
+import { isPromotionExpected } from '../src/resolver/event-loop-lag.ts';
 import { addressOnly, at, type Fakes, assertNoLeaks, fastResolver, startFakes } from './support.ts';
 
 assertNoLeaks();
@@ -401,4 +402,19 @@ it('a client that could not be created at the move is retried without a call', a
   promote(fixture);
   const to = addressOnly(fakes.replica);
   await eventually(() => expect(tried).toEqual([addressOnly(fakes.master), to, to]));
+});
+
+it('without a failover, queued calls are sent in one iteration, although they stall the event loop', async () => {
+  await eventually(() => expect(isPromotionExpected()).toBe(false));
+  await using fixture = await createFixture();
+  let iterations = 0;
+  const counter = setInterval(() => iterations++, 1);
+  onTestFinished(() => clearInterval(counter));
+  const slowCall = async (): Promise<number> => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 40);
+    return iterations;
+  };
+  // There is no client yet, so all calls are queued.
+  const sentIn = await Promise.all(Array.from({ length: 10 }, () => fixture.clients.run(slowCall)));
+  expect(new Set(sentIn).size).toBe(1);
 });

@@ -3,6 +3,7 @@ import { formatAddress } from '../address.ts';
 import { after, keepProcessAlive, now, sleep } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
+import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';
 import type { ClientHandle } from './client-handle.ts';
@@ -67,7 +68,7 @@ export class CallQueue<Client> {
     return new Promise((resolve, reject) => {
       const call = { id: this.#nextId++, run, options, resolve, reject, deadline: Infinity, retries: 0 };
       const handle = this.#first ? undefined : this.#clients.ready;
-      if (handle?.hasCapacity) return this.#send(call, handle);
+      if (handle?.hasCapacity && !handle.isStalled) return this.#send(call, handle);
       this.#queued.push(call);
       this.#startWaiting(call);
     });
@@ -97,15 +98,25 @@ export class CallQueue<Client> {
         await call.delay;
         call.delay = undefined;
       } else if (!handle) await this.#waitForClient(call.deadline);
-      else if (!handle.hasCapacity) await handle.nextChange();
-      else {
-        if (!this.#retries.shift()) this.#queued.shift();
-        const next = call;
-        next.context?.runInAsyncScope(() => this.#send(next, handle));
-      }
+      else if (!handle.hasCapacity || handle.isStalled) await handle.nextChange();
+      else this.#sendQueued(handle);
     }
     releaseProcess();
     this.#isDraining = false;
+  }
+
+  /**
+   * Without a failover, sends the whole queue even if that stalls the event loop. Otherwise a busy process would queue
+   * more calls in each iteration than it sends.
+   */
+  #sendQueued(handle: ReadyHandle<Client>): void {
+    for (let call = this.#first; call && !call.delay; call = this.#first) {
+      if (!this.#retries.shift()) this.#queued.shift();
+      const next = call;
+      next.context?.runInAsyncScope(() => this.#send(next, handle));
+      if (this.#clients.ready !== handle || !handle.hasCapacity) return;
+      if (isPromotionExpected() && handle.isStalled) return;
+    }
   }
 
   /** Resolves when there may be a client. Rejects the calls that cannot get one. */

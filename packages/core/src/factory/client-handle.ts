@@ -53,7 +53,12 @@ export class ClientHandle<Client> {
   /** Whether another call may be sent now. */
   get hasCapacity(): boolean {
     if (this.#isPaused || this.#cancelEarlyHold) return false;
-    return this.#inFlight < this.#maxPending && !this.#stallGate.isBlocked;
+    return this.#inFlight < this.#maxPending;
+  }
+
+  /** Whether calls must wait until the sentinel events that arrived during an event-loop stall have been read. */
+  get isStalled(): boolean {
+    return this.#stallGate.isBlocked;
   }
 
   /** Resolves when there may be capacity again, or when the client is retired. Supports one caller at a time. */
