@@ -40,7 +40,10 @@ export class ReplyGate {
     if (this.#isClosed) return false;
     applyDueHolds();
     const knownAt = knownThrough();
-    this.#safeThrough = Math.max(this.#safeThrough, Math.min(readAt, knownAt, safeUntilOf(this.#resolver)));
+    this.#safeThrough = Math.max(
+      this.#safeThrough,
+      Math.min(readAt, knownAt, safeUntilOf(this.#resolver, readAt)),
+    );
     if (readAt > knownAt) advancePollClock(this.#onProgress);
     else keepPollClockRecent(readAt);
     return readAt <= this.#safeThrough;

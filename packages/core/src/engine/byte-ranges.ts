@@ -13,6 +13,7 @@ export class ByteRanges {
   }
 
   add(source: Buffer, from: number = 0, to: number = source.length): void {
+    if (from === to) return;
     if (source !== this.#source || from !== this.#to) {
       this.#endRange();
       this.#source = source;
@@ -32,7 +33,7 @@ export class ByteRanges {
   #endRange(): void {
     const source = this.#source;
     this.#source = undefined;
-    if (!source || this.#from === this.#to) return;
+    if (!source) return;
     this.#parts.push(
       this.#to - this.#from === source.length ? source : source.subarray(this.#from, this.#to),
     );

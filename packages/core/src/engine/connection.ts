@@ -1,8 +1,9 @@
 import type { NodeAddress } from '../address.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
+import { Queue } from '../queue.ts';
 import type { History } from '../topology/replication.ts';
 import type { Credentials } from '../wire/credentials.ts';
-import type { Exchange } from './exchange.ts';
+import type { Batch, Exchange } from './exchange.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
 import { FlowControl } from './sending/flow-control.ts';
 import { createSession } from './session/session.ts';
@@ -34,6 +35,15 @@ export interface Peer {
   readonly isAuthenticated: boolean;
 }
 
+/** Commands on the short path, as the client wrote them. */
+export interface PlainBatch {
+  readonly batch: Batch;
+  readonly source: Buffer;
+  readonly commands: number;
+  readonly hasWrite: boolean;
+  answered: number;
+}
+
 /** One connection to one server, from the dial until the engine closes it. */
 export interface Connection {
   readonly dial: Dial;
@@ -46,6 +56,8 @@ export interface Connection {
   peer: Peer | undefined;
   credentials: Credentials | undefined;
   readonly reader: ReplyReader;
+  /** What is in flight on the short path. While there is any, the reader has nothing. */
+  readonly plain: Queue<PlainBatch>;
   readonly flow: FlowControl;
   /** Replies that were read by this time were sent before any promotion. */
   safeThrough: number;
@@ -82,6 +94,7 @@ export function createConnection(dial: Dial): Connection {
     peer: undefined,
     credentials: undefined,
     reader: new ReplyReader(blank),
+    plain: new Queue(),
     flow: new FlowControl(),
     safeThrough: -Infinity,
     lastReadAt: -Infinity,
@@ -126,5 +139,10 @@ export function receive(connection: Connection, bytes: Buffer, now: number, unre
   reader.read(bytes, now);
   connection.lastReadAt = now;
   if (first?.reply ?? first?.onReply) connection.progressAt = now;
-  flow.received(reader.answered, now, first, unreadMs);
+  flow.received(
+    reader.answered,
+    now,
+    first?.sent.command.isBlocking ? undefined : first?.batch.sentAt,
+    unreadMs,
+  );
 }

@@ -1,8 +1,9 @@
 import { ByteRanges } from './byte-ranges.ts';
-import { receive } from './connection.ts';
+import { receive, type Connection } from './connection.ts';
 import { close, flushOutput } from './effects.ts';
 import { finishAfterEnd } from './ending.ts';
 import type { Effect, Event, Facts } from './events.ts';
+import { leavePlain, receivePlain, sendPlain } from './plain-commands.ts';
 import { deliverReplies } from './receiving/deliver.ts';
 import { mayHaveRun } from './recovery/settle.ts';
 import { stepReplica } from './replica.ts';
@@ -75,13 +76,24 @@ export function enqueue(e: Engine, chunks: readonly Buffer[], masterOnly: boolea
 export function handle(e: Engine, event: Event, now: number): Effect[] {
   e.now = now;
   e.effects = [];
-  if (e.state.kind === 'closed') return e.effects;
+  const { state } = e;
+  if (state.kind === 'closed' || (state.kind === 'ready' && takesShortPath(e, state.connection, event)))
+    return e.effects;
   if (event.type === 'flush') sendQueued(e);
   else {
     record(e, event);
     advance(e);
   }
   return e.effects;
+}
+
+function takesShortPath(e: Engine, connection: Connection, event: Event): boolean {
+  const isTaken =
+    event.type === 'flush'
+      ? e.requests.bytes === 0 || sendPlain(e, connection)
+      : event.type === 'data' && receivePlain(e, connection, event.bytes);
+  if (!isTaken) leavePlain(e, connection);
+  return isTaken;
 }
 
 function record(e: Engine, event: Exclude<Event, { type: 'flush' }>): void {

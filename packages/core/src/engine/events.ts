@@ -1,5 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
+import type { TopologySnapshot } from '../topology/snapshot.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import type { Connection, Peer } from './connection.ts';
 import type { Batch } from './exchange.ts';
@@ -86,8 +87,8 @@ export interface Facts {
   polledThrough(): number;
   /** Until this time, no promotion can have happened without the resolver knowing. */
   knownThrough(): number;
-  /** The earliest time of the promotion for which traffic is held, or `Infinity`. */
-  safeUntil(): number;
+  /** The earliest time of the promotion for which traffic is held, or `Infinity`. `readAt` is the reply to be checked. */
+  safeUntil(readAt: number): number;
   isPromotionExpected(): boolean;
   readonly msSinceLastPoll: () => number;
   /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */
@@ -95,10 +96,9 @@ export interface Facts {
   moves(): Moves;
   /** Whether Sentinel may be closing the client connections of replicas, as it does in a failover. */
   isReconfiguring(): boolean;
-  topology(): {
-    readonly lacksReplicas?: boolean | undefined;
-    readonly promotableReplicas?: number | undefined;
-  };
+  topology(): Pick<TopologySnapshot, 'lacksReplicas' | 'promotableReplicas'>;
+  /** A server without sentinels and replicas has no failovers, and may be a proxy that does not know `INFO`. */
+  isAlone(): boolean;
   /** Why there is no master. */
   diagnose(): SwitchmasterError | undefined;
 }

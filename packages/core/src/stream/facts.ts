@@ -36,10 +36,11 @@ function createFacts(resolver: Resolver): ResolverFacts {
     knownThrough,
     isPromotionExpected,
     msSinceLastPoll,
-    safeUntil: () => safeUntilOf(resolver),
+    safeUntil: (readAt) => safeUntilOf(resolver, readAt),
     moves: () => moves,
     isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,
     topology: () => resolver.topology,
+    isAlone: () => resolver.topology.sentinels.length === 0 && resolver.topology.replicas.length === 0,
     diagnose: () => diagnose(resolver),
   };
 }

@@ -174,6 +174,7 @@ class EngineStream extends SocketLike implements FailoverStream {
   #flush(): void {
     this.#enqueue();
     this.#driver.flush();
+    if (this.#needsDrain) nextTick(() => this.#emitStateChanges());
   }
 
   #enqueue(): void {

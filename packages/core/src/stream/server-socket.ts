@@ -157,10 +157,12 @@ export class ServerSocket implements ConnectionOwner {
 
   #receive(bytes: Buffer): void {
     const connection = this.#connection;
-    const { reader } = connection;
+    const { reader, plain } = connection;
     const isFirstRead = reader.isBetweenMessages && this.#lastChunkBytes < fullChunkBytes;
     const batch =
-      isFirstRead && !receivesPushes(reader.confirmed) ? reader.inFlight.peek()?.batch : undefined;
+      isFirstRead && !receivesPushes(reader.confirmed)
+        ? (plain.peek() ?? reader.inFlight.peek())?.batch
+        : undefined;
     this.#lastChunkBytes = bytes.length;
     // This reply shows that the event loop has polled for I/O since the batch was written.
     if (batch) notePollAfter(batch.yieldedAt);

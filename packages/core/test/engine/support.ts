@@ -38,6 +38,7 @@ export class TestDriver {
   safeUntil: number = Infinity;
   isPromotionExpected = false;
   isCongested = false;
+  isAlone = false;
   topology: ReturnType<Facts['topology']> = {};
   moves: Moves = { total: 0, lossy: 0, wasMasterDown: false };
   readonly dials: Connection[] = [];
@@ -170,6 +171,7 @@ export class TestDriver {
       moves: () => this.moves,
       isReconfiguring: () => this.moves.total > 0,
       topology: () => this.topology,
+      isAlone: () => this.isAlone,
       diagnose: () => undefined,
     };
   }
@@ -182,7 +184,10 @@ export class TestDriver {
 export function commandsIn(chunks: readonly Buffer[]): string[] {
   const queue = new RequestQueue();
   for (const chunk of chunks) queue.append(chunk);
-  return queue.toArray().map((one) => (one.command.kind === 'invalid' ? 'invalid' : argsOf(one).join(' ')));
+  const lines = queue
+    .toArray()
+    .map((one) => (one.command.kind === 'invalid' ? 'invalid' : argsOf(one).join(' ')));
+  return queue.bytes > queue.held.bytes ? [...lines, 'an incomplete command'] : lines;
 }
 
 /** An engine on one connection at a time, for tests of what is sent and delivered. */

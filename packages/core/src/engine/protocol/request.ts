@@ -29,6 +29,8 @@ export interface Retry {
   readonly refusedBy: string | undefined;
   /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */
   readonly absentOn: string | undefined;
+  /** A write that the client sent after it has run, or may have run, in the meantime. */
+  readonly isOvertaken?: boolean | undefined;
   /** If set, the request is not resent. The client receives this reply after the replies to all earlier requests. */
   readonly reply: Buffer | undefined;
 }

@@ -11,7 +11,7 @@ export function isSafe(e: Engine, connection: Connection, readAt: number): boole
   const knownThrough = e.facts.knownThrough();
   connection.safeThrough = Math.max(
     connection.safeThrough,
-    Math.min(readAt, knownThrough, e.facts.safeUntil()),
+    Math.min(readAt, knownThrough, e.facts.safeUntil(readAt)),
   );
   if (readAt > knownThrough) e.effects.push({ type: 'poll' });
   return readAt <= connection.safeThrough;

@@ -67,9 +67,7 @@ export function actionsFor(
   mayRepeat: (exchange: Exchange) => boolean,
 ): Action[] {
   const actions = exchanges.map((exchange, at) => actionFor(exchange, outcomes[at], mayRepeat));
-  const lastChange = exchanges.findLastIndex(
-    (exchange, at) => actions[at] !== 'resend' && mayHaveWritten(exchange),
-  );
+  const lastChange = lastKeptWrite(exchanges, actions);
   const firstUnsettled = firstIndex(outcomes, (outcome) => outcome !== 'has-run');
   return exchanges.map((exchange, at) => {
     const action = actions[at] ?? 'reject';
@@ -83,6 +81,11 @@ export function actionsFor(
     // The reply may depend on an earlier command that the next server does not have.
     return action === 'deliver' && at > firstUnsettled && !hasSideEffect(exchange) ? 'resend' : action;
   });
+}
+
+/** The position of the last write that has run, or may have run, and is not resent. */
+export function lastKeptWrite(exchanges: readonly Exchange[], actions: readonly Action[]): number {
+  return exchanges.findLastIndex((exchange, at) => actions[at] !== 'resend' && mayHaveWritten(exchange));
 }
 
 function actionFor(

@@ -6,7 +6,7 @@ import { argsOf, type Request } from '../protocol/request.ts';
 import { isSafe, willResend } from '../receiving/checks.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { replicaConnection, type Engine } from '../state.ts';
-import { actionsFor, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
+import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
 
 export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
 
@@ -162,6 +162,7 @@ function apply(
   { reason, nextServer }: SettleOptions,
 ): void {
   const requeued: Request[] = [];
+  const lastWrite = lastKeptWrite(exchanges, actions);
   for (const [at, exchange] of exchanges.entries()) {
     const { request, reply, batch } = exchange;
     const delivered = actions[at] === 'deliver' ? reply : undefined;
@@ -174,6 +175,7 @@ function apply(
       next.retry = {
         attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
         absentOn: outcomes[at] === 'too-late' ? nextServer : request.retry?.absentOn,
+        isOvertaken: at < lastWrite || request.retry?.isOvertaken,
         refusedBy: errorOf(exchange) === undefined ? undefined : batch.server,
         reply:
           rejection ??

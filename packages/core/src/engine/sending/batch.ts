@@ -47,7 +47,7 @@ export function acceptsInternal({ session }: Draft): boolean {
 /** Adds a query for the replication offset, and returns whether that was possible. */
 export function addProbe(draft: Draft, onOffset: (history: History | undefined) => void): boolean {
   const { notes } = draft.connection;
-  if (notes.has('denied info') || !acceptsInternal(draft)) return false;
+  if (notes.has('denied info') || !acceptsInternal(draft) || draft.engine.facts.isAlone()) return false;
   addInternal(draft, infoReplication, (text) => {
     if (isDenied(text)) notes.add('denied info');
     const [, id, offset] = masterOffset.exec(text) ?? [];

@@ -28,7 +28,8 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
   const isUrgent = writes && e.facts.isPromotionExpected();
-  const recordsOffsets = isUrgent || (writes && connection.flow.shouldRecordOffsets(requests.length, e.now));
+  const recordsOffsets = isUrgent || (writes && connection.flow.needsOffsets(requests.length, e.now));
+  if (recordsOffsets) connection.flow.queriedOffsets(e.now);
   let offsets = recordsOffsets ? probe(draft, undefined) : undefined;
   for (let at = 0; at < requests.length; at++) {
     const request = requests[at] as Request;

@@ -8,7 +8,7 @@ const maxInFlightBytes = { strict: 16 * 1024 * 1024, usual: 64 * 1024 * 1024 } a
 const overheadBytes = 256;
 
 /** From this batch size on, the cost of two extra `INFO` commands is negligible. */
-export const largeBatch = 200;
+const largeBatch = 200;
 
 /** A reply that takes longer than this suggests an event-loop stall. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
@@ -41,11 +41,15 @@ export class FlowControl {
   }
 
   /** Whether to query replication offsets around a batch, in case its replies are read after a promotion. */
-  shouldRecordOffsets(commands: number, at: number): boolean {
-    if (commands >= largeBatch) return true;
-    if (at - this.#stalledAt >= stallMemoryMs || at - this.#recordedAt < recordIntervalMs) return false;
+  needsOffsets(commands: number, at: number): boolean {
+    return (
+      commands >= largeBatch ||
+      (at - this.#stalledAt < stallMemoryMs && at - this.#recordedAt >= recordIntervalMs)
+    );
+  }
+
+  queriedOffsets(at: number): void {
     this.#recordedAt = at;
-    return true;
   }
 
   /**
@@ -57,9 +61,9 @@ export class FlowControl {
     this.#window.sent(commands, at, blocker !== undefined);
   }
 
-  /** Records received replies. `first` is the exchange that was the oldest in flight before this socket read. */
-  received(answered: number, at: number, first: Exchange | undefined, unreadMs: () => number): void {
-    if (first && at - first.batch.sentAt > stallMs && !first.sent.command.isBlocking) this.#stalledAt = at;
+  /** Records received replies. `sentAt` is when the oldest command in flight was sent, unless it blocks. */
+  received(answered: number, at: number, sentAt: number | undefined, unreadMs: () => number): void {
+    if (sentAt !== undefined && at - sentAt > stallMs) this.#stalledAt = at;
     this.#latency.received(at, unreadMs);
     this.#window.received(answered, at, unreadMs);
   }

@@ -33,6 +33,17 @@ export class RequestQueue {
     return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
   }
 
+  /** The whole content of the queue, if that is one chunk that has not been parsed. */
+  get onlyChunk(): Buffer | undefined {
+    const chunk = this.#chunks.peek();
+    return chunk?.length === this.bytes && !this.#isInvalid ? chunk : undefined;
+  }
+
+  dropOnlyChunk(): void {
+    this.#chunks.shift();
+    this.bytes = this.#unparsedBytes = this.#masterOnlyBytes = 0;
+  }
+
   /** The complete commands, in order. Parses all of them. */
   toArray(): Request[] {
     while (this.#parse());
@@ -41,12 +52,13 @@ export class RequestQueue {
 
   /** With `masterOnly`, the commands in this chunk and all unparsed commands before it are not sent to a replica. */
   append(chunk: Buffer, masterOnly: boolean = false, now: number = 0): void {
+    // Parse the earlier chunks while their time of arrival is known.
+    if (this.#arrivals) while (this.#parse());
     this.#chunks.push(chunk);
     this.#unparsedBytes += chunk.length;
     this.bytes += chunk.length;
     this.#appendedAt = now;
     if (masterOnly) this.#masterOnlyBytes = this.#unparsedBytes;
-    if (this.#arrivals) while (this.#parse());
   }
 
   /** Makes the timeout of each queued blocking command run from its arrival, as if it had been sent then. */

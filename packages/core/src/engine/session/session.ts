@@ -146,6 +146,7 @@ function afterSuccess(session: Session, request: Request): Session {
     case 'multi':
       return { ...session, transaction: emptyTransaction };
     case 'watch':
+      if (request.retry?.isOvertaken) return { ...session, watch: 'lost' };
       return session.watch === 'none' ? { ...session, watch: 'active' } : session;
     case 'unwatch':
       return { ...session, watch: 'none' };

@@ -9,6 +9,6 @@ export function stepDisconnected(e: Engine, connection: Connection, since: numbe
   const { traffic, dial } = connection;
   const isMove = traffic === 'moved' || (dial.role === 'replica' && e.facts.isReconfiguring());
   const awaitsPromotion =
-    !isMove && dial.role === 'master' && traffic === 'held' && e.facts.safeUntil() !== Infinity;
+    !isMove && dial.role === 'master' && traffic === 'held' && e.facts.safeUntil(-Infinity) !== Infinity;
   if (!awaitsPromotion) beginDraining(e, connection, isMove ? 'moved' : 'lost');
 }
