@@ -27,7 +27,7 @@ export const slowTests: readonly string[] = [
   'packages/proxy/test/third-party-clients.test.ts',
 
   // A cluster for each test.
-  'packages/core/test/engine/faults.test.ts',
+  'packages/core/test/stream/faults.test.ts',
   'packages/valkey-glide/test/outage.test.ts',
 
   // The same suites with other client versions and options.

@@ -7,10 +7,13 @@ export default defineConfig({
     include: [
       'src/address.test.ts',
       'src/topology/*.test.ts',
+      'src/connection/reply-gate.test.ts',
+      'src/resolver/poll-clock.test.ts',
       'src/resolver/followers.test.ts',
       'src/resolver/sharing-key.test.ts',
       'src/wire/backoff.test.ts',
       'test/histories/*.test.ts',
+      'test/engine/**/*.test.ts',
     ],
   },
 });

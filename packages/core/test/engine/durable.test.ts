@@ -85,7 +85,7 @@ test.each([
   [3, 3],
 ])("`replicas: 'all'` with %s promotable replicas waits for %i", (promotableReplicas, count) => {
   const pipeline = new Pipeline({ durable: { replicas: 'all', timeoutMs: 5 } });
-  pipeline.topology = { promotableReplicas };
+  pipeline.topology = promotableReplicas === undefined ? {} : { promotableReplicas };
   expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', `WAIT ${count} 5`]);
 });
 

@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest';
+import { now } from '../clock.ts';
+import { safeUntilBrand } from '../cross-copy.ts';
+import { scheduleHold } from '../resolver/due-holds.ts';
+import { expectPromotion } from '../resolver/event-loop-lag.ts';
+import { fullPoll, polledThrough } from '../resolver/poll-clock.ts';
+import type { Resolver } from '../resolver/types.ts';
+import { confirmWrite, knownThrough, ReplyGate } from './reply-gate.ts';
+
+const master = { host: 'master', port: 6379 };
+
+function createResolver() {
+  const listeners = new Set<() => void>();
+  const fake = {
+    safeUntil: Infinity,
+    topology: { master, phase: 'following' },
+    listeners,
+    on: (_: string, listener: () => void) => (listeners.add(listener), () => listeners.delete(listener)),
+    [safeUntilBrand]: (): number => fake.safeUntil,
+  };
+  return fake as typeof fake & Resolver;
+}
+
+test('a reply passes if it was read before the earliest promotion, and stays passed', async () => {
+  const resolver = createResolver();
+  const gate = new ReplyGate(resolver, () => {});
+  await fullPoll();
+  const at = polledThrough();
+  resolver.safeUntil = at;
+  expect([gate.passes(at), gate.passes(at + 1)]).toEqual([true, false]);
+  resolver.safeUntil = -Infinity;
+  expect([gate.passes(at + 1), gate.passes(at)]).toEqual([false, true]);
+});
+
+test('a reply that was read long after the last poll waits for the next one', async () => {
+  await fullPoll();
+  const results = await new Promise<boolean[]>((resolve) => {
+    const gate = new ReplyGate(createResolver(), () => resolve(early));
+    const early = [gate.passes(knownThrough()), gate.passes(knownThrough() + 1)];
+  });
+  expect(results).toEqual([true, false]);
+});
+
+test('no further reply passes after the master has been replaced', async () => {
+  const gate = new ReplyGate(createResolver(), () => {});
+  await fullPoll();
+  const at = polledThrough();
+  gate.passes(at);
+  gate.close();
+  expect([gate.passes(at), gate.passes(at + 1)]).toEqual([true, false]);
+});
+
+test('a hold that is due begins before a reply is checked', async () => {
+  const resolver = createResolver();
+  await fullPoll();
+  scheduleHold(() => (resolver.safeUntil = -Infinity), now());
+  expect(new ReplyGate(resolver, () => {}).passes(polledThrough())).toBe(false);
+});
+
+test('a poll vouches for 10 ms during a failover', () => {
+  expectPromotion();
+  expect(knownThrough() - polledThrough()).toBeCloseTo(10);
+});
+
+test.each([
+  [{ master, phase: 'following' }, true],
+  [{ master: { host: 'other', port: 6379 }, phase: 'following' }, false],
+  [{ master, phase: 'closed' }, false],
+])('confirmWrite() waits for the end of a hold: %j', async (topology, isConfirmed) => {
+  const resolver = createResolver();
+  resolver.safeUntil = -Infinity;
+  const confirmed = confirmWrite(resolver, master);
+  await expect.poll(() => resolver.listeners.size).toBe(1);
+  Object.assign(resolver, { topology, safeUntil: Infinity });
+  for (const listener of resolver.listeners) listener();
+  expect([await confirmed, resolver.listeners.size]).toEqual([isConfirmed, 0]);
+});

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { now } from '../clock.ts';
+import {
+  advancePollClock,
+  fullPoll,
+  keepPollClockRecent,
+  notePollAfter,
+  polledThrough,
+  refreshPollClock,
+} from './poll-clock.ts';
+
+const advance = (): Promise<void> => new Promise((resolve) => advancePollClock(resolve));
+
+test('one check phase proves no poll, and two do', async () => {
+  await fullPoll();
+  const start = now();
+  await advance();
+  expect(polledThrough()).toBeLessThan(start);
+  await advance();
+  expect(polledThrough()).toBeGreaterThan(start);
+});
+
+test('two requests in one iteration advance the clock once', async () => {
+  await fullPoll();
+  const start = now();
+  await Promise.all([advance(), advance()]);
+  expect(polledThrough()).toBeLessThan(start);
+});
+
+test('a poll that is known to have begun counts from the next check phase, and an earlier one changes nothing', async () => {
+  await fullPoll();
+  const start = now();
+  notePollAfter(start);
+  notePollAfter(start - 1000);
+  expect(polledThrough()).toBeLessThan(start);
+  await advance();
+  expect(polledThrough()).toBe(start);
+});
+
+test('fullPoll() covers everything up to its call', async () => {
+  const start = now();
+  await fullPoll();
+  expect(polledThrough()).toBeGreaterThanOrEqual(start);
+});
+
+test('an old clock is advanced in the background', async () => {
+  await fullPoll();
+  const before = polledThrough();
+  keepPollClockRecent(before + 11);
+  await new Promise(setImmediate);
+  expect(polledThrough()).toBeGreaterThan(before);
+});
+
+test('the clock advances by itself while it is refreshed', async () => {
+  const start = now();
+  refreshPollClock(5);
+  await expect.poll(polledThrough).toBeGreaterThan(start);
+});

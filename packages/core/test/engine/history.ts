@@ -1,0 +1,153 @@
+import type { Connection } from '../../src/engine/connection.ts';
+import type { Effect } from '../../src/engine/events.ts';
+import { mayHaveRun } from '../../src/engine/recovery/settle.ts';
+import { commandsIn, request, resp, TestDriver, type TestOptions } from './support.ts';
+
+/*
+ * A history has one event per line. The indented lines below an event are its effects. Connections are named after
+ * their server, a replica's in lowercase, and `|` stands for CRLF. `info(5)` is a reply to INFO at the offset 5, and
+ * `promoted(5)` that of a master that was promoted there.
+ */
+
+type Step = (driver: TestDriver, ...words: string[]) => void;
+
+const steps: Record<string, Step> = {
+  open: (driver, name = '') => driver.open(name),
+  refuse: (driver, role = 'master') =>
+    driver.dispatch({
+      type: 'dial-failed',
+      connection: driver.takeDial(role as 'master'),
+      error: new Error('refused'),
+    }),
+  /** `hold A 10`: the promotion comes in 10 ms at the earliest. */
+  hold(driver, name = '', ms = 'Infinity') {
+    driver.safeUntil = driver.now + Number(ms);
+    driver.dispatch({ type: 'hold', connection: driver.connection(name) });
+  },
+  release(driver, name = '') {
+    driver.safeUntil = Infinity;
+    driver.dispatch({ type: 'release', connection: driver.connection(name) });
+  },
+  /** `move A`, `move A lossy`, `move A down` or `move A unreported` */
+  move(driver, name = '', kind) {
+    if (kind !== 'unreported')
+      driver.countMove({ isLossy: kind !== undefined, wasMasterDown: kind === 'down' });
+    driver.dispatch({ type: 'move', connection: driver.connection(name) });
+  },
+  /** A failover of which no connection is told. */
+  failover: (driver, kind) => driver.countMove({ isLossy: kind === 'lossy' }),
+  reset: (driver, name = '') => close(driver, name, false),
+  eof: (driver, name = '') => close(driver, name, true),
+  pass: (driver, ms) => driver.pass(Number(ms)),
+  /** The event loop does not poll until the next `poll`. */
+  stall: (driver, ms) => driver.stall(Number(ms)),
+  poll: (driver) => driver.poll(),
+  end: (driver) => driver.dispatch({ type: 'end' }),
+  destroy: (driver) => driver.dispatch({ type: 'destroy' }),
+  /** `set isCongested` or `set isCongested false` */
+  set(driver, fact = '', value = 'true') {
+    Object.assign(fact === 'lacksReplicas' ? driver.topology : driver, { [fact]: value === 'true' });
+    driver.dispatch({ type: 'wake' });
+  },
+};
+
+/** Runs the events of a history. Returns the lines that it should have, and those that it has. */
+export function runHistory(history: string, options: TestOptions): { actual: string; expected: string } {
+  const lines = history.replaceAll(/^ {4}/gm, '').trim().split('\n');
+  const driver = new TestDriver(options);
+  driver.take();
+  const actual = lines.flatMap((line) => {
+    if (line.startsWith(' ')) return [];
+    perform(driver, line);
+    return [line, ...driver.take().flatMap((effect) => describe(driver, effect).map((text) => `  ${text}`))];
+  });
+  return { actual: actual.join('\n'), expected: lines.join('\n') };
+}
+
+function perform(driver: TestDriver, line: string): void {
+  const [, source, text = ''] = /^(\w+): (.*)/.exec(line) ?? [];
+  const [name = '', ...words] = line.split(' ');
+  if (source === 'client') driver.write(Buffer.concat(text.split(', ').map(bytesOf)));
+  else if (source)
+    driver.read(
+      driver.connection(source),
+      text.endsWith('…') ? resp(text.slice(0, -1)).slice(0, -2) : resp(withInfo(text)),
+    );
+  else if (steps[name]) steps[name](driver, ...words);
+  else throw new Error(`Unknown step: ${line}`);
+}
+
+function bytesOf(command: string): Buffer {
+  return command.startsWith('*') ? Buffer.from(resp(command)) : request(command).source;
+}
+
+function withInfo(text: string): string {
+  return text.replaceAll(/(info|promoted)\((\d+)\)/g, (_, kind, offset) => {
+    const fields =
+      kind === 'info'
+        ? `master_replid:A|master_repl_offset:${offset}`
+        : `master_replid2:A|second_repl_offset:${Number(offset) + 1}`;
+    const info = `role:master|${fields}|`;
+    return `$${resp(info).length - 2}|${info}`;
+  });
+}
+
+function close(driver: TestDriver, name: string, isOrderly: boolean): void {
+  driver.dispatch({ type: 'closed', connection: driver.connection(name), error: undefined, isOrderly });
+}
+
+function describe(driver: TestDriver, effect: Effect): string[] {
+  const nameOf = (connection: Connection): string => driver.names.get(connection) ?? 'the dial';
+  switch (effect.type) {
+    case 'write':
+      return [
+        `to ${nameOf(effect.connection)}: ${commandsIn(effect.chunks)
+          .map((line) => line.replace(/^(INFO|PUBLISH(?= __)).*/, '$1'))
+          .join(', ')}`,
+      ];
+    case 'deliver':
+      return [
+        `to client: ${Buffer.concat(effect.chunks)
+          .toString()
+          .replaceAll(/ switchmaster:.*/g, '')
+          .trimEnd()
+          .replaceAll('\r\n', '|')}`,
+      ];
+    case 'dial':
+      return [describeDial(effect.connection)];
+    case 'ready':
+      return [effect.hasMoved ? 'moved' : 'connected'];
+    case 'close': {
+      const queued = driver.engine.requests.toArray();
+      const unsent = queued.length - 1 - queued.findLastIndex(mayHaveRun);
+      return [
+        `closed${effect.error ? ` with ${String(Reflect.get(effect.error, 'code') ?? effect.error.message)}` : ''}${queued.length > 0 ? `, ${unsent} of ${queued.length} unsent` : ''}`,
+      ];
+    }
+    case 'disconnect':
+      return ['disconnected'];
+    case 'close-connection':
+      return [`close ${nameOf(effect.connection)}`];
+    case 'abort-dial':
+      return ['abort the dial'];
+    case 'half-close':
+    case 'suspect':
+      return [`${effect.type} ${nameOf(effect.connection)}`];
+    default:
+      return [];
+  }
+}
+
+function describeDial({
+  dial: { role, delayMs, login, credentials, failFast, timeoutMs },
+}: Connection): string {
+  const details = [
+    role === 'replica' && 'a replica',
+    delayMs > 0 && `after ${delayMs} ms`,
+    timeoutMs !== undefined && `for ${timeoutMs} ms`,
+    failFast && 'once',
+    login === 'none' && 'without a password',
+    credentials && `to ${credentials} credentials`,
+  ];
+  return ['dial', ...details.filter(Boolean)].join(' ');
+}

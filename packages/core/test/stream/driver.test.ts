@@ -1,0 +1,66 @@
+import { once } from 'node:events';
+import { Duplex } from 'node:stream';
+import { expect, onTestFinished, test } from 'vitest';
+import { now } from '../../src/clock.ts';
+import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
+import { scheduleHold } from '../../src/resolver/due-holds.ts';
+import { fullPoll, polledThrough } from '../../src/resolver/poll-clock.ts';
+import { markAddress } from '../../src/wire/socket-address.ts';
+
+const iteration = (): Promise<void> => new Promise(setImmediate);
+
+/** A stream on a socket in memory, with a resolver that only has a master. */
+async function setUp() {
+  const master = { host: 'master', port: 6379 };
+  const written: string[] = [];
+  const followers: Follower[] = [];
+  const socket = Object.assign(
+    new Duplex({ read() {}, write: (chunk, _, done) => done(void written.push(String(chunk))) }),
+    {
+      ref() {},
+    },
+  );
+  const resolver = {
+    name: 'driver',
+    topology: { phase: 'following', verified: true, master, sentinels: [], replicas: [] },
+    on: () => () => {},
+    follow: (follower: Follower) => (followers.push(follower), () => {}),
+    connect: () => Promise.resolve(markAddress(socket as never, master)),
+  };
+  const stream = createFailoverStream(resolver as unknown as Resolver);
+  onTestFinished(() => void stream.destroy());
+  await once(stream, 'connect');
+  await iteration();
+  return { stream, socket, written, followers };
+}
+
+test('a hold that is due begins before the next write, and is reported after it', async () => {
+  const { stream, written, followers } = await setUp();
+  const events: string[] = [];
+  stream.on('hold', () => events.push('hold'));
+  scheduleHold(() => followers[0]?.hold('failover'), now());
+  stream.cork();
+  stream.write('SET a 1\r\n');
+  stream.uncork();
+  events.push('returned');
+  await iteration();
+  expect([written, events]).toEqual([[], ['returned', 'hold']]);
+});
+
+test.each([
+  ['the beginning of a reply', '', true],
+  ['the rest of an earlier message', '>1\r\n$1\r\n', false],
+])('%s shows that the event loop has polled since the write: %s', async (_, before, isProof) => {
+  const { stream, socket } = await setUp();
+  socket.emit('data', Buffer.from(before));
+  await fullPoll();
+  await iteration();
+  const writtenAt = now();
+  stream.write('GET a\r\n');
+  await new Promise((resolve) => process.nextTick(resolve));
+  // Makes the poll clock old enough to be advanced.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 15);
+  socket.emit('data', Buffer.from(`${before && 'a\r\n'}$-1\r\n`));
+  await iteration();
+  expect(polledThrough() >= writtenAt).toBe(isProof);
+});
