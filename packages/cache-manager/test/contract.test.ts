@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { createResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
 import { eventually, startCluster, startProxy, type Cluster } from '@switchmaster/testing';
 import KeyvRedis from '@keyv/redis';
@@ -280,7 +279,8 @@ describe('errors', () => {
   });
 
   it.each([NaN, '60s'])('a TTL of %s is reported once, and the values are stored', async (ttl) => {
-    const warned = once(process, 'warning');
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
     const store = autoDisconnect(new SwitchmasterStore({ client: redis }));
     const errors: SwitchmasterError[] = [];
     store.on('error', (error) => errors.push(error));
@@ -290,7 +290,7 @@ describe('errors', () => {
     expect(errors.map(({ message }) => message)).toEqual([
       expect.stringContaining('`ttl`: expected a duration in milliseconds'),
     ]);
-    expect((await warned)[0]).toHaveProperty('message', errors[0]?.message);
+    expect(warn).toHaveBeenCalledWith(errors[0]?.message, 'SwitchmasterWarning');
   });
 
   it('writes that are rejected for lack of memory cause one process warning', async () => {
@@ -364,13 +364,16 @@ describe('errors', () => {
   });
 
   it('an unknown master name causes an error event and a process warning', async () => {
-    const warned = once(process, 'warning');
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
     const store = new SwitchmasterStore({ resolver: { name: 'nobody', sentinels: cluster.sentinels } });
     const errors: SwitchmasterError[] = [];
     store.on('error', (error) => errors.push(error));
     expect(await store.get('a')).toBe(undefined);
     const message = /^GET could not be sent within 250 ms: .*'nobody'/;
-    expect((await warned)[0]).toHaveProperty('message', expect.stringMatching(message));
+    await eventually(() =>
+      expect(warn).toHaveBeenCalledWith(expect.stringMatching(message), 'SwitchmasterWarning'),
+    );
     expect(errors).toMatchObject([{ code: 'TIMED_OUT', cause: { code: 'NAME_UNKNOWN' } }]);
     await store.disconnect();
   });
