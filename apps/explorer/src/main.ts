@@ -14,6 +14,7 @@ interface Flags extends Partial<Pick<SearchOptions, 'seed' | 'seconds' | 'schedu
   readonly rounds: number;
   readonly bail: boolean;
   readonly brief: boolean;
+  readonly shrink: boolean;
   readonly replay?: Schedule;
   readonly search?: readonly Scenario[];
 }
@@ -42,6 +43,7 @@ const flags = new Command('explore')
   .option('--without <pattern>', 'the commands to leave out', pattern)
   .option('--rounds <n>', 'schedules for each step of a program', wholeNumber, 3)
   .option('--brief', 'print findings without their steps', false)
+  .option('--no-shrink', 'print findings as they were found')
   .option('--replay <json>', 'print the steps of one schedule', (text) => JSON.parse(text) as Schedule)
   .option(
     '--search <json...>',

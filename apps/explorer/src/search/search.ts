@@ -14,6 +14,7 @@ export interface SearchOptions extends Selection {
   readonly rounds: number;
   /** Stop at the first finding. */
   readonly bail: boolean;
+  readonly shrink: boolean;
   /** Print findings without their steps. */
   readonly brief: boolean;
 }
@@ -42,7 +43,7 @@ export class Search {
   }
 
   get summary(): string {
-    const seconds = (realNow() - this.#startedAt) / 1000;
+    const seconds = this.#seconds;
     const { seed } = this.#options;
     const seeds = this.#programs > 0 ? ` of seeds ${seed} to ${seed + this.#programs - 1}` : '';
     const clients = [...this.#schedulesByClient].map(([client, count]) => `${client} ${count}`).sort();
@@ -64,13 +65,13 @@ export class Search {
     for (const scenario of scenarios) if (!this.#isOver) await this.#explore(scenario);
   }
 
+  get #seconds(): number {
+    return (realNow() - this.#startedAt) / 1000;
+  }
+
   get #isOver(): boolean {
     const { seconds, schedules, bail } = this.#options;
-    return (
-      this.#schedules >= schedules ||
-      realNow() - this.#startedAt >= seconds * 1000 ||
-      (bail && this.hasFindings)
-    );
+    return this.#schedules >= schedules || this.#seconds >= seconds || (bail && this.hasFindings);
   }
 
   async #explore(scenario: Scenario): Promise<void> {
@@ -90,7 +91,8 @@ export class Search {
     const count = this.#findings.get(key) ?? 0;
     this.#findings.set(key, count + 1);
     if (count > 0) return;
-    const small = await shrink(this.#explorer, finding);
+    console.log(`After ${this.#schedules} schedules and ${this.#seconds.toFixed(1)} s: ${key}`);
+    const small = this.#options.shrink ? await shrink(this.#explorer, finding) : finding;
     if (this.#options.brief) return console.log(describe(small));
     const again = await printSteps(this.#explorer, small.schedule);
     if (!again.verdict) console.log(`${describe(small)}\n  It depends on the schedules before it.`);
