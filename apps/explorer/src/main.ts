@@ -11,7 +11,7 @@ import { Servers } from './servers/servers.ts';
 interface Flags extends Partial<Pick<SearchOptions, 'seed' | 'seconds' | 'schedules' | 'only' | 'without'>> {
   readonly client?: ClientName;
   readonly faults?: number;
-  readonly rounds: number;
+  readonly rounds?: number;
   readonly bail: boolean;
   readonly brief: boolean;
   readonly shrink: boolean;
@@ -41,7 +41,11 @@ const flags = new Command('explore')
   .option('--faults <n>', 'faults per program (default: 1 or 2)', wholeNumber)
   .option('--only <pattern>', 'the faults to use', pattern)
   .option('--without <pattern>', 'the commands to leave out', pattern)
-  .option('--rounds <n>', 'schedules for each step of a program', wholeNumber, 3)
+  .option(
+    '--rounds <n>',
+    'schedules for each step of a program (default: 1, and 8 with --search)',
+    wholeNumber,
+  )
   .option('--brief', 'print findings without their steps', false)
   .option('--no-shrink', 'print findings as they were found')
   .option('--replay <json>', 'print the steps of one schedule', (text) => JSON.parse(text) as Schedule)
@@ -60,6 +64,7 @@ async function search(explorer: Explorer): Promise<boolean> {
     ...flags,
     seed: flags.seed ?? randomInt(1e9),
     seconds,
+    rounds: flags.rounds ?? (flags.search ? 8 : 1),
     schedules: schedules ?? Infinity,
     clients: client ? [client] : clientNames,
     faultCounts: faults === undefined ? [1, 2] : [faults],

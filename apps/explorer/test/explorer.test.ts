@@ -2,6 +2,7 @@ import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { Program } from '@switchmaster/test-support/program';
 import { isRedis7OrLater } from '@switchmaster/test-support/server-version';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { regressions } from './regressions.ts';
 
 // Each new reply takes several round trips to a server, which are slow on a busy machine.
 vi.setConfig({ testTimeout: 300_000 });
@@ -23,13 +24,26 @@ describe.runIf(isRedis7OrLater)('the explorer', () => {
     expect(code).toBe(0);
   });
 
+  test('finds nothing in the programs of earlier findings', async () => {
+    const { code, output } = await explore(
+      '--rounds=4',
+      '--search',
+      ...regressions.map((one) => JSON.stringify(one)),
+    );
+
+    expect(output).toMatch(/^\d{3,} schedules .*: 0 findings\n$/);
+    expect(code).toBe(0);
+  });
+
   test('replays a schedule step by step', async () => {
     const options = { inFlight: 'reject', order: 'server first', reconnect: true };
     const schedule = { client: 'stream', program: 'RPUSH log #', faults: ['drop'], gaps: [1], options };
 
     const { code, output } = await explore('--replay', JSON.stringify(schedule));
 
-    expect(output).toMatch(/A0 runs RPUSH log t1\n.*FAULT drop[^]*IN_DOUBT[^]*No rule is broken/);
+    expect(output).toMatch(
+      /client sends RPUSH log t1[^]*FAULT drop[^]*A1 runs GET none[^]*No rule is broken/,
+    );
     expect(code).toBe(0);
   });
 });

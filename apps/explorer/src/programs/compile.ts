@@ -61,7 +61,7 @@ function probeOf({ client, program, options }: Scenario): string {
   if (endsConnection(program) || isSubscriber) return '';
   const ifUsed = (word: string, line: string): string[] => (program.includes(word) ? [line] : []);
   const lines = [
-    ...ifUsed('WAIT', 'WAIT 1 500'),
+    'WAIT 1 500',
     ...ifUsed('SSCAN', 'SSCAN members @cursor'),
     ...ifUsed('AUTH', 'ACL WHOAMI'),
     ...ifUsed('SETNAME', 'CLIENT GETNAME'),

@@ -14,13 +14,13 @@ export interface Selection {
 }
 
 /** A program runs with several sets of options and faults, because the servers' replies are then already known. */
-const seedsPerProgram = 3;
+const seedsPerProgram = 2;
 
 /** The same seed and selection always give the same scenario. */
 export function generate(seed: number, selection: Selection): Scenario {
   const shared = new Random(Math.floor(seed / seedsPerProgram));
   const client = shared.pick(selection.clients);
-  const flags = flagsFrom({ resp3: 0.4, readReplicas: 0.2 }, shared);
+  const flags = flagsFrom({ resp3: 0.4, readReplicas: 0.25 }, shared);
   const program = randomProgram(client, flags, shared, selection.without);
   const random = new Random(~seed);
   const options = { ...optionsFor(client, random, seed), ...flags };
@@ -56,7 +56,7 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
     inFlight: random.pick(policies),
     order: random.pick(['server first', 'replies first', seed] as const),
     split: random.pick([undefined, 'merge', 'merge', 'first', 'middle', 'last'] as const),
-    ...flagsFrom({ durable: 0.25, slowReplica: 0.5, noAcks: 0.15, cold: 0.1, warned: 0.5 }, random),
+    ...flagsFrom({ durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.5 }, random),
     ...flagsFrom(
       isRaw ? { reconnect: 0.75, masterTimeout: 0.2, halfWrites: 0.1 } : { pipelines: 0.3 },
       random,

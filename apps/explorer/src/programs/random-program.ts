@@ -96,7 +96,7 @@ class ProgramBuilder {
     const length = random.pick([2, 3, 3, 4, 4, 5, 6]);
     const hasTransactions = this.#client === 'stream' || !this.#pools.includes(pubSub);
     while (this.#parts.length < length) {
-      if (hasTransactions && length - this.#parts.length >= 3 && random.chance(0.2)) this.#addTransaction();
+      if (hasTransactions && length - this.#parts.length >= 3 && random.chance(0.25)) this.#addTransaction();
       else this.#add(this.#anyLine());
     }
     if (this.#inTransaction) this.#add('EXEC');
@@ -114,7 +114,7 @@ class ProgramBuilder {
     // node-redis can only send a transaction as a whole.
     const isWhole = this.#client === 'node-redis';
     const separator = isWhole || random.chance(0.5) ? ',' : undefined;
-    if (random.chance(0.3)) this.#watch();
+    if (random.chance(0.4)) this.#watch();
     this.#add('MULTI', separator);
     for (let left = random.pick([1, 2]); left > 0; left--) this.#add(this.#anyLine(), separator);
     this.#add(isWhole || random.chance(0.85) ? 'EXEC' : 'DISCARD');
@@ -123,7 +123,7 @@ class ProgramBuilder {
   /** A write to the watched key must make the transaction fail, also on another connection. */
   #watch(): void {
     this.#add('WATCH log');
-    if (this.#random.chance(0.5)) this.#add(write);
+    if (this.#random.chance(0.7)) this.#add(write);
   }
 
   #add(wanted: string, separator: string = this.#random.pick(this.#separators)): void {

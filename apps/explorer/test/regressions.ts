@@ -1,0 +1,40 @@
+import type { ClientName, Options, Scenario } from '../src/programs/scenario.ts';
+
+function scenario(
+  client: ClientName,
+  program: string,
+  faults: string,
+  options: Partial<Options> = {},
+): Scenario {
+  const defaults = { inFlight: 'reject', order: 'server first', reconnect: true } as const;
+  return { client, program, faults: faults.split(' '), options: { ...defaults, ...options } };
+}
+
+/** Programs that have broken a rule with some schedule. */
+export const regressions: readonly Scenario[] = [
+  // A script that fails may have written.
+  scenario('stream', 'FCALL fail 1 log #', 'planned'),
+  // A lagging replica loses writes in a planned failover too.
+  scenario('stream', 'RPUSH log #', 'lagging', { inFlight: 'close' }),
+  scenario('stream', 'WAIT 1 500,SADD set #', 'lagging'),
+  // A failover may also lose writes while the session is being restored.
+  scenario('stream', 'RPUSH log #', 'drop hang', { inFlight: 'close' }),
+  // What a former master or a replica refuses goes to the master.
+  scenario('stream', 'WAIT 1 500', 'switchover'),
+  scenario('stream', 'RPUSH log #,EVAL @read 1 log', 'demoted'),
+  scenario('stream', 'LRANGE log 0 -1', 'loadingReplica', { readReplicas: true }),
+  // A resend must not overtake a write that may have run.
+  scenario('stream', 'LRANGE log 0 -1,RPUSH log #', 'drop'),
+  // Cursors enter and leave transactions.
+  scenario('stream', 'SSCAN members @cursor;MULTI,SSCAN members @cursor,EXEC', 'sudden'),
+  scenario('node-redis', 'MULTI,SSCAN members @cursor,EXEC', 'sudden'),
+  // A write that may have run stays in doubt.
+  scenario('stream', 'RPUSH log #', 'dropInHold', { inFlight: 'resend', masterTimeout: true }),
+  scenario('ioredis', 'MULTI;RPUSH log #,EXEC', 'drop', { inFlight: 'resend' }),
+  // A write that came too late for the new master has still run on the old one.
+  scenario('stream', 'RPUSH log #', 'undone', { warned: true }),
+  // A resend that changes nothing does not advance the offset for WAIT.
+  scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
+  // The new user may not run SELECT.
+  scenario('ioredis', 'SELECT 1;AUTH alice secret', 'hang'),
+];
