@@ -5,6 +5,7 @@ import {
   heldSubscriptions,
   monitorAtOnce,
   reconnectToLastDatabase,
+  requireSelect,
 } from './reconnect/handshake.ts';
 import { selectBeforeAuth } from './reconnect/identity.ts';
 import { settleInFlight } from './reconnect/in-flight.ts';
@@ -80,6 +81,7 @@ function reportReset(client: Client, command: Command): void {
 /** A separate function, so that commands on a ready connection do not allocate this closure. */
 function sendWhileConnecting(client: Client, command: Command, pipeline: unknown): unknown {
   selectBeforeAuth(client, command);
+  requireSelect(client, command);
   return afterHandshake(client, command, () => original(client).sendCommand.call(client, command, pipeline));
 }
 

@@ -116,3 +116,19 @@ describe.each(libraries)('%s: with a wrong master name', (_, client) => {
     expect(redis.errors).toHaveLength(3);
   });
 });
+
+test.each(libraries)(
+  '%s: no command runs in database 0 while SELECT is refused with BUSY',
+  async (_, client) => {
+    await using master = await startFakeNode();
+    await using sentinel = await startFakeSentinel({ master });
+    master.reply('select', '-BUSY Redis is busy running a script.\r\n');
+    const options = { client, db: 1, retryStrategy: () => 5, maxRetriesPerRequest: null };
+    const redis = track(createRedis({ name: 'mymaster', sentinels: [sentinel] }, options));
+    const written = redis.set('key', 'value');
+    await eventually(() => expect(redis.errors.length).toBeGreaterThan(15));
+    expect(master.data.size).toBe(0);
+    master.reply('select', '+OK\r\n');
+    expect(await written).toBe('OK');
+  },
+);

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { offlineCommands, type Client, type Command, type PendingCommand } from '../internals.ts';
 import { isSubscription } from './in-flight.ts';
 
@@ -42,6 +43,26 @@ function needsQueueing({ condition, options }: Client): boolean {
   return (
     Reflect.get(options, 'enableOfflineQueue') !== false && condition !== null && !('handshake' in condition)
   );
+}
+
+/** Reconnects if a busy server refuses the handshake's `SELECT`. ioredis would continue in database 0. */
+export function requireSelect(client: Client, command: Command): void {
+  if (command.name !== 'select' || client.status !== 'connect') return;
+  const { stream } = client;
+  const reject = command.reject.bind(command);
+  command.reject = (error) => {
+    if (error.message.startsWith('BUSY')) abandon(stream);
+    reject(error);
+  };
+}
+
+/**
+ * The reply to the ready check may be in the same chunk. If the stream closed before ioredis 5 had handled that reply,
+ * the client would become ready without a connection, and never reconnect.
+ */
+function abandon(stream: Client['stream']): void {
+  Reflect.set(stream, 'writable', false);
+  setImmediate(() => (stream as Partial<Duplex>).destroy?.());
 }
 
 /** `CLIENT SETNAME` and `CLIENT SETINFO`. */
