@@ -66,8 +66,8 @@ export interface Restore {
   readonly connection: Connection;
   readonly session: Session;
   step: 'settings' | 'transaction';
-  /** The first required command that failed. `RESET` stands for credentials that were not dropped. */
-  refusal: { readonly name: string; readonly error: string } | undefined;
+  /** The first failure that matters. `RESET` stands for credentials that were not dropped. */
+  refusal: { readonly name: string; readonly error: string; readonly isTransient: boolean } | undefined;
 }
 
 /** The second connection of a client with `readReplicas`. */

@@ -1,3 +1,4 @@
+import { classifyServerError } from '../../commands/server-errors.ts';
 import { SwitchmasterError } from '../../errors.ts';
 import { isIdle, type Connection, type Dial } from '../connection.ts';
 import type { Args } from '../protocol/request.ts';
@@ -41,7 +42,9 @@ export function continueRestore(e: Engine, restore: Restore): boolean {
   if (step === 'settings' && isIdle(connection)) {
     restore.step = 'transaction';
     const draft = beginBatch(e, connection);
-    for (const request of sentCommands(session.transaction)) addRewritten(draft, request).onReply = () => {};
+    for (const request of sentCommands(session.transaction))
+      addRewritten(draft, request).onReply = (text) =>
+        noteError(e, restore, request.command.name, text, false);
     writeBatch(draft, 0);
   }
   return isIdle(connection);
@@ -49,6 +52,7 @@ export function continueRestore(e: Engine, restore: Restore): boolean {
 
 /** How to open a connection on which the replay may succeed after a refusal. */
 export function remedyFor({ connection: { dial }, session, refusal }: Restore): Partial<Dial> | undefined {
+  if (refusal?.isTransient) return undefined;
   if (refusal?.name === 'RESET') return dial.login === 'none' ? undefined : { login: 'none' };
   return session.settings.auth && !dial.credentials ? { credentials: 'renew' } : undefined;
 }
@@ -73,7 +77,8 @@ function addLogout(draft: Draft, restore: Restore): void {
   addInternal(draft, ['RESET'], () => {});
   addInternal(draft, ['PING'], (text) => {
     if (text.startsWith('-NOAUTH')) connection.notes.add('requires auth');
-    else if (connection.peer?.isAuthenticated) restore.refusal ??= { name: 'RESET', error: text };
+    else if (connection.peer?.isAuthenticated)
+      restore.refusal ??= { name: 'RESET', error: text, isTransient: false };
   });
 }
 
@@ -83,10 +88,20 @@ function modeCommands({ subscriptions, mode, caching, transaction }: Session): A
 }
 
 function addReplayed(draft: Draft, restore: Restore, args: Args): void {
-  addInternal(draft, args, (text) => {
-    if (text.startsWith('-') && isRequired(args, restore.session))
-      restore.refusal ??= { name: args[0]?.toUpperCase() ?? '', error: text.slice(1).trim() };
-  });
+  addInternal(draft, args, (text) =>
+    noteError(draft.engine, restore, args[0] ?? '', text, isRequired(args, restore.session)),
+  );
+}
+
+function noteError(e: Engine, restore: Restore, name: string, reply: string, isFatal: boolean): void {
+  if (!reply.startsWith('-')) return;
+  const error = reply.slice(1).trim();
+  const refusal = restore.connection.dial.role === 'master' ? classifyServerError(error) : undefined;
+  const isTransient =
+    /^(?:BUSY|LOADING) /.test(error) ||
+    refusal === 'not-master' ||
+    (refusal === 'no-replicas' && e.facts.topology().lacksReplicas === true);
+  if (isFatal || isTransient) restore.refusal ??= { name: name.toUpperCase(), error, isTransient };
 }
 
 /** Optional are the commands that older servers lack, such as `CLIENT SETINFO`, and the login of an earlier user. */

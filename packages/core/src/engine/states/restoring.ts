@@ -11,12 +11,12 @@ const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
 
 export function stepRestoring(e: Engine, restore: Restore): void {
   const { connection, refusal } = restore;
-  if (refusal) {
+  if (refusal && !refusal.isTransient) {
     const remedy = remedyFor(restore);
     // The client library then reconnects with its own handshake.
     return remedy ? redial(e, connection, remedy) : close(e, restoreError(refusal));
   }
-  if (hasEnded(connection)) return redial(e, connection, { delayMs: retryMs });
+  if (refusal ?? hasEnded(connection)) return redial(e, connection, { delayMs: retryMs });
   if (!continueRestore(e, restore)) return;
   // A timeout has rejected a command of the transaction, and the server would run the transaction without it.
   if (e.session.transaction !== restore.session.transaction) return redial(e, connection, {});

@@ -228,6 +228,72 @@ test.each<[title: string, options: TestOptions, history: string]>([
       moved`,
   ],
   [
+    'a replay that a busy server refuses is repeated',
+    {},
+    `
+    open A
+      connected
+    client: CLIENT SETNAME a
+      to A: CLIENT SETNAME a
+    A: +OK
+      to client: +OK
+    move A
+      dial
+      close A
+    open B
+      to B: CLIENT SETNAME a
+    B: -BUSY script
+      close B
+      dial after 100 ms
+    open B2
+      to B2: CLIENT SETNAME a
+    B2: +OK
+      moved`,
+  ],
+  [
+    'so is a transaction that a demoted server refuses',
+    {},
+    `
+    open A
+      connected
+    client: MULTI, SET a 1
+      to A: MULTI, SET a 1
+    A: +OK|+QUEUED
+      to client: +OK|+QUEUED
+    move A
+      dial
+      close A
+    open B
+      to B: MULTI
+    B: +OK
+      to B: SET a 1
+    B: -READONLY You can't write against a read only replica.
+      close B
+      dial after 100 ms
+    open C
+      to C: MULTI`,
+  ],
+  [
+    'another error aborts the transaction',
+    {},
+    `
+    open A
+      connected
+    client: MULTI, SET a 1
+      to A: MULTI, SET a 1
+    A: +OK|+QUEUED
+      to client: +OK|+QUEUED
+    move A
+      dial
+      close A
+    open B
+      to B: MULTI
+    B: +OK
+      to B: SET a 1
+    B: -NOREPLICAS Not enough good replicas
+      moved`,
+  ],
+  [
     'tracking is required',
     {},
     `
