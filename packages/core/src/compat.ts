@@ -15,7 +15,8 @@ import type {
 import type { NodeConnectionOptions } from './options/server.ts';
 import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
 import { applyDueHolds } from './resolver/due-holds.ts';
-import { registerDeferredWriter, type DeferredWriter } from './resolver/event-loop-lag.ts';
+import { registerDeferredWriter } from './resolver/event-loop-lag.ts';
+import type { DeferredWriter } from './resolver/shared-lag.ts';
 import type { Resolver } from './resolver/types.ts';
 import type { HeldCommands } from './topology/follower.ts';
 import { MessageCounter as RespMessageCounter } from './wire/resp/message-counter.ts';

@@ -1,3 +1,4 @@
+import type { PollMark } from '../resolver/poll-clock.ts';
 import type { History } from '../topology/replication.ts';
 import { other, type Header } from './protocol/header.ts';
 import type { Request } from './protocol/request.ts';
@@ -9,7 +10,7 @@ export interface Batch {
   /** A time before the socket write. */
   readonly sentAt: number;
   /** When the callback that wrote the batch had returned. The I/O poll that delivers the replies starts later. */
-  yieldedAt: number;
+  yielded: PollMark | undefined;
 }
 
 /** The master's replication offset before and after some commands. Each is set when the master has reported it. */

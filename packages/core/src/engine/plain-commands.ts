@@ -32,7 +32,7 @@ export function sendPlain(e: Engine, connection: Connection): boolean {
   }
   if ((hasWrite && connection.flow.needsOffsets(commands, e.now)) || !e.facts.mayWrite(connection))
     return false;
-  const batch = { server: connection.peer?.server ?? '', sentAt: e.now, yieldedAt: -Infinity };
+  const batch = { server: connection.peer?.server ?? '', sentAt: e.now, yielded: undefined };
   e.requests.dropOnlyChunk();
   e.sent += commands;
   if (hasWrite) connection.notes.add('has written');

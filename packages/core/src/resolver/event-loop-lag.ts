@@ -1,153 +1,110 @@
 import { performance } from 'node:perf_hooks';
-import { after, immediate, now, wait } from '../clock.ts';
-import { shared } from '../cross-copy.ts';
+import { after, now, wait } from '../clock.ts';
 import { applyDueHolds } from './due-holds.ts';
-import { notePollAfter, polledThrough, refreshPollClock } from './poll-clock.ts';
+import {
+  advancePollClock,
+  busyMsSincePoll,
+  followPollClock,
+  lastPoll,
+  markNow,
+  notePollAfter,
+  polledThrough,
+  recentMs,
+  refreshPollClock,
+} from './poll-clock.ts';
+import { publishPoll, sharedLag, sharedPause, type DeferredWriter } from './shared-lag.ts';
 
 /*
- * Estimates how long sentinel events may have been waiting unread in their sockets, so that clients do not write right
- * after an event-loop stall. The estimate only reduces errors. Lost writes are prevented by the check of each reply in
- * `connection/reply-gate.ts`.
+ * Keeps the poll clock running while a resolver exists, and tells from it whether sentinel events may have been waiting
+ * unread for too long to write. That only reduces errors. Lost writes are prevented by the check of each reply.
  */
-
-/** The first event of a failover comes at least 105 ms before the promotion. */
-const maxLagMs = 90;
-
-/** During a failover the limit is lower, because `+selected-slave` can arrive only 52 ms before the promotion. */
-const maxLagInFailoverMs = 25;
 
 /**
- * The promotion happens three sentinel timer ticks after the first event of a failover. A tick takes at most 100 ms.
+ * The first event of a failover comes at least 105 ms before the promotion, and `+selected-slave` at least 52 ms before
+ * it.
  */
+const maxLagMs = { usual: 90, duringFailover: 25 } as const;
+
+/** The promotion happens three sentinel timer ticks after the first event of a failover. A tick takes at most 100 ms. */
 const failoverWindowMs = 400;
-
-/** Below this lag, the idle time is not read, because that is slow. */
-const negligibleLagMs = 5;
-
-/** Sampling pauses for this long: sampling on every iteration adds 17% to an unpipelined command. */
-const samplingPauseMs = 20;
 
 /** The upper limit for the estimated age of an event. All ages above one sentinel tick have the same effect. */
 const maxAgeMs = 10_000;
 
-/** A client that writes at the end of an event-loop iteration, and so cannot check the lag itself. */
-export interface DeferredWriter {
-  /** Write nothing until `resume()`: sentinel events may be unread. */
-  pause(): void;
-  /** The events have been read. */
-  resume(): void;
-}
+/** `publishing`: this copy of the package also serves the other copies. */
+let monitor: 'stopped' | 'running' | 'publishing' = 'stopped';
+let endPause: (() => void) | undefined;
 
-interface Sample {
-  readonly at: number;
-  /** The event loop's total idle time by then. */
-  readonly idleMs: number;
-}
-
-/** Released copies of this package share this object, so its field names cannot change. */
-interface LagState {
-  readonly lateWriters: Set<DeferredWriter>;
-  watchers: number;
-  isWatching: boolean;
-  /** The latest sample that is known to have been taken before an I/O poll. */
-  beforeRead: Sample;
-  /** All sentinel events that arrived before this sample have been read. */
-  readUntil: Sample;
-  /** A promotion is expected until this time. */
-  alertUntil: number;
-  /**
-   * The state of the deferred writers. `excused` means that they have already waited for one poll, and may write next.
-   */
-  late: 'write' | 'wait' | 'excused';
-}
-
-/** Deno does not report the idle time, so all time counts as busy there. */
-const idleTime = (): number => performance.nodeTiming.idleTime || 0;
-
-const takeSample = (): Sample => ({ at: performance.now(), idleMs: idleTime() });
-const state = shared('news', (): LagState => {
-  const start = takeSample();
-  return {
-    lateWriters: new Set(),
-    watchers: 0,
-    isWatching: false,
-    beforeRead: start,
-    readUntil: start,
-    alertUntil: -Infinity,
-    late: 'write',
-  };
-});
-
-/** `end` is set while sampling is paused. An older copy of core may have created and sealed `state` without it. */
-const samplingPause = shared('rest', (): { end: (() => void) | undefined } => ({ end: undefined }));
-
-/** Samples the event loop until the returned function is called. Does not wake an idle process. */
+/** Advances the poll clock until the returned function is called. Does not wake an idle process. */
 export function monitorEventLoop(): () => void {
-  state.watchers++;
-  if (!state.isWatching) {
-    state.beforeRead = takeSample();
-    sample();
+  sharedLag.watchers++;
+  if (monitor === 'stopped') {
+    monitor = sharedLag.isWatching ? 'running' : 'publishing';
+    sharedLag.isWatching = true;
+    if (monitor === 'publishing') publishPoll(markNow());
+    advancePollClock(() => advancePollClock(sample));
   }
   return () => {
-    state.watchers--;
+    sharedLag.watchers--;
   };
 }
 
 /** Runs in the check phase, before the deferred writers, because it was scheduled first. */
 function sample(): void {
-  state.isWatching = state.watchers > 0;
-  if (!state.isWatching) return;
-  const isFresh = state.late === 'write' && performance.now() - state.readUntil.at < negligibleLagMs;
-  if (isFresh && state.lateWriters.size === 0 && !isPromotionExpected()) return pauseSampling();
-  immediate(sample).unref();
+  const isPublishing = monitor === 'publishing';
+  if (isPublishing) publishPoll(lastPoll());
+  if (sharedLag.watchers === 0) {
+    if (isPublishing) sharedLag.isWatching = false;
+    return void (monitor = 'stopped');
+  }
+  const hasWriters = isPublishing && sharedLag.lateWriters.size > 0;
+  if (!hasWriters && now() - polledThrough() < recentMs && !isPromotionExpected()) return pause();
+  followPollClock(sample);
   applyDueHolds();
-  if (isFresh) return;
-  state.readUntil = state.beforeRead;
-  state.beforeRead = takeSample();
-  if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) after(1, sampleBeforePoll);
-  if (state.late === 'wait') return;
-  if (state.lateWriters.size > 0 && mustWait(state.late === 'excused')) pauseDeferredWriters();
-  else state.late = 'write';
+  if (needsTimedRead(msSinceLastPoll(), isPromotionExpected())) after(1, () => notePollAfter(markNow()));
+  if (isPublishing && sharedLag.late !== 'wait') checkDeferredWriters();
 }
 
-function pauseSampling(): void {
-  const end = (): void => {
-    samplingPause.end = undefined;
-    cancel();
-    immediate(sample).unref();
-  };
-  const cancel = after(samplingPauseMs, () => {
-    sampleBeforePoll();
-    end();
+/** Sampling on every iteration would add 17% to an unpipelined command. */
+function pause(): void {
+  const cancel = after(2 * recentMs, () => {
+    notePollAfter(markNow());
+    endPause?.();
   });
-  samplingPause.end = end;
+  endPause = (): void => {
+    cancel();
+    endPause = undefined;
+    if (monitor === 'publishing') sharedPause.end = undefined;
+    followPollClock(sample);
+  };
+  if (monitor === 'publishing') sharedPause.end = endPause;
+}
+
+function resumeSampling(): void {
+  endPause?.();
+  sharedPause.end?.();
 }
 
 /**
- * Whether to take an extra sample from a timer, right before the next I/O poll. Without the timer, the lag is
- * overestimated by up to two iterations, and clients may wait needlessly. The timer is used only for slow iterations,
- * because it can make Node.js run the application's timers twice without polling.
+ * Whether to note the next I/O poll from a timer. Without the timer, the lag is overestimated by up to two iterations,
+ * and clients may wait needlessly. The timer is used only for slow iterations, because it can make Node.js run the
+ * application's timers twice without polling.
  */
 export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolean {
-  return iterationMs >= (mayPromote ? maxLagInFailoverMs : maxLagMs / 2);
-}
-
-function sampleBeforePoll(): void {
-  state.beforeRead = takeSample();
-  notePollAfter(now());
+  return iterationMs >= (mayPromote ? maxLagMs.duringFailover : maxLagMs.usual / 2);
 }
 
 /** To be called at each event of a failover whose promotion is still to come. */
 export function expectPromotion(): void {
-  state.alertUntil = performance.now() + failoverWindowMs;
-  samplingPause.end?.();
+  sharedLag.alertUntil = performance.now() + failoverWindowMs;
+  resumeSampling();
   refreshPollClock(failoverWindowMs);
 }
 
 export function isPromotionExpected(): boolean {
-  if (state.alertUntil === -Infinity) return false;
-  if (performance.now() >= state.alertUntil) state.alertUntil = -Infinity;
-  return state.alertUntil !== -Infinity;
+  if (sharedLag.alertUntil === -Infinity) return false;
+  if (performance.now() >= sharedLag.alertUntil) sharedLag.alertUntil = -Infinity;
+  return sharedLag.alertUntil !== -Infinity;
 }
 
 /** An upper bound for how long ago the sentinel event that is being processed arrived. */
@@ -155,18 +112,15 @@ export function maxEventAgeMs(): number {
   return Math.min(now() - polledThrough(), maxAgeMs);
 }
 
-/** An estimate of how long the process has been busy without polling. */
+/** How long the process has been busy without polling. 0 while there is no resolver. */
 export function msSinceLastPoll(): number {
-  if (!state.isWatching) return 0;
-  const { at, idleMs } = state.readUntil;
-  const sinceMs = performance.now() - at;
-  return sinceMs < 1 ? sinceMs : Math.max(0, sinceMs - (idleTime() - idleMs));
+  return sharedLag.isWatching ? busyMsSincePoll() : 0;
 }
 
 /** Whether unread sentinel events may be too old to write without reading them first. */
 export function isLagging(): boolean {
-  if (performance.now() - state.readUntil.at < maxLagInFailoverMs) return false;
-  return msSinceLastPoll() >= (isPromotionExpected() ? maxLagInFailoverMs : maxLagMs);
+  if (now() - polledThrough() < maxLagMs.duringFailover) return false;
+  return msSinceLastPoll() >= maxLagMs[isPromotionExpected() ? 'duringFailover' : 'usual'];
 }
 
 /**
@@ -177,9 +131,9 @@ export function mustWait(hasWaited: boolean): boolean {
   return isLagging() && (!hasWaited || isPromotionExpected());
 }
 
-/** Deno delivers socket data only some iterations after a stall, so `setImmediate()` is too early there. */
+/** Deno delivers socket data only some iterations after a stall, so the next check phase is too early there. */
 const scheduleAfterPoll: (run: () => void) => void =
-  'deno' in process.versions ? (run) => wait(2, run) : immediate;
+  'deno' in process.versions ? (run) => wait(2, () => advancePollClock(run)) : advancePollClock;
 
 /**
  * Calls `run` after the next I/O poll. If the lag persists, waits up to `retries` more iterations, or for as long as a
@@ -195,17 +149,21 @@ export function afterNextPoll(run: () => void, retries: number = 1): void {
 
 /** Pauses `writer` after each event-loop stall, until the returned function is called. */
 export function registerDeferredWriter(writer: DeferredWriter): () => void {
-  state.lateWriters.add(writer);
-  samplingPause.end?.();
-  return () => void state.lateWriters.delete(writer);
+  sharedLag.lateWriters.add(writer);
+  resumeSampling();
+  return () => void sharedLag.lateWriters.delete(writer);
 }
 
-function pauseDeferredWriters(): void {
-  const paused = [...state.lateWriters];
-  state.late = 'wait';
+function checkDeferredWriters(): void {
+  const paused =
+    sharedLag.lateWriters.size > 0 && mustWait(sharedLag.late === 'excused')
+      ? [...sharedLag.lateWriters]
+      : [];
+  sharedLag.late = paused.length > 0 ? 'wait' : 'write';
+  if (paused.length === 0) return;
   for (const writer of paused) writer.pause();
   afterNextPoll(() => {
-    state.late = 'excused';
+    sharedLag.late = 'excused';
     for (const writer of paused) writer.resume();
   });
 }

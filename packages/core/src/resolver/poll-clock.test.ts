@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { untilClockIsQuiet } from '../../test/quiet-clock.ts';
 import { now } from '../clock.ts';
 import {
   advancePollClock,
@@ -10,6 +11,8 @@ import {
 } from './poll-clock.ts';
 
 const advance = (): Promise<void> => new Promise((resolve) => advancePollClock(resolve));
+
+beforeAll(untilClockIsQuiet);
 
 test('one check phase proves no poll, and two do', async () => {
   await fullPoll();
@@ -30,8 +33,8 @@ test('two requests in one iteration advance the clock once', async () => {
 test('a poll that is known to have begun counts from the next check phase, and an earlier one changes nothing', async () => {
   await fullPoll();
   const start = now();
-  notePollAfter(start);
-  notePollAfter(start - 1000);
+  notePollAfter({ at: start, idleMs: 0 });
+  notePollAfter({ at: start - 1000, idleMs: 0 });
   expect(polledThrough()).toBeLessThan(start);
   await advance();
   expect(polledThrough()).toBe(start);

@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { after, immediate, now } from '../clock.ts';
 import { isNode } from '../runtime.ts';
 
@@ -7,43 +8,68 @@ import { isNode } from '../runtime.ts';
  * event-loop stall.
  */
 
+/** A moment, and the event loop's total idle time by then. */
+export interface PollMark {
+  readonly at: number;
+  readonly idleMs: number;
+}
+
 /** How often the bound is refreshed while a promotion is expected. */
 const refreshMs = 2;
 
-/** When the last known poll is this old, another is scheduled, so that replies rarely have to wait for one. */
-const recentMs = 10;
+/** A poll within this time is recent. Otherwise another is scheduled, so that replies rarely have to wait for one. */
+export const recentMs = 10;
 
-let processedThrough = -Infinity;
-/** A time that is known to be earlier than the I/O poll that precedes the next check phase. */
-let beforePoll = -Infinity;
-let isScheduled = false;
+let processed: PollMark = { at: -Infinity, idleMs: 0 };
+/** A moment that is known to be earlier than the I/O poll that precedes the next check phase. */
+let beforePoll = processed;
+let scheduled: NodeJS.Immediate | undefined;
 let refreshUntil = -Infinity;
 const waiters = new Set<() => void>();
 
+/** Deno does not report the idle time, so all time counts as busy there. */
+export function markNow(): PollMark {
+  return { at: now(), idleMs: performance.nodeTiming.idleTime || 0 };
+}
+
+export function lastPoll(): PollMark {
+  return processed;
+}
+
 /** Everything that had arrived on any socket by this moment has been processed. */
 export function polledThrough(): number {
-  return processedThrough;
+  return processed.at;
+}
+
+/** How long the process has been busy since {@link polledThrough}. No event stays unread while it is idle. */
+export function busyMsSincePoll(): number {
+  const sinceMs = now() - processed.at;
+  return sinceMs < 1 ? sinceMs : Math.max(0, sinceMs - (markNow().idleMs - processed.idleMs));
 }
 
 /**
- * Records that the current I/O poll started after `at`, for example because it delivered the reply to a command sent at
- * that time. On Bun and Deno, only a full iteration proves that a poll has happened.
+ * Records that the current I/O poll started after `mark`, for example because it delivered the reply to a command sent
+ * at that time. On Bun and Deno, only a full iteration proves that a poll has happened.
  */
-export function notePollAfter(at: number): void {
-  if (isNode && at > beforePoll) beforePoll = at;
+export function notePollAfter(mark: PollMark): void {
+  if (isNode && mark.at > beforePoll.at) beforePoll = mark;
 }
 
 /** Advances {@link polledThrough} in the next check phase, and then calls `callback`. */
 export function advancePollClock(callback?: () => void): void {
   if (callback) waiters.add(callback);
-  if (isScheduled) return;
-  isScheduled = true;
-  immediate(advance);
+  (scheduled ??= immediate(advance)).ref();
+}
+
+/** Like {@link advancePollClock}, but an idle process is not woken for it. */
+export function followPollClock(callback: () => void): void {
+  waiters.add(callback);
+  scheduled ??= immediate(advance).unref();
 }
 
 /** To be called when a reply has been read at the time `at`. */
 export function keepPollClockRecent(at: number): void {
-  if (at - processedThrough > recentMs) advancePollClock();
+  if (at - processed.at > recentMs) advancePollClock();
 }
 
 /** Resolves when everything that has arrived by now has been processed. */
@@ -52,10 +78,7 @@ export async function fullPoll(): Promise<void> {
   while (polledThrough() < start) await new Promise<void>((resolve) => advancePollClock(resolve));
 }
 
-/**
- * Updates {@link polledThrough} frequently for `durationMs`, so that the age of the next sentinel event can be
- * estimated precisely.
- */
+/** Advances the clock frequently for `durationMs`, so that the age of the next sentinel event is known precisely. */
 export function refreshPollClock(durationMs: number): void {
   const isRefreshing = refreshUntil !== -Infinity;
   refreshUntil = now() + durationMs;
@@ -64,17 +87,23 @@ export function refreshPollClock(durationMs: number): void {
 
 function refresh(): void {
   // Timers run outside the poll phase.
-  notePollAfter(now());
+  notePollAfter(markNow());
   advancePollClock();
   if (now() < refreshUntil) after(refreshMs, refresh);
   else refreshUntil = -Infinity;
 }
 
 function advance(): void {
-  isScheduled = false;
-  processedThrough = beforePoll;
-  beforePoll = now();
-  const callbacks = [...waiters];
-  waiters.clear();
-  for (const callback of callbacks) callback();
+  scheduled = undefined;
+  processed = beforePoll;
+  beforePoll = markNow();
+  try {
+    for (const callback of [...waiters]) {
+      waiters.delete(callback);
+      callback();
+    }
+  } finally {
+    // A callback can throw, because it may run the application's listeners.
+    if (waiters.size > 0) scheduled ??= immediate(advance);
+  }
 }

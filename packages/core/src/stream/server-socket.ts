@@ -8,7 +8,7 @@ import type { Event } from '../engine/events.ts';
 import type { Batch } from '../engine/exchange.ts';
 import { receivesPushes } from '../engine/session/session.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import { keepPollClockRecent, notePollAfter } from '../resolver/poll-clock.ts';
+import { keepPollClockRecent, markNow, notePollAfter } from '../resolver/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import { isAuthenticated } from '../wire/socket-address.ts';
@@ -82,7 +82,7 @@ export class ServerSocket implements ConnectionOwner {
     if (chunks.length > 1) socket.cork();
     for (const chunk of chunks) socket.write(chunk);
     if (chunks.length > 1) socket.uncork();
-    nextTick(() => (batch.yieldedAt = now()));
+    nextTick(() => (batch.yielded = markNow()));
   }
 
   suspect(error: Error | undefined): void {
@@ -165,7 +165,7 @@ export class ServerSocket implements ConnectionOwner {
         : undefined;
     this.#lastChunkBytes = bytes.length;
     // This reply shows that the event loop has polled for I/O since the batch was written.
-    if (batch) notePollAfter(batch.yieldedAt);
+    if (batch?.yielded) notePollAfter(batch.yielded);
     this.#report({ type: 'data', connection, bytes });
     keepPollClockRecent(connection.lastReadAt);
   }

@@ -15,7 +15,7 @@ export const request = (line: string): Request => createRequest(line.split(' '))
 
 export function exchangeOf(line: string): Exchange {
   const session = createSession({ sharesCredentials: true, isStrict: false });
-  return createExchange(request(line), { server: 'A', sentAt: 0, yieldedAt: 0 }, session);
+  return createExchange(request(line), { server: 'A', sentAt: 0, yielded: undefined }, session);
 }
 
 /** RESP from a short form, with `|` for CRLF. */

@@ -1,11 +1,14 @@
 import { once } from 'node:events';
 import { Duplex } from 'node:stream';
-import { expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
 import { scheduleHold } from '../../src/resolver/due-holds.ts';
 import { fullPoll, polledThrough } from '../../src/resolver/poll-clock.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
+import { untilClockIsQuiet } from '../quiet-clock.ts';
+
+beforeAll(untilClockIsQuiet);
 
 const iteration = (): Promise<void> => new Promise(setImmediate);
 

@@ -21,7 +21,7 @@ const infoReplication = createRequest(['INFO', 'replication']);
 const masterOffset = /role:master\r\n[^]*master_replid:(\w+)[^]*master_repl_offset:(\d+)/;
 
 export function beginBatch(engine: Engine, connection: Connection): Draft {
-  const batch = { server: connection.peer?.server ?? '', sentAt: engine.now, yieldedAt: -Infinity };
+  const batch = { server: connection.peer?.server ?? '', sentAt: engine.now, yielded: undefined };
   return { engine, connection, batch, exchanges: [], session: connection.reader.predict() };
 }
 

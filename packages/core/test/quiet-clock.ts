@@ -1,0 +1,9 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isPromotionExpected } from '../src/resolver/event-loop-lag.ts';
+import { polledThrough, recentMs } from '../src/resolver/poll-clock.ts';
+
+/** Waits until nothing that an earlier test has started advances the poll clock any more. */
+export async function untilClockIsQuiet(): Promise<void> {
+  for (let before; before !== polledThrough() || isPromotionExpected(); await sleep(3 * recentMs))
+    before = polledThrough();
+}
