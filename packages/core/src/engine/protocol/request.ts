@@ -25,7 +25,7 @@ export interface Request {
 export interface Retry {
   /** How many of the earlier attempts may have run. */
   readonly attempts: number;
-  /** The server that refused the last attempt. If it refuses again, the client receives the error. */
+  /** Who refused the last attempt, and how. If that happens again, the client receives the error. */
   readonly refusedBy: string | undefined;
   /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */
   readonly absentOn: string | undefined;

@@ -24,12 +24,20 @@ export function willResend(e: Engine, connection: Connection, exchange: Exchange
   if (error === undefined || refusal === undefined) return false;
   if (connection === replicaConnection(e)) return isUnavailable(error);
   if (!canMove(e.session) || connection.reader.predict().mode === 'passthrough') return false;
-  const isFirst = exchange.request.retry?.refusedBy !== exchange.batch.server;
+  const isFirst = exchange.request.retry?.refusedBy !== refusalOf(exchange);
   if (connection.dial.role === 'replica') return isFirst && isUnavailable(error);
   if (refusal === 'not-master') return isFirst;
   // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
   if (e.facts.topology().lacksReplicas) connection.notes.add('lacked replicas');
   return connection.notes.has('lacked replicas');
+}
+
+/** Identifies the server and the kind of its error. */
+export function refusalOf(exchange: Exchange): string | undefined {
+  const error = errorOf(exchange);
+  return error === undefined
+    ? undefined
+    : `${exchange.batch.server} ${isUnavailable(error) ? 'unavailable' : 'refusing'}`;
 }
 
 /** Whether the resolver should check the server after this error. */

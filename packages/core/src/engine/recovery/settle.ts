@@ -1,9 +1,9 @@
 import { isDrained, type Connection } from '../connection.ts';
 import { closeConnection } from '../effects.ts';
-import { errorOf, type Exchange } from '../exchange.ts';
+import type { Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
-import { isSafe, willResend } from '../receiving/checks.ts';
+import { isSafe, refusalOf, willResend } from '../receiving/checks.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { replicaConnection, type Engine } from '../state.ts';
 import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
@@ -176,7 +176,7 @@ function apply(
         attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
         absentOn: outcomes[at] === 'too-late' ? nextServer : request.retry?.absentOn,
         isOvertaken: at < lastWrite || request.retry?.isOvertaken,
-        refusedBy: errorOf(exchange) === undefined ? undefined : batch.server,
+        refusedBy: refusalOf(exchange),
         reply:
           rejection ??
           (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),

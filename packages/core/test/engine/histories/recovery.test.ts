@@ -675,6 +675,29 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -READONLY You can't write against a read only replica.`,
   ],
   [
+    'unless the reason has changed',
+    {},
+    `
+    open A
+      connected
+    client: SET a 1
+      to A: SET a 1
+    A: -LOADING Redis is loading
+      suspect A
+      dial after 20 ms
+      close A
+    open A2
+      moved
+      to A2: SET a 1
+    A2: -READONLY You can't write against a read only replica.
+      suspect A2
+      dial after 20 ms
+      close A2
+    open B
+      moved
+      to B: SET a 1`,
+  ],
+  [
     'NOREPLICAS is resent only after a promotion',
     {},
     `
