@@ -36,6 +36,7 @@ export class NodeMonitor {
   #wantsInfo: boolean;
   #connection: Connection | undefined;
   #isPolling = false;
+  #isPollWanted = false;
   #pollCount = 0;
   readonly #closing = new AbortController();
   #failures = 0;
@@ -67,6 +68,12 @@ export class NodeMonitor {
     if (this.#delayMs() < before) void this.#poll();
   }
 
+  /** Polls now, or as soon as the poll in flight has ended. */
+  pollNow(): void {
+    this.#isPollWanted = true;
+    void this.#poll();
+  }
+
   close(): void {
     this.#closing.abort();
     this.#cancel();
@@ -76,6 +83,7 @@ export class NodeMonitor {
     this.#cancel();
     if (this.#isPolling || this.#closing.signal.aborted) return;
     this.#isPolling = true;
+    this.#isPollWanted = false;
     this.#pollCount += 1;
     const isConnected = this.#connection !== undefined;
     const startedAt = now();
@@ -87,8 +95,13 @@ export class NodeMonitor {
     this.#report({ role, peer: this.#connection?.peer, roundTripMs, askedAt: startedAt });
     // The callback may have started another poll, or closed this monitor.
     if (this.#closing.signal.aborted || this.#isPolling) return;
+    if (this.#hasWantedPoll()) return void this.#poll();
     const wait = this.#rate === 'idle' ? afterIo : after;
     this.#cancel = wait(this.#delayMs(), () => void this.#poll());
+  }
+
+  #hasWantedPoll(): boolean {
+    return this.#isPollWanted && this.#failures === 0;
   }
 
   async #queryRole(): Promise<NodeRole | Unreachable> {

@@ -36,6 +36,10 @@ export class NodeMonitors {
     }
   }
 
+  poll(address: NodeAddress | undefined): void {
+    if (address) this.#monitors.get(addressKey(address))?.pollNow();
+  }
+
   close(): void {
     for (const [key, monitor] of this.#monitors) this.#stop(key, monitor);
   }

@@ -25,6 +25,7 @@ import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
 import { CommandFallbacks } from '../wire/permissions.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
+import { Acknowledgements } from './acknowledgements.ts';
 import { FailoverTrace } from './failover-trace.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import { TickTimer } from './tick-timer.ts';
@@ -59,7 +60,7 @@ export class MasterMonitor {
   /** The current hold, for resolvers that join during it. */
   #hold: FollowerCall | undefined;
   #lastSwitch: SwitchEvent | undefined;
-  #acknowledgedThrough = -Infinity;
+  readonly #acknowledgements = new Acknowledgements(() => this.#nodeMonitors.poll(this.#topology.master));
   readonly #timer = new TickTimer(() => this.observe({ type: 'tick' }));
   #closed = false;
 
@@ -109,13 +110,10 @@ export class MasterMonitor {
     return this.#snapshot;
   }
 
-  /**
-   * Returns {@link safeUntil}. The reply check calls this before it accepts a reply, which also tells the monitor until
-   * when writes may have been acknowledged.
-   */
+  /** Returns {@link safeUntil}. The reply check calls this before it accepts a reply. */
   checkReply(readAt: number): number {
     const until = safeUntil(this.#topology);
-    this.#acknowledgedThrough = Math.max(this.#acknowledgedThrough, Math.min(readAt, until));
+    this.#acknowledgements.record(Math.min(readAt, until));
     return until;
   }
 
@@ -232,7 +230,7 @@ export class MasterMonitor {
   #process(observation: Observation): void {
     const at = now();
     const before = this.#topology;
-    const acknowledgedThrough = this.#acknowledgedThrough;
+    const acknowledgedThrough = this.#acknowledgements.through;
     const [topology, changes] = step(before, observation, at);
     this.#topology = topology;
     this.#nodeMonitors.set(pollTargets(topology, at));

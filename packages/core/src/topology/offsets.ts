@@ -14,6 +14,8 @@ export const noOffsets: Offsets = { samples: [] };
 
 /** Covers more than half a second of fast polls. Later samples would follow the promotion. */
 const maxSamples = 256;
+/** After a stall, the latest samples can follow the promotion, although the hold has not begun. */
+const maxSamplesBeforeHold = 4;
 
 export function recordOffset(
   t: Topology,
@@ -30,11 +32,12 @@ export function recordOffset(
   if (role.kind !== 'master' || !isMaster(t, address) || askedAt === undefined) return offsets;
   const id = role.history?.id ?? offsets.id;
   const known = id === (offsets.id ?? id) ? offsets : noOffsets;
-  const earlier = t.hold ? known.samples : [];
+  const earlier = t.hold ? known.samples : known.samples.slice(-maxSamplesBeforeHold);
   const last = earlier.at(-1);
   const { offset, changes } = role;
   // Pings and Sentinel's hello messages raise the offset too, but not the number of changes, which is read before it.
-  const isUnchanged = last && (last.offset === offset || (changes !== undefined && last.changes === changes));
+  const isUnchanged =
+    last && (last.offset === offset || (t.hold && changes !== undefined && last.changes === changes));
   const samples = isUnchanged
     ? [...earlier.slice(0, -1), { ...last, askedAt, changes }]
     : [...earlier, { askedAt, offset, changes }].slice(0, maxSamples);

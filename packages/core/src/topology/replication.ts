@@ -25,7 +25,7 @@ export interface Replication {
 export interface Offsets {
   /** The master's replication ID; `undefined` until a poll has included `INFO`. */
   readonly id?: string | undefined;
-  /** The master's last offset before the hold, and those during the hold. */
+  /** The master's last offsets before the hold, and those during the hold. */
   readonly samples: readonly {
     readonly askedAt: number;
     readonly offset: number;

@@ -20,9 +20,9 @@ describe('the model', () => {
     240_000,
   );
 
-  test.each(mutants)('detects that $what', async ({ breaks, subject }) => {
+  test.each(mutants)('detects that $what', async ({ breaks, subject, kind: only }) => {
     let noticed: string | undefined;
-    for (const kind of breaks === 'no write after the promotion' ? (['start'] as const) : kinds) {
+    for (const kind of only ? [only] : kinds) {
       if (noticed?.startsWith(breaks)) break;
       const { failure } = await search(kind, { runs: 200, seed: 2, subject, shrink: false });
       noticed = failure?.error.message;

@@ -5,6 +5,7 @@ import { step } from '../../src/topology/decisions.ts';
 import { replacedId } from '../../src/topology/holding.ts';
 import type { Change, Observation, Topology } from '../../src/topology/topology.ts';
 import type { Invariant } from './invariants.ts';
+import type { Kind } from './kinds.ts';
 import { realSubject, type Subject } from './resolver.ts';
 
 /** A deliberately broken version of the code under test, and the invariant that it violates. */
@@ -12,6 +13,8 @@ export interface Mutant {
   readonly what: string;
   readonly breaks: Invariant;
   readonly subject: Subject;
+  /** The only kind of history that detects it. */
+  readonly kind?: Kind;
 }
 
 type Step = typeof step;
@@ -136,6 +139,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'readers leave any replica that one sentinel reports as down',
     breaks: 'readers stay',
+    kind: 'fuzz',
     subject: withStep((before, observation, now) => {
       const [after, changes] = step(before, observation, now);
       const seenReplicas = [...after.sentinels.values()].flatMap(({ report }) => report?.replicas ?? []);
@@ -179,6 +183,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'discovery forgets a failover in progress',
     breaks: 'no write after the promotion',
+    kind: 'start',
     subject: rewritingObservations((observation, { master }) =>
       master === undefined && observation.type === 'report'
         ? { ...observation, report: { ...observation.report, leading: false, failover: undefined } }
@@ -188,6 +193,7 @@ export const mutants: readonly Mutant[] = [
   {
     what: 'a promoted replica goes unnoticed while its leader is unreachable',
     breaks: 'no write after the promotion',
+    kind: 'start',
     subject: withStep((before, observation, now) => {
       const [after, changes] = step(before, observation, now);
       const isUnannounced = after.failover?.leader === '';
