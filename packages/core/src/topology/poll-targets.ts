@@ -45,9 +45,18 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   add(unconfirmedReportedMaster(t), 'idle');
   for (const address of t.readers) add(address, 'idle', false);
   for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master === undefined);
-  // A reader on the master moves to the first replica that is fit.
-  if (t.readers.some((address) => isMaster(t, address))) {
+  if (needsAllReplicas(t)) {
     for (const replica of replicasOf(t).slice(0, maxPolledReplicas)) add(replica, 'idle', false);
   }
   return list;
+}
+
+function needsAllReplicas(t: Topology): boolean {
+  // A reader on the master moves to the first replica that is fit.
+  if (t.readers.some((address) => isMaster(t, address))) return true;
+  // Without `INFO`, the candidate's offset has to be read before its promotion, which leaves little time to connect.
+  const lacksInfo = t.restrictions.some(
+    ({ server, command }) => server === 'node' && command.startsWith('INFO'),
+  );
+  return lacksInfo && t.failoverStart !== undefined;
 }

@@ -1,7 +1,22 @@
 import { expect, test } from 'vitest';
 import { toEvent } from '../../src/topology/events.ts';
 import { keepsCheckedWrites } from '../../src/topology/lossless.ts';
-import { A, B, C, isMaster, isReplicaOf, reportsHistory, runHistory, settled, stage } from './history.ts';
+import { pollTargets } from '../../src/topology/poll-targets.ts';
+import {
+  A,
+  B,
+  C,
+  isMaster,
+  isRefused,
+  listed,
+  publishes,
+  reports,
+  isReplicaOf,
+  reportsHistory,
+  runHistory,
+  settled,
+  stage,
+} from './history.ts';
 import type { History, ObservationAt } from './history.ts';
 
 /** Traffic is held from 100. The master was at offset 400 before, and other clients keep writing. */
@@ -79,4 +94,13 @@ test.each<
   if (emitted?.type !== 'switch') throw new Error('There was no move.');
   expect(emitted.event).toMatchObject({ from: A, to: B, lossless });
   expect(keepsCheckedWrites(emitted.event)).toBe(checked);
+});
+
+test('without INFO, the replicas are polled from the start of a failover', () => {
+  const begun = [reports('s1', A, 1, { replicas: [listed(B)] }), publishes('s1', { kind: 'begun' })];
+  const polled = (...restrictions: ObservationAt[]): unknown[] =>
+    pollTargets(runHistory([...settled, [10, ...restrictions, ...begun]]).end, 10).map(
+      ({ address }) => address,
+    );
+  expect([polled(), polled(isRefused('node', 'INFO'))]).toEqual([[A], [A, B]]);
 });
