@@ -26,7 +26,7 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   const list: PollTarget[] = [];
   const add = (address: NodeAddress | undefined, rate: PollRate, wantsInfo = true): void => {
     if (address && !list.some((one) => sameAddress(one.address, address)))
-      list.push({ address, rate, wantsInfo });
+      list.push({ address: { host: address.host, port: address.port }, rate, wantsInfo });
   };
   const failover = activeFailover(t);
   if (failover) add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
