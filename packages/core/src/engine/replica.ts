@@ -2,7 +2,7 @@ import { hasEnded, isDialing, isDrained, isIdle, type Connection, type Dial } fr
 import { close, closeConnection, dial } from './effects.ts';
 import { requeueReads } from './recovery/settle.ts';
 import { goesToReplica } from './sending/routing.ts';
-import { beginRestore, continueRestore, remedyFor } from './session/restore.ts';
+import { beginRestore, continueRestore, nextAttempt } from './session/restore.ts';
 import { mainConnection, type Engine, type Reads, type Restore } from './state.ts';
 
 /** After a failed attempt to reach a replica, the master answers reads for this long. */
@@ -55,12 +55,12 @@ function restore(e: Engine, reads: Reads, connection: Connection): void {
 
 function stepRestoring(e: Engine, reads: Reads, replay: Restore): void {
   const { connection, refusal, session } = replay;
-  const remedy = refusal && remedyFor(replay);
+  const attempt = refusal && nextAttempt(replay);
   if (refusal ?? hasEnded(connection)) discard(e, reads, e.now + retryMs);
   else if (continueRestore(e, replay))
     reads.state = { kind: 'ready', connection, settings: session.settings };
-  if (remedy)
-    connect(e, reads, { login: connection.dial.login, credentials: connection.dial.credentials, ...remedy });
+  if (attempt)
+    connect(e, reads, { login: connection.dial.login, credentials: connection.dial.credentials, ...attempt });
 }
 
 /** Requeues the reads in flight for the master. The master's own commands finish first, so that the order is kept. */

@@ -51,7 +51,7 @@ export function continueRestore(e: Engine, restore: Restore): boolean {
 }
 
 /** How to open a connection on which the replay may succeed after a refusal. */
-export function remedyFor({ connection: { dial }, session, refusal }: Restore): Partial<Dial> | undefined {
+export function nextAttempt({ connection: { dial }, session, refusal }: Restore): Partial<Dial> | undefined {
   if (refusal?.isTransient) return undefined;
   if (refusal?.name === 'RESET') return dial.login === 'none' ? undefined : { login: 'none' };
   return session.settings.auth && !dial.credentials ? { credentials: 'renew' } : undefined;

@@ -2,7 +2,7 @@ import { sameAddress } from '../../address.ts';
 import { hasEnded, type Connection, type Dial } from '../connection.ts';
 import { close, closeConnection, notify } from '../effects.ts';
 import { reviewLateWrites } from '../recovery/settle.ts';
-import { continueRestore, remedyFor, restoreError } from '../session/restore.ts';
+import { continueRestore, nextAttempt, restoreError } from '../session/restore.ts';
 import type { Engine, LastReady, Restore } from '../state.ts';
 import { connect, retryMs } from './connecting.ts';
 
@@ -12,9 +12,9 @@ const invalidateAll = Buffer.from('>2\r\n$10\r\ninvalidate\r\n_\r\n');
 export function stepRestoring(e: Engine, restore: Restore): void {
   const { connection, refusal } = restore;
   if (refusal && !refusal.isTransient) {
-    const remedy = remedyFor(restore);
+    const attempt = nextAttempt(restore);
     // The client library then reconnects with its own handshake.
-    return remedy ? redial(e, connection, remedy) : close(e, restoreError(refusal));
+    return attempt ? redial(e, connection, attempt) : close(e, restoreError(refusal));
   }
   if (refusal ?? hasEnded(connection)) return redial(e, connection, { delayMs: retryMs });
   if (!continueRestore(e, restore)) return;
