@@ -13,7 +13,7 @@ import type { Scripts } from './session/scripts.ts';
 import { createSession, type Session } from './session/session.ts';
 import { settingOf, withSetting } from './session/settings.ts';
 import { UnconfirmedWrites } from './session/unconfirmed-writes.ts';
-import type { Engine, EngineOptions } from './state.ts';
+import { mainConnection, type Engine, type EngineOptions } from './state.ts';
 import { connect, stepConnecting } from './states/connecting.ts';
 import { stepDisconnected } from './states/disconnected.ts';
 import { stepDraining } from './states/draining.ts';
@@ -136,7 +136,7 @@ function advance(e: Engine): void {
     before = e.state;
     e.wakeAt = Infinity;
     step(e);
-    if (before.kind === 'restoring' && e.state.kind === 'ready') break;
+    if (before.kind === 'restoring' && mainConnection(e)) break;
   }
   flushOutput(e);
   if (e.wakeAt !== e.timerAt) e.effects.push({ type: 'set-timer', at: (e.timerAt = e.wakeAt) });

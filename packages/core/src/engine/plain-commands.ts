@@ -47,7 +47,8 @@ export function receivePlain(e: Engine, connection: Connection, bytes: Buffer): 
   const { plain, reader, flow } = connection;
   const first = plain.peek();
   const replies = first ? countReplies(bytes) : 0;
-  if (!first || replies === 0 || replies > e.sent - e.answered || !isSafe(e, connection, e.now)) return false;
+  if (!first || replies === 0 || replies > e.sent - e.answered) return false;
+  if ((first.hasWrite || plain.length > 1) && !isSafe(e, connection, e.now)) return false;
   for (let left = replies, next = plain.peek(); next && left > 0; next = plain.peek()) {
     const answered = Math.min(left, next.commands - next.answered);
     left -= answered;

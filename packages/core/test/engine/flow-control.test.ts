@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Pipeline, request, resp } from './support.ts';
+import { enqueue, handle } from '../../src/engine/engine.ts';
+import { Pipeline, request, resp, TestDriver } from './support.ts';
 
 const sets = (count: number): string[] => Array<string>(count).fill('SET a 1');
 
@@ -54,4 +55,15 @@ test('a command that loses its connection again and again is rejected in the end
     return pipeline.receive('');
   });
   expect(replies.findIndex((reply) => reply.startsWith('-IN_DOUBT'))).toBe(16);
+});
+
+test('a client that writes as soon as it is connected does not bypass a hold', () => {
+  const driver = new TestDriver({ database: 1 });
+  driver.open('A');
+  const connection = driver.connection('A');
+  driver.dispatch({ type: 'hold', connection });
+  const { engine, now } = driver;
+  const effects = handle(engine, { type: 'data', connection, bytes: Buffer.from(resp('+OK')) }, now);
+  enqueue(engine, [request('SET a 1').source], false, now);
+  expect([...effects, ...handle(engine, { type: 'flush' }, now)].map(({ type }) => type)).toEqual(['ready']);
 });

@@ -63,6 +63,8 @@ export class ReplyReader {
     const bytes = this.#partialHeader ? Buffer.concat([this.#partialHeader, chunk]) : chunk;
     this.#partialHeader = undefined;
     for (let at = 0; at < bytes.length;) {
+      if (this.#expectsOnlyPushes) at = this.#readPushes(bytes, at, readAt);
+      if (at === bytes.length) return;
       const reply = this.#current ?? this.#begin(bytes, at, readAt);
       if (!reply) return;
       at = this.#counter.readOne(bytes, at);
@@ -70,6 +72,22 @@ export class ReplyReader {
       reply.lastReadAt = readAt;
       if (this.#counter.isBetween && --this.#remainingMessages === 0) this.#finish(reply);
     }
+  }
+
+  get #expectsOnlyPushes(): boolean {
+    return this.inFlight.length === 0 && !this.#current && this.confirmed.mode !== 'passthrough';
+  }
+
+  /** Queues the complete messages from offset `from` as one, and returns the offset after the last. */
+  #readPushes(bytes: Buffer, from: number, readAt: number): number {
+    const counter = new MessageCounter();
+    let end = from;
+    for (let at = from; at < bytes.length;) {
+      at = counter.readOne(bytes, at);
+      if (counter.isBetween) end = at;
+    }
+    if (end > from) this.messages.push(Reply.of(bytes.subarray(from, end), readAt));
+    return end;
   }
 
   #begin(bytes: Buffer, at: number, readAt: number): Reply | undefined {

@@ -42,7 +42,7 @@ function becomeReady(e: Engine, connection: Connection): void {
   if (e.reads) e.reads.masterLoss = undefined;
   connection.reader.confirmed = session;
   e.lastReady = current;
-  e.state = { kind: 'ready', connection };
+  e.state = { kind: connection.traffic === 'held' ? 'held' : 'ready', connection };
   e.requests.backdateBlocking();
   notify(e, { type: 'ready', connection, address, hasMoved });
 }

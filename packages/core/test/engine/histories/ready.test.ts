@@ -154,6 +154,19 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: SELECT 1`,
   ],
   [
+    'messages are delivered whole',
+    {},
+    `
+    open A
+      connected
+    client: SUBSCRIBE a
+      to A: SUBSCRIBE a
+    A: *3|$9|subscribe|$1|a|:1|*3|$7|message|$1|a|$1|x|*3|$7|message|$1|a|$1|…
+      to client: *3|$9|subscribe|$1|a|:1|*3|$7|message|$1|a|$1|x
+    A: y
+      to client: *3|$7|message|$1|a|$1|y`,
+  ],
+  [
     'a congested socket gets nothing',
     {},
     `
