@@ -1,5 +1,5 @@
 import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
-import { startCluster } from '@switchmaster/testing';
+import { eventually, startCluster } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { connectAll, readFrom, startProxy, startWriter } from './support.ts';
 
@@ -20,7 +20,9 @@ it('a hundred clients keep their connections and their writes through a planned 
     const old = await cluster.master();
     await cluster.failover();
     const master = await cluster.masterAfter(old);
-    await writer.more(500);
+    // After a stall the proxy may close its clients, so wait for attempts and not for acknowledgements.
+    const target = next + 600;
+    await eventually(() => expect(next).toBeGreaterThan(target));
     await writer.stop();
     expectLossless(await writer.check(readFrom(master)));
     expect(clients.every(({ open }) => open)).toBe(true);
