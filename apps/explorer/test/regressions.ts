@@ -10,7 +10,7 @@ function scenario(
   return { client, program, faults: faults.split(' '), options: { ...defaults, ...options } };
 }
 
-/** Programs that have broken a rule with some schedule. */
+/** Programs whose schedules have narrow windows. Most of them have broken a rule before. */
 export const regressions: readonly Scenario[] = [
   // A script that fails may have written.
   scenario('stream', 'FCALL fail 1 log #', 'planned'),
@@ -25,6 +25,9 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'LRANGE log 0 -1', 'loadingReplica', { readReplicas: true }),
   // A resend must not overtake a write that may have run.
   scenario('stream', 'LRANGE log 0 -1,RPUSH log #', 'drop'),
+  scenario('stream', 'WATCH log,RPUSH log #,MULTI,RPUSH log #,EXEC', 'drop'),
+  // The new master does not know that a watched key has changed.
+  scenario('node-redis', 'WATCH log;RPUSH log #;MULTI,RPUSH log #,EXEC', 'planned'),
   // Cursors enter and leave transactions.
   scenario('stream', 'SSCAN members @cursor;MULTI,SSCAN members @cursor,EXEC', 'sudden'),
   scenario('node-redis', 'MULTI,SSCAN members @cursor,EXEC', 'sudden'),
@@ -37,4 +40,7 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
   // The new user may not run SELECT.
   scenario('ioredis', 'SELECT 1;AUTH alice secret', 'hang'),
+  // A busy server refuses to restore the connection.
+  scenario('ioredis', 'SELECT 1', 'sudden busy'),
+  scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),
 ];

@@ -112,21 +112,6 @@ describe.each(clientsForLevel(libraries))('%s', (_, library) => {
     assert.deepEqual(await client.multi().incr('balance').exec(), [2]);
   });
 
-  it('a held transaction does not overwrite a watched key that another client changed', async () => {
-    const client = await connect();
-    await client.set('balance', '1');
-    await client.watch('balance');
-    const master = await cluster.settled();
-    await master.command('SET', 'balance', '100');
-    const held = once(resolverEvents(resolver), 'hold');
-    const failing = failOver();
-    await held;
-    await assert.rejects(client.multi().set('balance', '2').exec(), /watch/i);
-    await failing;
-    assert.equal(await client.get('balance'), '100');
-    assert.deepEqual(await client.multi().incr('balance').exec(), [101]);
-  });
-
   it('an abort signal cancels a command that waits for a master', async () => {
     const client = await connect();
     await cluster.kill(await cluster.master());
