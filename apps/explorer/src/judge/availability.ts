@@ -85,7 +85,9 @@ const hidesRefusals: Rule = ({ calls, facts }) => {
     for (const error of isList(reply) ? reply.map(serverErrorOf) : [serverErrorOf(reply)]) {
       if (error === undefined) continue;
       const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
-      if (former) return blame(call, () => `${former} from a former master reached the client`);
+      // The documented limit: inside the reply to EXEC, the error of a script is passed on.
+      if (former && !isList(reply))
+        return blame(call, () => `${former} from a former master reached the client`);
       const code = transientRefusal.exec(error)?.[1];
       if (code && !facts.refusals.has(code))
         return blame(call, () => `${code} from a replica reached the client`);

@@ -1,7 +1,6 @@
 import { commandOf, type Command } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { hidden, type Call } from '../transcript.ts';
-import { transientRefusal } from '../world/facts.ts';
 import { hasTimedOut } from './availability.ts';
 import { ownErrorOf, serverErrorOf, type Outcome } from './outcome.ts';
 
@@ -50,7 +49,8 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
   const firstAttempt =
     errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call)) ? [unseen] : [];
-  if (wasRefused(outcome, call)) return [answer === call.result ? skipped : [failing], ...firstAttempt];
+  if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
+    return [answer === call.result ? skipped : [failing], ...firstAttempt];
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
@@ -76,12 +76,6 @@ function isUnsent(outcome: Outcome, call: Call): boolean {
   return (
     calls.indexOf(call) >= calls.length - (transcript.closed?.unsent ?? 0) && !outcome.endOfTransaction(call)
   );
-}
-
-/** Whether a master refused the command for a reason that the reference server does not have. */
-function wasRefused({ facts }: Outcome, { result }: Call): boolean {
-  const error = serverErrorOf(result?.reply) ?? '';
-  return transientRefusal.test(error) || (error.startsWith('NOSCRIPT') && facts.hasRefusedScript);
 }
 
 /** Whether the reply is one of the documented ways to say that a command was not run. */

@@ -1,7 +1,7 @@
 import type { Scenario } from '../programs/scenario.ts';
 import { errorOf, type Value } from '../resp.ts';
 import type { Call, Transcript } from '../transcript.ts';
-import { tagsIn, type Facts } from '../world/facts.ts';
+import { tagsIn, transientRefusal, type Facts } from '../world/facts.ts';
 import type { World } from '../world/world.ts';
 
 export interface Verdict {
@@ -48,6 +48,12 @@ export class Outcome {
 
   timesRun({ command: { tag } }: Call): number {
     return tag === undefined ? 0 : this.ran.filter((one) => one === tag).length;
+  }
+
+  /** Whether `error` is a refusal for a reason that the reference server does not have. */
+  isRefusal(error: string): boolean {
+    if (error.startsWith('NOSCRIPT')) return this.facts.hasRefusedScript;
+    return error.startsWith('READONLY') || transientRefusal.test(error);
   }
 
   /** The command that ends the transaction to which `call` belongs, if it belongs to one. */

@@ -1,6 +1,5 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
-import { transientRefusal } from '../world/facts.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -54,9 +53,7 @@ export class Shapes {
   }
 
   #code(error: string): string {
-    const isRefusal =
-      transientRefusal.test(error) || (error.startsWith('NOSCRIPT') && this.#outcome.facts.hasRefusedScript);
-    return isRefusal ? 'ERR' : error.slice(0, error.indexOf(' '));
+    return this.#outcome.isRefusal(error) ? 'ERR' : error.slice(0, error.indexOf(' '));
   }
 
   #ofList(list: readonly Value[], name: string): Value {
