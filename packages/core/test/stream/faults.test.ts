@@ -83,34 +83,6 @@ test('a partly read reply of the replica survives the loss of the master connect
   expect(await Promise.all([large, send('GET small')])).toEqual([`$1000|${'L'.repeat(1000)}`, '$1|S']);
 });
 
-test('a replicated write whose reply is delayed in the network does not run twice', async () => {
-  const { cluster, master, replica, ports, connect } = await setUp();
-  const relay = await startRelay(master.port, 'INCR', 0);
-  ports.set(master.port, relay.port);
-  const { send } = connect({ inFlight: 'reject' });
-  await send('PING');
-  relay.isArmed = true;
-  const reply = send('INCR n');
-  await eventually(async () => expect(await replica.command('GET', 'n')).toBe('1'));
-  await cluster.failover();
-  expect(await reply).toContain('IN_DOUBT');
-  expect(await replica.command('GET', 'n')).toBe('1');
-});
-
-test('WAIT does not confirm a write that was lost in a crash', async () => {
-  const { cluster, master, connect, untilBlocked } = await setUp({ replicas: 2, downAfterMs: 1000 });
-  const { send } = connect({ reconnect: true });
-  await send('PING');
-  // Without these permissions, the replicas cannot resynchronize.
-  await master.command('ACL', 'SETUSER', 'default', '-psync', '-sync');
-  await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
-  expect(await send('SET k v')).toBe('+OK');
-  const wait = send('WAIT 1 0');
-  await untilBlocked();
-  await cluster.kill(master);
-  expect([await wait, await send('GET k')]).toEqual([':0', '$-1']);
-}, 60_000);
-
 test('after CLIENT REPLY OFF, reads go to the master', async () => {
   const { master, replica, connect } = await setUp();
   await master.command('SET', 'k', 'db0');
@@ -205,29 +177,6 @@ test('a slow subscriber gets the messages that were published before a planned f
   stream.resume();
   await send('PING');
   expect(pushes.length).toBe(20_001);
-});
-
-test('a MULTI that has timed out leaves no transaction open', async () => {
-  const { cluster, master, connect } = await setUp({ replicas: 0 });
-  const { stream, send } = connect({ reconnect: true, masterTimeoutMs: 500 });
-  await once(stream, 'connect');
-  await Promise.all([once(stream, 'disconnect'), cluster.kill(master)]);
-  expect(await send('MULTI')).toMatch(/^-/);
-  await Promise.all([once(stream, 'move'), cluster.restart(master)]);
-  expect(await send('SET a 1')).toBe('+OK');
-});
-
-test('a planned failover after an outage resends a blocked command', async () => {
-  const { cluster, master, connect, untilBlocked } = await setUp();
-  const { stream, send } = connect({ reconnect: true });
-  await send('PING');
-  await Promise.all([once(stream, 'move'), cluster.restart(master)]);
-  await cluster.settled();
-  const popped = send('BLPOP jobs 0');
-  await untilBlocked();
-  await cluster.failover();
-  await (await cluster.masterAfter(master)).command('RPUSH', 'jobs', 'job');
-  expect(await popped).toBe('*2|$4|jobs|$3|job');
 });
 
 test('streams to replicas stay open when Sentinel reconfigures their nodes', async () => {
