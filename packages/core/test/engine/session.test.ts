@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Scripts } from '../../src/engine/session/scripts.ts';
+import { canMove } from '../../src/engine/session/session.ts';
 import { Pipeline, resp } from './support.ts';
 
 /** `command` is answered with `+OK`, and `command => reply` with that reply. */
@@ -116,7 +117,6 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
 test.each([
   [['CLIENT ID', 'BLPOP a 1 => *-1']],
   [['CLIENT ID', `SUBSCRIBE __redis__:invalidate => ${confirmed(1)}`]],
-  [Array.from({ length: 1001 }, (_, index) => `CLIENT CAPA c${index}`)],
   [[`SUBSCRIBE ${'x'.repeat(4_200_000)} => ${confirmed(1)}`]],
   [['CLIENT TRACKING ON']],
   [['MULTI', `SET a ${'x'.repeat(1_100_000)}`, 'SELECT 1', 'EXEC => *2|+OK|+OK']],
@@ -125,6 +125,15 @@ test.each([
 ])('case %#: only a client that is told of the move can move', (steps) => {
   expect(after(steps).move()).toEqual(['closed']);
   expect(after(steps, new Pipeline()).move()).not.toEqual(['closed']);
+});
+
+test.each([
+  [1000, true],
+  [1001, false],
+])('a strict session with %i settings can move: %s', (count, isMovable) => {
+  const { session } = after(['SELECT 1']).engine;
+  const entries = Array.from({ length: count }, () => session.settings.entries).flat();
+  expect(canMove({ ...session, settings: { ...session.settings, entries } })).toBe(isMovable);
 });
 
 test('replies cannot be matched after a subscription in a transaction', () => {

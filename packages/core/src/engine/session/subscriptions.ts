@@ -13,6 +13,7 @@ export const noSubscriptions: Subscriptions = { size: 0, bytes: 0, buckets: new 
 
 const types = ['SUBSCRIBE', 'PSUBSCRIBE', 'SSUBSCRIBE'];
 const bucketsPerType = 128;
+const hashedLength = 64;
 
 /** Applies a command such as `SUBSCRIBE` or `PUNSUBSCRIBE`. */
 export function withSubscription(
@@ -65,6 +66,7 @@ function namesOf({ buckets }: Subscriptions, type: number): string[] {
 
 function bucketOf(type: number, name: string): number {
   let hash = 0;
-  for (let at = 0; at < name.length; at++) hash = (hash * 31 + name.charCodeAt(at)) % bucketsPerType;
+  for (let at = Math.max(0, name.length - hashedLength); at < name.length; at++)
+    hash = (hash * 31 + name.charCodeAt(at)) % bucketsPerType;
   return type * bucketsPerType + hash;
 }
