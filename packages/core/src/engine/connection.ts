@@ -66,6 +66,8 @@ export interface Connection {
   progressAt: number;
   /** The replication offset after the client's last command. */
   finalOffset: History | undefined;
+  /** The last error that was reported to the resolver. */
+  lastSuspicion: Exchange | undefined;
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
   /** What has happened on this connection, and what the engine therefore need not send again. */
@@ -100,6 +102,7 @@ export function createConnection(dial: Dial): Connection {
     lastReadAt: -Infinity,
     progressAt: -Infinity,
     finalOffset: undefined,
+    lastSuspicion: undefined,
     lastDurable: undefined,
     notes: new Set(),
   };

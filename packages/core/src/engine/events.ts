@@ -47,6 +47,7 @@ export type ServerEffect =
       readonly commands: number;
     }
   | { readonly type: 'half-close' | 'close-connection'; readonly connection: Connection }
+  /** Answered by `wake`, because the resolver may conclude something at once. */
   | { readonly type: 'suspect'; readonly connection: Connection; readonly error: Error | undefined }
   /** Answered by `flush`, once the earlier writes have been made. */
   | { readonly type: 'continue' }

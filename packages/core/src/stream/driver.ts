@@ -151,7 +151,8 @@ export class Driver implements SocketOwner {
         this.#sockets.get(effect.connection)?.close();
         return void this.#sockets.delete(effect.connection);
       case 'suspect':
-        return this.#sockets.get(effect.connection)?.suspect(effect.error);
+        this.#sockets.get(effect.connection)?.suspect(effect.error);
+        return this.#handle(wake);
       case 'continue':
         this.#handle(flush);
         return this.#wakeSoon();

@@ -156,7 +156,8 @@ export class TestDriver {
       if (effect.type === 'set-timer') this.#timerAt = effect.at;
     }
     if (effects.some(({ type }) => type === 'continue')) this.dispatch({ type: 'flush' });
-    if (effects.some(({ type }) => type === 'ready' || type === 'continue')) this.dispatch({ type: 'wake' });
+    if (effects.some(({ type }) => ['ready', 'continue', 'suspect'].includes(type)))
+      this.dispatch({ type: 'wake' });
   }
 
   #facts(): Facts {

@@ -1,3 +1,4 @@
+import { classifyServerError } from '../../commands/server-errors.ts';
 import type { Connection } from '../connection.ts';
 import { appliedRequest, errorOf, type Exchange, type Reply } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
@@ -81,8 +82,13 @@ function mayDeliver(e: Engine, connection: Connection, { exchange, header, readA
 }
 
 function isRefused(e: Engine, connection: Connection, exchange: Exchange, error: string): boolean {
-  if (!connection.notes.has('abandoned') && isSuspicious(connection, error))
+  const isNew = !connection.notes.has('abandoned') && connection.lastSuspicion !== exchange;
+  if (isNew && isSuspicious(connection, error)) {
+    connection.lastSuspicion = exchange;
     e.effects.push({ type: 'suspect', connection, error: new Error(error) });
+    // The resolver may learn only from this error that the master lacks replicas.
+    if (classifyServerError(error) === 'no-replicas') return true;
+  }
   if (!willResend(e, connection, exchange)) return false;
   connection.notes.add('abandoned');
   return true;
