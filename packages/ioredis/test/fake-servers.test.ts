@@ -104,6 +104,7 @@ describe.each(libraries)('%s', (_, client) => {
     await redis.multi({ pipeline: false });
     expect(await redis.decr('a')).toBe('QUEUED');
     master.dropConnections();
+    await new Promise((resolve) => redis.once('close', resolve));
     await Promise.all([
       expect(redis.incr('b')).rejects.toThrow('EXECABORT'),
       expect(redis.exec()).rejects.toThrow(/EXECABORT|aborted/),

@@ -144,7 +144,9 @@ describe.each(libraries)('%s: during an outage', (_, library) => {
     const { client, node, events } = await startOutage();
     await node.accept();
     expect(await client.set('key', 'value')).toBe('OK');
-    expect([events, client.isReady]).toEqual([['error', 'reconnecting', 'connect', 'ready'], true]);
+    // node-redis writes queued commands together with its handshake, so their replies can come before `ready`.
+    await eventually(() => client.isReady);
+    expect(events).toEqual(['error', 'reconnecting', 'connect', 'ready']);
   });
 
   test('a command that times out is never sent', async () => {
