@@ -1,7 +1,8 @@
 // `durable` and WAIT confirm only what a replica has.
 
+import { errorOf, type Value } from '../resp.ts';
 import type { Call } from '../transcript.ts';
-import { tagsIn } from '../world/facts.ts';
+import { tagsIn, transientRefusal } from '../world/facts.ts';
 import { blame, ownErrorOf, type Outcome, type Rule } from './outcome.ts';
 
 function isAcknowledged({ command, result }: Call): boolean {
@@ -43,11 +44,16 @@ function isBeyondLimit({ facts }: Outcome, write: Call, between: readonly Call[]
   const endsCover = ({ command, sentAt, answer }: Call, loss: number): boolean =>
     /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(command.name) &&
     (answer?.step ?? 0) > loss &&
-    (command.name === 'WAIT' || (sentAt?.step ?? 0) > loss || !ownErrorOf(answer?.reply));
+    (command.name === 'WAIT' || (sentAt?.step ?? 0) > loss || isFromServer(answer?.reply));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
     facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
   );
+}
+
+/** A pipeline of node-redis wraps a server's refusal in an error of its own. */
+function isFromServer(reply: Value | undefined): boolean {
+  return !ownErrorOf(reply) || transientRefusal.test(errorOf(reply) ?? '');
 }
 
 export const durabilityRules: readonly Rule[] = [durableWritesAreReplicated, waitCountsReplicas];

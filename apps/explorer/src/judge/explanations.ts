@@ -59,11 +59,24 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
 function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {
   const { name } = call.command;
   if (name === 'DISCARD') return [unseen];
-  if (name !== 'MULTI') return outcome.isInDoubt(call) ? [unseen, skipped] : [skipped];
+  const later = outcome.calls.slice(outcome.calls.indexOf(call));
+  // A failed SELECT may have applied to the later writes on its connection.
+  if (name === 'SELECT' && later.some((one) => outcome.isInDoubt(one))) return [unseen, skipped];
+  if (name !== 'MULTI')
+    return outcome.isInDoubt(call) ? [unseen, skipped, ...withLostSelect(outcome, call)] : [skipped];
   // The commands that were sent before the client saw the error belong to the transaction, and must not run alone.
-  const next = outcome.calls[outcome.calls.indexOf(call) + 1];
+  const next = later[1];
   const isFollowed = (next?.sentAt?.step ?? Infinity) < (call.answer?.step ?? 0);
   return [...(outcome.isInDoubt(call) ? [unseen] : []), [...unseen, invalid], ...(isFollowed ? [] : [[]])];
+}
+
+/** The command ran after a failed `SELECT`, whose effect then ended with the connection. */
+function withLostSelect({ calls }: Outcome, call: Call): Choice[] {
+  const selects = calls.slice(0, calls.indexOf(call)).filter(({ command }) => command.name === 'SELECT');
+  if (!selects.some(({ answer }) => ownErrorOf(answer?.reply))) return [];
+  const confirmed =
+    selects.findLast(({ answer }) => answer?.reply === 'OK')?.command ?? commandOf('SELECT 0');
+  return [[{ command: call.command }, { command: confirmed }]];
 }
 
 function hasEffect({ name, tag }: Command): boolean {
