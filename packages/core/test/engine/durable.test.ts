@@ -104,3 +104,10 @@ test.each([
     expect(pipeline.send(['SADD a 2'])).toEqual(['SADD a 2', 'WAIT 2 500']);
   },
 );
+
+test("the client's own WAIT covers a write that its library resends on a new stream", () => {
+  const previous = new Pipeline();
+  previous.send(['SADD a 1']);
+  const pipeline = new Pipeline({ previous: previous.engine });
+  expect(pipeline.send(['SADD a 1', 'WAIT 1 0'])).toEqual(['SADD a 1', noOp, 'WAIT 1 0']);
+});

@@ -20,7 +20,7 @@ export function addClientWait(draft: Draft, request: Request, coversLostWrite: b
     return addSubstitute(draft, request, noReplicas[request.command.name === 'waitaof' ? 'waitaof' : 'wait']);
   const { notes } = draft.connection;
   if (
-    draft.engine.lastReady?.hasMoved &&
+    (draft.engine.lastReady?.hasMoved || draft.engine.inherited === 'writes in doubt') &&
     !notes.has('wait covers earlier writes') &&
     acceptsInternal(draft)
   ) {
