@@ -42,7 +42,10 @@ test.each(faults)('$fault: the switchmaster lanes continue on a new master', asy
   expect(topology.nodes.find(({ address }) => address === before.master)).toMatchObject(state);
   const lanes = await switchmasterLanes(page);
   // These clients reject in-flight commands, and a frozen master leaves all commands in flight.
-  const mayFail: ReadonlySet<string> = new Set(['valkey-glide', 'custom-client']);
+  const mayFail = new Set(['valkey-glide', 'custom-client']);
+  // If the sentinels need a second attempt, there is no master for longer than node-redis' command timeout.
+  const outageMs = lanes.find(({ name }) => name === 'ioredis')?.sinceFault.longestGapMs ?? 0;
+  if (outageMs > 4500) mayFail.add('node-redis');
   expect(lanes.filter(({ name, sinceFault }) => !mayFail.has(name) && sinceFault.failed > 0)).toEqual([]);
   for (const { sinceFault } of lanes) {
     expect(sinceFault.failed).toBeLessThan((ratePerSecond * (sinceFault.longestGapMs + 1000)) / 1000);

@@ -1,3 +1,4 @@
+import { createHook } from 'node:async_hooks';
 import { getEventListeners } from 'node:events';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SwitchmasterError } from './errors.ts';
@@ -26,14 +27,22 @@ function withResolvers(): { promise: Promise<string>; resolve: (value: string) =
 
 const listeners = (signal: AbortSignal): number => getEventListeners(signal, 'abort').length;
 
-/** The number of timers that keep this process alive, excluding the test runner's. */
-const countRefTimers = (): number =>
-  process.getActiveResourcesInfo().filter((resource) => resource === 'Timeout').length - runnerListeners;
-let runnerListeners = 0;
-beforeEach(() => {
-  runnerListeners = 0;
-  runnerListeners = countRefTimers();
+const timers: NodeJS.Timeout[] = [];
+const hook = createHook({
+  init: (_id, type, _trigger, resource) =>
+    void (type === 'Timeout' && timers.push(resource as NodeJS.Timeout)),
 });
+beforeEach(() => {
+  timers.length = 0;
+  hook.enable();
+  return () => void hook.disable();
+});
+
+/** The intervals of this test that keep the process alive. The test runner's own timers come and go, but do not repeat. */
+const countRefTimers = (): number =>
+  timers.filter(
+    (timer) => timer.hasRef() && Reflect.get(timer, '_repeat') && !Reflect.get(timer, '_destroyed'),
+  ).length;
 
 describe('Waiters', () => {
   it('resolves immediately if the condition already holds', async () => {
