@@ -40,6 +40,8 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
   // The new user may not run SELECT.
   scenario('ioredis', 'SELECT 1;AUTH alice secret', 'hang'),
+  // The read has seen a write that the new master lacks.
+  scenario('stream', 'RPUSH log #,LRANGE log 0 -1,RPUSH log #', 'sudden'),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

@@ -88,7 +88,8 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
 
   ['GET a, DEL a, GET a', {}, 'in-doubt in-doubt resend'],
   ['SCAN 0, XREAD STREAMS s 0, PING, DEL a', {}, 'in-doubt in-doubt resend in-doubt'],
-  ['INCR a => :1, GET a => $1|1, INCR a => :2', {}, 'in-doubt deliver/resend in-doubt'],
+  ['INCR a => :1, GET a => $1|1, INCR a => :2', {}, 'in-doubt in-doubt in-doubt'],
+  ['GET a => $1|1, INCR a => :2', {}, 'deliver in-doubt'],
   ['INCR a => :1, FCALL f 0 => -APP no', {}, 'in-doubt in-doubt'],
   [
     'INCR a => :1, JSON.SET a => -ERR no, EVALSHA a 0 => -NOSCRIPT no, INCR b => -ERR no',

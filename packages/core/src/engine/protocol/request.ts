@@ -25,8 +25,8 @@ export interface Request {
 export interface Retry {
   /** How many of the earlier attempts may have run. */
   readonly attempts: number;
-  /** Who refused the last attempt, and how. If that happens again, the client receives the error. */
-  readonly refusedBy: string | undefined;
+  /** Who has refused the last attempts. If that goes on, the client receives the error. */
+  readonly refusals: { readonly by: string; readonly count: number } | undefined;
   /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */
   readonly absentOn: string | undefined;
   /** A write that the client sent after it has run, or may have run, in the meantime. */

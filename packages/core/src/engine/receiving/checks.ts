@@ -1,8 +1,12 @@
 import { classifyServerError, isUnavailable } from '../../commands/server-errors.ts';
 import type { Connection } from '../connection.ts';
 import { errorOf, type Exchange } from '../exchange.ts';
+import type { Retry } from '../protocol/request.ts';
 import { canMove } from '../session/session.ts';
 import { replicaConnection, type Engine } from '../state.ts';
+
+/** The second refusal can come on a connection that was opened just before the server's demotion. */
+const maxRefusals = 3;
 
 /** The reply check: whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
 export function isSafe(e: Engine, connection: Connection, readAt: number): boolean {
@@ -24,20 +28,21 @@ export function willResend(e: Engine, connection: Connection, exchange: Exchange
   if (error === undefined || refusal === undefined) return false;
   if (connection === replicaConnection(e)) return isUnavailable(error);
   if (!canMove(e.session) || connection.reader.predict().mode === 'passthrough') return false;
-  const isFirst = exchange.request.retry?.refusedBy !== refusalOf(exchange);
-  if (connection.dial.role === 'replica') return isFirst && isUnavailable(error);
-  if (refusal === 'not-master') return isFirst;
+  const mayRetry = (refusalsOf(exchange)?.count ?? 0) < maxRefusals;
+  if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
+  if (refusal === 'not-master') return mayRetry;
   // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
   if (e.facts.topology().lacksReplicas) connection.notes.add('lacked replicas');
   return connection.notes.has('lacked replicas');
 }
 
-/** Identifies the server and the kind of its error. */
-export function refusalOf(exchange: Exchange): string | undefined {
+/** Counts how often in a row the same server has refused a command for the same kind of reason. */
+export function refusalsOf(exchange: Exchange): Retry['refusals'] {
   const error = errorOf(exchange);
-  return error === undefined
-    ? undefined
-    : `${exchange.batch.server} ${isUnavailable(error) ? 'unavailable' : 'refusing'}`;
+  if (error === undefined) return undefined;
+  const by = `${exchange.batch.server} ${isUnavailable(error) ? 'unavailable' : 'refusing'}`;
+  const earlier = exchange.request.retry?.refusals;
+  return { by, count: earlier?.by === by ? earlier.count + 1 : 1 };
 }
 
 /** Whether the resolver should check the server after this error. */

@@ -69,17 +69,20 @@ export function actionsFor(
   const actions = exchanges.map((exchange, at) => actionFor(exchange, outcomes[at], mayRepeat));
   const lastChange = lastKeptWrite(exchanges, actions);
   const firstUnsettled = firstIndex(outcomes, (outcome) => outcome !== 'has-run');
+  const firstUnproven = firstIndex(
+    exchanges,
+    (exchange, at) =>
+      (outcomes[at] === 'may-have-run' || outcomes[at] === 'too-late') && mayHaveWritten(exchange),
+  );
   return exchanges.map((exchange, at) => {
     const action = actions[at] ?? 'reject';
-    const hasReply = exchange.reply?.isComplete === true;
+    if (outcomes[at] === 'may-have-run' || (outcomes[at] === 'has-run' && hasSideEffect(exchange)))
+      return action;
     // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
-    const wouldOvertake = at < lastChange && outcomes[at] !== 'may-have-run' && dependsOnData(exchange);
-    if (wouldOvertake)
-      return hasReply && (outcomes[at] === 'has-run' || errorOf(exchange) !== undefined)
-        ? 'deliver'
-        : 'reject';
+    if (at < lastChange && dependsOnData(exchange))
+      return exchange.reply?.isComplete && at < firstUnproven ? 'deliver' : 'reject';
     // The reply may depend on an earlier command that the next server does not have.
-    return action === 'deliver' && at > firstUnsettled && !hasSideEffect(exchange) ? 'resend' : action;
+    return at > firstUnsettled ? 'resend' : action;
   });
 }
 

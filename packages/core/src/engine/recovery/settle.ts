@@ -3,7 +3,7 @@ import { closeConnection } from '../effects.ts';
 import type { Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
-import { isSafe, refusalOf, willResend } from '../receiving/checks.ts';
+import { isSafe, refusalsOf, willResend } from '../receiving/checks.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { replicaConnection, type Engine } from '../state.ts';
 import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
@@ -72,7 +72,7 @@ export function reviewLateWrites(e: Engine, server: string | undefined): boolean
     const reply = isResent ? undefined : inDoubtReply(request, 'The master changed');
     request.retry = {
       attempts: (request.retry?.attempts ?? 0) + 1,
-      refusedBy: undefined,
+      refusals: undefined,
       absentOn: undefined,
       reply,
     };
@@ -176,7 +176,7 @@ function apply(
         attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
         absentOn: outcomes[at] === 'too-late' ? nextServer : request.retry?.absentOn,
         isOvertaken: at < lastWrite || request.retry?.isOvertaken,
-        refusedBy: refusalOf(exchange),
+        refusals: refusalsOf(exchange),
         reply:
           rejection ??
           (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),

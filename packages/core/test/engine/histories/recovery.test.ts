@@ -152,7 +152,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
-    'a reader leaves a replica that is loading, once',
+    'a reader leaves a replica that is loading, twice',
     { role: 'replica' },
     `
     open a
@@ -172,6 +172,13 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to a2: GET a
     a2: -LOADING Redis is loading
       suspect a2
+      dial a replica after 20 ms
+      close a2
+    open a3
+      moved
+      to a3: GET a
+    a3: -LOADING Redis is loading
+      suspect a3
       to client: -LOADING Redis is loading`,
   ],
   [
@@ -656,7 +663,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +OK|*-1`,
   ],
   [
-    'a refused write is resent once per server',
+    'a refused write is resent twice per server',
     {},
     `
     open A
@@ -672,6 +679,13 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A2: SET a 1
     A2: -READONLY You can't write against a read only replica.
       suspect A2
+      dial after 20 ms
+      close A2
+    open A3
+      moved
+      to A3: SET a 1
+    A3: -READONLY You can't write against a read only replica.
+      suspect A3
       to client: -READONLY You can't write against a read only replica.`,
   ],
   [
@@ -693,6 +707,13 @@ test.each<[title: string, options: TestOptions, history: string]>([
       suspect A2
       dial after 20 ms
       close A2
+    open A3
+      moved
+      to A3: SET a 1
+    A3: -READONLY You can't write against a read only replica.
+      suspect A3
+      dial after 20 ms
+      close A3
     open B
       moved
       to B: SET a 1`,
