@@ -40,7 +40,8 @@ export class UnconfirmedWrites {
     const { kind, effect } = request.command;
     const mustFail = kind === 'wait' && (this.isLatestLost || this.#failedWaits.has(request));
     if (mustFail) this.#failedWaits.add(request);
-    if (kind === 'wait' || effect === 'write') this.isLatestLost = false;
+    // A resend is not a new write: the client sent it before the loss.
+    if (kind === 'wait' || (effect === 'write' && !request.retry)) this.isLatestLost = false;
     return mustFail;
   }
 }

@@ -765,6 +765,31 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
+    'a resent write does not hide the loss from WAIT',
+    { reconnect: true, inFlight: 'resend' },
+    `
+    open A
+      connected
+    client: SET a 1, SET b 1
+      to A: SET a 1, SET b 1
+    A: +OK
+      to client: +OK
+    reset A
+      suspect A
+      disconnected
+      dial
+      close A
+    open A2
+      moved
+      to A2: SET b 1
+    A2: +OK
+      to client: +OK
+    client: WAIT 1 0
+      to A2: PING
+    A2: +PONG
+      to client: :0`,
+  ],
+  [
     'a lost connection fails the next WAIT',
     { reconnect: true },
     `
