@@ -10,7 +10,7 @@ const overheadBytes = 256;
 /** From this batch size on, the cost of two extra `INFO` commands is negligible. */
 const largeBatch = 200;
 
-/** A reply that takes longer than this suggests an event-loop stall. Offsets are then recorded for `stallMemoryMs`. */
+/** If a reply takes this long while the process is busy, it may stall again. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
 const stallMemoryMs = 10_000;
 
@@ -63,7 +63,7 @@ export class FlowControl {
 
   /** Records received replies. `sentAt` is when the oldest command in flight was sent, unless it blocks. */
   received(answered: number, at: number, sentAt: number | undefined, unreadMs: () => number): void {
-    if (sentAt !== undefined && at - sentAt > stallMs) this.#stalledAt = at;
+    if (sentAt !== undefined && at - sentAt > stallMs && unreadMs() > stallMs / 2) this.#stalledAt = at;
     this.#latency.received(at, unreadMs);
     this.#window.received(answered, at, unreadMs);
   }

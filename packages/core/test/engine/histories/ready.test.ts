@@ -167,6 +167,20 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: *3|$7|message|$1|a|$1|y`,
   ],
   [
+    'a slow network is no stall',
+    {},
+    `
+    open A
+      connected
+    client: GET a
+      to A: GET a
+    pass 100
+    A: $-1
+      to client: $-1
+    client: SET a 1
+      to A: SET a 1`,
+  ],
+  [
     'a congested socket gets nothing',
     {},
     `
@@ -178,16 +192,17 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1`,
   ],
   [
-    'offsets are queried after a slow reply, but not for every batch',
+    'offsets are queried after a stall, but not for every batch',
     {},
     `
     open A
       connected
     client: GET a
       to A: GET a
-    pass 51
+    stall 51
     A: $-1
       to client: $-1
+    poll
     client: SET a 1
       to A: INFO, SET a 1, INFO
     A: info(1)|+OK|info(2)
