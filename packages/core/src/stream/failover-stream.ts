@@ -12,7 +12,7 @@ import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
-import { parseStreamOptions, type AdapterStreamOptions, type FailoverStreamOptions } from './options.ts';
+import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
 import { SocketLike } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
 import { WriteBuffer } from './write-buffer.ts';
@@ -28,9 +28,6 @@ import { WriteBuffer } from './write-buffer.ts';
  * stream.on('data', (reply) => console.log(String(reply))); // +OK
  * stream.write('SET greeting hello\r\n');
  */
-export function createFailoverStream(resolver: Resolver, options?: FailoverStreamOptions): FailoverStream;
-/** With the further options that adapters of client libraries need. */
-export function createFailoverStream(resolver: Resolver, options?: AdapterStreamOptions): FailoverStream;
 export function createFailoverStream(resolver: Resolver, options: AdapterStreamOptions = {}): FailoverStream {
   return new EngineStream(resolver, options);
 }
