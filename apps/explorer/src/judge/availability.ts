@@ -91,12 +91,21 @@ const hidesRefusals: Rule = ({ calls, facts }) => {
       const code = transientRefusal.exec(error)?.[1];
       if (code && !facts.refusals.has(code))
         return blame(call, () => `${code} from a replica reached the client`);
-      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply))
+      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply) && !precedesScript(calls, call))
         return blame(call, () => 'NOREPLICAS from a new master reached the client');
     }
   }
   return undefined;
 };
+
+/** A script that was in flight behind `call` and was not refused may have written, so a resend would change their order. */
+function precedesScript(calls: readonly Call[], call: Call): boolean {
+  const hasRun = ({ command, sentAt, result }: Call): boolean =>
+    /^(?:EVAL|FCALL)/.test(command.name) &&
+    (sentAt?.step ?? Infinity) < (call.answer?.step ?? 0) &&
+    !transientRefusal.test(errorOf(result?.reply) ?? '');
+  return calls.slice(calls.indexOf(call) + 1).some(hasRun);
+}
 
 export const availabilityRules: readonly Rule[] = [
   nothingIsThrown,

@@ -1,5 +1,6 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
+import { tagsIn } from '../world/facts.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -7,6 +8,8 @@ export class Shapes {
   readonly #outcome: Outcome;
   /** The writes that a failover has lost, or that were resent on request. */
   readonly #uncertainTags: readonly Value[];
+  /** Those, and the writes in doubt that were missing until a promotion was undone. */
+  readonly #uncertainInReplies: readonly Value[];
   /** Whether each write ran exactly once, so that lengths and positions are known. */
   readonly #isExact: boolean;
   /** Whether only this client has written. */
@@ -17,7 +20,11 @@ export class Shapes {
 
     this.#outcome = outcome;
     this.#uncertainTags = [...lost, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
-    this.#isExact = facts.lostEntries.length === 0 && !outcome.mayHaveResent;
+    const restored = tagsIn(facts.restoredEntries).filter((tag) =>
+      outcome.calls.some((call) => call.command.tag === tag && outcome.isInDoubt(call)),
+    );
+    this.#uncertainInReplies = [...this.#uncertainTags, ...restored];
+    this.#isExact = facts.lostEntries.length === 0 && restored.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
   }
 
@@ -59,7 +66,7 @@ export class Shapes {
   #ofList(list: readonly Value[], name: string): Value {
     if (name === 'HELLO') return list[list.indexOf('proto') + 1] ?? null;
     if (name !== 'SCAN')
-      return list.filter((item) => !this.#uncertainTags.includes(item)).map((item) => this.#of(item));
+      return list.filter((item) => !this.#uncertainInReplies.includes(item)).map((item) => this.#of(item));
     const isSettled = this.#outcome.calls.every(({ answer }) => answer && !ownErrorOf(answer.reply));
     return this.#isExact && this.#isAlone && isSettled
       ? [list[0] ?? null, (list[1] as string[]).toSorted()]

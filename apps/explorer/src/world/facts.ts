@@ -22,6 +22,8 @@ export class Facts {
   disturbedAt: number = Infinity;
   /** The entries that a failover lost although they were written before the promotion. */
   readonly lostEntries: Entry[] = [];
+  /** The entries that a promoted replica lacked, and that came back when its promotion was undone. */
+  readonly restoredEntries: Entry[] = [];
   /** The codes of the transient refusals that a master has replied with. */
   readonly refusals: Set<string> = new Set();
   /** Whether a master has replied to `WAIT` with 0 or an error. */

@@ -92,6 +92,7 @@ export class World {
   /** Makes `node` the master. It has the first `offset` entries of the current one. */
   replace(node: Node, offset: number): void {
     this.facts.lostEntries.push(...this.master.log.slice(offset));
+    this.facts.restoredEntries.push(...node.log.slice(offset));
     this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
     this.master.wasReplaced = true;
     this.master = node;
