@@ -3,7 +3,8 @@ import { validate } from '@switchmaster/core/internal';
 import type { Breaker } from './breaker/breaker.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 import { ErrorReporter } from './error-reporter.ts';
-import { Entries, type Write } from './entries.ts';
+import { EntryReader } from './entries/reader.ts';
+import { EntryWriter, type Write } from './entries/writer.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import { Journal } from './journal/journal.ts';
 import { parseNamespace } from './layout/keys.ts';
@@ -56,7 +57,8 @@ export class SwitchmasterStore {
   readonly #journal: Journal;
   readonly #layout: Layout;
   readonly #connection: ProtectedConnection;
-  readonly #entries: Entries;
+  readonly #reader: EntryReader;
+  readonly #writer: EntryWriter;
   readonly #emitter = new StoreEmitter();
   readonly #errors: ErrorReporter;
   #namespace: string;
@@ -100,13 +102,9 @@ export class SwitchmasterStore {
         error: (error) => this.#errors.report(error),
       },
     );
-    this.#entries = new Entries({
-      ...settings,
-      connection: this.#connection,
-      journal: this.#journal,
-      layout,
-      memory,
-    });
+    const entries = { ...settings, connection: this.#connection, journal: this.#journal, layout, memory };
+    this.#reader = new EntryReader(entries);
+    this.#writer = new EntryWriter(entries);
   }
 
   /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
@@ -145,7 +143,7 @@ export class SwitchmasterStore {
   /** A snapshot of the store's counters. */
   get stats(): StoreStats {
     const { state, counts, replayed } = this.#connection;
-    return { state, ...this.#entries.counts, ...counts, journal: this.#journal.size, replayed };
+    return { state, ...this.#reader.counts, ...counts, journal: this.#journal.size, replayed };
   }
 
   /**
@@ -167,17 +165,17 @@ export class SwitchmasterStore {
 
   /** Resolves with the serialized value, or `undefined` on a miss or failure. */
   get(key: string): Promise<string | undefined> {
-    return this.#entries.read(this.#redisKey(key));
+    return this.#reader.read(this.#redisKey(key));
   }
 
   /** Like {@link get} for each key, in order. */
   async getMany(keys: readonly string[]): Promise<(string | undefined)[]> {
-    return await this.#entries.readMany(keys.map((key) => this.#redisKey(key)));
+    return await this.#reader.readMany(keys.map((key) => this.#redisKey(key)));
   }
 
   /** Resolves with whether the key exists. A failure counts as `false`. */
   async has(key: string): Promise<boolean> {
-    return await this.#entries.exists(this.#redisKey(key));
+    return await this.#reader.exists(this.#redisKey(key));
   }
 
   /** Like {@link has} for each key, in order. */
@@ -192,8 +190,8 @@ export class SwitchmasterStore {
    */
   set(key: string, value: string, ttl?: number): Promise<boolean> {
     const ttlMs = this.#toTtlMs(ttl);
-    if (ttlMs > 0) return this.#entries.write(this.#write(key, value, ttlMs));
-    return this.#entries.delete([this.#redisKey(key)], this.#prefix).then(() => true);
+    if (ttlMs > 0) return this.#writer.write(this.#write(key, value, ttlMs));
+    return this.#writer.delete([this.#redisKey(key)], this.#prefix).then(() => true);
   }
 
   /** Like {@link set} for each entry, in order. */
@@ -201,14 +199,14 @@ export class SwitchmasterStore {
     const durations = entries.map(({ ttl }) => this.#toTtlMs(ttl));
     if (durations.every((ttlMs) => ttlMs > 0)) {
       const writes = entries.map(({ key, value }, at) => this.#write(key, value, durations[at]));
-      return await this.#entries.writeMany(writes);
+      return await this.#writer.writeMany(writes);
     }
     return await Promise.all(entries.map(({ key, value, ttl }) => this.set(key, value, ttl)));
   }
 
   /** Resolves with whether the key existed. A failed delete resolves with `false` and is retried from the journal. */
   delete(key: string): Promise<boolean> {
-    return this.#entries.deleteOne(this.#redisKey(key), this.#prefix);
+    return this.#writer.deleteOne(this.#redisKey(key), this.#prefix);
   }
 
   /**
@@ -218,12 +216,12 @@ export class SwitchmasterStore {
     if (this.#isUsedByKeyv6) return (await Promise.all(keys.map((key) => this.delete(key)))) as never;
     if (keys.length === 0) return false;
     const names = keys.map((key) => this.#redisKey(key));
-    return (await this.#entries.delete(names, this.#prefix)) > 0;
+    return (await this.#writer.delete(names, this.#prefix)) > 0;
   }
 
   /** Deletes all keys in the namespace. */
   async clear(): Promise<void> {
-    await this.#entries.clear(this.#prefix);
+    await this.#writer.clear(this.#prefix);
   }
 
   /**
@@ -236,7 +234,7 @@ export class SwitchmasterStore {
   async keys(pattern: string = '*'): Promise<string[]> {
     const prefix = this.#prefix;
     const keys = new Set<string>();
-    for await (const names of this.#entries.names(prefix, pattern)) {
+    for await (const names of this.#reader.names(prefix, pattern)) {
       for (const name of names) keys.add(name.slice(prefix.length));
     }
     return [...keys];
@@ -245,7 +243,7 @@ export class SwitchmasterStore {
   /** Iterates over the entries of a namespace. If Redis fails, the iteration ends early with an `error` event. */
   async *iterator(namespace: string = this.#namespace): AsyncGenerator<[string, string], void> {
     const prefix = this.#layout.prefixOf(parseNamespace(namespace));
-    for await (const [name, value] of this.#entries.list(prefix)) yield [name.slice(prefix.length), value];
+    for await (const [name, value] of this.#reader.list(prefix)) yield [name.slice(prefix.length), value];
   }
 
   /**

@@ -1,28 +1,8 @@
-import { isReply, type ProtectedConnection } from './breaker/protected-connection.ts';
-import type { Journal } from './journal/journal.ts';
-import type { Layout } from './layout/layout.ts';
-import type { PendingRead, Memory } from './memory.ts';
-import { lengthOf } from './redis/request.ts';
-import { clear, maxKeysPerCommand, scan } from './redis/scan.ts';
-
-export interface EntriesOptions {
-  readonly connection: ProtectedConnection;
-  readonly journal: Journal;
-  readonly layout: Layout;
-  readonly memory: Memory | undefined;
-  readonly readTimeoutMs: number;
-  readonly writeTimeoutMs: number;
-  readonly clearTimeoutMs: number;
-}
-
-/** A serialized value and its TTL in milliseconds, if any. */
-export interface Write {
-  readonly name: string;
-  /** The namespace's prefix, with which `name` begins. */
-  readonly prefix: string;
-  readonly value: string;
-  readonly ttlMs: string | undefined;
-}
+import { isReply } from '../breaker/protected-connection.ts';
+import type { PendingRead } from '../memory.ts';
+import { lengthOf } from '../redis/request.ts';
+import { maxKeysPerCommand, scan } from '../redis/scan.ts';
+import { inBatches, type EntriesOptions } from './common.ts';
 
 /**
  * Up to this many keys are read with one `GET` each. Each reply postpones the timeout, so large values are less likely
@@ -33,10 +13,10 @@ const maxSingleGets = 100;
 const maxReplyLength = 2 * 1024 * 1024;
 
 /**
- * Reads and writes entries across the in-memory cache, Redis and the journal. `read()`, `write()` and `deleteOne()`
- * avoid `async` to save memory, because cache-manager calls them once per key in bulk operations.
+ * Reads entries from the in-memory cache and Redis, except those that the journal has invalidated. `read()` avoids
+ * `async` to save memory, because cache-manager calls it once per key in bulk operations.
  */
-export class Entries {
+export class EntryReader {
   readonly #options: EntriesOptions;
   readonly counts = { hits: 0, misses: 0, stale: 0 };
 
@@ -75,67 +55,6 @@ export class Entries {
     if (!connection.isAvailable && this.#isInMemory(name)) return true;
     const reply = await connection.request(['EXISTS', name], readTimeoutMs);
     return isReply(reply) ? Number(reply) > 0 : !connection.isAvailable && this.#isInMemory(name);
-  }
-
-  /** Resolves with `true` if the value was stored. Otherwise the previous value is invalidated. */
-  write(write: Write): Promise<boolean> {
-    const { journal, memory, connection, writeTimeoutMs } = this.#options;
-    memory?.written(write.name, write.value, performance.now());
-    const { mark } = journal;
-    return connection.requestFor(this.#toSet(write), writeTimeoutMs, (reply) =>
-      this.#recordWrite(write, mark, reply),
-    );
-  }
-
-  async writeMany(writes: readonly Write[]): Promise<boolean[]> {
-    const { journal, memory, connection, writeTimeoutMs } = this.#options;
-    const now = performance.now();
-    for (const { name, value } of writes) memory?.written(name, value, now);
-    const { mark } = journal;
-    return await inBatches(writes, maxKeysPerCommand, (batch) =>
-      connection
-        .requestAll(
-          batch.map((write) => this.#toSet(write)),
-          writeTimeoutMs,
-        )
-        .then((results) => batch.map((write, at) => this.#recordWrite(write, mark, results[at]))),
-    );
-  }
-
-  /** Resolves with `true` if the key existed. */
-  deleteOne(name: string, prefix: string): Promise<boolean> {
-    const { memory, connection, writeTimeoutMs } = this.#options;
-    memory?.deleted(name);
-    return connection.requestFor(
-      ['UNLINK', name],
-      writeTimeoutMs,
-      (reply) => this.#recordUnlink([name], prefix, reply) > 0,
-    );
-  }
-
-  /** Resolves with the number of keys that existed. */
-  async delete(names: readonly string[], prefix: string): Promise<number> {
-    const { memory } = this.#options;
-    for (const name of names) memory?.deleted(name);
-    const counts = await inBatches(names, maxKeysPerCommand, async (batch) => [
-      await this.#unlink(batch, prefix),
-    ]);
-    return counts.reduce((sum, count) => sum + count, 0);
-  }
-
-  async clear(prefix: string): Promise<void> {
-    const { journal, memory, connection, clearTimeoutMs } = this.#options;
-    memory?.clear();
-    if (!connection.isAvailable) return journal.clearFailed(prefix);
-    const { mark } = journal;
-    try {
-      await clear({ prefix }, { ...this.#options, queue: connection.queue, timeoutMs: clearTimeoutMs });
-      journal.cleared({ prefix }, performance.now(), mark);
-    } catch (error) {
-      connection.report(error, 'clear()');
-      journal.clearFailed(prefix);
-      void connection.flush();
-    }
   }
 
   async *list(prefix: string): AsyncGenerator<[string, string], void> {
@@ -177,28 +96,6 @@ export class Entries {
     ];
   }
 
-  #toSet({ name, value, ttlMs }: Write): string[] {
-    const stored = this.#options.layout.values?.pack(value) ?? value;
-    return ttlMs === undefined ? ['SET', name, stored] : ['SET', name, stored, 'PX', ttlMs];
-  }
-
-  /**
-   * Records the result of a write, and returns whether the value was stored. `mark` is `journal.mark` at the
-   * write's start.
-   */
-  #recordWrite({ name, prefix }: Write, mark: number, reply: unknown): boolean {
-    const { journal, connection, memory } = this.#options;
-    if (isReply(reply)) {
-      journal.written(name, mark);
-      return true;
-    }
-    journal.invalidate(name, prefix);
-    void connection.flush();
-    // Memory serves a value that Redis lacks only during an outage.
-    if (connection.isAvailable) memory?.deleted(name);
-    return false;
-  }
-
   async #readBatch(names: readonly string[]): Promise<(string | undefined)[]> {
     const { layout, memory } = this.#options;
     const pendingReads = names.map((name) => memory?.beginRead(name));
@@ -219,22 +116,6 @@ export class Entries {
     }
     const reply = await connection.request(['MGET', ...names], readTimeoutMs);
     return isReply(reply) ? (reply as unknown[]) : names.map(() => reply);
-  }
-
-  async #unlink(names: readonly string[], prefix: string): Promise<number> {
-    const { connection, writeTimeoutMs } = this.#options;
-    return this.#recordUnlink(names, prefix, await connection.request(['UNLINK', ...names], writeTimeoutMs));
-  }
-
-  #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
-    const { journal, connection } = this.#options;
-    if (isReply(reply)) {
-      journal.deleted(names, performance.now());
-      return Number(reply);
-    }
-    for (const name of names) journal.invalidate(name, prefix);
-    void connection.flush();
-    return 0;
   }
 
   /**
@@ -285,17 +166,6 @@ export class Entries {
     if (value !== undefined) this.counts.stale++;
     return value;
   }
-}
-
-/** Runs all batches at once, and returns their results in order. */
-async function inBatches<T, Result>(
-  items: readonly T[],
-  size: number,
-  run: (batch: T[]) => Promise<Result[]>,
-): Promise<Result[]> {
-  const batches: Promise<Result[]>[] = [];
-  for (let at = 0; at < items.length; at += size) batches.push(run(items.slice(at, at + size)));
-  return (await Promise.all(batches)).flat();
 }
 
 /** Whether a serialized Keyv entry has expired. Keyv checks the expiry in `get()`, but not in `has()`. */
