@@ -28,5 +28,6 @@ export {
   type SentinelReplicaView,
 } from './replica-selection.ts';
 export { commandInfo } from './commands/table.ts';
+export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { diagnose } from './resolver/diagnose.ts';

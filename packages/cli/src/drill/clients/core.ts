@@ -1,4 +1,5 @@
 import { createFailoverStream, createResolver } from '@switchmaster/core';
+import { encodeCommand } from '@switchmaster/core/internal';
 import type { Connect } from './client.ts';
 
 /** A minimal client on the failover stream. It takes no options, and supports only replies of a single line. */
@@ -18,7 +19,7 @@ export const connect: Connect = async ({ deployment, connectionName }) => {
     new Promise((resolve, reject) => {
       if (stream.destroyed) return reject(closedError());
       pending.push((error) => (error ? reject(error) : resolve()));
-      stream.write(encode(command));
+      stream.write(encodeCommand(command));
     });
 
   let rest = '';
@@ -43,8 +44,3 @@ export const connect: Connect = async ({ deployment, connectionName }) => {
     },
   };
 };
-
-function encode(command: readonly string[]): string {
-  const parts = command.map((part) => `$${Buffer.byteLength(part)}\r\n${part}\r\n`);
-  return `*${command.length}\r\n${parts.join('')}`;
-}
