@@ -87,7 +87,7 @@ export function registerProxy(program: Command, context: Context): void {
     const pauses = logPauses(proxy, createServers(deployment), output, context.signal);
     if (settings.tls)
       await watchCertificate(options, settings.tls, certificateRenewer(proxy, output), context.signal);
-    await untilAborted(context.signal);
+    if (!context.signal.aborted) await once(context.signal, 'abort');
     await Promise.all([proxy.close({ graceMs: options.graceMs }), pauses]);
   });
 }
@@ -120,10 +120,6 @@ async function start(deployment: ConnectionOptions, options: ProxyOptions): Prom
       name === 'tls' ? '--listen-cert' : `--${name.replaceAll(/\.(.)|([A-Z])/g, '-$1$2').toLowerCase()}`;
     throw new UsageError(cause.message.replaceAll(/`([\w.]+)`/g, flag), { cause });
   }
-}
-
-async function untilAborted(signal: AbortSignal): Promise<void> {
-  if (!signal.aborted) await once(signal, 'abort');
 }
 
 function parseReplicaCount(text: string): number | 'all' {
