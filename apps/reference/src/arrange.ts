@@ -1,19 +1,54 @@
-import { Comment, CommentTag, type DeclarationReflection, type ProjectReflection } from 'typedoc';
+import {
+  Comment,
+  CommentTag,
+  ReferenceType,
+  type DeclarationReflection,
+  type ProjectReflection,
+} from 'typedoc';
 import { mainExports, moduleSummaries } from './modules.ts';
 
-export const groupOrder: string[] = ['Start here', 'Functions', 'Classes', '*'];
+const mainGroup = 'Start here';
 
-/** Removes deprecated names, describes the modules and groups the main exports. Call it before TypeDoc sorts. */
+export const groupOrder: string[] = [mainGroup, 'Functions', 'Classes', '*'];
+
+/** Removes deprecated names and adapter options, describes the modules and groups the main exports. Call it before TypeDoc sorts. */
 export function arrange(project: ProjectReflection): void {
   for (const reflection of Object.values(project.reflections)) {
     if (reflection.isDeclaration() && isDeprecated(reflection)) project.removeReflection(reflection);
   }
+  hideAdapterOptions(project);
   for (const entry of project.children ?? []) {
     const text = moduleSummaries.get(entry.name);
     if (text !== undefined) entry.comment = new Comment([{ kind: 'text', text }]);
     for (const child of entry.children ?? [])
-      if (mainExports.has(child.name)) addToGroup(child, 'Start here');
+      if (mainExports.includes(child.name)) addToGroup(child, mainGroup);
   }
+}
+
+/** Lists the main exports in the order of {@link mainExports}. Call it after TypeDoc has sorted. */
+export function orderMainExports(project: ProjectReflection): void {
+  for (const { title, children } of (project.children ?? []).flatMap(({ groups = [] }) => groups)) {
+    if (title === mainGroup)
+      children.sort((a, b) => mainExports.indexOf(a.name) - mainExports.indexOf(b.name));
+  }
+}
+
+/**
+ * Shows `createFailoverStream()` with the options for applications. An overload cannot do this, because the callbacks
+ * in an adapter's options would lose their types.
+ */
+function hideAdapterOptions(project: ProjectReflection): void {
+  const find = (name: string): DeclarationReflection => {
+    const found = project.getChildByName(['@switchmaster/core', name]);
+    if (!found?.isDeclaration()) throw new Error(`@switchmaster/core does not export ${name}.`);
+    return found;
+  };
+  const shown = find('FailoverStreamOptions');
+  for (const parameter of find('createFailoverStream').signatures?.[0]?.parameters ?? []) {
+    if (parameter.name === 'options')
+      parameter.type = ReferenceType.createResolvedReference(shown.name, shown, project);
+  }
+  project.removeReflection(find('AdapterStreamOptions'));
 }
 
 function isDeprecated({ comment, signatures = [] }: DeclarationReflection): boolean {

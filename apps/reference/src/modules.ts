@@ -12,7 +12,10 @@ export const moduleSummaries: ReadonlyMap<string, string> = new Map([
   ],
   ['@switchmaster/ioredis/register', 'The preload hook for ioredis and iovalkey.'],
   ['@switchmaster/node-redis', 'A node-redis client, pool and sentinel object that follow the master.'],
-  ['@switchmaster/node-redis/client', 'The same for `@redis/client`, which has no Redis modules.'],
+  [
+    '@switchmaster/node-redis/client',
+    'The node-redis adapter for `@redis/client`, which has no Redis modules.',
+  ],
   ['@switchmaster/node-redis/register', "The preload hook for node-redis' `createSentinel()`."],
   ['@switchmaster/valkey-glide', 'A Valkey GLIDE client that follows the master.'],
   ['@switchmaster/nestjs', 'The NestJS module, with its decorators and injection tokens.'],
@@ -35,9 +38,9 @@ export const moduleSummaries: ReadonlyMap<string, string> = new Map([
   ['@switchmaster/testing/kubernetes', 'Simulated pods, DNS and StatefulSets.'],
 ]);
 
-/** The exports that a new user needs first. Each page lists its own before all others. */
-export const mainExports: ReadonlySet<string> = new Set([
+/** The exports that a new user needs first. Each page lists its own before all others, in this order. */
+export const mainExports: readonly string[] = [
   ...['createResolver', 'createFailoverStream', 'createClientFactory'],
   ...['createRedis', 'createClient', 'createGlideClient', 'createStore', 'createProxy'],
   ...['SwitchmasterModule', 'InjectRedis', 'startCluster'],
-]);
+];

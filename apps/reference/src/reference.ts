@@ -9,7 +9,7 @@ import {
   type Context,
   type ProjectReflection,
 } from 'typedoc';
-import { arrange, groupOrder } from './arrange.ts';
+import { arrange, groupOrder, orderMainExports } from './arrange.ts';
 
 export const root: string = resolve(import.meta.dirname, '../../..');
 
@@ -67,6 +67,7 @@ export async function readReference(entries: ReadonlyMap<string, string>): Promi
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) => arrange(project), -1000);
   const project = await app.convert();
   if (!project) throw new Error('TypeDoc could not read the entry points.');
+  orderMainExports(project);
   return {
     undocumented: findUndocumented(project),
     pages: new Map((project.children ?? []).map((entry) => [entry.name, listedNames(entry)])),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { publicEntries, readReference } from '../src/reference.ts';
 
 test(
-  'every public export has JSDoc, main functions come first, and deprecated names are hidden',
+  'every public export has JSDoc, main functions come first, and deprecated names and adapter options are hidden',
   { timeout: 300_000 },
   async () => {
     const entries = publicEntries();
@@ -15,8 +15,9 @@ test(
     const { undocumented, pages } = await readReference(entries);
     expect(undocumented.toSorted()).toEqual(['fixture', 'fixture: Undocumented', 'fixture: undocumented']);
     const core = pages.get('@switchmaster/core');
-    expect(core?.slice(0, 3)).toEqual(['createClientFactory', 'createFailoverStream', 'createResolver']);
+    expect(core?.slice(0, 3)).toEqual(['createResolver', 'createFailoverStream', 'createClientFactory']);
     expect(core).not.toContain('checkDurable');
+    expect(core).not.toContain('AdapterStreamOptions');
     expect(pages.has('@switchmaster/testing/twins')).toBe(false);
   },
 );
