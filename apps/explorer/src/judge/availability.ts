@@ -65,7 +65,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   if (facts.disturbedAt > answer.step) return false;
   // A planned failover may fail only those writes that were sent to the former master.
   if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
-  return facts.recipients.get(command.tag)?.wasReplaced === true;
+  return facts.firstDeliveries.get(command.tag)?.node.wasReplaced === true;
 }
 
 /** An open transaction may be restored during a hold, because its commands are only queued. */

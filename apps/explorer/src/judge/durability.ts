@@ -41,10 +41,13 @@ const waitCountsReplicas: Rule = (outcome) => {
 /** The documented limit: after a loss, a WAIT covers the earlier writes only until the client writes or waits again. */
 function isBeyondLimit({ facts }: Outcome, write: Call, between: readonly Call[], wait: Call): boolean {
   const waitSentAt = wait.sentAt?.step ?? 0;
-  const endsCover = ({ command, sentAt, answer }: Call, loss: number): boolean =>
-    /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(command.name) &&
-    (answer?.step ?? 0) > loss &&
-    (command.name === 'WAIT' || (sentAt?.step ?? 0) > loss || isFromServer(answer?.reply));
+  // A library may keep a command in its own queue until it has reconnected.
+  const writtenAt = ({ command, sentAt }: Call): number =>
+    facts.firstDeliveries.get(command.tag ?? '')?.step ?? sentAt?.step ?? 0;
+  const endsCover = (call: Call, loss: number): boolean =>
+    /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
+    (call.answer?.step ?? 0) > loss &&
+    (call.command.name === 'WAIT' || writtenAt(call) > loss || isFromServer(call.answer?.reply));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
     facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))

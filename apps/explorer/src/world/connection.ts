@@ -50,7 +50,7 @@ export class Connection extends Duplex implements Relay {
     this.#id = node.connections.push(this) - 1;
     this.remoteAddress = node.name;
     this.#parse = reader((args) => {
-      world.facts.written(args as Args, node, world.resolver.isHeld);
+      world.facts.written(args as Args, { node, step: world.step }, world.resolver.isHeld);
       if (!this.#isOver) this.#inbox.push(args as Args);
     });
     Reflect.set(this, Symbol.for('switchmaster.address'), node.address);

@@ -14,6 +14,11 @@ export function tagsIn(entries: readonly Entry[]): string[] {
   return entries.flatMap(({ effects }) => effects.flatMap(({ args }) => tagOf(args) ?? []));
 }
 
+interface Delivery {
+  readonly node: Node;
+  readonly step: number;
+}
+
 /** What has really happened in a schedule. The judge allows an error or a loss only if one of these explains it. */
 export class Facts {
   /** The steps at which the master's connections broke, or at which a failover may have lost data. */
@@ -29,15 +34,15 @@ export class Facts {
   /** Whether a master has replied to `WAIT` with 0 or an error. */
   hasFailedWait = false;
   hasRefusedScript = false;
-  /** For each tag, the node to which it was first sent. */
-  readonly recipients: Map<string, Node> = new Map();
+  /** For each tag, when and to which node it was first sent. */
+  readonly firstDeliveries: Map<string, Delivery> = new Map();
   /** The tags that were sent to a master while traffic was held. */
   readonly sentDuringHold: string[] = [];
 
-  written(args: Args, node: Node, isHeld: boolean): void {
+  written(args: Args, delivery: Delivery, isHeld: boolean): void {
     const tag = tagOf(args);
     if (tag === undefined) return;
-    if (!this.recipients.has(tag)) this.recipients.set(tag, node);
+    if (!this.firstDeliveries.has(tag)) this.firstDeliveries.set(tag, delivery);
     if (isHeld) this.sentDuringHold.push(tag);
   }
 
