@@ -114,7 +114,8 @@ function hasMajorityWithoutEpoch(t: Topology, { address, supporters }: ReportedM
 function dueFailoverKey(t: Topology, now: number): string | undefined {
   const failover = activeFailover(t);
   if (failover) return wasHeldFor(t, failover) || now >= holdDueAt(t, failover) ? keyOf(failover) : undefined;
-  return now >= earlyHoldDueAt(t) ? `start ${t.failoverStart?.at ?? ''}` : undefined;
+  const key = `start ${t.failoverStart?.at ?? ''}`;
+  return t.hold?.id === `failover ${key}` || now >= earlyHoldDueAt(t) ? key : undefined;
 }
 
 function keyOf({ candidate, since }: Failover): string {

@@ -39,6 +39,16 @@ cases('a leader that is far away', [
     actions: [start, '1004 hold failover', '1200 move A→B promotion'],
   },
   {
+    title: 'the hold continues if a later round trip is shorter',
+    history: [
+      ...begun(60),
+      [1020, reports('s1', A, 1, { askedMsAgo: 1, tickMs: 90 })],
+      [1160, stage('s1', 'selected', B), stage('s1', 'waiting', B)],
+      [1200, isMaster(B)],
+    ],
+    actions: [start, '1004 hold failover', '1200 move A→B promotion'],
+  },
+  {
     title: 'an abort before the selection releases traffic',
     history: [...begun(60), [1100, aborted('s1')]],
     actions: [start, '1004 hold failover', '1100 release aborted'],
