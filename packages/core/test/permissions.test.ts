@@ -45,7 +45,8 @@ describe('the documented least-privilege users', () => {
   let cluster: Cluster;
   beforeAll(async () => {
     cluster = await startCluster({
-      ...{ replicas: 1, sentinels: 3 },
+      // A slow master on a busy machine must not cause a failover.
+      ...{ replicas: 1, sentinels: 3, downAfterMs: 60_000 },
       sentinelUsers: ['user default off', userLine('sentinel', 'app', 'secret')],
       nodeUsers: ['user default off', userLine('node', 'app', 'secret')],
     });
@@ -64,10 +65,15 @@ describe('the documented least-privilege users', () => {
     Promise.all(members(kind).map((one) => one.command('ACL', 'SETUSER', 'app', ...rules)));
 
   beforeEach(async () => {
-    for (const kind of ['sentinel', 'node'] as const) await setUser(kind, 'reset', ...aclRulesOf(kind));
+    // After a failover, a sentinel may still report the old master, whose demotion would also close connections.
+    await cluster.settled();
+    for (const kind of ['sentinel', 'node'] as const) {
+      await setUser(kind, 'reset', ...aclRulesOf(kind));
+      await Promise.all(members(kind).map((one) => one.command('ACL', 'LOG', 'RESET')));
+    }
   });
 
-  it('find the master, get a socket, and follow a failover', async () => {
+  it('find the master, get a socket, and follow a failover, without an entry in ACL LOG', async () => {
     await using resolver = createResolver({ name: cluster.name, ...options() });
     const { events } = new Recorder(resolver);
     const master = await followFailover(cluster, resolver);
@@ -76,9 +82,6 @@ describe('the documented least-privilege users', () => {
     expect(await sendCommand(socket, 'ROLE')).toContain('master');
     socket.destroy();
     expect(events.error.filter(({ code }) => code === 'AUTH_REFUSED')).toEqual([]);
-  });
-
-  it('cause no entries in ACL LOG', async () => {
     for (const member of [...cluster.sentinelHandles, ...cluster.nodes])
       expect(await member.command('ACL', 'LOG')).toEqual([]);
   });
@@ -135,20 +138,20 @@ describe('the documented least-privilege users', () => {
   it('a user without dangerous commands can also follow a failover', async () => {
     await setUser('node', 'reset', 'on', '>secret', '~*', '&*', '+@all', '-@dangerous');
     await setUser('sentinel', 'reset', 'on', '>secret', '+sentinel|get-master-addr-by-name');
-    await Promise.all(
-      [...members('sentinel'), ...members('node')].map((one) => one.command('ACL', 'LOG', 'RESET')),
-    );
     await using resolver = createResolver({ name: cluster.name, ...options() });
     const { events } = new Recorder(resolver);
     const master = await followFailover(cluster, resolver);
     const socket = await resolver.connect(within(20_000));
     expect(addressOf(socket)).toEqual(addressOnly(master));
     socket.destroy();
-    expect(events.restricted.map(({ server, command }) => `${server} ${command}`).toSorted()).toEqual([
-      ...['node INFO', 'node ROLE', 'sentinel INFO', 'sentinel PING', 'sentinel SENTINEL MASTER'],
-      ...['sentinel SENTINEL MYID', 'sentinel SENTINEL REPLICAS', 'sentinel SENTINEL SENTINELS'],
-      'sentinel SUBSCRIBE',
-    ]);
+    // PING is sent only after a connection has been idle.
+    await eventually(() =>
+      expect(events.restricted.map(({ server, command }) => `${server} ${command}`).toSorted()).toEqual([
+        ...['node INFO', 'node ROLE', 'sentinel INFO', 'sentinel PING', 'sentinel SENTINEL MASTER'],
+        ...['sentinel SENTINEL MYID', 'sentinel SENTINEL REPLICAS', 'sentinel SENTINEL SENTINELS'],
+        'sentinel SUBSCRIBE',
+      ]),
+    );
     // The server logs each denial, so the command is not retried soon.
     const [log] = await Promise.all(cluster.sentinelHandles.map((one) => one.command('ACL', 'LOG')));
     expect(Math.max(...toList(log).map((entry) => Number(toList(entry)[1])))).toBeLessThan(4);
