@@ -3,10 +3,16 @@ import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { createColors } from 'picocolors';
-import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import {
+  type Cluster,
+  eventually,
+  expectNoLeaks,
+  snapshotHandles,
+  startCluster,
+} from '@switchmaster/testing';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { render } from '../src/watch/render.ts';
-import { cli, flagsOf, setInfoPeriod } from './switchover-support.ts';
+import { cli, type CliResult, flagsOf, setInfoPeriod } from './switchover-support.ts';
 
 const bin = await bundleProgram('packages/cli/src/bin.ts');
 const before = snapshotHandles();
@@ -15,11 +21,22 @@ afterAll(() => expectNoLeaks(before));
 describe('watch', () => {
   let cluster: Cluster;
   beforeAll(async () => {
-    cluster = await startCluster();
+    // No automatic failover: it would race with the commands that look at a dead or slow master.
+    cluster = await startCluster({ downAfterMs: 60_000 });
     // Sentinel demotes an old master after four publish periods, eight seconds by default.
     await setInfoPeriod(cluster.sentinelHandles, 'INFO-PERIOD', 500, 'PUBLISH-PERIOD', 500);
   });
   afterAll(() => cluster.stop());
+
+  /** Makes the first sentinel publish `+set` until `check` passes, because `watch` may not have subscribed yet. */
+  const publishUntil = (check: () => boolean): Promise<boolean> =>
+    eventually(
+      async () => {
+        await cluster.sentinelCommand(0, 'SENTINEL', 'SET', cluster.name, 'parallel-syncs', 1);
+        return check();
+      },
+      { intervalMs: 50 },
+    );
 
   test('shows the topology once', async () => {
     const master = await cluster.master();
@@ -38,13 +55,14 @@ describe('watch', () => {
   test('lists the other servers when the master is down', async () => {
     const master = await cluster.master();
     await cluster.kill(master);
+    onTestFinished(async () => {
+      await cluster.restart(master);
+      await cluster.settled();
+    });
     const { exitCode, stdout } = await cli(['watch', '--once', ...flagsOf(cluster)]);
     expect(exitCode).toBe(1);
     expect(stdout).toContain(`mymaster: No writes are possible. Master ${master.address} is down`);
     expect(stdout).toMatch(/replica .*\n(.*\n)*.*sentinel /);
-    await cluster.masterAfter(master);
-    await cluster.restart(master);
-    await cluster.settled();
   });
 
   test('exits after --for', async () => {
@@ -57,12 +75,12 @@ describe('watch', () => {
     const child = spawn(process.execPath, [bin, 'watch', '--json', ...flagsOf(cluster)], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    child.stdout.once('data', () => {
-      child.stdout.destroy();
-      // Triggers an event, so that watch writes to the closed pipe.
-      void cluster.sentinelCommand(0, 'SENTINEL', 'SET', cluster.name, 'parallel-syncs', 1);
-    });
-    expect(await once(child, 'exit')).toEqual([0, null]);
+    onTestFinished(() => void child.kill());
+    await once(child.stdout, 'data');
+    child.stdout.destroy();
+    // watch notices the closed pipe when it prints an event.
+    await publishUntil(() => (child.exitCode ?? child.signalCode) !== null);
+    expect([child.exitCode, child.signalCode]).toEqual([0, null]);
   });
 
   test('fails immediately if no sentinel knows the name', async () => {
@@ -82,20 +100,27 @@ describe('watch', () => {
   test('times each phase of a failover, in JSON and text, until Ctrl-C', async () => {
     const old = await cluster.master();
     const abort = new AbortController();
-    let started: Promise<unknown> | undefined;
-    const json = cli(['watch', '--json', ...flagsOf(cluster)], {
-      signal: abort.signal,
-      onOutput: (text) => {
-        if (text.includes('"phase":"following"')) started ??= cluster.failover();
-        if (/"type":"failover".*"demoted":/.test(text)) abort.abort();
-      },
+    onTestFinished(() => abort.abort());
+    const printed = { json: '', text: '' };
+    const watch = (format: keyof typeof printed, ...flags: string[]): Promise<CliResult> =>
+      cli(['watch', ...flags, ...flagsOf(cluster)], {
+        signal: abort.signal,
+        onOutput: (soFar) => (printed[format] = soFar),
+      });
+    const json = watch('json', '--json');
+    const text = watch('text');
+    await eventually(() => expect(printed.text).toMatch(/topology following, .* 3 of 3 sentinels connected/));
+    await eventually(() => expect(printed.json).toMatch(/"phase":"following"(.*"state":"connected"){3}/));
+    await publishUntil(() => printed.json.includes('+set') && printed.text.includes('+set'));
+    await cluster.failover(cluster.name, { via: 0 });
+    const master = await cluster.masterAfter(old);
+    await eventually(() => expect(printed.json).toMatch(/"type":"failover".*"demoted":/), {
+      timeoutMs: 40_000,
     });
-    const text = cli(['watch', ...flagsOf(cluster)], { signal: abort.signal });
+    abort.abort();
 
     const lines = (await json).stdout.trim().split('\n');
     const objects = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
-    await started;
-    const master = await cluster.masterAfter(old);
     const failovers = objects.filter(({ type }) => type === 'failover');
     expect(failovers.at(-1)).toMatchObject({ from: old.address, to: master.address, state: 'done' });
     const phases = failovers.at(-1)?.['phasesMs'];
@@ -108,7 +133,10 @@ describe('watch', () => {
 
     const result = await text;
     expect(result.exitCode).toBe(130);
-    expect(result.stdout).toMatch(/failover \S+ → \S+ \(done\): elected \+0, .*announced \+\d+ ms/);
+    // Times count from the first event that was read. After a stall that can be the hold, which has another connection.
+    expect(result.stdout).toMatch(
+      /failover \S+ → \S+ \(done\): elected \+(0|\d+, .*hold \+0), .*announced \+\d+ ms/,
+    );
     expect((await json).exitCode).toBe(130);
   });
 
