@@ -1,5 +1,5 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, startFakeNode, startFakeSentinel, type FakeNode } from '@switchmaster/testing';
+import { createClient, TimeoutError } from 'redis';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { libraries } from './harness.ts';
 import { creators, type Create, type Sentinel } from './sentinels.ts';
@@ -30,6 +30,21 @@ async function startOutage(
   node.dropConnections();
   await eventually(() => !sentinel.isReady);
   return [sentinel, node];
+}
+
+/** Resolves when node-redis has rejected a command for `node` because it waited longer than `timeout`. */
+async function commandTimesOut({ host, port }: FakeNode, timeout: number): Promise<void> {
+  const client = createClient({ socket: { host, port, reconnectStrategy: 10 }, commandOptions: { timeout } });
+  const connecting = client
+    .on('error', () => {})
+    .connect()
+    .catch(() => {});
+  try {
+    await expect(client.ping()).rejects.toThrow(TimeoutError);
+  } finally {
+    client.destroy();
+    await connecting;
+  }
 }
 
 describe.each(kinds)('%s: during an outage', (_, create) => {
@@ -78,11 +93,11 @@ describe.each(kinds)('%s: during an outage', (_, create) => {
       calls.push(
         connected.sendCommand(false, ['SET', 'other', '1'], { abortSignal: abort.signal }).catch(String),
       );
-      await new Promise(setImmediate);
+      await eventually(() => server.received.some(({ args }) => args[0] === 'SET'));
     });
     abort.abort();
     expect(await calls[1]).toMatch(/abort/i);
-    await sleep(600);
+    await commandTimesOut(node, 500);
     node.resume();
     await node.accept();
     expect([await calls[0], sentinel.isReady]).toEqual(['OK', true]);
