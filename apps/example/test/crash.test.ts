@@ -1,4 +1,5 @@
-import { eventually, until } from '@switchmaster/testing';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { eventually, until, type Observer } from '@switchmaster/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import {
   waitForProgress,
@@ -17,35 +18,49 @@ const faults = [
   { fault: 'freeze', state: { state: 'frozen', role: null } },
   { fault: 'isolate', state: { state: 'running', isolated: true } },
 ] as const;
+/** node-redis' default. It also counts the time in which there is no master. */
+const commandTimeoutMs = 5000;
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 let running: RunningExample;
+let observer: Observer;
 let epochBefore: number;
 
 beforeAll(async () => {
   // On a busy machine, a healthy server can take more than a second to reply.
   running = await runExampleApp({ replicas, downAfterMs: 2000 });
+  observer = await running.example.cluster.observe({ pollMs: 50 });
   epochBefore = (await running.page.state()).topology.configEpoch;
 });
 
-afterAll(() => running[Symbol.asyncDispose]());
+afterAll(async () => {
+  await observer.close();
+  await running[Symbol.asyncDispose]();
+});
 
 test.each(faults)('$fault: the switchmaster lanes continue on a new master', async ({ fault, state }) => {
   const { page } = running;
   await until(() => page.topology?.settled, { timeoutMs: 30_000 });
   const { topology: before } = await page.state();
+  const loopDelay = monitorEventLoopDelay();
+  loopDelay.enable();
+  const faultAtMs = performance.now();
   await injectFault(page, fault);
-  await waitForProgress(page);
+  await waitForProgress(page).finally(() => loopDelay.disable());
   const { topology } = await page.state();
   expect(topology.master).not.toBe(before.master);
   expect(topology.nodes.find(({ address }) => address === before.master)).toMatchObject(state);
+  const promotedAtMs = await until(() => observer.promotedAt(topology.master ?? '', { afterMs: faultAtMs }));
+  // A reconnect takes several round trips, and each passes through the cluster's proxies in this process.
+  const reconnectMs = 1000 + (10 * loopDelay.max) / 1e6;
   const lanes = await switchmasterLanes(page);
+  const gapMs = lanes.find(({ name }) => name === 'node-redis')?.sinceFault.longestGapMs ?? Infinity;
+  expect(gapMs).toBeLessThan(promotedAtMs - faultAtMs + reconnectMs);
   // These clients reject in-flight commands, and a frozen master leaves all commands in flight.
   const mayFail = new Set(['valkey-glide', 'custom-client']);
-  // If the sentinels need a second attempt, there is no master for longer than node-redis' command timeout.
-  const outageMs = lanes.find(({ name }) => name === 'ioredis')?.sinceFault.longestGapMs ?? 0;
-  if (outageMs > 4500) mayFail.add('node-redis');
+  // The sentinels take this long if they need a second attempt.
+  if (gapMs > commandTimeoutMs) mayFail.add('node-redis');
   expect(lanes.filter(({ name, sinceFault }) => !mayFail.has(name) && sinceFault.failed > 0)).toEqual([]);
   for (const { sinceFault } of lanes) {
     expect(sinceFault.failed).toBeLessThan((ratePerSecond * (sinceFault.longestGapMs + 1000)) / 1000);
