@@ -78,7 +78,7 @@ describe('the examples', () => {
         resolver: Resolver;
       };
       try {
-        const { calls } = new Recorder(resolver);
+        const { calls, events } = new Recorder(resolver);
         const old = await cluster.settled();
         const writer = new Writer({
           set: async (key, value) => expect(await send('SET', key, value)).toBe('OK'),
@@ -87,10 +87,15 @@ describe('the examples', () => {
         await writer.more(100);
         await cluster.failover();
         const master = await cluster.masterAfter(old);
-        // If its first round trips were slow, the resolver also holds early, and may end that hold again.
-        await eventually(() =>
-          expect(calls.slice(-2)).toEqual(['hold failover', `move ${master.address} promotion`]),
-        );
+        await eventually(() => calls.some((call) => call.startsWith('move')));
+        // After slow round trips, the resolver holds before a candidate is selected. It ends that hold if the
+        // selection takes more than a second.
+        const endedEarlyHold = events.release.length > 0 && events.hold[0]?.candidate === undefined;
+        expect(calls).toEqual([
+          ...(endedEarlyHold ? ['hold failover', 'release confirmed'] : []),
+          'hold failover',
+          `move ${master.address} promotion`,
+        ]);
         await writer.more(500);
         await writer.stop();
         const read = async (keys: readonly string[]): Promise<(string | null)[]> =>
