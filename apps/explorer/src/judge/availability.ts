@@ -62,6 +62,9 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   if (hasTimedOut(outcome, answer) || facts.losses.some((step) => step <= answer.step)) return true;
   const failsAsGroup = scenario.client === 'node-redis' && scenario.options.pipelines === true;
   if (failsAsGroup && transientRefusal.test(errorOf(answer.reply) ?? '')) return true;
+  // ioredis closes a connection whose ready check is refused, and then rejects a queued EXEC.
+  if (facts.refusals.has('BUSY') && errorOf(answer.reply)?.endsWith('aborted due to connection close'))
+    return true;
   if (facts.disturbedAt > answer.step) return false;
   // A planned failover may fail only those writes that were sent to the former master.
   if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
