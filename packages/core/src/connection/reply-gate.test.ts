@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
 import { safeUntilBrand } from '../cross-copy.ts';
 import { scheduleHold } from '../resolver/due-holds.ts';
@@ -15,7 +15,10 @@ function createResolver() {
     safeUntil: Infinity,
     topology: { master, phase: 'following' },
     listeners,
-    on: (_: string, listener: () => void) => (listeners.add(listener), () => listeners.delete(listener)),
+    on(event: string, listener: () => void) {
+      if (event === 'topology') listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
     [safeUntilBrand]: (): number => fake.safeUntil,
   };
   return fake as typeof fake & Resolver;
@@ -32,13 +35,15 @@ test('a reply passes if it was read before the earliest promotion, and stays pas
   expect([gate.passes(at + 1), gate.passes(at)]).toEqual([false, true]);
 });
 
-test('a reply that was read long after the last poll waits for the next one', async () => {
+test.each([
+  [0, true, 0],
+  [1, false, 1],
+])('a reply that was read %i ms after the time that a poll vouches for passes: %s', async (ms, passes, retries) => {
+  const onProgress = vi.fn<() => void>();
   await fullPoll();
-  const results = await new Promise<boolean[]>((resolve) => {
-    const gate = new ReplyGate(createResolver(), () => resolve(early));
-    const early = [gate.passes(knownThrough()), gate.passes(knownThrough() + 1)];
-  });
-  expect(results).toEqual([true, false]);
+  expect(new ReplyGate(createResolver(), onProgress).passes(knownThrough() + ms)).toBe(passes);
+  await fullPoll();
+  expect(onProgress).toHaveBeenCalledTimes(retries);
 });
 
 test('no further reply passes after the master has been replaced', async () => {

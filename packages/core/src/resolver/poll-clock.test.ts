@@ -1,10 +1,15 @@
-import { beforeAll, expect, test } from 'vitest';
+import { performance } from 'node:perf_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { untilClockIsQuiet } from '../../test/quiet-clock.ts';
 import { now } from '../clock.ts';
 import {
   advancePollClock,
+  busyMsSincePoll,
+  followPollClock,
   fullPoll,
   keepPollClockRecent,
+  lastPoll,
   notePollAfter,
   polledThrough,
   refreshPollClock,
@@ -37,7 +42,7 @@ test('a poll that is known to have begun counts from the next check phase, and a
   notePollAfter({ at: start - 1000, idleMs: 0 });
   expect(polledThrough()).toBeLessThan(start);
   await advance();
-  expect(polledThrough()).toBe(start);
+  expect([polledThrough(), lastPoll().at]).toEqual([start, start]);
 });
 
 test('fullPoll() covers everything up to its call', async () => {
@@ -46,16 +51,53 @@ test('fullPoll() covers everything up to its call', async () => {
   expect(polledThrough()).toBeGreaterThanOrEqual(start);
 });
 
-test('an old clock is advanced in the background', async () => {
+test.each([
+  [10, false],
+  [11, true],
+])('a clock that is %i ms old is advanced in the background: %s', async (ageMs, isAdvanced) => {
   await fullPoll();
   const before = polledThrough();
-  keepPollClockRecent(before + 11);
+  keepPollClockRecent(before + ageMs);
   await new Promise(setImmediate);
-  expect(polledThrough()).toBeGreaterThan(before);
+  expect(polledThrough() > before).toBe(isAdvanced);
 });
 
-test('the clock advances by itself while it is refreshed', async () => {
+test('a follower is called once the event loop runs', async () => {
+  const callback = vi.fn<() => void>();
+  followPollClock(callback);
+  await new Promise(setImmediate);
+  expect(callback).toHaveBeenCalledOnce();
+});
+
+test('a callback that throws does not strand the others', async () => {
+  const [uncaught, callback] = [vi.fn<(error: Error) => void>(), vi.fn<() => void>()];
+  const error = new Error('from a listener');
+  process.setUncaughtExceptionCaptureCallback(uncaught);
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+  advancePollClock(() => {
+    throw error;
+  });
+  advancePollClock(callback);
+  await expect.poll(() => callback, { interval: 1 }).toHaveBeenCalledOnce();
+  expect(uncaught).toHaveBeenCalledExactlyOnceWith(error);
+});
+
+test('a stall counts as busy time, and waiting for I/O does not', async () => {
+  await fullPoll();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+  const idleMs = performance.nodeTiming.idleTime;
+  while (performance.nodeTiming.idleTime < idleMs + 5) await sleep(6);
+  expect(busyMsSincePoll()).toBeGreaterThan(4);
+  expect(busyMsSincePoll()).toBeLessThan(now() - polledThrough() - 4);
+});
+
+test.each(['once', 'again'])('the clock advances by itself only while it is refreshed, %s', async () => {
   const start = now();
-  refreshPollClock(5);
-  await expect.poll(polledThrough).toBeGreaterThan(start);
+  refreshPollClock(5000);
+  await expect.poll(polledThrough, { interval: 5 }).toBeGreaterThan(start + 10);
+  refreshPollClock(0);
+  await untilClockIsQuiet();
+  const last = polledThrough();
+  await sleep(5);
+  expect(polledThrough()).toBe(last);
 });
