@@ -38,13 +38,16 @@ test('a reply passes if it was read before the earliest promotion, and stays pas
 test.each([
   [0, true, 0],
   [1, false, 1],
-])('a reply that was read %i ms after the time that a poll vouches for passes: %s', async (ms, passes, retries) => {
-  const onProgress = vi.fn<() => void>();
-  await fullPoll();
-  expect(new ReplyGate(createResolver(), onProgress).passes(knownThrough() + ms)).toBe(passes);
-  await fullPoll();
-  expect(onProgress).toHaveBeenCalledTimes(retries);
-});
+])(
+  'a reply that was read %i ms after the time that a poll vouches for passes: %s',
+  async (ms, passes, retries) => {
+    const onProgress = vi.fn<() => void>();
+    await fullPoll();
+    expect(new ReplyGate(createResolver(), onProgress).passes(knownThrough() + ms)).toBe(passes);
+    await fullPoll();
+    expect(onProgress).toHaveBeenCalledTimes(retries);
+  },
+);
 
 test('no further reply passes after the master has been replaced', async () => {
   const gate = new ReplyGate(createResolver(), () => {});

@@ -1,6 +1,7 @@
 import type { Connection } from '../../src/engine/connection.ts';
 import type { Effect } from '../../src/engine/events.ts';
 import { mayHaveRun } from '../../src/engine/recovery/settle.ts';
+import { SwitchmasterError, type SwitchmasterErrorCode } from '../../src/errors.ts';
 import { commandsIn, request, resp, TestDriver, type TestOptions } from './support.ts';
 
 /*
@@ -13,17 +14,20 @@ type Step = (driver: TestDriver, ...words: string[]) => void;
 
 const steps: Record<string, Step> = {
   open: (driver, name = '') => driver.open(name),
-  refuse: (driver, role = 'master') =>
+  /** `refuse`, `refuse replica`, or `refuse master CLOSED` with an error code */
+  refuse: (driver, role = 'master', code) =>
     driver.dispatch({
       type: 'dial-failed',
       connection: driver.takeDial(role as 'master'),
-      error: new Error('refused'),
+      error: code ? new SwitchmasterError(code as SwitchmasterErrorCode, 'refused') : new Error('refused'),
     }),
   /** `hold A 10`: the promotion comes in 10 ms at the earliest. */
   hold(driver, name = '', ms = 'Infinity') {
     driver.safeUntil = driver.now + Number(ms);
     driver.dispatch({ type: 'hold', connection: driver.connection(name) });
   },
+  /** Like `hold`, but no connection is held yet. */
+  promotion: (driver, ms) => void (driver.safeUntil = driver.now + Number(ms)),
   release(driver, name = '') {
     driver.safeUntil = Infinity;
     driver.dispatch({ type: 'release', connection: driver.connection(name) });
@@ -36,7 +40,8 @@ const steps: Record<string, Step> = {
   },
   /** A failover of which no connection is told. */
   failover: (driver, kind) => driver.countMove({ isLossy: kind === 'lossy' }),
-  reset: (driver, name = '') => close(driver, name, false),
+  /** `reset A`, or `reset A ECONNRESET` with the socket's error */
+  reset: (driver, name = '', error) => close(driver, name, false, error ? new Error(error) : undefined),
   eof: (driver, name = '') => close(driver, name, true),
   pass: (driver, ms) => driver.pass(Number(ms)),
   /** The event loop does not poll until the next `poll`. */
@@ -92,8 +97,8 @@ function withInfo(text: string): string {
   });
 }
 
-function close(driver: TestDriver, name: string, isOrderly: boolean): void {
-  driver.dispatch({ type: 'closed', connection: driver.connection(name), error: undefined, isOrderly });
+function close(driver: TestDriver, name: string, isOrderly: boolean, error?: Error): void {
+  driver.dispatch({ type: 'closed', connection: driver.connection(name), error, isOrderly });
 }
 
 function describe(driver: TestDriver, effect: Effect): string[] {
@@ -102,14 +107,14 @@ function describe(driver: TestDriver, effect: Effect): string[] {
     case 'write':
       return [
         `to ${nameOf(effect.connection)}: ${commandsIn(effect.chunks)
-          .map((line) => line.replace(/^(INFO|PUBLISH(?= __)).*/, '$1'))
+          .map((line) => (driver.isVerbose ? line : line.replace(/^(INFO|PUBLISH(?= __)).*/, '$1')))
           .join(', ')}`,
       ];
     case 'deliver':
       return [
         `to client: ${Buffer.concat(effect.chunks)
           .toString()
-          .replaceAll(/ switchmaster:.*/g, '')
+          .replaceAll(driver.isVerbose ? / switchmaster:/g : / switchmaster:.*/g, '')
           .trimEnd()
           .replaceAll('\r\n', '|')}`,
       ];
@@ -122,6 +127,7 @@ function describe(driver: TestDriver, effect: Effect): string[] {
       const unsent = queued.length - 1 - queued.findLastIndex(mayHaveRun);
       return [
         `closed${effect.error ? ` with ${String(Reflect.get(effect.error, 'code') ?? effect.error.message)}` : ''}${queued.length > 0 ? `, ${unsent} of ${queued.length} unsent` : ''}`,
+        ...(driver.isVerbose ? [describeClose(effect)] : []),
       ];
     }
     case 'disconnect':
@@ -136,6 +142,11 @@ function describe(driver: TestDriver, effect: Effect): string[] {
     default:
       return [];
   }
+}
+
+function describeClose({ error, isLoss }: Extract<Effect, { type: 'close' }>): string {
+  const cause = error?.cause instanceof Error && `(${error.cause.message})`;
+  return [isLoss ? 'as a loss' : 'not as a loss', error?.message, cause].filter(Boolean).join(' ');
 }
 
 function describeDial({

@@ -54,6 +54,7 @@ function plan(exchanges: readonly Exchange[], evidence: Partial<Evidence>): stri
 test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
   ['SET a 1 => +OK!, GET a => $-1', {}, 'deliver deliver'],
   ['SET a 1 => +OK', {}, 'in-doubt'],
+  ['GETSET a 1 => _', {}, 'in-doubt'],
   ['SET a 1, GET a, PUBLISH a 1, SELECT 1, BLPOP a 0', {}, 'in-doubt in-doubt in-doubt resend in-doubt'],
   ['SET a 1, PUBLISH a 1, BLPOP a 0', silent, 'resend resend resend'],
   ['SET a 1 => +OK, SET b 1', silent, 'in-doubt resend'],
@@ -84,12 +85,22 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
     'resend resend resend',
   ],
   [`SET a 1 => ${readonly}, SET b 1 => +OK!, SET c 1`, {}, 'deliver deliver in-doubt'],
+  [`SET a 1 => ${readonly}, PUBLISH a 1 => :1`, {}, 'resend deliver'],
+  [`SET a 1 => ${readonly}, MULTI => +OK, EXEC => *0!, SET b 1`, {}, 'resend resend resend resend'],
+  ['EVAL a 0 => -NOREPLICAS Not enough good replicas, SET a 2 => +OK!', {}, 'deliver deliver'],
+  [
+    'MULTI => +OK, EXEC => -EXECABORT Transaction discarded because of: NOREPLICAS Not enough good replicas, SET a 2 => +OK!',
+    {},
+    'deliver deliver deliver',
+  ],
   ['SET a 1 => -LOADING Redis is loading, SET b 1', {}, 'deliver/resend in-doubt'],
 
   ['GET a, DEL a, GET a', {}, 'in-doubt in-doubt resend'],
   ['SCAN 0, XREAD STREAMS s 0, PING, DEL a', {}, 'in-doubt in-doubt resend in-doubt'],
   ['INCR a => :1, GET a => $1|1, INCR a => :2', {}, 'in-doubt in-doubt in-doubt'],
   ['GET a => $1|1, INCR a => :2', {}, 'deliver in-doubt'],
+  ['INCR a => :1!, GET a => $1|1, INCR a => :2', {}, 'deliver deliver in-doubt'],
+  ['EVAL a 0 => -ERR the worker is BUSY now', {}, 'in-doubt'],
   ['INCR a => :1, FCALL f 0 => -APP no', {}, 'in-doubt in-doubt'],
   [
     'INCR a => :1, JSON.SET a => -ERR no, EVALSHA a 0 => -NOSCRIPT no, INCR b => -ERR no',
@@ -101,6 +112,8 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
   ['MULTI => +OK, SET a 1 => +QUEUED, SET b 1', {}, 'deliver deliver resend'],
   ['MULTI => +OK, SET a 1 => +QUEUED, EXEC', {}, 'deliver deliver in-doubt'],
   [`MULTI => +OK, SET a 1 => ${readonly}, EXEC => -EXECABORT previous errors`, {}, 'deliver resend resend'],
+  ['MULTI => +OK, EXEC => -EXECABORT previous errors', {}, 'deliver deliver'],
+  ['WATCH a => +OK, SET a 1', {}, 'deliver in-doubt'],
   ['MULTI => -NOPERM no, SET a 1 => +OK', {}, 'deliver in-doubt'],
   ['WATCH a => +OK, MULTI => +OK, EXEC => *1|+OK', {}, 'deliver deliver reject'],
   ['WATCH a => +OK, MULTI => +OK, EXEC => *-1', {}, 'deliver deliver deliver'],
@@ -108,8 +121,11 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
   expect(plan(parse(steps), evidence)).toBe(actions);
 });
 
-test('a durable write that has run is never resent', () => {
-  const [write = exchangeOf('')] = parse('SET a 1 => +OK');
+test.each([
+  ['SET a 1 => +OK', 'reject'],
+  ['SET a 1', 'in-doubt'],
+])('a durable write is not resent if it is known to have run: %s', (step, action) => {
+  const [write = exchangeOf('')] = parse(step);
   write.durable = { confirmation: { status: 'pending' } };
-  expect(plan([write], {})).toBe('reject');
+  expect(plan([write], {})).toBe(action);
 });

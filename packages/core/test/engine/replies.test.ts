@@ -31,6 +31,7 @@ describe.each([Infinity, 1, 7])('in chunks of %d bytes', (chunkSize) => {
       `%0|>3|$9|subscribe|$1|a|:1|${message}`,
     ],
     ['the lines of MONITOR', ['MONITOR', 'PING'], '+OK|+1.5 [0 127.0.0.1:1] "ROLE"|+PONG'],
+    ['one error for several channels', ['SUBSCRIBE a b', 'PING'], '-NOPERM no|+PONG'],
     ['a long error', ['AUTH x'], `-WRONGPASS ${'no '.repeat(50)}`],
   ])('passes on %s, and matches each reply to its command', (_, commands, received) => {
     const pipeline = new Pipeline();
@@ -70,6 +71,19 @@ test.each([
   expect(pipeline.receive(head + 'x'.repeat(limit - 20), 65_536)).toBe('');
   expect(pipeline.receive('x'.repeat(20))).toHaveLength(head.length + limit);
   expect(pipeline.receive('yyy\r\n')).toBe('yyy\r\n');
+});
+
+test.each<[commands: string[], received: string, unanswered: number]>([
+  [['HELLO 3', 'SUBSCRIBE a'], `%0|${invalidation}`, 1],
+  [['HELLO 3', 'PSUBSCRIBE a'], '%0|>3|$10|psubscribe|$1|a|:1', 0],
+  [['HELLO 3', 'GET a'], '%0|>3|$12|sunsubscribe|$1|a|:0', 1],
+  [['MONITOR', 'PING'], '+OK|+1.5 [0 127.0.0.1:1] "ROLE"', 1],
+  [['EVAL a 0'], '+1.5', 0],
+])('after %j, %s leaves %i commands without a reply', (commands, received, unanswered) => {
+  const pipeline = new Pipeline();
+  pipeline.send(commands);
+  pipeline.receive(resp(received));
+  expect(pipeline.engine.sent - pipeline.engine.answered).toBe(unanswered);
 });
 
 test('a reply that arrives slowly is passed on in parts', () => {

@@ -39,6 +39,10 @@ export class TestDriver {
   isPromotionExpected = false;
   isCongested = false;
   isAlone = false;
+  /** Whether the resolver learns that the master lacks replicas when it checks a suspected server. */
+  findsNoReplicas = false;
+  /** Whether a history shows error messages and other details. */
+  isVerbose = false;
   topology: ReturnType<Facts['topology']> = {};
   moves: Moves = { total: 0, lossy: 0, wasMasterDown: false };
   readonly dials: Connection[] = [];
@@ -152,6 +156,7 @@ export class TestDriver {
       if (effect.type === 'dial') this.dials.push(effect.connection);
       if (effect.type === 'close-connection' && this.dials.includes(effect.connection))
         this.takeDial(effect.connection.dial.role);
+      if (effect.type === 'suspect' && this.findsNoReplicas) this.topology = { lacksReplicas: true };
       if (effect.type === 'poll') this.#wantsPoll = true;
       if (effect.type === 'set-timer') this.#timerAt = effect.at;
     }
