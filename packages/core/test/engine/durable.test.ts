@@ -11,6 +11,7 @@ test.each([
     'SET a 1, MULTI, INCR a, EXEC, MULTI, INCR a, EXEC',
     'SET a 1, MULTI, INCR a, EXEC, MULTI, INCR a, EXEC, WAIT',
   ],
+  ['MULTI, INCR a, EXEC', 'MULTI, INCR a, EXEC, WAIT'],
   ['SET a 1, MULTI, INCR a', 'SET a 1, WAIT, MULTI, INCR a'],
   ['MULTI, INCR a, DISCARD', 'MULTI, INCR a, DISCARD'],
   ['SET a 1, CLIENT CACHING YES', 'SET a 1, WAIT, CLIENT CACHING YES'],
@@ -33,6 +34,7 @@ test.each<[commands: string, received: string, passed: RegExp]>([
   ],
   ['SET a 1', '+OK|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
   ['INCR a', '-ERR not an integer|:0', /^-ERR not an integer\r\n$/],
+  ['BLPOP a 1', '*2|$1|a|$1|x|:0|:1', /^-IN_DOUBT .* 1 of 2 replicas/],
   ['BLPOP a 1', '*-1|:0|:0', /^\*-1\r\n$/],
   [
     'BLPOP a 1',
@@ -110,4 +112,28 @@ test("the client's own WAIT covers a write that its library resends on a new str
   previous.send(['SADD a 1']);
   const pipeline = new Pipeline({ previous: previous.engine });
   expect(pipeline.send(['SADD a 1', 'WAIT 1 0'])).toEqual(['SADD a 1', noOp, 'WAIT 1 0']);
+});
+
+test('a write in an earlier batch spares the channel permission too', () => {
+  const next = new Pipeline();
+  next.move();
+  next.send(['SET a 1']);
+  next.send(['WAIT 1 0']);
+  expect(next.receive(resp('+OK|-NOPERM no|:1'))).toBe(resp('+OK|:1'));
+});
+
+test("one PUBLISH is enough for all of the client's later WAIT commands", () => {
+  const next = new Pipeline();
+  next.move();
+  next.send(['WAIT 1 0']);
+  next.receive(resp(':0|:1'));
+  expect(next.send(['WAIT 1 0'])).toEqual(['WAIT 1 0']);
+});
+
+test('a PUBLISH that fails for another reason than permissions is tried again', () => {
+  const next = new Pipeline({ durable });
+  next.move();
+  next.send(['SET a 1']);
+  next.receive(resp('+OK|-BUSY script|:2'));
+  expect(next.send(['SET a 2'])).toEqual(['SET a 2', noOp, 'WAIT 2 500']);
 });

@@ -98,3 +98,19 @@ test.each<[line: string, args: string[] | undefined]>([
   const parsed = queue.shift();
   expect(parsed?.command.kind === 'invalid' ? undefined : parsed && argsOf(parsed)).toEqual(args);
 });
+
+test.each([
+  [65_536, 'PING'],
+  [65_537, 'invalid'],
+])('an inline command of %i bytes is parsed as %s, wherever it begins', (length, parsed) => {
+  const queue = new RequestQueue();
+  queue.append(Buffer.from(`ECHO a\r\n${'PING'.padEnd(length)}\n`));
+  expect(takeAll(queue)).toEqual(['ECHO a', parsed]);
+});
+
+test('an incomplete inline command at the end of a large chunk is no protocol error', () => {
+  const queue = new RequestQueue();
+  queue.append(Buffer.concat([request(`ECHO ${'x'.repeat(70_000)}`).source, Buffer.from('PI')]));
+  queue.append(Buffer.from('NG\r\n'));
+  expect(takeAll(queue).at(-1)).toBe('PING');
+});

@@ -100,6 +100,35 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
   ],
   ['a refused DISCARD', ['MULTI', 'DISCARD => -NOPERM'], ['MULTI', 'GET']],
   ['a scan in a transaction', ['MULTI', 'SCAN 0'], ['MULTI', 'SCAN 0']],
+  ['READONLY', ['READONLY'], ['READONLY']],
+  ['READWRITE', ['READONLY', 'READWRITE'], ['READWRITE']],
+  [
+    'a new password of the default user',
+    ['AUTH 1', 'SELECT 1', 'AUTH default 2'],
+    ['AUTH default 2', 'SELECT 1'],
+  ],
+  ['a new password after HELLO', ['HELLO 3 AUTH app 1', 'AUTH app 2'], ['AUTH app 2', 'HELLO 3']],
+  ['a name that is also an option', ['CLIENT SETNAME bcast', 'CLIENT SETNAME a'], ['CLIENT SETNAME a']],
+  [
+    'field sets, without the writes that use them',
+    ['HIMPORT PREPARE a x => *1|$-1|+OK', 'HIMPORT PREPARE b x', 'HIMPORT SET key a 1', 'HIMPORT DISCARD a'],
+    ['HIMPORT PREPARE b x', 'HIMPORT DISCARD a'],
+  ],
+  [
+    'a name that is set in a transaction',
+    ['MULTI', 'CLIENT SETNAME a', 'EXEC => *1|+OK'],
+    ['CLIENT SETNAME a'],
+  ],
+  [
+    'a finished transaction of any size',
+    ['MULTI', `SET a ${'x'.repeat(1_100_000)}`, 'SET b 1', 'EXEC => *2|+OK|+OK'],
+    [],
+  ],
+  [
+    'a subscription to invalidations, if nobody knows its ID',
+    [`SUBSCRIBE __redis__:invalidate => ${confirmed(1)}`],
+    ['SUBSCRIBE __redis__:invalidate'],
+  ],
   ['MONITOR', ['MONITOR'], ['MONITOR']],
   ['an open transaction', ['MULTI', 'SET a 1', 'SELECT 1'], ['MULTI', 'SET a 1', 'SELECT 1']],
   ['a transaction that will abort', ['MULTI', 'SET a => -ERR'], ['MULTI', 'GET']],
@@ -114,10 +143,23 @@ test.each<[title: string, steps: string[], replayed: string[]]>([
   expect(after(steps).move()).toEqual(replayed);
 });
 
+test('independent settings do not replace each other', () => {
+  const settings = [
+    'CLIENT SETINFO LIB-NAME a',
+    'CLIENT SETINFO LIB-VER 1',
+    'CLIENT CAPA redirect',
+    'CLIENT NO-TOUCH on',
+    'CLIENT IMPORT-SOURCE on',
+  ];
+  expect(after(settings).move()).toEqual(settings);
+});
+
 test.each([
   [['CLIENT ID', 'BLPOP a 1 => *-1']],
   [['CLIENT ID', `SUBSCRIBE __redis__:invalidate => ${confirmed(1)}`]],
   [[`SUBSCRIBE ${'x'.repeat(4_200_000)} => ${confirmed(1)}`]],
+  [['CLIENT INFO', 'BLPOP a 1 => *-1']],
+  [['CLIENT TRACKING ON', 'CLIENT ID']],
   [['CLIENT TRACKING ON']],
   [['MULTI', `SET a ${'x'.repeat(1_100_000)}`, 'SELECT 1', 'EXEC => *2|+OK|+OK']],
   [[`EVALSHA ${digest} 0`]],
@@ -146,6 +188,10 @@ test.each([
     ['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES'],
   ],
   [['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES', 'GET a'], ['CLIENT TRACKING ON OPTIN']],
+  [
+    ['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES', 'MULTI'],
+    ['CLIENT TRACKING ON OPTIN', 'CLIENT CACHING YES', 'MULTI'],
+  ],
   [['CLIENT TRACKING ON REDIRECT 7'], []],
   [
     ['CLIENT TRACKING ON BCAST PREFIX a', 'CLIENT TRACKING ON BCAST PREFIX b'],
@@ -159,6 +205,8 @@ test.each([
 describe('after a move', () => {
   test.each([
     [['WATCH a'], '*-1'],
+    [['WATCH a', 'UNWATCH', 'WATCH a'], '*-1'],
+    [['MULTI', 'EXEC => *0', 'WATCH a'], '*-1'],
     [['HELLO 3', 'WATCH a'], '_'],
     [['WATCH a', 'EXEC => -ERR', 'DISCARD => -ERR'], '*-1'],
   ])('a transaction fails after %j, and the next one runs', (steps, reply) => {
@@ -182,6 +230,10 @@ describe('after a move', () => {
       expect(moved(steps).send(['MULTI', 'EXEC'])).toEqual(['MULTI', 'EXEC']);
     },
   );
+
+  test('another WATCH does not make up for the one that was lost', () => {
+    expect(after(['WATCH b'], moved(['WATCH a'])).send(['MULTI', 'EXEC'])).toEqual(['MULTI', 'GET', 'EXEC']);
+  });
 
   test('a scan starts over', () => {
     const pipeline = new Pipeline();

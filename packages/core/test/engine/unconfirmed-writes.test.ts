@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Pipeline, resp } from './support.ts';
+import { UnconfirmedWrites } from '../../src/engine/session/unconfirmed-writes.ts';
+import { Pipeline, request, resp } from './support.ts';
 
 const list = (lines: string): string[] => lines.split(', ').filter(Boolean);
 
@@ -44,4 +45,27 @@ test('a stream that replaces another one knows its unconfirmed writes', () => {
   previous.send(['SET a 1']);
   previous.receive(resp('+OK'));
   expect(new Pipeline({ previous: previous.engine }).send(['WAIT 1 0'])).toEqual(['PING']);
+});
+
+test.each([
+  ['WAIT 10 0', ':10', true],
+  ['WAITAOF 1 0 0', '*2|:1|:0', true],
+  ['WAITAOF 1 1 9', '*2|:1|:0', false],
+])('%s, answered with %s, confirms the earlier writes: %s', (wait, reply, isConfirmed) => {
+  const writes = new UnconfirmedWrites();
+  writes.acknowledged();
+  writes.waited(request(wait), Buffer.from(resp(reply)));
+  writes.lost();
+  expect(writes.sending(request('WAIT 1 0'))).toBe(!isConfirmed);
+});
+
+test.each([
+  ['SET a 1', true],
+  ['GET a', false],
+])('a WAIT that is queued behind %s, which is answered without a resend, fails: %s', (line, fails) => {
+  const retry = { attempts: 0, refusals: undefined, absentOn: undefined, reply: Buffer.from(resp('+OK')) };
+  const writes = new UnconfirmedWrites();
+  const wait = request('WAIT 1 0');
+  writes.lost([{ ...request(line), retry }, wait]);
+  expect(writes.sending(wait)).toBe(fails);
 });
