@@ -61,8 +61,8 @@ test("the client's own WAIT after a move covers its earlier writes", () => {
 test('after a move, WAIT needs no channel permission once the client has written', () => {
   const next = new Pipeline();
   next.move();
-  next.send(['SET a 1', 'WAIT 1 0']);
-  expect(next.receive(resp('+OK|-NOPERM no|:1'))).toBe(resp('+OK|:1'));
+  next.send(['PING', 'SET a 1', 'WAIT 1 0']);
+  expect(next.receive(resp('+PONG|+OK|-NOPERM no|:1'))).toBe(resp('+PONG|+OK|:1'));
 });
 
 test('no offset is queried between CLIENT CACHING and the next command', () => {

@@ -89,6 +89,7 @@ test.each<[line: string, args: string[] | undefined]>([
   ['SET "a b" \'c d\' ""', ['SET', 'a b', 'c d', '']],
   [String.raw`"SET" k"e y" "\x41\n\"\\" 'it\'s \n'`, ['SET', 'ke y', 'A\n"\\', String.raw`it's \n`]],
   ['GET \u00C3\u00A0', ['GET', '\u00C3\u00A0']],
+  [String.raw`GET "\r\t\b\a"`, ['GET', '\r\t\b\u0007']],
   ['""', ['']],
   ['GET "a', undefined],
   ['GET "a"b', undefined],
