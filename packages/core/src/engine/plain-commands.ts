@@ -77,7 +77,7 @@ function allowsPlain(e: Engine, connection: Connection): boolean {
   if (connection.plain.length > 0) return true;
   const { session, reads, options, input, unconfirmedWrites } = e;
   if (reads || options.durable || input !== 'open' || unconfirmedWrites.isLatestLost) return false;
-  const isPlain = !session.transaction && !session.caching && !receivesPushes(session);
+  const isPlain = !session.transaction && !session.caching && !receivesPushes(connection.reader.confirmed);
   return isPlain && isDrained(connection) && connection.reader.isBetweenMessages;
 }
 

@@ -132,6 +132,22 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed`,
   ],
   [
+    'a plain command does not make a connection movable again after CLIENT REPLY SKIP',
+    {},
+    `
+    open A
+      connected
+    client: CLIENT REPLY SKIP, PING, SELECT 1
+      to A: CLIENT REPLY SKIP, PING, SELECT 1
+    A: +OK
+      to client: +OK
+    client: GET a
+      to A: GET a
+    move A
+      close A
+      closed`,
+  ],
+  [
     'end() before the first connection closes the stream',
     {},
     `
