@@ -135,12 +135,21 @@ test.each(['CLIENT REPLY OFF', 'PSYNC ? -1'])(
 
 test('the server is asked once about a command that the table lacks', () => {
   const pipeline = new Pipeline({ durable: { replicas: 1, timeoutMs: 5 } });
-  expect(pipeline.send(['TEST.GET a', 'TEST.GET b'])).toEqual([
-    'COMMAND INFO test.get',
-    'TEST.GET a',
-    'TEST.GET b',
+  expect(pipeline.send(['TEST.NEW a', 'TEST.NEW b'])).toEqual([
+    'COMMAND INFO test.new',
+    'TEST.NEW a',
+    'TEST.NEW b',
     'WAIT 1 5',
   ]);
-  expect(pipeline.receive(resp('*1|*3|$8|test.get|:2|*1|+readonly|:1|:2|:1'))).toBe(resp(':1|:2'));
+  expect(pipeline.receive(resp('*1|$-1|:1|:2|:1'))).toBe(resp(':1|:2'));
+});
+
+test('a command that the server has described as a read needs no WAIT', () => {
+  const pipeline = new Pipeline({ durable: { replicas: 1, timeoutMs: 5 } });
+  // The table belongs to the process, so it already has the command if this test is repeated.
+  const replies = pipeline
+    .send(['TEST.GET a'])
+    .map((line) => (line.startsWith('COMMAND') ? '*1|*3|$8|test.get|:2|*1|+readonly' : ':1'));
+  expect(pipeline.receive(resp(replies.join('|')))).toBe(resp(':1'));
   expect(pipeline.send(['TEST.GET a'])).toEqual(['TEST.GET a']);
 });

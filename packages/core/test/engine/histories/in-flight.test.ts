@@ -107,6 +107,66 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT`,
   ],
   [
+    'but a write outside a transaction is resent in spite of WATCH',
+    { inFlight: 'resend', database: 1 },
+    `
+    open A
+      to A: SELECT 1
+    A: +OK
+      connected
+    set isPromotionExpected
+    client: WATCH a, INCR a
+      to A: INFO, WATCH a, INCR a, INFO
+    move A
+      dial
+      to A: INFO
+    A: info(100)|+OK|:1|info(130)|info(130)
+      to client: +OK
+    set isPromotionExpected false
+    open B
+      to B: INFO
+    B: promoted(100)
+      close A
+      to B: SELECT 1
+    move B
+      close B
+      dial after 100 ms
+    open A2
+      to A2: SELECT 1
+    A2: +OK
+      moved
+      to A2: INCR a`,
+  ],
+  [
+    'and so is a transaction without WATCH',
+    { inFlight: 'resend' },
+    `
+    open A
+      connected
+    set isPromotionExpected
+    client: MULTI, EXEC
+      to A: INFO, MULTI, EXEC, INFO
+    move A
+      dial
+      to A: INFO
+    A: info(100)|+OK|*0|info(130)|info(130)
+      to client: +OK
+    set isPromotionExpected false
+    open B
+      to B: INFO
+    B: promoted(100)
+      close A
+      to B: MULTI
+    move B
+      close B
+      dial after 100 ms
+    open A2
+      to A2: MULTI
+    A2: +OK
+      moved
+      to A2: EXEC`,
+  ],
+  [
     'a read that waits for its resend counts as unsent',
     {},
     `
@@ -317,6 +377,28 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO
     open B
       to B: INFO`,
+  ],
+  [
+    'a master that was down earlier does not shorten the wait for a later one',
+    { masterTimeoutMs: 50 },
+    `
+    open A
+      connected
+    move A down
+      dial
+      close A
+    open B
+      moved
+    client: GET a
+      to B: GET a
+    pass 200
+    hold B
+    client: GET b
+    pass 50
+      dial after 20 ms
+    B: $-1
+      close B
+      to client: $-1`,
   ],
   [
     'a slow server has longer to close a half-closed connection',

@@ -126,6 +126,33 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: eval return 0`,
   ],
   [
+    'the argument of another rejected command is not',
+    { reconnect: true },
+    `
+    client: GET return
+    refuse
+      close the dial
+      dial after 100 ms
+      to client: -MASTER_UNREACHABLE
+    open A
+      connected
+    client: EVALSHA ${digest} 0
+      to A: EVALSHA ${digest} 0`,
+  ],
+  [
+    'a script is known even if a command inside it was not permitted',
+    {},
+    `
+    open A
+      connected
+    client: EVAL return 0
+      to A: EVAL return 0
+    A: -ERR in the script: NOPERM no
+      to client: -ERR in the script: NOPERM no
+    client: EVALSHA ${digest} 0
+      to A: eval return 0`,
+  ],
+  [
     'a script that the user may not restore is forgotten',
     {},
     `
