@@ -298,14 +298,19 @@ describe('calls through a client factory', () => {
     const storage = new AsyncLocalStorage<string>();
     await fixture.clients.run(portOf);
     await hold(fixture);
-    const seen: (string | undefined)[] = [];
-    const call = async (): Promise<void> => {
-      if (seen.push(storage.getStore()) <= 2) throw new ClassifiedError('refused');
+    const storesOfAttempts = async (): Promise<unknown[]> => {
+      const seen: unknown[] = [];
+      await fixture.clients.run(async () => {
+        if (seen.push(storage.getStore()) === 1) throw new ClassifiedError('refused');
+      });
+      return seen;
     };
-    const calls = ['a', 'b'].map((store) => storage.run(store, () => fixture.clients.run(call)));
+    const calls = ['a', 'b'].map((store) => storage.run(store, storesOfAttempts));
     promote(fixture);
-    await Promise.all(calls);
-    expect(seen).toEqual(['a', 'b', 'a', 'b']);
+    expect(await Promise.all(calls)).toEqual([
+      ['a', 'a'],
+      ['b', 'b'],
+    ]);
   });
 
   it("reject with the factory's close reason, and immediately after that", async () => {
