@@ -48,6 +48,7 @@ class EngineStream extends SocketLike implements FailoverStream {
   #needsDrain = false;
   #wasHeld: boolean | undefined;
   #auth: Args | undefined;
+  #onSent: Callback | undefined;
 
   constructor(resolver: Resolver, options: AdapterStreamOptions) {
     super({ autoDestroy: false });
@@ -160,8 +161,8 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   override _final(callback: Callback): void {
     this.#flush();
+    this.#onSent = callback;
     this.#driver.dispatch({ type: 'end' });
-    callback();
   }
 
   override _destroy(error: Error | null, callback: Callback): void {
@@ -251,7 +252,17 @@ class EngineStream extends SocketLike implements FailoverStream {
       this.#needsDrain = false;
       this.emit('drain');
     }
+    if (this.#onSent) this.#finishIfSent();
     this.#driver.options.onReceived?.();
+  }
+
+  /** As on a socket, `finish` means that the stream can be destroyed without dropping what was written. */
+  #finishIfSent(): void {
+    const { requests, state } = this.#driver.engine;
+    if (requests.peek() && state.kind !== 'closed') return;
+    const callback = this.#onSent;
+    this.#onSent = undefined;
+    callback?.();
   }
 
   /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */

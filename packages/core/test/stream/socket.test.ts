@@ -92,15 +92,19 @@ describe.each(kinds)('%s', (_, create) => {
     expect([socket.timeout, socket.setTimeout(0).timeout, socket.destroyed]).toEqual([20, 0, false]);
   });
 
-  test('sends what was written before destroySoon()', async () => {
-    const socket = open();
-    await once(socket, 'connect');
-    socket.write(`SET soon ${socket.localPort}\r\n`);
-    const expected = `${socket.localPort}`;
-    socket.destroySoon();
-    await once(socket, 'close');
-    await eventually(async () => expect(await master.command('GET', 'soon')).toBe(expected));
-  });
+  test.each([0, 200])(
+    'sends what was written before destroySoon(), after a stall of %i ms',
+    async (stallMs) => {
+      const socket = open();
+      await once(socket, 'connect');
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, stallMs);
+      socket.write(`SET soon ${socket.localPort}\r\n`);
+      const expected = `${socket.localPort}`;
+      socket.destroySoon();
+      await once(socket, 'close');
+      await eventually(async () => expect(await master.command('GET', 'soon')).toBe(expected));
+    },
+  );
 
   test('emits `drain` without waiting for a reply', async () => {
     const socket = open();
