@@ -190,7 +190,8 @@ it('a client on the minority side of a partition can hold, and then moves to the
 });
 
 it('replica connections go to replicas that are in sync, also after a failover', async () => {
-  await using cluster = await startCluster({ downAfterMs });
+  // With a shorter time, the sentinels may replace the new master too.
+  await using cluster = await startCluster({ downAfterMs: 2000 });
   await using resolver = resolverOf(cluster);
   const old = await cluster.master();
   const before = await resolver.connect({ role: 'replica', ...within(20_000) });
