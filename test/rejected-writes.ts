@@ -24,11 +24,12 @@ export function expectLossless(
 }
 
 /** Runs a test, and retries it if the event loop stalled during a failover and `expectLossless()` found rejected writes. */
-export function retryIfRejected(run: () => Promise<void>): Promise<void> {
+export function retryIfRejected(run: () => Promise<void>, tries?: number): Promise<void> {
   // The hold begins `hold.leadMs` before the promotion, so a stall of 10 ms can delay a reply past it. It may
   // be measured as 8.
   return retryOnStall(run, {
     stallMs: 8,
+    tries,
     during: 'failover',
     shouldRetry: (error) => error instanceof RejectedWrites,
   });
