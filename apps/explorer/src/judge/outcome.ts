@@ -53,7 +53,7 @@ export class Outcome {
   /** Whether `error` is a refusal for a reason that the reference server does not have. */
   isRefusal(error: string): boolean {
     if (error.startsWith('NOSCRIPT')) return this.facts.hasRefusedScript;
-    return error.startsWith('READONLY') || transientRefusal.test(error);
+    return /^(?:READONLY|ERR WAIT cannot)/.test(error) || transientRefusal.test(error);
   }
 
   /** The command that ends the transaction to which `call` belongs, if it belongs to one. */

@@ -134,10 +134,16 @@ class ProgramBuilder {
 
   /** A subscription inside `MULTI` is a documented limit. A setting inside an `EXEC` that is in doubt has no right value. */
   #allows(line: string): boolean {
-    if (!this.#inTransaction) return true;
+    if (!this.#inTransaction) return !this.#breaksHandshake(line);
     return (
       !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH/.test(line) &&
       (this.#client === 'stream' || !line.includes('WATCH'))
     );
+  }
+
+  /** node-redis authenticates before it selects its database, so it cannot reconnect as a user who may not run `SELECT`. */
+  #breaksHandshake(line: string): boolean {
+    const hasSelected = this.#parts.some((part) => part.startsWith('SELECT 1'));
+    return this.#client === 'node-redis' && hasSelected && line === 'AUTH alice secret';
   }
 }
