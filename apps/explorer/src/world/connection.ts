@@ -9,6 +9,7 @@ import { translate, type Translation } from './translation.ts';
 
 /** What a connection needs of its deployment. */
 export interface Surroundings {
+  readonly step: number;
   readonly servers: Pick<Servers, 'commandFlags'>;
   readonly options: Pick<Options, 'split'>;
   readonly resolver: { readonly isHeld: boolean };
