@@ -149,6 +149,8 @@ function step(e: Engine): void {
   if (e.reads) stepReplica(e, e.reads);
   if (e.state === state) stepState(e);
   if (e.state === state && e.requests.bytes > 0) sendQueued(e);
+  // `afterWriteMs` can expire during a step, and the first queued read then needs a replica.
+  if (e.state === state && e.reads && e.requests.bytes > 0) stepReplica(e, e.reads);
   if (e.state === state && e.input === 'ended') finishAfterEnd(e);
   if (e.state === state) limitWaiting(e);
 }

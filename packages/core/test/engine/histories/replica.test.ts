@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { RecentWrites } from '../../../src/connection/recent-writes.ts';
 import { runHistory } from '../history.ts';
 import type { TestOptions } from '../support.ts';
 
@@ -248,3 +249,18 @@ test.each<[title: string, options: TestOptions, history: string]>([
   const { actual, expected } = runHistory(history, options);
   expect(actual).toBe(expected);
 });
+
+test.each([1, 2, 3, 4])(
+  'a queued read proceeds if `afterWriteMs` expires after %i readings of the clock',
+  (readings) => {
+    let left = readings;
+    const recentWrites = new RecentWrites(100, () => (left-- > 0 ? 0 : 100));
+    const history = `
+    open A
+    client: SET a 1
+    client: GET a
+    A: +OK|:1`;
+    const { actual } = runHistory(history, { recentWrites, durable: { replicas: 1, timeoutMs: 500 } });
+    expect(actual).toMatch(/A: \+OK[^]*(?:to A: GET a|dial a replica)/);
+  },
+);
