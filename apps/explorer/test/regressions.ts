@@ -41,6 +41,7 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
   // The new user may not run SELECT.
   scenario('ioredis', 'SELECT 1;AUTH alice secret', 'hang'),
+  scenario('ioredis', 'AUTH alice secret;SELECT 1', 'drop'),
   // The read has seen a write that the new master lacks.
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1,RPUSH log #', 'sudden'),
   // A busy server refuses to restore the connection.

@@ -7,7 +7,7 @@ import {
   reconnectToLastDatabase,
   requireSelect,
 } from './reconnect/handshake.ts';
-import { selectBeforeAuth } from './reconnect/identity.ts';
+import { recordSelect, selectBeforeAuth } from './reconnect/identity.ts';
 import { settleInFlight } from './reconnect/in-flight.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
 
@@ -63,6 +63,7 @@ function overridesAddress(override: object = {}): boolean {
 
 function sendCommand(this: Client, command: Command, pipeline?: unknown): unknown {
   attachRewriter(this, command);
+  if (command.name === 'select') recordSelect(this, command);
   if (command.name === 'monitor') monitorAtOnce(this, command);
   if (command.name.length === 5 && command.name.toLowerCase() === 'reset') reportReset(this, command);
   if (this.status !== 'ready') return sendWhileConnecting(this, command, pipeline);

@@ -125,6 +125,17 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(redis.errors).toEqual([]);
   });
 
+  test('a database that the user was refused is not selected', async () => {
+    const { cluster, master } = await startWithMaster();
+    await master.command('ACL', 'SETUSER', 'limited', 'on', '>secret', '~*', '+@all', '-select');
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    await redis.auth('limited', 'secret');
+    await expect(redis.select(1)).rejects.toThrow('NOPERM');
+    redis.stream.destroy();
+    await new Promise((resolve) => redis.once('ready', resolve));
+    expect(await redis.client('INFO')).toMatch(/ db=0 .* user=limited /);
+  });
+
   test('WAIT does not confirm the writes of that connection', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster({ replicas: 1 });
     const redis = track(createRedis(resolverOf(cluster), { client }));

@@ -2,17 +2,30 @@ import type { Credentials } from '@switchmaster/core';
 import { setHandshakeAuth, type Client, type Command } from '../internals.ts';
 
 interface EarlySelect {
-  hasSucceeded: boolean;
+  /** Set when the server has accepted it. */
+  database?: number;
 }
 
 /** By connection: `due` until the handshake begins, and then the state of the early `SELECT`. */
 const earlySelects = new WeakMap<object, 'due' | EarlySelect>();
 
+/** By client: the last database that a server has accepted. ioredis also records one that was refused. */
+const acceptedDatabases = new WeakMap<Client, number>();
+
+export function recordSelect(client: Client, command: Command): void {
+  const resolve = command.resolve.bind(command);
+  command.resolve = (reply) => {
+    // The commands of an interrupted handshake are resolved without a reply.
+    if (client.status !== 'connecting') acceptedDatabases.set(client, Number(command.args[0]));
+    resolve(reply);
+  };
+}
+
 /** Makes the handshake of the connection that is being made authenticate as the user of the application's `AUTH`. */
 export function restoreIdentity(client: Client, { username, password }: Credentials): void {
   if (password === undefined || !client.condition) return;
   setHandshakeAuth(client, username, password);
-  if (client.condition.select) earlySelects.set(client.condition, 'due');
+  if (client.condition.select && acceptedDatabases.get(client)) earlySelects.set(client.condition, 'due');
 }
 
 /**
@@ -25,25 +38,25 @@ export function selectBeforeAuth(client: Client, command: Command): void {
   if (!early || client.status !== 'connect') return;
   if (early === 'due') {
     earlySelects.delete(condition);
-    earlySelects.set(condition, sendSelect(client, command, condition.select));
+    earlySelects.set(condition, sendSelect(client, command, acceptedDatabases.get(client) ?? 0));
   } else if (command.name === 'select') {
     earlySelects.delete(condition);
     const reject = command.reject.bind(command);
     command.reject = (error) =>
-      early.hasSucceeded && error.message.startsWith('NOPERM')
+      early.database === Number(command.args[0]) && error.message.startsWith('NOPERM')
         ? command.resolve(Buffer.from('OK'))
         : reject(error);
   }
 }
 
-/** The flag is set while the reply is parsed, before the next reply of the same chunk. */
+/** The result is recorded while the reply is parsed, before the next reply of the same chunk. */
 function sendSelect(client: Client, template: Command, database: number): EarlySelect {
   const Class = template.constructor as new (name: string, args: unknown[]) => Command;
   const command = new Class('select', [database]);
-  const early = { hasSucceeded: false };
+  const early: EarlySelect = {};
   const resolve = command.resolve.bind(command);
   command.resolve = (reply) => {
-    early.hasSucceeded = true;
+    early.database = database;
     resolve(reply);
   };
   command.promise.catch(() => {});
