@@ -49,8 +49,10 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
   const firstAttempt =
     errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call)) ? [unseen] : [];
+  // ioredis gives queued commands the error of a refused ready check. The transaction has ended with its connection.
+  const discarded = command.name === 'DISCARD' && outcome.facts.disturbedAt <= answer.step ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
-    return [answer === call.result ? skipped : [failing], ...firstAttempt];
+    return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
