@@ -7,7 +7,6 @@ import type { ClientEffect, Event } from '../engine/events.ts';
 import type { Args, Request } from '../engine/protocol/request.ts';
 import { mayHaveRun } from '../engine/recovery/settle.ts';
 import { isHeld, mainConnection, replicaConnection } from '../engine/state.ts';
-import { diagnose } from '../resolver/diagnose.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../wire/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
@@ -15,6 +14,7 @@ import { Driver } from './driver.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
 import { SocketLike } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
+import { warnOfWait } from './wait-warning.ts';
 import { WriteBuffer } from './write-buffer.ts';
 
 /**
@@ -286,19 +286,4 @@ class EngineStream extends SocketLike implements FailoverStream {
 function heldBackBytes(connection: Connection | undefined): number {
   const messages = connection?.reader.messages;
   return messages?.length ? messages.toArray().reduce((sum, { length }) => sum + length, 0) : 0;
-}
-
-const warnedAbout = new WeakSet<Resolver>();
-
-function warnOfWait(resolver: Resolver): void {
-  const reason = warnedAbout.has(resolver) ? undefined : diagnose(resolver)?.message;
-  if (reason === undefined) return;
-  warnedAbout.add(resolver);
-  process.emitWarning(
-    `A failover stream is still waiting for "${resolver.name}". ${reason} Set \`masterTimeoutMs\` to limit the wait.`,
-    {
-      type: 'SwitchmasterWarning',
-      code: 'SWITCHMASTER_WAITING',
-    },
-  );
 }
