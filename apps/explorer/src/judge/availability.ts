@@ -94,17 +94,17 @@ const hidesRefusals: Rule = ({ calls, facts }) => {
       const code = transientRefusal.exec(error)?.[1];
       if (code && !facts.refusals.has(code))
         return blame(call, () => `${code} from a replica reached the client`);
-      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply) && !precedesScript(calls, call))
+      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply) && !precedesPossibleWrite(calls, call))
         return blame(call, () => 'NOREPLICAS from a new master reached the client');
     }
   }
   return undefined;
 };
 
-/** A script that was in flight behind `call` and was not refused may have written, so a resend would change their order. */
-function precedesScript(calls: readonly Call[], call: Call): boolean {
+/** A script or transaction that ran behind `call` may have written, so a resend would change their order. */
+function precedesPossibleWrite(calls: readonly Call[], call: Call): boolean {
   const hasRun = ({ command, sentAt, result }: Call): boolean =>
-    /^(?:EVAL|FCALL)/.test(command.name) &&
+    /^(?:EVAL|FCALL|EXEC)/.test(command.name) &&
     (sentAt?.step ?? Infinity) < (call.answer?.step ?? 0) &&
     !transientRefusal.test(errorOf(result?.reply) ?? '');
   return calls.slice(calls.indexOf(call) + 1).some(hasRun);
