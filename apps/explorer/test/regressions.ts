@@ -42,6 +42,8 @@ export const regressions: readonly Scenario[] = [
   // The new user may not run SELECT.
   scenario('ioredis', 'SELECT 1;AUTH alice secret', 'hang'),
   scenario('ioredis', 'AUTH alice secret;SELECT 1', 'drop'),
+  // node-redis reports the first error of a transaction, which must not hide that it is in doubt.
+  scenario('node-redis', 'SADD set #&MULTI,FCALL push 1 log #,EXEC', 'undone busy'),
   // The read has seen a write that the new master lacks.
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1,RPUSH log #', 'sudden'),
   // A busy server refuses to restore the connection.
