@@ -56,8 +56,7 @@ const failsForAReason: Rule = (outcome) =>
 function mayFail(outcome: Outcome, call: Call): boolean {
   const { scenario, facts } = outcome;
   const { answer, command, isProbe } = call;
-  const isUnconfirmed = scenario.options.durable === true && (facts.hasFailedWait || facts.refusals.size > 0);
-  if (!answer || isUnconfirmed) return true;
+  if (!answer || mayBeUnconfirmed(outcome)) return true;
   if (isProbe) return false;
   if (hasTimedOut(outcome, answer) || facts.losses.some((step) => step <= answer.step)) return true;
   const failsAsGroup = scenario.client === 'node-redis' && scenario.options.pipelines === true;
@@ -69,6 +68,16 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   // A planned failover may fail only those writes that were sent to the former master.
   if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
   return facts.firstDeliveries.get(command.tag)?.node.wasReplaced === true;
+}
+
+/** `durable` cannot confirm a write if `WAIT` fails, or if the write runs at once because its `MULTI` was refused. */
+function mayBeUnconfirmed({ scenario, facts, calls }: Outcome): boolean {
+  const isRefusedMulti = ({ command, answer }: Call): boolean =>
+    command.name === 'MULTI' && serverErrorOf(answer?.reply)?.startsWith('NOPERM') === true;
+  return (
+    scenario.options.durable === true &&
+    (facts.hasFailedWait || facts.refusals.size > 0 || calls.some(isRefusedMulti))
+  );
 }
 
 /** An open transaction may be restored during a hold, because its commands are only queued. */

@@ -39,18 +39,23 @@ const waitCountsReplicas: Rule = (outcome) => {
 };
 
 /** The documented limit: after a loss, a WAIT covers the earlier writes only until the client writes or waits again. */
-function isBeyondLimit({ facts }: Outcome, write: Call, between: readonly Call[], wait: Call): boolean {
+function isBeyondLimit(outcome: Outcome, write: Call, between: readonly Call[], wait: Call): boolean {
+  const { facts, scenario } = outcome;
   const waitSentAt = wait.sentAt?.step ?? 0;
   // A library may keep a command in its own queue until it has reconnected.
   const writtenAt = ({ command, sentAt }: Call): number =>
     facts.firstDeliveries.get(command.tag ?? '')?.step ?? sentAt?.step ?? 0;
+  const isLater = (call: Call, loss: number): boolean => call.command.name === 'WAIT' || writtenAt(call) > loss;
+  // node-redis also keeps commands in its queue during a hold, and the WAIT stays behind them.
+  const followsLoss = (call: Call, loss: number): boolean =>
+    loss < waitSentAt || (scenario.client === 'node-redis' && isLater(call, loss));
   const endsCover = (call: Call, loss: number): boolean =>
     /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
     (call.answer?.step ?? 0) > loss &&
-    (call.command.name === 'WAIT' || writtenAt(call) > loss || isFromServer(call.answer?.reply));
+    (isLater(call, loss) || isFromServer(call.answer?.reply));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
-    facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
+    facts.losses.some((loss) => between.some((call) => followsLoss(call, loss) && endsCover(call, loss)))
   );
 }
 

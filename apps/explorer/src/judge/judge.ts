@@ -17,6 +17,8 @@ export async function judge(outcome: Outcome, reference: Reference): Promise<Ver
     const verdict = rule(outcome);
     if (verdict) return verdict;
   }
+  // Plain node-redis, too, sends its queue right behind its handshake, so those commands then run in database 0.
+  if (outcome.scenario.client === 'node-redis' && outcome.facts.hasRefusedHandshake) return undefined;
   return await compareWithReference(outcome, reference);
 }
 

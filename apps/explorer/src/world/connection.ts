@@ -145,7 +145,7 @@ export class Connection extends Duplex implements Relay {
     timer?.cancel();
     if (reply === null) return null;
     const text = rewrite?.(reply) ?? reply;
-    if (!this.#node.isReplica) this.#world.facts.replied(name, text);
+    if (!this.#node.isReplica) this.#world.facts.replied(name, text, this.#inbox[0]);
     return text;
   }
 }

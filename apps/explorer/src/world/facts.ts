@@ -34,6 +34,8 @@ export class Facts {
   /** Whether a master has replied to `WAIT` with 0 or an error. */
   hasFailedWait = false;
   hasRefusedScript = false;
+  /** Whether a server has refused the `SELECT` in a library's handshake. */
+  hasRefusedHandshake = false;
   /** For each tag, when and to which node it was first sent. */
   readonly firstDeliveries: Map<string, Delivery> = new Map();
   /** The tags that were sent to a master while traffic was held. */
@@ -46,10 +48,12 @@ export class Facts {
     if (isHeld) this.sentDuringHold.push(tag);
   }
 
-  replied(name: string | undefined, text: string): void {
+  /** `next` is the following command of the same connection, if it has arrived. */
+  replied(name: string | undefined, text: string, next: Args | null | undefined): void {
     const refusal = text.includes('-') ? transientRefusal.exec(text)?.[1] : undefined;
     if (refusal) this.refusals.add(refusal);
     this.hasFailedWait ||= name === 'WAIT' && /^(-|:0)/.test(text);
     this.hasRefusedScript ||= name === 'SCRIPT' && text.startsWith('-');
+    this.hasRefusedHandshake ||= name === 'SELECT' && text.startsWith('-') && next?.[1] === 'SETINFO';
   }
 }
