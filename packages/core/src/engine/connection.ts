@@ -133,7 +133,9 @@ export function isDrained(connection: Connection | undefined): boolean {
 /** Whether the oldest command in flight is a blocking command of the client that has no reply yet. */
 export function isBlocked({ reader }: Connection): boolean {
   const next = reader.inFlight.peek();
-  return next !== undefined && next.sent.command.isBlocking && !next.onReply && !next.reply;
+  // A transaction only queues the command.
+  if (!next || reader.confirmed.transaction) return false;
+  return next.sent.command.isBlocking && !next.onReply && !next.reply;
 }
 
 export function receive(connection: Connection, bytes: Buffer, now: number, unreadMs: () => number): void {

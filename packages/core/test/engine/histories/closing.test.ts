@@ -192,6 +192,18 @@ test.each<[title: string, options: TestOptions, history: string]>([
     hold A`,
   ],
   [
+    'a blocking command in a transaction is not cancelled',
+    {},
+    `
+    open A
+      connected
+    client: MULTI, BLPOP a 0, EXEC
+      to A: MULTI, BLPOP a 0, EXEC
+    end
+    A: +OK
+      to client: +OK`,
+  ],
+  [
     "a loss names the server, and has the socket's error as its cause",
     {},
     `
