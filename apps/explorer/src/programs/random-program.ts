@@ -137,8 +137,15 @@ class ProgramBuilder {
     if (!this.#inTransaction) return !this.#breaksHandshake(line);
     return (
       !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH/.test(line) &&
+      !this.#needsDeniedEval(line) &&
       (this.#client === 'stream' || !line.includes('WATCH'))
     );
+  }
+
+  /** The documented limit: once a transaction is open, a script can be restored only with `EVAL`. */
+  #needsDeniedEval(line: string): boolean {
+    const mayLackEval = this.#parts.some((part) => part.includes('AUTH alice secret'));
+    return mayLackEval && this.#client !== 'node-redis' && line.startsWith('EVALSHA');
   }
 
   /** node-redis authenticates before it selects its database, so it cannot reconnect as a user who may not run `SELECT`. */

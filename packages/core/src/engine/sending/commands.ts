@@ -14,7 +14,7 @@ import {
   writeBatch,
   type Draft,
 } from './batch.ts';
-import { addRewritten, addSubstitute, loadScriptsOf } from './rewrite.ts';
+import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
 import { addClientWait, addDurableWaits } from './waits.ts';
 
 /** While a promotion is expected, offsets are queried after this many commands, and after each script or transaction. */
@@ -34,7 +34,7 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   for (let at = 0; at < requests.length; at++) {
     const request = requests[at] as Request;
     const { kind } = request.command;
-    if (kind === 'multi') loadScriptsOf(draft, transactionAt(requests, at));
+    if (kind === 'multi') loadScriptsOf(draft, untilExec(requests, at + 1));
     const exchange = addCommand(draft, request);
     exchange.offsets = offsets;
     if (draft.session.mode !== 'passthrough') exchange.sequence = e.sent++;
@@ -55,12 +55,6 @@ function probe(draft: Draft, range: Offsets | undefined): Offsets {
     next.before = offset;
   });
   return isAdded ? next : (range ?? next);
-}
-
-function transactionAt(requests: readonly Request[], multi: number): readonly Request[] {
-  let end = multi + 1;
-  while (end < requests.length && !['exec', 'multi'].includes(requests[end]?.command.kind ?? '')) end++;
-  return requests.slice(multi + 1, end);
 }
 
 function addCommand(draft: Draft, request: Request): Exchange {

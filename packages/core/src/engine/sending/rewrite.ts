@@ -54,6 +54,13 @@ export function loadScriptsOf(draft: Draft, requests: readonly Request[]): void 
   }
 }
 
+/** The requests from `start` to the end of their transaction. */
+export function untilExec(requests: readonly Request[], start: number): readonly Request[] {
+  let end = start;
+  while (end < requests.length && !['exec', 'multi'].includes(requests[end]?.command.kind ?? '')) end++;
+  return requests.slice(start, end);
+}
+
 function nullReply({ session }: Draft): Buffer {
   return Buffer.from(session.settings.isResp3 ? '_\r\n' : '*-1\r\n');
 }

@@ -3,7 +3,7 @@ import { SwitchmasterError } from '../../errors.ts';
 import { isIdle, type Connection, type Dial } from '../connection.ts';
 import type { Args } from '../protocol/request.ts';
 import { addInternal, beginBatch, writeBatch, type Draft } from '../sending/batch.ts';
-import { addRewritten, loadScriptsOf } from '../sending/rewrite.ts';
+import { addRewritten, loadScriptsOf, untilExec } from '../sending/rewrite.ts';
 import type { Engine, Restore } from '../state.ts';
 import type { Session } from './session.ts';
 import { settingCommands, userOf, withOnlyAuth } from './settings.ts';
@@ -27,7 +27,8 @@ export function beginRestore(e: Engine, connection: Connection, scope: 'session'
   const replay = (args: Args): void => addReplayed(draft, restore, args);
   if (!session.sharesCredentials) addLogout(draft, restore);
   settingCommands(session.settings).forEach(replay);
-  if (reopens) loadScriptsOf(draft, sentCommands(session.transaction));
+  if (reopens)
+    loadScriptsOf(draft, [...sentCommands(session.transaction), ...untilExec(e.requests.toArray(), 0)]);
   if (scope === 'session') modeCommands(session).forEach(replay);
   writeBatch(draft, 0);
   return restore;
