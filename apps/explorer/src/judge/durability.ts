@@ -45,7 +45,8 @@ function isBeyondLimit(outcome: Outcome, write: Call, between: readonly Call[], 
   // A library may keep a command in its own queue until it has reconnected.
   const writtenAt = ({ command, sentAt }: Call): number =>
     facts.firstDeliveries.get(command.tag ?? '')?.step ?? sentAt?.step ?? 0;
-  const isLater = (call: Call, loss: number): boolean => call.command.name === 'WAIT' || writtenAt(call) > loss;
+  const isLater = (call: Call, loss: number): boolean =>
+    call.command.name === 'WAIT' || writtenAt(call) > loss;
   // node-redis also keeps commands in its queue during a hold, and the WAIT stays behind them.
   const followsLoss = (call: Call, loss: number): boolean =>
     loss < waitSentAt || (scenario.client === 'node-redis' && isLater(call, loss));

@@ -8,7 +8,7 @@ export class Shapes {
   readonly #outcome: Outcome;
   /** The writes that a failover has lost, or that were resent on request. */
   readonly #uncertainTags: readonly Value[];
-  /** Those, and the writes in doubt that were missing until a promotion was undone. */
+  /** Those, the writes in doubt that were missing until a promotion was undone, and those whose resend has failed. */
   readonly #uncertainInReplies: readonly Value[];
   /** Whether each write ran exactly once, so that lengths and positions are known. */
   readonly #isExact: boolean;
@@ -23,7 +23,10 @@ export class Shapes {
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some((call) => call.command.tag === tag && outcome.isInDoubt(call)),
     );
-    this.#uncertainInReplies = [...this.#uncertainTags, ...restored];
+    const failedResends = outcome.calls.flatMap(({ command, result }) =>
+      outcome.mayHaveResent && errorOf(result?.reply) ? (command.tag ?? []) : [],
+    );
+    this.#uncertainInReplies = [...this.#uncertainTags, ...restored, ...failedResends];
     this.#isExact = facts.lostEntries.length === 0 && restored.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
   }
