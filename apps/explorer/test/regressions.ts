@@ -44,6 +44,10 @@ export const regressions: readonly Scenario[] = [
   scenario('ioredis', 'AUTH alice secret;SELECT 1', 'drop'),
   // node-redis reports the first error of a transaction, which must not hide that it is in doubt.
   scenario('node-redis', 'SADD set #&MULTI,FCALL push 1 log #,EXEC', 'undone busy'),
+  scenario('node-redis', 'MULTI,RPUSH log #,EXEC', 'killed noReplicas'),
+  // The user may not run MULTI, or may not run EVAL.
+  scenario('stream', 'AUTH bob secret,MULTI,RPUSH log #,EXEC', 'drop'),
+  scenario('stream', 'AUTH alice secret;MULTI,EVALSHA @sha 1 log #,EXEC', 'crash'),
   // The read has seen a write that the new master lacks.
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1,RPUSH log #', 'sudden'),
   // A busy server refuses to restore the connection.

@@ -33,6 +33,8 @@ export interface Retry {
   readonly isOvertaken?: boolean | undefined;
   /** If set, the request is not resent. The client receives this reply after the replies to all earlier requests. */
   readonly reply: Buffer | undefined;
+  /** If set, the client receives this in place of an error reply to the resend. */
+  readonly replacesError?: Buffer | undefined;
 }
 
 /** How far the arguments of a command have been scanned. */

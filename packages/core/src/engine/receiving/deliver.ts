@@ -53,7 +53,9 @@ export function rejectRequest(e: Engine, request: Request, reply: Buffer): void 
 /** What the client receives, if that is not what the server has sent. */
 export function changedReply(e: Engine, exchange: Exchange, reply: Reply): Buffer | undefined {
   const failure = e.options.durable && durabilityFailure(exchange);
-  if (!failure) return exchange.localReply ?? exchange.rewriteReply?.(reply.toBuffer(), exchange);
+  const inPlaceOfError = reply.header.type === 'error' ? exchange.request.retry?.replacesError : undefined;
+  if (!failure)
+    return exchange.localReply ?? inPlaceOfError ?? exchange.rewriteReply?.(reply.toBuffer(), exchange);
   const name = exchange.request.command.name.toUpperCase();
   return errorReply('IN_DOUBT', `${name} ran on the master, but may be lost in a failover: ${failure}.`);
 }

@@ -74,11 +74,8 @@ export function actionsFor(
     (exchange, at) =>
       (outcomes[at] === 'may-have-run' || outcomes[at] === 'too-late') && mayHaveWritten(exchange),
   );
-  const inRejectedTransaction = queuedForRejectedExec(exchanges, actions);
   return exchanges.map((exchange, at) => {
     const action = actions[at] ?? 'reject';
-    // If the next server refused a resend, its error would suggest that the transaction has not run.
-    if (inRejectedTransaction.has(exchange)) return action;
     if (outcomes[at] === 'may-have-run' || (outcomes[at] === 'has-run' && hasSideEffect(exchange)))
       return action;
     // A resend would come after a later write that stays in effect, and give an answer that no server could have given.
@@ -104,17 +101,6 @@ function actionFor(
   // The WATCH is lost with the connection, so a resent EXEC would return null although the first one may have run.
   const isWatched = sent.command.kind === 'exec' && session.watch !== 'none';
   return !isWatched && !(durable && reply?.isComplete) && mayRepeat(exchange) ? 'resend' : 'reject';
-}
-
-function queuedForRejectedExec(exchanges: readonly Exchange[], actions: readonly Action[]): Set<Exchange> {
-  const queued = new Set<Exchange>();
-  let isRejected = false;
-  for (const [at, exchange] of [...exchanges.entries()].toReversed()) {
-    if (!exchange.session.transaction) isRejected = false;
-    else if (exchange.sent.command.kind === 'exec') isRejected = actions[at] === 'reject';
-    else if (isRejected) queued.add(exchange);
-  }
-  return queued;
 }
 
 function dependsOnData({ sent: { command }, session }: Exchange): boolean {

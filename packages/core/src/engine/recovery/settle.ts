@@ -7,6 +7,7 @@ import { isSafe, refusalsOf, willResend } from '../receiving/checks.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
 import { replicaConnection, type Engine } from '../state.ts';
 import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
+import { hideRefusalsBeforeExec, withoutUnconfirmedTransactions } from './transactions.ts';
 
 export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
 
@@ -63,9 +64,8 @@ export function mayHaveRun({ retry }: Request): boolean {
  * undone promotion. Returns whether there is such a write.
  */
 export function reviewLateWrites(e: Engine, server: string | undefined): boolean {
-  const affected = e.requests
-    .toArray()
-    .filter(({ retry }) => retry?.absentOn !== undefined && retry.absentOn !== server);
+  const queued = e.requests.toArray();
+  const affected = queued.filter(({ retry }) => retry?.absentOn !== undefined && retry.absentOn !== server);
   for (const request of affected) {
     const isResent =
       mayRepeat(e, request, true) && !(request.command.kind === 'exec' && e.session.watch !== 'none');
@@ -77,6 +77,7 @@ export function reviewLateWrites(e: Engine, server: string | undefined): boolean
       reply,
     };
   }
+  hideRefusalsBeforeExec(queued);
   return affected.length > 0;
 }
 
@@ -118,7 +119,8 @@ function unsettled(connection: Connection | undefined): Exchange[] {
   const answered = reader.messages
     .toArray()
     .flatMap(({ exchange, isComplete }) => (exchange && isComplete ? [exchange] : []));
-  return [...answered, ...reader.inFlight.toArray().filter(({ onReply }) => !onReply)];
+  const unanswered = reader.inFlight.toArray().filter(({ onReply }) => !onReply);
+  return [...answered, ...withoutUnconfirmedTransactions(unanswered)];
 }
 
 function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promotedAt }: Findings): Evidence {

@@ -1,25 +1,127 @@
 import { expect, test } from 'vitest';
 import { runHistory } from '../history.ts';
+import type { TestOptions } from '../support.ts';
 
-test('a refusal by the next server does not hide that a transaction is in doubt', () => {
-  const history = `
+test.each<[title: string, options: TestOptions, history: string]>([
+  [
+    'a refusal by the next server does not hide that a transaction is in doubt',
+    { reconnect: true },
+    `
     open A
       connected
-    client: INCR a, MULTI, INCR b, EXEC
-      to A: INCR a, MULTI, INCR b, EXEC
-    move A
+    client: MULTI, INCR a, INCR b, EXEC
+      to A: MULTI, INCR a, INCR b, EXEC
+    A: +OK
+      to client: +OK
+    reset A
+      suspect A
+      disconnected
       dial
-      to A: INFO
-    A: :1|+OK|+QUEUED|*1|:1|-NOPERM
-    open B
-      to B: INFO
-    B: -NOPERM
       close A
-      to client: -IN_DOUBT
+    open B
+      to B: MULTI
+    B: +OK
       moved
-      to B: MULTI, PING, GET, EXEC
-    B: +OK|-BUSY Redis is busy|-BUSY Redis is busy|-EXECABORT
-      to client: +OK|+QUEUED|-IN_DOUBT`;
-  const { actual, expected } = runHistory(history, {});
+      to B: INCR a, INCR b, GET, EXEC
+    B: +QUEUED|-OOM no memory|-ERR|-EXECABORT
+      to client: +QUEUED|-IN_DOUBT|-IN_DOUBT`,
+  ],
+  [
+    'nor that it has run',
+    {},
+    `
+    open A
+      connected
+    client: WAIT 1 5, MULTI, INCR b, EXEC, SET c 1
+      to A: WAIT 1 5, MULTI, INCR b, EXEC, SET c 1
+    A: -UNBLOCKED force unblock from blocking operation, instance state changed|+OK|+QUEUED|*1|:1|+OK
+      suspect A
+      dial after 20 ms
+      close A
+    open B
+      moved
+      to B: PUBLISH, WAIT 1 5, MULTI, INCR b, GET, EXEC, PING
+    B: :0|:1|+OK|-OOM no memory|-ERR|-EXECABORT|+PONG
+      to client: :1|+OK|+QUEUED|*1|:1|+OK`,
+  ],
+  [
+    'but the errors of other commands are passed on',
+    { reconnect: true },
+    `
+    open A
+      connected
+    client: PING, MULTI, INCR a, EXEC, MULTI, GET b
+      to A: PING, MULTI, INCR a, EXEC, MULTI, GET b
+    reset A
+      suspect A
+      disconnected
+      dial
+      close A
+    open B
+      moved
+      to B: PING, MULTI, GET, GET, EXEC, MULTI, GET b
+    B: -BUSY script|+OK|-ERR|-ERR|-EXECABORT|+OK|-BUSY script
+      to client: -BUSY script|+OK|-IN_DOUBT|-IN_DOUBT|+OK|-BUSY script`,
+  ],
+  [
+    'a write behind an unanswered MULTI is in doubt, because the server may have refused the MULTI',
+    { reconnect: true },
+    `
+    open A
+      connected
+    client: MULTI, INCR a
+      to A: MULTI, INCR a
+    reset A
+      suspect A
+      disconnected
+      dial
+      close A
+    open B
+      moved
+      to B: MULTI, GET
+    B: -NOPERM no|-ERR
+      to client: -NOPERM no|-IN_DOUBT`,
+  ],
+  [
+    'a write behind an accepted MULTI is queued again',
+    { reconnect: true },
+    `
+    open A
+      connected
+    client: MULTI, INCR a
+      to A: MULTI, INCR a
+    A: +OK
+      to client: +OK
+    reset A
+      suspect A
+      disconnected
+      dial
+      close A
+    open B
+      to B: MULTI
+    B: +OK
+      moved
+      to B: INCR a`,
+  ],
+  [
+    'the scripts of an open transaction are loaded before it is opened again',
+    { reconnect: true },
+    `
+    open A
+      connected
+    client: SCRIPT LOAD return, MULTI, EVALSHA 63143b6f8007b98c53ca2149822777b3566f9241 0
+      to A: SCRIPT LOAD return, MULTI, EVALSHA 63143b6f8007b98c53ca2149822777b3566f9241 0
+    A: +digest|+OK
+      to client: +digest|+OK
+    reset A
+      suspect A
+      disconnected
+      dial
+      close A
+    open B
+      to B: SCRIPT LOAD return, MULTI`,
+  ],
+])('%s', (_, options, history) => {
+  const { actual, expected } = runHistory(history, options);
   expect(actual).toBe(expected);
 });
