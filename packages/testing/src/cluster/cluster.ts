@@ -11,7 +11,7 @@ import { PlannedFailovers } from './planned-failovers.ts';
 import { pollIntervalMs, PollingClient } from './polling-client.ts';
 import type { Reply } from '../wire/resp.ts';
 import type { MemberName, MemberRegistry } from './member-registry.ts';
-import { currentGroup } from './sentinel-view.ts';
+import { checkNotSelecting, currentGroup } from './sentinel-view.ts';
 import type { Servers } from './servers.ts';
 import type { TcpProxy } from '../wire/tcp-proxy.ts';
 
@@ -153,9 +153,11 @@ export class Cluster implements AsyncDisposable {
       await demoteOldMasters(poller, this.#registry, name);
       return await check();
     };
-    return await this.#fastPolling.during(this.#registry.reachableSentinels(), () =>
-      eventually(settle, limits),
-    );
+    // A sentinel that polls faster also rejects replicas sooner for an old INFO reply, and would abort its failover.
+    const sentinels = this.#registry.reachableSentinels();
+    for (const sentinel of sentinels)
+      await eventually(() => checkNotSelecting(poller, sentinel, name), limits);
+    return await this.#fastPolling.during(sentinels, () => eventually(settle, limits));
   }
 
   /** All nodes of a name except its current master. */

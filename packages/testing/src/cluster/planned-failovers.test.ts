@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { eventually } from '../eventually.ts';
+import { toList, toText } from '../wire/resp.ts';
 import { startCluster } from './start-cluster.ts';
 
 test('retries a failover that the sentinels aborted', async () => {
@@ -20,4 +22,17 @@ test('retries a failover that the sentinels aborted', async () => {
   await cluster.kill(lost);
   await cluster.thaw(other);
   expect(await cluster.masterAfter(old)).toBe(other);
+});
+
+test('settled() does not abort a failover that has just begun', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
+  const old = await cluster.master();
+  // Sentinel would not select a replica with such an old INFO reply if it polled every 100 ms.
+  await eventually(async () => {
+    const [replica] = toList(await cluster.sentinelCommand(0, 'SENTINEL', 'REPLICAS', cluster.name));
+    const fields = toList(replica).map(toText);
+    expect(Number(fields[fields.indexOf('info-refresh') + 1])).toBeGreaterThan(400);
+  });
+  await cluster.failover();
+  expect(await cluster.settled()).not.toBe(old);
 });

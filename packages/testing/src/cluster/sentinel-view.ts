@@ -73,6 +73,17 @@ export async function checkView(
   if (healthy) await query('SENTINEL', 'CKQUORUM', name);
 }
 
+/** Throws while a sentinel is about to select the replica to promote. */
+export async function checkNotSelecting(
+  poller: PollingClient,
+  sentinel: ClusterSentinel,
+  name: string,
+): Promise<void> {
+  const state = toRow(await poller.command(sentinel, 'SENTINEL', 'MASTER', name))['failover-state'];
+  if (state === 'wait_start' || state === 'select_slave')
+    throw new Error(`sentinel ${sentinel.address} has a failover in the state ${state}`);
+}
+
 /** Throws if a sentinel has a failover in progress, or reports a different master. */
 export async function checkStable(
   poller: PollingClient,
