@@ -66,7 +66,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
     return true;
   if (facts.disturbedAt > answer.step) return false;
   // A planned failover may fail only those writes that were sent to the former master.
-  if (command.tag === undefined || failsAsGroup || outcome.endOfTransaction(call)) return true;
+  if (command.tag === undefined || failsAsGroup || outcome.isInTransaction(call)) return true;
   return facts.firstDeliveries.get(command.tag)?.node.wasReplaced === true;
 }
 
@@ -85,7 +85,7 @@ const holdsTraffic: Rule = (outcome) =>
   blame(
     outcome.calls.find(
       (call) =>
-        outcome.facts.sentDuringHold.includes(call.command.tag ?? '') && !outcome.endOfTransaction(call),
+        outcome.facts.sentDuringHold.includes(call.command.tag ?? '') && !outcome.isInTransaction(call),
     ),
     (name) => `${name} was sent during a hold`,
   );

@@ -55,7 +55,15 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
     return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
+  if (command.name === 'WATCH' && wasOvertaken(outcome, call)) return [seen, []];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
+}
+
+/** Whether a call was resent on request behind a later one that stayed in doubt. */
+function wasOvertaken(outcome: Outcome, call: Call): boolean {
+  const failedFirst = (later: Call): boolean =>
+    outcome.isInDoubt(later) && (later.answer?.step ?? Infinity) < (call.answer?.step ?? 0);
+  return outcome.mayHaveResent && outcome.calls.slice(outcome.calls.indexOf(call) + 1).some(failedFirst);
 }
 
 function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {

@@ -56,13 +56,17 @@ export class Outcome {
     return /^(?:READONLY|ERR WAIT cannot)/.test(error) || transientRefusal.test(error);
   }
 
-  /** The command that ends the transaction to which `call` belongs, if it belongs to one. */
-  endOfTransaction(call: Call): Call | undefined {
+  isInTransaction(call: Call): boolean {
     const at = this.calls.indexOf(call);
     const isBoundary = ({ command, answer }: Call): boolean =>
       isEnd(command.name) || (command.name === 'MULTI' && serverErrorOf(answer?.reply) === undefined);
-    const isOpen = this.calls.slice(0, at + 1).findLast(isBoundary)?.command.name === 'MULTI';
-    return isOpen ? this.calls.slice(at).find(({ command }) => isEnd(command.name)) : undefined;
+    return this.calls.slice(0, at + 1).findLast(isBoundary)?.command.name === 'MULTI';
+  }
+
+  /** The command that ends the transaction to which `call` belongs, if it belongs to one that has ended. */
+  endOfTransaction(call: Call): Call | undefined {
+    const later = this.isInTransaction(call) ? this.calls.slice(this.calls.indexOf(call)) : [];
+    return later.find(({ command }) => isEnd(command.name));
   }
 
   /** Whether a failed `call` may have run, as far as its error says. That of a queued command says nothing without `EXEC`. */
