@@ -91,7 +91,9 @@ const holdsTraffic: Rule = (outcome) =>
   );
 
 /** What a former master or a replica refuses goes to the master, and so does what a new master cannot accept yet. */
-const hidesRefusals: Rule = ({ calls, facts }) => {
+const hidesRefusals: Rule = ({ scenario, calls, facts }) => {
+  // Such a stream cannot move, so it passes the errors on until it closes.
+  if (scenario.options.inFlight === 'close' && scenario.program.includes('TRACKING')) return undefined;
   for (const call of calls) {
     const { reply = null, lackedReplicas } = call.answer ?? {};
     for (const error of isList(reply) ? reply.map(serverErrorOf) : [serverErrorOf(reply)]) {

@@ -47,8 +47,8 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (!answer)
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
-  const firstAttempt =
-    errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call)) ? [unseen] : [];
+  const isRetried = errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call));
+  const firstAttempt = isRetried || outcome.hasComeBack(call) ? [unseen] : [];
   // ioredis gives queued commands the error of a refused ready check. The transaction has ended with its connection.
   const discarded = command.name === 'DISCARD' && outcome.facts.disturbedAt <= answer.step ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
@@ -56,14 +56,16 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   if (command.name === 'WATCH' && wasOvertaken(outcome, call)) return [seen, []];
+  if (outcome.mayHaveResent && isList(answer.reply) && answer.reply.some((one) => errorOf(one)))
+    return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }
 
-/** Whether a call was resent on request behind a later one that stayed in doubt. */
+/** Whether a call may have been resent on request after the first attempt of a later one, which then failed. */
 function wasOvertaken(outcome: Outcome, call: Call): boolean {
-  const failedFirst = (later: Call): boolean =>
-    outcome.isInDoubt(later) && (later.answer?.step ?? Infinity) < (call.answer?.step ?? 0);
-  return outcome.mayHaveResent && outcome.calls.slice(outcome.calls.indexOf(call) + 1).some(failedFirst);
+  const hasFailed = ({ sentAt, answer }: Call): boolean =>
+    errorOf(answer?.reply) !== undefined && (sentAt?.step ?? Infinity) < (call.answer?.step ?? 0);
+  return outcome.mayHaveResent && outcome.calls.slice(outcome.calls.indexOf(call) + 1).some(hasFailed);
 }
 
 function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {

@@ -17,9 +17,16 @@ export async function judge(outcome: Outcome, reference: Reference): Promise<Ver
     const verdict = rule(outcome);
     if (verdict) return verdict;
   }
-  // Plain node-redis, too, sends its queue right behind its handshake, so those commands then run in database 0.
-  if (outcome.scenario.client === 'node-redis' && outcome.facts.hasRefusedHandshake) return undefined;
-  return await compareWithReference(outcome, reference);
+  return hasLostState(outcome) ? undefined : await compareWithReference(outcome, reference);
+}
+
+/**
+ * After a lost connection, a library restores its own state, and loses a part if the server refuses that. The queued
+ * commands of node-redis then run in database 0, and ioredis does not subscribe again. The plain libraries do the same.
+ */
+function hasLostState({ scenario: { client }, facts }: Outcome): boolean {
+  if (client === 'node-redis') return facts.hasRefusedHandshake;
+  return client === 'ioredis' && facts.hasRefusedResubscribe;
 }
 
 /** Looks for one explanation of all replies, data and subscriptions. Without one, reports how the closest differs. */

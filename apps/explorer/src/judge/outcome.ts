@@ -50,6 +50,15 @@ export class Outcome {
     return tag === undefined ? 0 : this.ran.filter((one) => one === tag).length;
   }
 
+  /** Whether `call` got a promoted replica's reply, and its first attempt came back when that promotion was undone. */
+  hasComeBack(call: Call): boolean {
+    const { restoredEntries, losses } = this.facts;
+    if (restoredEntries.length === 0 || !losses.some((step) => step > (call.answer?.step ?? Infinity)))
+      return false;
+    const writes = [call, ...this.calls.filter((one) => this.endOfTransaction(one) === call)];
+    return writes.some(({ command }) => tagsIn(restoredEntries).includes(command.tag ?? ''));
+  }
+
   /** Whether `error` is a refusal for a reason that the reference server does not have. */
   isRefusal(error: string): boolean {
     if (error.startsWith('NOSCRIPT')) return this.facts.hasRefusedScript;

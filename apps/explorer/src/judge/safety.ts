@@ -32,7 +32,7 @@ const readsKeepTheirPlace: Rule = (outcome) => {
   const seesLater = ({ result }: Call, at: number): boolean => {
     const reply = result?.reply;
     if (!isList(reply)) return false;
-    return calls.slice(at + 1).some((later) => reply.includes(later.command.tag ?? ''));
+    return calls.slice(at + 1).some(({ command: { tag } }) => tag !== undefined && reply.includes(tag));
   };
   return blame(calls.find(seesLater), () => 'a read saw a later write');
 };

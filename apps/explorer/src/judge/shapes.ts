@@ -21,7 +21,9 @@ export class Shapes {
     this.#outcome = outcome;
     this.#uncertainTags = [...lost, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
-      outcome.calls.some((call) => call.command.tag === tag && outcome.isInDoubt(call)),
+      outcome.calls.some(
+        (call) => call.command.tag === tag && (outcome.isInDoubt(call) || outcome.hasComeBack(call)),
+      ),
     );
     const failedResends = outcome.calls.flatMap(({ command, result }) =>
       outcome.mayHaveResent && errorOf(result?.reply) ? (command.tag ?? []) : [],

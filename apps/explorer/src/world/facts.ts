@@ -36,6 +36,8 @@ export class Facts {
   hasRefusedScript = false;
   /** Whether a server has refused the `SELECT` in a library's handshake. */
   hasRefusedHandshake = false;
+  /** Whether a server has refused a subscription after a lost connection. */
+  hasRefusedResubscribe = false;
   /** For each tag, when and to which node it was first sent. */
   readonly firstDeliveries: Map<string, Delivery> = new Map();
   /** The tags that were sent to a master while traffic was held. */
@@ -55,5 +57,7 @@ export class Facts {
     this.hasFailedWait ||= name === 'WAIT' && /^(-|:0)/.test(text);
     this.hasRefusedScript ||= name === 'SCRIPT' && text.startsWith('-');
     this.hasRefusedHandshake ||= name === 'SELECT' && text.startsWith('-') && next?.[1] === 'SETINFO';
+    this.hasRefusedResubscribe ||=
+      /^P?SUBSCRIBE/.test(name ?? '') && refusal !== undefined && this.losses.length > 0;
   }
 }
