@@ -43,6 +43,20 @@ test.each<[string, (sentinel: FakeSentinel, preferred: FakeNode) => Redis]>([
   expect([...ports]).toEqual([preferred.port]);
 });
 
+test('clients of two deployments do not share a resolver if their addresses have getters', async () => {
+  await using one = await startFakeNode();
+  await using other = await startFakeNode();
+  await using ofOne = await startFakeSentinel({ master: one });
+  await using ofOther = await startFakeSentinel({ master: other });
+  const clients = [ofOne, ofOther].map(
+    (sentinel) =>
+      new Redis({ name: 'mymaster', sentinels: [sentinel], Connector: SentinelConnector as never }),
+  );
+  await Promise.all(clients.map((redis, at) => redis.set('client', at)));
+  for (const redis of clients) redis.disconnect();
+  expect([one.data.get('client'), other.data.get('client')]).toEqual(['0', '1']);
+});
+
 test('a client ends when no sentinel replies and `sentinelRetryStrategy` returns no delay', async () => {
   const sentinel = await startFakeSentinel();
   await sentinel[Symbol.asyncDispose]();

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { ResolverLease } from '@switchmaster/core/adapter';
 import { graceMs, type ResolverSource } from '../connector.ts';
 import { SharedCredentials } from '../credentials.ts';
-import { resolverOptions, type SentinelOptions } from '../sentinel-options.ts';
+import { resolverOptions, sentinelAddress, type SentinelOptions } from '../sentinel-options.ts';
 
 let sources: readonly (ResolverSource & { readonly options: SentinelOptions })[] = [];
 
@@ -35,7 +35,9 @@ export function sourceFor(all: SentinelOptions): ResolverSource {
 function resolverRelevant(
   all: SentinelOptions & { readonly familyFallback?: object | undefined },
 ): SentinelOptions {
-  const { sentinels, name, username, password, tls, enableTLSForSentinelMode } = all;
+  const { name, username, password, tls, enableTLSForSentinelMode } = all;
+  // A comparison would not see the getters of an address.
+  const sentinels = all.sentinels?.map(sentinelAddress);
   const { sentinelUsername, sentinelPassword, sentinelTLS, natMap, familyFallback } = all;
   const family = (Reflect.get({ ...familyFallback }, '_initialFamily') as number | undefined) ?? all.family;
   return {
