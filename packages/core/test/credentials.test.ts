@@ -77,9 +77,11 @@ describe('rotating credentials on real servers', () => {
     );
     // Concurrent connections share one call.
     expect([1, 2, 3]).toContain(onSentinels.queried);
-    expect(onNodes.queried).toBe(1);
+    // If a sentinel was slow to connect, the resolver has also monitored the replicas.
+    const forMonitors = onNodes.queried;
+    expect([1, 2, 3]).toContain(forMonitors);
     (await resolver.connect(within(20_000))).destroy();
-    expect(onNodes.queried).toBe(2);
+    expect(onNodes.queried).toBe(forMonitors + 1);
     const before = onSentinels.queried;
     await everywhere('sentinel', 'CLIENT', 'KILL', 'USER', 'watcher');
     await eventually(() => expect(onSentinels.queried).toBeGreaterThan(before));

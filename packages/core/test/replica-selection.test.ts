@@ -1,8 +1,19 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { supportsCoordinatedFailover as isValkey9 } from '@switchmaster/test-support/server-version';
-import { type Cluster, eventually, type FakeNode, startCluster, startFakeNode } from '@switchmaster/testing';
+import {
+  type Cluster,
+  eventually,
+  type FakeNode,
+  RedisClient,
+  type Reply,
+  startCluster,
+  startFakeNode,
+} from '@switchmaster/testing';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { NodeAddress } from '../src/index.ts';
 import {
   parseMasterView,
   parseReplicaView,
@@ -100,14 +111,27 @@ async function setUp(name: string, seed: number): Promise<void> {
   );
 }
 
+/** Returns the state in which the sentinel decides. One write keeps a busy sentinel from changing it in between. */
+async function failOver(name: string): Promise<{ master: Reply; replicas: Reply[]; isAccepted: boolean }> {
+  const { host, port } = cluster.sentinels[0] as NodeAddress;
+  const socket = connect({ host, port });
+  await once(socket, 'connect');
+  using client = new RedisClient(socket, { host, port, timeoutMs: 30_000 });
+  socket.cork();
+  const replies = Promise.all([
+    client.command('SENTINEL', 'MASTER', name),
+    client.command('SENTINEL', 'REPLICAS', name),
+    client.command('SENTINEL', 'FAILOVER', name).catch((error: Error) => {
+      if (!error.message.startsWith('NOGOODSLAVE')) throw error;
+    }),
+  ]);
+  socket.uncork();
+  const [master, replicas, accepted] = await replies;
+  return { master, replicas: replicas as Reply[], isAccepted: accepted === 'OK' };
+}
+
 /** The port of the replica that the sentinel selects. */
-async function failOver(name: string): Promise<string | undefined> {
-  try {
-    await sentinel('FAILOVER', name);
-  } catch (error) {
-    if ((error as Error).message.startsWith('NOGOODSLAVE')) return undefined;
-    throw error;
-  }
+async function selectedPort(name: string): Promise<string | undefined> {
   return await eventually(async () => {
     const promoted = (await queryReplicas(name)).find((row) => row.get('flags')?.includes('promoted'));
     if (!promoted) throw new Error(`${name}: no replica is selected yet`);
@@ -121,12 +145,14 @@ it('predicts the choice of a real sentinel in random states', async () => {
     seeds.map(async (seed) => {
       const name = `seed-${seed}`;
       await setUp(name, seed);
-      const master = parseMasterView(toRow(await sentinel('MASTER', name)));
-      const rows = await queryReplicas(name);
+      const state = await failOver(name);
+      const master = parseMasterView(toRow(state.master));
+      const rows = state.replicas.map(toRow);
       const replicas = rows.map((row) => ({ ...parseReplicaView(row), port: row.get('port') }));
       for (const replica of replicas) exclusions.add(replicaExclusion(replica, master));
       const predicted = selectReplica(replicas, master)?.port;
-      return { seed, master, replicas, predicted, selected: await failOver(name) };
+      const selected = state.isAccepted ? await selectedPort(name) : undefined;
+      return { seed, master, replicas, predicted, selected };
     }),
   );
   expect(results.filter(({ predicted, selected }) => predicted !== selected)).toEqual([]);
