@@ -121,8 +121,8 @@ async function failOver(name: string): Promise<{ master: Reply; replicas: Reply[
   const replies = Promise.all([
     client.command('SENTINEL', 'MASTER', name),
     client.command('SENTINEL', 'REPLICAS', name),
-    client.command('SENTINEL', 'FAILOVER', name).catch((error: Error) => {
-      if (!error.message.startsWith('NOGOODSLAVE')) throw error;
+    client.command('SENTINEL', 'FAILOVER', name).catch((error: unknown) => {
+      if (!String(error).includes('NOGOODSLAVE')) throw error;
     }),
   ]);
   socket.uncork();

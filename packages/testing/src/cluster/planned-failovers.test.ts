@@ -30,7 +30,7 @@ test('settled() does not abort a failover that has just begun', async () => {
   // Sentinel would not select a replica with such an old INFO reply if it polled every 100 ms.
   await eventually(async () => {
     const [replica] = toList(await cluster.sentinelCommand(0, 'SENTINEL', 'REPLICAS', cluster.name));
-    const fields = toList(replica).map(toText);
+    const fields = toList(replica ?? null).map(toText);
     expect(Number(fields[fields.indexOf('info-refresh') + 1])).toBeGreaterThan(400);
   });
   await cluster.failover();
