@@ -19,7 +19,11 @@ export class Shapes {
     const { scenario, facts, ran, lost } = outcome;
 
     this.#outcome = outcome;
-    this.#uncertainTags = [...lost, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
+    // The second run of an SADD changes nothing, so only its reply shows it.
+    const addedTwice = outcome.calls.flatMap(({ command, result }) =>
+      outcome.mayHaveResent && command.name === 'SADD' && result?.reply === 0 ? (command.tag ?? []) : [],
+    );
+    this.#uncertainTags = [...lost, ...addedTwice, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some(
         (call) => call.command.tag === tag && (outcome.isInDoubt(call) || outcome.hasComeBack(call)),
