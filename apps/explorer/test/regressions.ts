@@ -37,6 +37,7 @@ export const regressions: readonly Scenario[] = [
   // A write that came too late for the new master has still run on the old one.
   scenario('stream', 'RPUSH log #', 'undone', { warned: true }),
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1', 'undone', { order: 'replies first' }),
+  scenario('stream', 'WATCH log;MULTI,RPUSH log #,EXEC', 'undone', { warned: true }),
   // A resend that changes nothing does not advance the offset for WAIT.
   scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
   // The new user may not run SELECT.

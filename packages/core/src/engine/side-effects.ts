@@ -30,6 +30,11 @@ export function mayHaveWritten(exchange: Exchange): boolean {
   return exchange.sent.command.effect === 'write' && hasSideEffect(exchange);
 }
 
+/** Whether an earlier attempt has run on the former master, so that it takes effect if the promotion is undone. */
+export function repeatsLateWrite({ request }: Exchange): boolean {
+  return request.retry?.absentOn !== undefined;
+}
+
 /** Whether the reply tells the client that a write has succeeded. */
 export function acknowledgesWrite(exchange: Exchange): boolean {
   return exchange.reply !== undefined && errorOf(exchange) === undefined && mayHaveWritten(exchange);

@@ -7,7 +7,7 @@ import { calledScript, recordScript } from '../session/script-use.ts';
 import { nextSession } from '../session/session.ts';
 import { userOf } from '../session/settings.ts';
 import { queuedCommands } from '../session/transaction.ts';
-import { acknowledgesWrite, mayHaveWritten } from '../side-effects.ts';
+import { acknowledgesWrite, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
 import { isSafe, isSuspicious, willResend } from './checks.ts';
 
@@ -79,7 +79,7 @@ function mayDeliver(e: Engine, connection: Connection, { exchange, header, readA
   // Any message in passthrough mode may be the acknowledgement of a write.
   if (!exchange) return connection.reader.confirmed.mode !== 'passthrough' || isSafe(e, connection, readAt);
   if (header.type === 'error' && isRefused(e, connection, exchange, header.text)) return false;
-  if (!mayHaveWritten(exchange)) return true;
+  if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange)) return true;
   return isSafe(e, connection, readAt) && exchange.durable?.confirmation.status !== 'pending';
 }
 

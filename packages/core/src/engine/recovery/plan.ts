@@ -1,7 +1,13 @@
 import { isDemotion } from '../../commands/server-errors.ts';
 import type { History } from '../../topology/replication.ts';
 import { errorOf, type Exchange } from '../exchange.ts';
-import { acknowledgesWrite, hasSideEffect, isOpaque, mayHaveWritten } from '../side-effects.ts';
+import {
+  acknowledgesWrite,
+  hasSideEffect,
+  isOpaque,
+  mayHaveWritten,
+  repeatsLateWrite,
+} from '../side-effects.ts';
 
 /*
  * What happens to the commands that are in flight when their connection ends. First each gets an outcome, from what is
@@ -51,7 +57,10 @@ export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): 
   return exchanges.map((exchange, at): Outcome => {
     const { reply, sent } = exchange;
     if (evidence.isRefused(exchange)) return 'not-run';
-    if (!hasSideEffect(exchange)) return reply?.isComplete ? 'has-run' : 'not-run';
+    if (!hasSideEffect(exchange))
+      return reply?.isComplete && (!repeatsLateWrite(exchange) || evidence.isSafe(exchange))
+        ? 'has-run'
+        : 'not-run';
     if (sent.command.effect === 'write' && at > demoted) return 'not-run';
     if (sent.command.effect === 'write' && at >= firstLate) return 'too-late';
     if (!reply?.isComplete) return !reply && evidence.wasSilent ? 'not-run' : 'may-have-run';

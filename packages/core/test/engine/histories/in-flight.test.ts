@@ -107,7 +107,44 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: -IN_DOUBT`,
   ],
   [
-    'but a write outside a transaction is resent in spite of WATCH',
+    'the refusal of a late write does not reach the client if the promotion is undone first',
+    { database: 1 },
+    `
+    open A
+      to A: SELECT 1
+    A: +OK
+      connected
+    set isPromotionExpected
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    move A
+      dial
+      to A: INFO
+    A: info(100)|:1|info(130)|info(130)
+    set isPromotionExpected false
+    open B
+      to B: INFO
+    B: promoted(100)
+      close A
+      to B: SELECT 1
+    B: +OK
+      moved
+      to B: INCR a
+    move B
+      dial
+      to B: INFO
+    B: -OOM no|promoted(100)
+      close B
+    open A2
+      to A2: SELECT 1
+    A2: +OK
+      moved
+      to A2: PING
+    A2: +PONG
+      to client: -IN_DOUBT`,
+  ],
+  [
+    'a write outside a transaction is resent in spite of WATCH',
     { inFlight: 'resend', database: 1 },
     `
     open A
