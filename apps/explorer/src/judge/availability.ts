@@ -1,14 +1,10 @@
 // Nothing hangs, and nothing fails or closes without a reason.
 
 import { endsConnection } from '../programs/compile.ts';
-import { masterTimeoutMs } from '../programs/scenario.ts';
 import { errorOf, isList } from '../resp.ts';
 import type { Call, Moment } from '../transcript.ts';
 import { transientRefusal } from '../world/facts.ts';
 import { blame, ownErrorOf, serverErrorOf, type Outcome, type Rule } from './outcome.ts';
-
-/** How long node-redis' `quit()` waits for the end of a hold. */
-const quitTimeoutMs = 2000;
 
 const nothingIsThrown: Rule = ({ transcript: { complaints } }) => {
   const [detail] = complaints;
@@ -31,20 +27,11 @@ function mayClose(outcome: Outcome, closed: Moment): boolean {
   const { inFlight, reconnect } = scenario.options;
   if (endsConnection(scenario.program)) return true;
   const isDisturbed = facts.disturbedAt <= closed.step;
-  if (inFlight === 'close') return isDisturbed || hasTimedOut(outcome, closed);
+  if (inFlight === 'close') return isDisturbed || outcome.hasTimedOut(closed);
   // A server that refuses to restore the session ends it.
-  if (facts.refusals.size > 0 && (isDisturbed || hasTimedOut(outcome, closed))) return true;
+  if (facts.refusals.size > 0 && (isDisturbed || outcome.hasTimedOut(closed))) return true;
   // A demotion closes the connections that are blocked.
   return !reconnect && (facts.losses.length > 0 || world.nodes.some(({ state }) => state === 'demoted'));
-}
-
-/** Whether a command had waited for a documented timeout by then. */
-export function hasTimedOut({ scenario: { client, options }, calls }: Outcome, then: Moment): boolean {
-  const waitedFor = (timeoutMs: number, { sentAt, answer }: Call): boolean =>
-    sentAt !== undefined && Math.min(answer?.now ?? Infinity, then.now) - sentAt.now >= timeoutMs;
-  if (options.masterTimeout) return calls.some((call) => waitedFor(masterTimeoutMs, call));
-  const quit = client === 'node-redis' && calls.find(({ command }) => command.name === 'QUIT');
-  return Boolean(quit && waitedFor(quitTimeoutMs, quit));
 }
 
 const failsForAReason: Rule = (outcome) =>
@@ -58,7 +45,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   const { answer, command, isProbe } = call;
   if (!answer || mayBeUnconfirmed(outcome)) return true;
   if (isProbe) return false;
-  if (hasTimedOut(outcome, answer) || facts.losses.some((step) => step <= answer.step)) return true;
+  if (outcome.hasTimedOut(answer) || facts.losses.some((step) => step <= answer.step)) return true;
   const failsAsGroup = scenario.client === 'node-redis' && scenario.options.pipelines === true;
   if (failsAsGroup && transientRefusal.test(errorOf(answer.reply) ?? '')) return true;
   // ioredis closes a connection whose ready check is refused, and then rejects a queued EXEC.

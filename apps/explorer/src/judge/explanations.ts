@@ -1,7 +1,6 @@
 import { commandOf, type Command } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { hidden, type Call } from '../transcript.ts';
-import { hasTimedOut } from './availability.ts';
 import { ownErrorOf, serverErrorOf, type Outcome } from './outcome.ts';
 
 /** A command for the reference server. If there is a `call`, the two replies must be alike. */
@@ -112,6 +111,6 @@ function mayBeCancelled(outcome: Outcome, { command: { name }, sentAt, answer }:
   if (name !== 'EXEC') return false;
   // A server may have refused a queued command whose reply the application did not see.
   if (errorOf(answer.reply)) return facts.refusals.size > 0;
-  const hasReconnected = facts.disturbedAt <= answer.step || hasTimedOut(outcome, answer);
+  const hasReconnected = facts.disturbedAt <= answer.step || outcome.hasTimedOut(answer);
   return hasReconnected && calls.some(({ command }) => command.name === 'WATCH');
 }

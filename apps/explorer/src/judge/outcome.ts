@@ -1,6 +1,6 @@
-import type { Scenario } from '../programs/scenario.ts';
+import { masterTimeoutMs, type Scenario } from '../programs/scenario.ts';
 import { errorOf, type Value } from '../resp.ts';
-import type { Call, Transcript } from '../transcript.ts';
+import type { Call, Moment, Transcript } from '../transcript.ts';
 import { tagsIn, transientRefusal, type Facts } from '../world/facts.ts';
 import type { World } from '../world/world.ts';
 
@@ -11,6 +11,9 @@ export interface Verdict {
 }
 
 export type Rule = (outcome: Outcome) => Verdict | undefined;
+
+/** How long node-redis' `quit()` waits for the end of a hold. */
+const quitTimeoutMs = 2000;
 
 /** A finished schedule. */
 export class Outcome {
@@ -43,7 +46,20 @@ export class Outcome {
 
   /** Whether the client may have sent writes again on request. Each reply is then that of the last attempt. */
   get mayHaveResent(): boolean {
-    return this.scenario.options.inFlight === 'resend' && this.facts.disturbedAt < Infinity;
+    if (this.scenario.options.inFlight !== 'resend') return false;
+    return (
+      this.facts.disturbedAt < Infinity || this.calls.some(({ answer }) => answer && this.hasTimedOut(answer))
+    );
+  }
+
+  /** Whether a command had waited for a documented timeout by then, which ends the connection. */
+  hasTimedOut(then: Moment): boolean {
+    const { client, options } = this.scenario;
+    const waitedFor = (timeoutMs: number, { sentAt, answer }: Call): boolean =>
+      sentAt !== undefined && Math.min(answer?.now ?? Infinity, then.now) - sentAt.now >= timeoutMs;
+    if (options.masterTimeout) return this.calls.some((call) => waitedFor(masterTimeoutMs, call));
+    const quit = client === 'node-redis' && this.calls.find(({ command }) => command.name === 'QUIT');
+    return Boolean(quit && waitedFor(quitTimeoutMs, quit));
   }
 
   timesRun({ command: { tag } }: Call): number {
