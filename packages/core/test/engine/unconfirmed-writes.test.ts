@@ -69,3 +69,16 @@ test.each([
   writes.lost([{ ...request(line), retry }, wait]);
   expect(writes.sending(wait)).toBe(fails);
 });
+
+test.each([
+  ['SET a 1', false],
+  ['EXEC', true],
+])('%s, lost while its reply was queued, fails a later WAIT but no earlier one', (line, isInTransaction) => {
+  const retry = { attempts: 0, refusals: undefined, absentOn: undefined, reply: Buffer.from(resp('+OK')) };
+  const writes = new UnconfirmedWrites();
+  const [earlier, write] = [request('WAIT 1 0'), { ...request(line), retry }];
+  writes.lost([earlier, write]);
+  expect(writes.sending(earlier)).toBe(false);
+  writes.sending(write, isInTransaction);
+  expect(writes.sending(request('WAIT 1 0'))).toBe(true);
+});

@@ -60,7 +60,7 @@ function probe(draft: Draft, range: Offsets | undefined): Offsets {
 function addCommand(draft: Draft, request: Request): Exchange {
   const { engine, session } = draft;
   const { kind, name, isKnown } = request.command;
-  const coversLostWrite = !session.transaction && engine.unconfirmedWrites.sending(request);
+  const coversLostWrite = engine.unconfirmedWrites.sending(request, session.transaction !== undefined);
   if (request.retry?.reply) return addSubstitute(draft, request, request.retry.reply);
   if (kind === 'wait' && !session.transaction) return addClientWait(draft, request, coversLostWrite);
   if (engine.options.durable && kind !== 'invalid' && startsPassthrough(session, request))

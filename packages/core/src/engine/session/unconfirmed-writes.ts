@@ -10,6 +10,8 @@ export class UnconfirmedWrites {
   #exist = false;
   /** The commands that were pending when the writes before them were lost. */
   readonly #failedWaits = new WeakSet<Request>();
+  /** The writes that were lost while their replies waited behind a resent command. */
+  readonly #lostWrites = new WeakSet<Request>();
 
   /** Records that a write was acknowledged to the client. */
   acknowledged(): void {
@@ -30,13 +32,16 @@ export class UnconfirmedWrites {
     this.isLatestLost ||= isLost;
     for (const request of queued) {
       const { kind, effect } = request.command;
-      isLost ||= effect === 'write' && request.retry?.reply !== undefined;
+      if (effect === 'write' && request.retry?.reply) this.#lostWrites.add(request);
+      isLost ||= this.#lostWrites.has(request);
       if (kind === 'wait' && isLost) this.#failedWaits.add(request);
     }
   }
 
-  /** To be called for each request that is sent outside a transaction. Returns whether it is a `WAIT` that must fail. */
-  sending(request: Request): boolean {
+  /** To be called for each request that is sent. Returns whether it is a `WAIT` that must fail. */
+  sending(request: Request, isInTransaction: boolean = false): boolean {
+    if (request.retry) this.isLatestLost ||= this.#lostWrites.has(request);
+    if (isInTransaction) return false;
     const { kind, effect } = request.command;
     const mustFail = kind === 'wait' && (this.isLatestLost || this.#failedWaits.has(request));
     if (mustFail) this.#failedWaits.add(request);
