@@ -38,6 +38,8 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'RPUSH log #', 'undone', { warned: true }),
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1', 'undone', { order: 'replies first' }),
   scenario('stream', 'WATCH log;MULTI,RPUSH log #,EXEC', 'undone', { warned: true }),
+  // A transaction that came too late twice is still resent.
+  scenario('ioredis', 'MULTI,RPUSH log #,EXEC', 'hang planned', { order: 'replies first', warned: true }),
   // A resend that changes nothing does not advance the offset for WAIT.
   scenario('stream', 'SADD set #', 'killed', { inFlight: 'resend', durable: true }),
   // The new user may not run SELECT.

@@ -2,9 +2,9 @@ import { errorOf, type Exchange } from './exchange.ts';
 
 /** Whether the command has, or without a reply may have, an effect that must not be repeated. */
 export function hasSideEffect(exchange: Exchange): boolean {
-  const { sent, session, reply } = exchange;
+  const { sent, reply } = exchange;
   const { kind, effect, isBlocking } = sent.command;
-  if (session.transaction && kind !== 'exec') return false;
+  if (isQueued(exchange)) return false;
   if (kind === 'client' || (effect !== 'write' && effect !== 'other')) return false;
   const error = errorOf(exchange);
   // A script, a function or a module command may have written before it failed.
@@ -31,8 +31,12 @@ export function mayHaveWritten(exchange: Exchange): boolean {
 }
 
 /** Whether an earlier attempt has run on the former master, so that it takes effect if the promotion is undone. */
-export function repeatsLateWrite({ request }: Exchange): boolean {
-  return request.retry?.absentOn !== undefined;
+export function repeatsLateWrite(exchange: Exchange): boolean {
+  return exchange.request.retry?.absentOn !== undefined && !isQueued(exchange);
+}
+
+function isQueued({ sent, session }: Exchange): boolean {
+  return session.transaction !== undefined && sent.command.kind !== 'exec';
 }
 
 /** Whether the reply tells the client that a write has succeeded. */

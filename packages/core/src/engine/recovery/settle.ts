@@ -165,8 +165,11 @@ function apply(
 ): void {
   const requeued: Request[] = [];
   const lastWrite = lastKeptWrite(exchanges, actions);
+  // A late write shows that the next server descends from this one, so it also lacks what this one lacked.
+  const isSuccessor = outcomes.includes('too-late');
   for (const [at, exchange] of exchanges.entries()) {
     const { request, reply, batch } = exchange;
+    const isAbsent = outcomes[at] === 'too-late' || (isSuccessor && request.retry?.absentOn !== undefined);
     const delivered = actions[at] === 'deliver' ? reply : undefined;
     const rejection = actions[at] === 'reject' ? inDoubtReply(request, reason) : undefined;
     if (requeued.length === 0 && delivered) deliver(e, delivered);
@@ -176,7 +179,7 @@ function apply(
       next.timeoutFrom = request.timeoutFrom ?? batch.sentAt;
       next.retry = {
         attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
-        absentOn: outcomes[at] === 'too-late' ? nextServer : request.retry?.absentOn,
+        absentOn: isAbsent ? nextServer : request.retry?.absentOn,
         isOvertaken: at < lastWrite || request.retry?.isOvertaken,
         refusals: refusalsOf(exchange),
         reply:

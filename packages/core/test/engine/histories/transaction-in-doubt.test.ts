@@ -2,7 +2,56 @@ import { expect, test } from 'vitest';
 import { runHistory } from '../history.ts';
 import type { TestOptions } from '../support.ts';
 
+/** The transaction came too late for B, and is resent there. */
+const lateTransaction = `open A
+      connected
+    set isPromotionExpected
+    client: MULTI, INCR a, EXEC
+      to A: INFO, MULTI, INCR a, EXEC, INFO
+    move A down
+      dial
+      to A: INFO
+    A: info(100)
+    pass 200
+    open B
+      to B: INFO
+    B: promoted(100)
+      close A
+      moved
+      to B: INFO, MULTI, INCR a, EXEC, INFO
+    B: info(100)|+OK
+      to client: +OK`;
+
 test.each<[title: string, options: TestOptions, history: string]>([
+  [
+    'a transaction that comes too late for a second server is not in doubt',
+    {},
+    `
+    ${lateTransaction}
+    move B down
+      dial
+      to B: INFO
+    pass 200
+    open C
+      to C: INFO
+    C: promoted(100)
+      close B
+      to C: MULTI
+    C: +OK
+      moved
+      to C: INCR a, EXEC, INFO`,
+  ],
+  [
+    'and the replies to its queued commands need no reply check',
+    {},
+    `
+    ${lateTransaction}
+    move B
+      dial
+      to B: INFO
+    B: +QUEUED
+      to client: +QUEUED`,
+  ],
   [
     'a refusal by the next server does not hide that a transaction is in doubt',
     { reconnect: true },
