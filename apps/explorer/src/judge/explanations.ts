@@ -81,13 +81,14 @@ function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped
   return [...(outcome.isInDoubt(call) ? [unseen] : []), [...unseen, invalid], ...(isFollowed ? [] : [[]])];
 }
 
-/** The command ran after a failed `SELECT`, whose effect then ended with the connection. */
+/** A failed `SELECT` has applied only to the command, or only from the next connection on. */
 function withLostSelect({ calls }: Outcome, call: Call): Choice[] {
   const selects = calls.slice(0, calls.indexOf(call)).filter(({ command }) => command.name === 'SELECT');
-  if (!selects.some(({ answer }) => ownErrorOf(answer?.reply))) return [];
+  const failed = selects.findLast(({ answer }) => ownErrorOf(answer?.reply))?.command;
+  if (!failed) return [];
   const confirmed =
     selects.findLast(({ answer }) => answer?.reply === 'OK')?.command ?? commandOf('SELECT 0');
-  return [[{ command: call.command }, { command: confirmed }]];
+  return [confirmed, failed].map((next) => [{ command: call.command }, { command: next }]);
 }
 
 function hasEffect({ name, tag }: Command): boolean {

@@ -78,7 +78,7 @@ export class Outcome {
   /** Whether `error` is a refusal for a reason that the reference server does not have. */
   isRefusal(error: string): boolean {
     if (error.startsWith('NOSCRIPT')) return this.facts.hasRefusedScript;
-    return /^(?:READONLY|ERR WAIT cannot)/.test(error) || transientRefusal.test(error);
+    return /^(?:(?:EXECABORT .*: )?READONLY|ERR WAIT cannot)/.test(error) || transientRefusal.test(error);
   }
 
   isInTransaction(call: Call): boolean {
