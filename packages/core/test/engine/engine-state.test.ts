@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isHeld } from '../../src/engine/state.ts';
-import { Pipeline, TestDriver } from './support.ts';
+import { commandsIn, Pipeline, resp, TestDriver } from './support.ts';
 
 test('a stream is held in a hold, but not while replicas answer for a crashed master', () => {
   const pipeline = new Pipeline({ readReplicas: true });
@@ -27,4 +27,29 @@ test.each([
   [false, 'reset'],
 ])('with `shareCredentials: %s`, the login of a new connection is %s', (shareCredentials, login) => {
   expect(new TestDriver({ shareCredentials }).takeDial('master').dial.login).toBe(login);
+});
+
+test("with `failFast`, a stream's first attempt to connect does not wait for a master", () => {
+  expect(new TestDriver({ failFast: true }).takeDial('master').dial.failFast).toBe(true);
+});
+
+test.each([
+  ['SUBSCRIBE a', '*3|$9|subscribe|$1|a|:1', true],
+  ['GET a', '$-1', false],
+])("after %s, the next connection is scheduled as a subscriber's or not", (command, reply, isSubscriber) => {
+  const pipeline = new Pipeline();
+  pipeline.send([command]);
+  pipeline.receive(resp(reply));
+  pipeline.dispatch({ type: 'move', connection: pipeline.main });
+  expect(pipeline.takeDial('master').dial.isSubscriber).toBe(isSubscriber);
+});
+
+test('a stream that replaces another one keeps the name that a command has set', () => {
+  const first = new Pipeline();
+  first.send(['CLIENT SETNAME me']);
+  first.receive(resp('+OK'));
+  const second = new TestDriver({ previous: first.engine });
+  second.open('B');
+  const writes = second.take().flatMap((effect) => (effect.type === 'write' ? effect.chunks : []));
+  expect(commandsIn(writes)).toEqual(['CLIENT SETNAME me']);
 });
