@@ -68,7 +68,8 @@ describe('watch', () => {
   test('exits after --for', async () => {
     const { exitCode, stdout } = await cli(['watch', '--for', '2', ...flagsOf(cluster)]);
     expect(exitCode).toBe(0);
-    expect(stdout).toMatch(/^[-\d]+T[:.\d]+Z topology /);
+    // A sentinel's event about the previous test's restart can come first.
+    expect(stdout).toMatch(/^[-\d]+T[:.\d]+Z topology /m);
   });
 
   test('exits when stdout is closed, as with | head -1', async () => {
