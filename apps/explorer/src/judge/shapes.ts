@@ -29,9 +29,10 @@ export class Shapes {
         (call) => call.command.tag === tag && (outcome.isInDoubt(call) || outcome.hasComeBack(call)),
       ),
     );
-    const failedResends = outcome.calls.flatMap(({ command, result }) =>
-      outcome.mayHaveResent && errorOf(result?.reply) ? (command.tag ?? []) : [],
-    );
+    const failedResends = outcome.calls.flatMap((call) => {
+      const reply = call.result?.reply ?? outcome.endOfTransaction(call)?.answer?.reply;
+      return outcome.mayHaveResent && errorOf(reply) ? (call.command.tag ?? []) : [];
+    });
     this.#uncertainInReplies = [...this.#uncertainTags, ...restored, ...failedResends];
     this.#isExact = facts.lostEntries.length === 0 && restored.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
