@@ -153,3 +153,13 @@ test('a command that the server has described as a read needs no WAIT', () => {
   expect(pipeline.receive(resp(replies.join('|')))).toBe(resp(':1'));
   expect(pipeline.send(['TEST.GET a'])).toEqual(['TEST.GET a']);
 });
+
+test('a subscription to two channels is answered by its second confirmation', () => {
+  const pipeline = new Pipeline();
+  const { reader } = pipeline.main;
+  pipeline.send(['SUBSCRIBE a b']);
+  pipeline.receive(resp('*3|$9|subscribe|$1|a|:1'));
+  expect(reader.answered).toBe(0);
+  pipeline.receive(resp('*3|$9|subscribe|$1|b|:2'));
+  expect([reader.answered, reader.inFlightBytes]).toEqual([1, 0]);
+});

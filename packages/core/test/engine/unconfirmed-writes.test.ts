@@ -82,3 +82,24 @@ test.each([
   writes.sending(write, isInTransaction);
   expect(writes.sending(request('WAIT 1 0'))).toBe(true);
 });
+
+test.each<[commands: string, replies: string, sent: string]>([
+  ['SELECT 1, SET a 1', '+OK|+OK', 'PING'],
+  ['SELECT 1, SET a 1', '+OK|-OOM no', 'WAIT 1 0'],
+  ['SELECT 1, GET a', '+OK|$-1', 'WAIT 1 0'],
+  ['SELECT 1, SET a 1, DBSIZE', '+OK|+OK|:1', 'PING'],
+])(
+  'outside the short path, after %s with the replies %s and a loss, WAIT is sent as %s',
+  (commands, replies, sent) => {
+    const pipeline = new Pipeline();
+    pipeline.send(list(commands));
+    pipeline.receive(resp(replies));
+    expect(lose(pipeline, '', 'WAIT 1 0').at(-1)).toBe(sent);
+  },
+);
+
+test('a WAIT inside a transaction does not use up the report of a loss', () => {
+  const pipeline = new Pipeline();
+  lose(pipeline, 'SET a 1', '');
+  expect(pipeline.send(list('MULTI, WAIT 1 0, EXEC, WAIT 1 0')).at(-1)).toBe('PING');
+});
