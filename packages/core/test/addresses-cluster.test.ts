@@ -118,7 +118,7 @@ it('connects to the announced ports, even if the servers listen on others', asyn
     new Set(cluster.sentinels.map(({ port }) => port)),
   );
   const [replica] = await cluster.replicas();
-  expect(resolver.replicas().map(formatAddress)).toEqual([replica?.address]);
+  await eventually(() => expect(resolver.replicas().map(formatAddress)).toEqual([replica?.address]));
   const master = await followFailover(cluster, resolver);
   const socket = await resolver.connect(within(20_000));
   expect(socket.remotePort).toBe(master.port);
@@ -135,7 +135,7 @@ describe('host names, resolved and announced by the sentinels', () => {
     expect(await resolver.master(within(20_000))).toEqual(addressOnly(await cluster.master()));
     await allConnected(resolver);
     expect(resolver.topology.sentinels.map(({ host }) => host)).toEqual(Array(3).fill('localhost'));
-    expect(resolver.replicas().map(({ host }) => host)).toEqual(['localhost']);
+    await eventually(() => expect(resolver.replicas().map(({ host }) => host)).toEqual(['localhost']));
     const master = await followFailover(cluster, resolver);
     expect(master.host).toBe('localhost');
     const socket = await resolver.connect(within(20_000));

@@ -55,7 +55,7 @@ describe('mapAddress', () => {
     expect(await resolver.master(within(20_000))).toEqual(announced.master);
     expect(resolver.mapAddress(announced.master)).toEqual(addressOnly(toMaster));
     await eventually(() => expect(resolver.topology.sentinels).toMatchObject([a1, a2]));
-    expect(resolver.replicas()).toMatchObject([announced.replica]);
+    await eventually(() => expect(resolver.replicas()).toMatchObject([announced.replica]));
     await eventually(() => expect([toS1, toS2].map(({ connections }) => connections)).toEqual([1, 1]));
 
     const socket = await resolver.connect(within(20_000));
