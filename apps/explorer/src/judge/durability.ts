@@ -53,11 +53,17 @@ function isBeyondLimit(outcome: Outcome, write: Call, between: readonly Call[], 
   const endsCover = (call: Call, loss: number): boolean =>
     /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
     (call.answer?.step ?? 0) > loss &&
-    (isLater(call, loss) || isFromServer(call.answer?.reply));
+    (isLater(call, loss) || isFromServer(call.answer?.reply) || mayBeRefusedResend(outcome, call));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
     facts.losses.some((loss) => between.some((call) => followsLoss(call, loss) && endsCover(call, loss)))
   );
+}
+
+/** A library reports the refusal of its resend as `IN_DOUBT`. */
+function mayBeRefusedResend(outcome: Outcome, call: Call): boolean {
+  const { scenario, facts, mayHaveResent } = outcome;
+  return scenario.client !== 'stream' && mayHaveResent && facts.refusals.size > 0 && outcome.isInDoubt(call);
 }
 
 /** A pipeline of node-redis wraps a server's refusal in an error of its own. */
