@@ -47,7 +47,7 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
   const isRetried = errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call));
-  const firstAttempt = isRetried || outcome.hasComeBack(call) ? [unseen] : [];
+  const firstAttempt = isRetried || outcome.hasComeBack(call) || isInHandshake(outcome, call) ? [unseen] : [];
   // ioredis gives queued commands the error of a refused ready check. The transaction has ended with its connection.
   const discarded = command.name === 'DISCARD' && outcome.facts.disturbedAt <= answer.step ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
@@ -58,6 +58,13 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (outcome.mayHaveResent && isList(answer.reply) && answer.reply.some((one) => errorOf(one)))
     return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
+}
+
+/** ioredis applies an unanswered `SELECT` when it reconnects, whatever the reply to its resend is. */
+function isInHandshake({ scenario, facts }: Outcome, { command, answer }: Call): boolean {
+  return (
+    scenario.client === 'ioredis' && command.name === 'SELECT' && facts.disturbedAt <= (answer?.step ?? 0)
+  );
 }
 
 /** Whether a call may have been resent on request after the first attempt of a later one, which then failed. */
