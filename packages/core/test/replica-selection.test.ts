@@ -122,7 +122,7 @@ async function failOver(name: string): Promise<{ master: Reply; replicas: Reply[
     client.command('SENTINEL', 'MASTER', name),
     client.command('SENTINEL', 'REPLICAS', name),
     client.command('SENTINEL', 'FAILOVER', name).catch((error: unknown) => {
-      if (!String(error).includes('NOGOODSLAVE')) throw error;
+      if (!(error instanceof Error && error.message.startsWith('NOGOODSLAVE'))) throw error;
     }),
   ]);
   socket.uncork();

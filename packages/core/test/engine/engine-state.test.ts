@@ -36,13 +36,16 @@ test("with `failFast`, a stream's first attempt to connect does not wait for a m
 test.each([
   ['SUBSCRIBE a', '*3|$9|subscribe|$1|a|:1', true],
   ['GET a', '$-1', false],
-])("after %s, the next connection is scheduled as a subscriber's or not", (command, reply, isSubscriber) => {
-  const pipeline = new Pipeline();
-  pipeline.send([command]);
-  pipeline.receive(resp(reply));
-  pipeline.dispatch({ type: 'move', connection: pipeline.main });
-  expect(pipeline.takeDial('master').dial.isSubscriber).toBe(isSubscriber);
-});
+])(
+  'after %s with the reply %s, the next connection is for a subscriber: %s',
+  (command, reply, isSubscriber) => {
+    const pipeline = new Pipeline();
+    pipeline.send([command]);
+    pipeline.receive(resp(reply));
+    pipeline.dispatch({ type: 'move', connection: pipeline.main });
+    expect(pipeline.takeDial('master').dial.isSubscriber).toBe(isSubscriber);
+  },
+);
 
 test('a stream that replaces another one keeps the name that a command has set', () => {
   const first = new Pipeline();

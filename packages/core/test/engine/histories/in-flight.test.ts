@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { runHistory } from '../history.ts';
 import type { TestOptions } from '../support.ts';
 
-/** The old master has run INCR after the promotion of B, which is then undone before the client is ready there. */
-const undonePromotion = `open A
+/** The old master has run INCR after the promotion of B. */
+const lateWrite = `open A
       connected
     client: SELECT 1
       to A: SELECT 1
@@ -21,7 +21,10 @@ const undonePromotion = `open A
       to B: INFO
     B: promoted(100)
       close A
-      to B: SELECT 1
+      to B: SELECT 1`;
+
+/** That promotion is undone before the client is ready on B. */
+const undonePromotion = `${lateWrite}
     move B
       close B
       dial after 100 ms`;
@@ -108,25 +111,9 @@ test.each<[title: string, options: TestOptions, history: string]>([
   ],
   [
     'the refusal of a late write does not reach the client if the promotion is undone first',
-    { database: 1 },
+    {},
     `
-    open A
-      to A: SELECT 1
-    A: +OK
-      connected
-    set isPromotionExpected
-    client: INCR a
-      to A: INFO, INCR a, INFO
-    move A
-      dial
-      to A: INFO
-    A: info(100)|:1|info(130)|info(130)
-    set isPromotionExpected false
-    open B
-      to B: INFO
-    B: promoted(100)
-      close A
-      to B: SELECT 1
+    ${lateWrite}
     B: +OK
       moved
       to B: INCR a
