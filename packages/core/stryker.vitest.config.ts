@@ -8,7 +8,7 @@ export default defineConfig({
       'src/address.test.ts',
       'src/topology/*.test.ts',
       'src/connection/reply-gate.test.ts',
-      'src/resolver/poll-clock.test.ts',
+      'src/event-loop/poll-clock.test.ts',
       'src/resolver/followers.test.ts',
       'src/resolver/sharing-key.test.ts',
       'src/wire/backoff.test.ts',

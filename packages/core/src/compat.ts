@@ -14,9 +14,9 @@ import type {
 } from './options/client.ts';
 import type { NodeConnectionOptions } from './options/server.ts';
 import type { ConnectionTimeouts, NodesOrUrl, ResolverOptions, WithNodesOrUrl } from './options/types.ts';
-import { applyDueHolds } from './resolver/due-holds.ts';
-import { registerDeferredWriter } from './resolver/event-loop-lag.ts';
-import type { DeferredWriter } from './resolver/shared-lag.ts';
+import { applyDueHolds } from './event-loop/due-holds.ts';
+import { registerDeferredWriter } from './event-loop/event-loop-lag.ts';
+import type { DeferredWriter } from './event-loop/shared-lag.ts';
 import type { Resolver } from './resolver/types.ts';
 import type { HeldCommands } from './topology/follower.ts';
 import { MessageCounter as RespMessageCounter } from './wire/resp/message-counter.ts';

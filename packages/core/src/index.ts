@@ -38,7 +38,7 @@ export type {
   SentinelSetOptions,
   WithNodesOrUrl,
 } from './options/types.ts';
-export type { Credentials, CredentialsProvider } from './wire/credentials.ts';
+export type { Credentials, CredentialsProvider } from './auth/credentials.ts';
 
 export type { FailoverMessage } from './resolver/failover-trace.ts';
 export type {
@@ -63,7 +63,7 @@ export { ScanCursors } from './connection/scan-cursors.ts';
 export { createServers, type ServerConnection, type Servers } from './adapter/servers.ts';
 export { createClientFactory } from './factory/client-factory.ts';
 export type { CallFailure, ClientFactory, ClientFactoryOptions, RunOptions } from './factory/types.ts';
-export { applyDueHolds } from './resolver/due-holds.ts';
+export { applyDueHolds } from './event-loop/due-holds.ts';
 export type { Follower, HeldCommands, HoldReason, MoveReason, ReleaseReason } from './topology/follower.ts';
 export { ReplyError, type Reply } from './wire/resp/reply.ts';
 export { addressOf } from './wire/socket-address.ts';

@@ -10,7 +10,7 @@ import {
   type Resolver,
   type RunOptions,
 } from '../src/index.ts';
-import { isPromotionExpected } from '../src/resolver/event-loop-lag.ts';
+import { isPromotionExpected } from '../src/event-loop/event-loop-lag.ts';
 import { addressOnly, at, type Fakes, assertNoLeaks, fastResolver, startFakes } from './support.ts';
 
 assertNoLeaks();

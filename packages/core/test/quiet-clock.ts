@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isPromotionExpected } from '../src/resolver/event-loop-lag.ts';
-import { polledThrough, recentMs } from '../src/resolver/poll-clock.ts';
+import { isPromotionExpected } from '../src/event-loop/event-loop-lag.ts';
+import { polledThrough, recentMs } from '../src/event-loop/poll-clock.ts';
 
 /** Waits until nothing that an earlier test has started advances the poll clock any more. */
 export async function untilClockIsQuiet(): Promise<void> {

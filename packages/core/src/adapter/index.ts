@@ -17,7 +17,7 @@ export {
   providerCredentials,
   type ClientCredentialsInput,
   type CredentialOptionNames,
-} from '../wire/client-credentials.ts';
+} from '../auth/client-credentials.ts';
 export { pushChunk } from '../wire/push-chunk.ts';
 export {
   FollowingConnection,

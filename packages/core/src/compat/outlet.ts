@@ -1,9 +1,9 @@
 /* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { deadline, now } from '../clock.ts';
-import { isLagging, isPromotionExpected, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
+import { isLagging, isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { LatencyTracker } from '../connection/latency-tracker.ts';
-import { StallGate } from '../connection/stall-gate.ts';
+import { StallGate } from '../event-loop/stall-gate.ts';
 import { waitsByIntent } from './commands.ts';
 import { InFlightWindow } from '../connection/in-flight-window.ts';
 

@@ -1,8 +1,8 @@
 /* oxlint-disable typescript/no-deprecated -- Implements a deprecated export. */
 import { Socket } from 'node:net';
 import type { HeldCommands } from '../topology/follower.ts';
-import { applyDueHolds } from '../resolver/due-holds.ts';
-import { afterNextPoll } from '../resolver/event-loop-lag.ts';
+import { applyDueHolds } from '../event-loop/due-holds.ts';
+import { afterNextPoll } from '../event-loop/event-loop-lag.ts';
 import { DirectWriter } from './direct-writer.ts';
 import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { WriteCoalescer } from './write-coalescer.ts';

@@ -78,7 +78,10 @@ export class InFlightWindow {
     if (!round.isBlocked) this.#adjustLimit(replies - round.replies, round.since, at, unreadMs);
   }
 
-  /** Lifts the limit until no command is in flight. For servers that have stopped replying, as after `CLIENT REPLY OFF`. */
+  /**
+   * Lifts the limit until no command is in flight. For servers that have stopped replying, as after `CLIENT REPLY OFF`. Only
+   * the deprecated API uses it.
+   */
   suspendLimit(): void {
     this.#isSuspended = true;
   }

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { now } from '../clock.ts';
 import { safeUntilBrand } from '../cross-copy.ts';
-import { scheduleHold } from '../resolver/due-holds.ts';
-import { expectPromotion } from '../resolver/event-loop-lag.ts';
-import { fullPoll, polledThrough } from '../resolver/poll-clock.ts';
+import { scheduleHold } from '../event-loop/due-holds.ts';
+import { expectPromotion } from '../event-loop/event-loop-lag.ts';
+import { fullPoll, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { confirmWrite, knownThrough, ReplyGate } from './reply-gate.ts';
 

@@ -1,9 +1,9 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { keepProcessAlive, now } from '../clock.ts';
 import { safeUntilOf } from '../cross-copy.ts';
-import { applyDueHolds } from '../resolver/due-holds.ts';
-import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
-import { advancePollClock, fullPoll, keepPollClockRecent, polledThrough } from '../resolver/poll-clock.ts';
+import { applyDueHolds } from '../event-loop/due-holds.ts';
+import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
+import { advancePollClock, fullPoll, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 
 /**

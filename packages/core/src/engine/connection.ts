@@ -2,7 +2,7 @@ import type { NodeAddress } from '../address.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
 import { Queue } from '../queue.ts';
 import type { History } from '../topology/replication.ts';
-import type { Credentials } from '../wire/credentials.ts';
+import type { Credentials } from '../auth/credentials.ts';
 import type { Batch, Exchange } from './exchange.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
 import { FlowControl } from './sending/flow-control.ts';

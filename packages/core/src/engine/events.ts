@@ -1,7 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
-import type { Credentials } from '../wire/credentials.ts';
+import type { Credentials } from '../auth/credentials.ts';
 import type { Connection, Peer } from './connection.ts';
 import type { Batch } from './exchange.ts';
 

@@ -1,4 +1,4 @@
-import type { PollMark } from '../resolver/poll-clock.ts';
+import type { PollMark } from '../event-loop/poll-clock.ts';
 import type { History } from '../topology/replication.ts';
 import { other, type Header } from './protocol/header.ts';
 import type { Request } from './protocol/request.ts';

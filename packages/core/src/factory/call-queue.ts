@@ -3,7 +3,7 @@ import { formatAddress } from '../address.ts';
 import { after, keepProcessAlive, now, sleep } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import { SwitchmasterError } from '../errors.ts';
-import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
+import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { createCloseController, linkSignals } from '../waiters.ts';
 import type { ClientHandle } from './client-handle.ts';

@@ -1,9 +1,9 @@
 import { maxTimeToPromotionMs } from '../connection/connection-follower.ts';
 import { LatencyTracker } from '../connection/latency-tracker.ts';
-import { StallGate } from '../connection/stall-gate.ts';
+import { StallGate } from '../event-loop/stall-gate.ts';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
-import { msSinceLastPoll } from '../resolver/event-loop-lag.ts';
+import { msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import type { ResultGate } from './result-gate.ts';
 
 export interface HandleOptions {

@@ -1,7 +1,7 @@
 import { nodeConnectionOptions } from '../connection/node-options.ts';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after, keepProcessAlive } from '../clock.ts';
-import { applyDueHolds } from '../resolver/due-holds.ts';
+import { applyDueHolds } from '../event-loop/due-holds.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import { ClientHandle } from './client-handle.ts';

@@ -2,7 +2,7 @@ import type { LookupFunction } from 'node:net';
 import { createSecureContext, type ConnectionOptions } from 'node:tls';
 import type { ServerKind } from '../address.ts';
 import { invalid, kindOf, knownKeys } from '../validate.ts';
-import { boundCredentials } from '../wire/client-credentials.ts';
+import { boundCredentials } from '../auth/client-credentials.ts';
 import {
   DynamicCredentials,
   isEmpty,
@@ -10,9 +10,9 @@ import {
   type CredentialsProvider,
   type CredentialsSource,
   type StaticCredentials,
-} from '../wire/credentials.ts';
+} from '../auth/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
-import { parseProviderResult, ProviderCredentials } from '../wire/provider-credentials.ts';
+import { parseProviderResult, ProviderCredentials } from '../auth/provider-credentials.ts';
 import type { DeploymentUrl } from './url.ts';
 
 /** Connection options for sentinels or for Redis nodes. */

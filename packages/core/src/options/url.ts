@@ -1,6 +1,6 @@
 import { defaultPorts, parseAddress, type NodeAddress, type ServerKind } from '../address.ts';
 import { invalid } from '../validate.ts';
-import { normalizeCredentials, type Credentials, type StaticCredentials } from '../wire/credentials.ts';
+import { normalizeCredentials, type Credentials, type StaticCredentials } from '../auth/credentials.ts';
 
 export interface DeploymentUrl {
   readonly kind: ServerKind;

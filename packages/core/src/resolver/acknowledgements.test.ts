@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { Acknowledgements } from './acknowledgements.ts';
-import { expectPromotion } from './event-loop-lag.ts';
+import { expectPromotion } from '../event-loop/event-loop-lag.ts';
 
 test('before a promotion, polls the master once after the replies of an event-loop iteration', async () => {
   const poll = vi.fn<() => void>();

@@ -1,5 +1,5 @@
 import { immediate } from '../clock.ts';
-import { isLagging, isPromotionExpected } from './event-loop-lag.ts';
+import { isLagging, isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 
 /**
  * Tracks until when this process has acknowledged writes. Only a replication offset that is queried after that, and before

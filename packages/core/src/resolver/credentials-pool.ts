@@ -1,13 +1,13 @@
-import { ClientCredentials, originOf } from '../wire/client-credentials.ts';
+import { ClientCredentials, originOf } from '../auth/client-credentials.ts';
 import {
   DynamicCredentials,
   sameCredentials,
   type Credentials,
   type CredentialsSource,
   type StaticCredentials,
-} from '../wire/credentials.ts';
+} from '../auth/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
-import { Identity } from '../wire/provider-credentials.ts';
+import { Identity } from '../auth/provider-credentials.ts';
 
 interface Member {
   readonly credentials: StaticCredentials | ClientCredentials;

@@ -23,7 +23,7 @@ import { emptyTopology, type Change, type Observation, type Topology } from '../
 import { NodeMonitors } from '../nodes/node-monitors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { Readers } from '../nodes/readers.ts';
-import { CommandFallbacks } from '../wire/permissions.ts';
+import { CommandFallbacks } from '../auth/permissions.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { FailoverTrace } from './failover-trace.ts';
@@ -32,7 +32,7 @@ import { TickTimer } from './tick-timer.ts';
 import { Subscribers, type Subscriber } from './subscribers.ts';
 import { monitorKey } from './sharing-key.ts';
 import type { TopologySource } from './topology-source.ts';
-import { expectPromotion, maxEventAgeMs, monitorEventLoop } from './event-loop-lag.ts';
+import { expectPromotion, maxEventAgeMs, monitorEventLoop } from '../event-loop/event-loop-lag.ts';
 
 /**
  * Monitors one master: passes each observation to `step()` and applies the resulting changes. Resolvers with equal

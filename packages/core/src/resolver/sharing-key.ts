@@ -3,9 +3,9 @@ import { addressKey } from '../address.ts';
 import type { ParsedResolverOptions } from '../options/deployment.ts';
 import type { ParsedSetOptions } from '../sentinels/types.ts';
 import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
-import { DynamicCredentials } from '../wire/credentials.ts';
+import { DynamicCredentials } from '../auth/credentials.ts';
 import type { ParsedServerOptions } from '../wire/dial.ts';
-import { Identity } from '../wire/provider-credentials.ts';
+import { Identity } from '../auth/provider-credentials.ts';
 
 // These keys contain credentials. Never print them.
 

@@ -5,7 +5,7 @@ import type { StaleSocketReason } from '../nodes/node-monitor.ts';
 import type { DiagnosticMessages, ResolverEvents, SwitchEvent } from '../topology/events.ts';
 import type { FollowerCall } from '../topology/follower.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
-import type { Restriction } from '../wire/permissions.ts';
+import type { Restriction } from '../auth/permissions.ts';
 
 /** A resolver's callbacks for its `MasterMonitor`. */
 export interface Subscriber {

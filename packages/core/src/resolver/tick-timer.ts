@@ -2,7 +2,7 @@ import { after, deadline } from '../clock.ts';
 import { nextDeadline } from '../topology/decisions.ts';
 import { nextHoldAt } from '../topology/holding.ts';
 import type { Topology } from '../topology/topology.ts';
-import { scheduleHold } from './due-holds.ts';
+import { scheduleHold } from '../event-loop/due-holds.ts';
 
 /** Calls `tick` when the rules have to run without an observation. */
 export class TickTimer {

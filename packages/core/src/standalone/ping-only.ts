@@ -1,7 +1,7 @@
 import { openNode } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
-import { CommandFallbacks } from '../wire/permissions.ts';
+import { CommandFallbacks } from '../auth/permissions.ts';
 
 /** Whether a server answers `PING`, but closes the connection at a command that it does not know, as twemproxy does. */
 export async function closesOnRole(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {

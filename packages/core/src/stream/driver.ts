@@ -1,14 +1,14 @@
 import type { Socket } from 'node:net';
 import { after, nextTick, now } from '../clock.ts';
-import { StallGate } from '../connection/stall-gate.ts';
+import { StallGate } from '../event-loop/stall-gate.ts';
 import type { Connection } from '../engine/connection.ts';
 import { createEngine, handle } from '../engine/engine.ts';
 import type { ClientEffect, Effect, Event, ServerEffect } from '../engine/events.ts';
 import { scriptsOf } from '../engine/session/scripts.ts';
 import { replicaConnection, type Engine, type EngineOptions } from '../engine/state.ts';
 import { Queue } from '../queue.ts';
-import { applyDueHolds } from '../resolver/due-holds.ts';
-import { advancePollClock } from '../resolver/poll-clock.ts';
+import { applyDueHolds } from '../event-loop/due-holds.ts';
+import { advancePollClock } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import { factsOf } from './facts.ts';

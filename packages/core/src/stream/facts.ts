@@ -3,8 +3,8 @@ import { knownThrough } from '../connection/reply-gate.ts';
 import { safeUntilOf } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
 import { diagnose } from '../resolver/diagnose.ts';
-import { isPromotionExpected, msSinceLastPoll } from '../resolver/event-loop-lag.ts';
-import { polledThrough } from '../resolver/poll-clock.ts';
+import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
+import { polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { keepsCheckedWrites } from '../topology/lossless.ts';
 

@@ -8,7 +8,7 @@ import type { Args, Request } from '../engine/protocol/request.ts';
 import { mayHaveRun } from '../engine/recovery/settle.ts';
 import { isHeld, mainConnection, replicaConnection } from '../engine/state.ts';
 import type { Resolver } from '../resolver/types.ts';
-import type { Credentials } from '../wire/credentials.ts';
+import type { Credentials } from '../auth/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';

@@ -14,7 +14,7 @@ import {
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import { duration, flag, invalid, kindOf, knownKeys, oneOf, show } from '../validate.ts';
-import type { Credentials } from '../wire/credentials.ts';
+import type { Credentials } from '../auth/credentials.ts';
 
 /** Returns the credentials that the client would use for a new connection. */
 export type CurrentCredentials = () => Credentials | undefined | Promise<Credentials | undefined>;

@@ -8,7 +8,7 @@ import type { Event } from '../engine/events.ts';
 import type { Batch } from '../engine/exchange.ts';
 import { receivesPushes } from '../engine/session/session.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import { keepPollClockRecent, markNow, notePollAfter } from '../resolver/poll-clock.ts';
+import { keepPollClockRecent, markNow, notePollAfter } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import { isAuthenticated } from '../wire/socket-address.ts';

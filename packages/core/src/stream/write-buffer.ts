@@ -1,6 +1,6 @@
 import { nextTick } from '../clock.ts';
 import { ByteRanges } from '../engine/byte-ranges.ts';
-import { isPromotionExpected } from '../resolver/event-loop-lag.ts';
+import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 
 /** The writes of one tick are flushed early at this size, so that the server works while the client still writes. */
 const flushLength = 16_384;

@@ -1,6 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import type { SwitchmasterError } from '../errors.ts';
-import type { Restriction } from '../wire/permissions.ts';
+import type { Restriction } from '../auth/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
 import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
 import { checkedWritesBrand, judgeMove } from './lossless.ts';

@@ -1,5 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
-import type { Restriction } from '../wire/permissions.ts';
+import type { Restriction } from '../auth/permissions.ts';
 import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
 import { beginOutage, endOutage } from './master-outage.ts';

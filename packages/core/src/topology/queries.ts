@@ -1,4 +1,4 @@
-import type { Query } from '../wire/permissions.ts';
+import type { Query } from '../auth/permissions.ts';
 
 /** The queries to a sentinel about one master. `parseReport()` turns their replies into a `Report`. */
 export function masterQueries(name: string): readonly Query[] {

@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import type { Restriction } from '../wire/permissions.ts';
+import type { Restriction } from '../auth/permissions.ts';
 import type { SentinelViews, SentinelView } from './consensus.ts';
 import type { Loss, Offsets, Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';

@@ -4,9 +4,9 @@ import { formatAddress, type NodeAddress, type ServerKind } from '../address.ts'
 import { deadline } from '../clock.ts';
 import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
-import { CommandFallbacks } from './permissions.ts';
+import { CommandFallbacks } from '../auth/permissions.ts';
 import { sharedReadBuffer } from './read-buffer.ts';
-import type { CredentialsSource } from './credentials.ts';
+import type { CredentialsSource } from '../auth/credentials.ts';
 
 /** The validated connection options for either the sentinels or the nodes. */
 export interface ParsedServerOptions {

@@ -1,4 +1,4 @@
-import type { Credentials } from './credentials.ts';
+import type { Credentials } from '../auth/credentials.ts';
 
 const maxLength = 200;
 

@@ -9,7 +9,7 @@ import {
   withSubscription,
 } from '../../src/engine/session/subscriptions.ts';
 import { sentCommands } from '../../src/engine/session/transaction.ts';
-import type { Credentials } from '../../src/wire/credentials.ts';
+import type { Credentials } from '../../src/auth/credentials.ts';
 import { Pipeline, request, resp, TestDriver } from './support.ts';
 
 function sessionAfter(lines: readonly string[], isStrict: boolean = false): Session {

@@ -9,7 +9,7 @@ import { RequestQueue } from '../../src/engine/sending/request-queue.ts';
 import { Scripts } from '../../src/engine/session/scripts.ts';
 import { createSession } from '../../src/engine/session/session.ts';
 import { mainConnection, type Engine, type EngineOptions } from '../../src/engine/state.ts';
-import type { Credentials } from '../../src/wire/credentials.ts';
+import type { Credentials } from '../../src/auth/credentials.ts';
 
 export const request = (line: string): Request => createRequest(line.split(' '));
 

@@ -3,8 +3,8 @@ import { Duplex } from 'node:stream';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { now } from '../../src/clock.ts';
 import { createFailoverStream, type Follower, type Resolver } from '../../src/index.ts';
-import { scheduleHold } from '../../src/resolver/due-holds.ts';
-import { fullPoll, polledThrough } from '../../src/resolver/poll-clock.ts';
+import { scheduleHold } from '../../src/event-loop/due-holds.ts';
+import { fullPoll, polledThrough } from '../../src/event-loop/poll-clock.ts';
 import { markAddress } from '../../src/wire/socket-address.ts';
 import { untilClockIsQuiet } from '../quiet-clock.ts';
 

@@ -1,6 +1,6 @@
 import { now } from '../clock.ts';
-import { commandName, isUnsupportedOrDenied, type Command } from './command.ts';
-import type { Reply, ReplyError } from './resp/reply.ts';
+import { commandName, isUnsupportedOrDenied, type Command } from '../wire/command.ts';
+import type { Reply, ReplyError } from '../wire/resp/reply.ts';
 
 /** A piece of information to get from a server, such as its role. */
 export interface Query {

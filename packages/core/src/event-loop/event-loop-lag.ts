@@ -147,13 +147,14 @@ export function afterNextPoll(run: () => void, retries: number = 1): void {
   });
 }
 
-/** Pauses `writer` after each event-loop stall, until the returned function is called. */
+/** Pauses `writer` after each event-loop stall, until the returned function is called. Only for the deprecated API. */
 export function registerDeferredWriter(writer: DeferredWriter): () => void {
   sharedLag.lateWriters.add(writer);
   resumeSampling();
   return () => void sharedLag.lateWriters.delete(writer);
 }
 
+/** Serves only the deprecated API and older copies of this package. */
 function checkDeferredWriters(): void {
   const paused =
     sharedLag.lateWriters.size > 0 && mustWait(sharedLag.late === 'excused')

@@ -2,7 +2,10 @@ import { performance } from 'node:perf_hooks';
 import { shared } from '../cross-copy.ts';
 import type { PollMark } from './poll-clock.ts';
 
-/** A client that writes at the end of an event-loop iteration, and so cannot check the lag itself. */
+/**
+ * A client that writes at the end of an event-loop iteration, and so cannot check the lag itself. Only the deprecated API and
+ * older copies of this package register one.
+ */
 export interface DeferredWriter {
   /** Write nothing until `resume()`: sentinel events may be unread. */
   pause(): void;

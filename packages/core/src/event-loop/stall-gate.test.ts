@@ -1,6 +1,6 @@
 import { eventually } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { isLagging, monitorEventLoop } from '../resolver/event-loop-lag.ts';
+import { isLagging, monitorEventLoop } from './event-loop-lag.ts';
 import { StallGate } from './stall-gate.ts';
 
 test('a client waits for sentinel events after every event-loop stall, not only after the first', async () => {

@@ -1,5 +1,5 @@
 import { now } from '../clock.ts';
-import { afterNextPoll, isLagging, mustWait } from '../resolver/event-loop-lag.ts';
+import { afterNextPoll, isLagging, mustWait } from './event-loop-lag.ts';
 
 /** If the event loop is still slow after a wait, the client may write for this long before it waits again. */
 const graceMs = 25;
