@@ -200,7 +200,8 @@ describe('a URL', () => {
   ])('%s sets the sentinel credentials and TLS', (url, credentials, tls) => {
     const shared = Object.keys(credentials).length > 0 ? { ...credentials, isShared: true } : {};
     expect(checkSet({ sentinels: url }).server).toEqual({ credentials: shared, tls });
-    expect(check({ sentinels: `${url}/mymaster` }).node).toEqual({ credentials: shared });
+    const { plainText: _, ...node } = check({ sentinels: `${url}/mymaster` }).node;
+    expect(node).toEqual({ credentials: shared, tls });
   });
 
   it.each([
@@ -238,11 +239,10 @@ describe('a URL', () => {
     });
   });
 
-  it('turns on TLS for sentinels but not for nodes', () => {
-    expect(check({ sentinels: 'rediss+sentinel://s1/mymaster' })).toMatchObject({
-      node: { tls: undefined },
-      source: { server: { tls: {} } },
-    });
+  it('gives nodes the TLS options of the sentinels, unless they have their own', () => {
+    const options = { url: 'rediss+sentinel://s1/mymaster', sentinel: { tls: { servername: 'redis' } } };
+    expect(check(options).node.tls).toEqual({ servername: 'redis' });
+    expect(check({ ...options, node: { tls: true } }).node).toEqual({ credentials: {}, tls: {} });
   });
 });
 

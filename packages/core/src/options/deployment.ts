@@ -65,7 +65,12 @@ export function parseResolverOptions(deployment: Deployment): ParsedResolverOpti
     guard: parseGuard(options.guard),
     prefer: parseReplicaSelector(options.prefer),
   };
-  if (location.kind === 'sentinel') return { ...parsed, source: set ?? own };
+  if (location.kind === 'sentinel') {
+    const isTlsImplied = location.url?.secure && !node.tls;
+    const plainText = { isExpected: options.node?.tls === false, usesTls: new Map<string, boolean>() };
+    const implied = { tls: own.server.tls, plainText };
+    return { ...parsed, node: isTlsImplied ? { ...node, ...implied } : node, source: set ?? own };
+  }
   const { settings } = parsed;
   return {
     ...parsed,

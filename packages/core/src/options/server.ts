@@ -47,7 +47,7 @@ export const serverOptionNames: readonly string[] = ['username', 'password', 'cr
 
 /**
  * Parses the option `sentinel` or `node`, with defaults from the URL. The URL's credentials apply to both. A `rediss`
- * scheme turns on TLS only for the kind of server that the URL lists.
+ * scheme requires TLS of the kind of server that the URL lists.
  */
 export function parseServerOptions(
   option: ServerKind,

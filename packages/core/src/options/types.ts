@@ -27,7 +27,7 @@ export interface SentinelSetOptions extends ConnectionTimeouts {
    * default port is 26379. One reachable sentinel is enough, because the others are discovered through it.
    *
    * A URL looks like `redis+sentinel://user:password@s1:26379,s2:26379/mymaster/2`, where 2 is the database. Its
-   * credentials are sent to both nodes and sentinels. `rediss+sentinel:` turns on TLS for the sentinels.
+   * credentials are sent to both nodes and sentinels. `rediss+sentinel:` turns on TLS for both.
    */
   readonly sentinels: readonly (SentinelAddress | string)[] | string;
   /** Credentials and TLS options for sentinels. Default: no authentication, plain TCP. */

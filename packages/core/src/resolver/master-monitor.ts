@@ -192,7 +192,8 @@ export class MasterMonitor {
     address: NodeAddress,
     { node }: Pick<ParsedResolverOptions, 'node'> = this.#options,
   ): NodeEndpoint {
-    const endpoint = endpointAt(address, 'node', node, this.#options, this.#fallbacks);
+    const { plainText } = this.#options.node;
+    const endpoint = endpointAt(address, 'node', { ...node, plainText }, this.#options, this.#fallbacks);
     if (this.#source.adaptEndpoint) return this.#source.adaptEndpoint(endpoint);
     return { ...endpoint, verify: (role) => this.#verify(endpoint, role) };
   }

@@ -21,6 +21,7 @@ import type { Deployment, ResolverOptions } from '../options/types.ts';
 import { parseResolverOptions, type ParsedResolverOptions } from '../options/deployment.ts';
 import type { NodeConnectionOptions } from '../options/server.ts';
 import { isSentinelSet } from '../sentinels/types.ts';
+import { hasFallenBack } from '../wire/plain-text-fallback.ts';
 import { acquireSource, type TopologySource, type SharedSource } from './topology-source.ts';
 import type { ConnectOptions, MasterOptions, Resolver } from './types.ts';
 import { joinPool } from './credentials-pool.ts';
@@ -160,7 +161,9 @@ class MasterResolver implements Resolver {
       credentialsTimeoutMs,
       this.#closing.signal,
     );
-    return { ...credentials, tls: node.tls };
+    const master = node.plainText && this.topology.master;
+    const isPlain = master && hasFallenBack(this.#monitor.endpoint(master));
+    return { ...credentials, tls: isPlain ? undefined : node.tls };
   }
 
   [safeUntilBrand](readAt: number = now()): number {

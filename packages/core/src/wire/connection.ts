@@ -5,6 +5,7 @@ import { SwitchmasterError, toSentence, type SwitchmasterErrorCode } from '../er
 import type { Query, Restriction } from '../auth/permissions.ts';
 import { currentCredentials, DynamicCredentials, type StaticCredentials } from '../auth/credentials.ts';
 import { dial, describeEndpoint, describeTlsError, type Endpoint } from './dial.ts';
+import { connectWithFallback } from './plain-text-fallback.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import { commandName, isAuthError, isUnsupportedOrDenied, isNoPasswordSet, type Command } from './command.ts';
 import { handshakeError, restriction, warnPasswordUnused } from '../auth/auth-errors.ts';
@@ -46,7 +47,9 @@ export class Connection {
   /** Gets the current credentials and connects, without authenticating. `signal` closes the connection at any time. */
   static async open(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
     const credentials = await currentCredentials(endpoint.credentials, endpoint.credentialsTimeoutMs, signal);
-    return new Connection(endpoint, credentials, await dial(endpoint, signal), signal);
+    const connect = async (target: Endpoint): Promise<Connection> =>
+      new Connection(target, credentials, await dial(target, signal), signal);
+    return await connectWithFallback(endpoint, connect);
   }
 
   private constructor(

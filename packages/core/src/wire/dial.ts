@@ -14,6 +14,16 @@ export interface ParsedServerOptions {
   readonly tls: ConnectionOptions | undefined;
   /** The user's DNS lookup function, which may throw. */
   readonly lookup: LookupFunction | undefined;
+  /** Set if `tls` is only implied by the URL, so that the server may turn out to have none. */
+  readonly plainText?: PlainTextFallback | undefined;
+}
+
+/** See `plain-text-fallback.ts`. */
+export interface PlainTextFallback {
+  /** Whether `node.tls` is `false`, which makes the warning unnecessary. */
+  readonly isExpected: boolean;
+  /** By address key, for the nodes that have replied. */
+  readonly usesTls: Map<string, boolean>;
 }
 
 /** The settings that all connections of a deployment share. */

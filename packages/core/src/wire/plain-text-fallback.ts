@@ -1,0 +1,71 @@
+import { addressKey } from '../address.ts';
+import { isSwitchmasterError, toSentence } from '../errors.ts';
+import type { Command } from './command.ts';
+import { describeEndpoint, type Endpoint } from './dial.ts';
+import { ReplyError, type Reply } from './resp/reply.ts';
+
+interface ProbedConnection {
+  requestAll(commands: readonly Command[]): Promise<Reply[]>;
+  rejectionError(reply: ReplyError, command: Command): Error;
+  destroy(): void;
+}
+
+/**
+ * Connects to a node whose TLS is only implied by a `rediss+sentinel:` URL. It gets TLS, unless it answers a `PING` in
+ * plain text on the connection that will carry the password. A node that has used TLS is not probed again.
+ *
+ * TLS is tried second because Redis does not reply to a handshake on a plain port, which would cost a timeout.
+ */
+export async function connectWithFallback<Connection extends ProbedConnection>(
+  endpoint: Endpoint,
+  connect: (endpoint: Endpoint) => Promise<Connection>,
+): Promise<Connection> {
+  if (!endpoint.plainText) return await connect(endpoint);
+  const { usesTls, isExpected } = endpoint.plainText;
+  const key = addressKey(endpoint.address);
+  if (!usesTls.get(key)) {
+    const plain = await connect({ ...endpoint, tls: undefined });
+    if ((await answersPing(plain, endpoint)) && !usesTls.get(key)) {
+      usesTls.set(key, false);
+      if (!isExpected) warnOnce(endpoint);
+      return plain;
+    }
+    plain.destroy();
+  }
+  const secure = await connect(endpoint);
+  usesTls.set(key, true);
+  return secure;
+}
+
+/** Whether the last connection to this node fell back to plain text. */
+export function hasFallenBack({ plainText, address }: Endpoint): boolean {
+  return plainText?.usesTls.get(addressKey(address)) === false;
+}
+
+async function answersPing(connection: ProbedConnection, endpoint: Endpoint): Promise<boolean> {
+  const [reply] = await connection.requestAll([['PING']]).catch((error: unknown) => {
+    // For a node without TLS that hangs, a handshake would only cost a second timeout.
+    if (hasFallenBack(endpoint) && isSwitchmasterError(error) && error.code === 'TIMED_OUT') throw error;
+    return [];
+  });
+  if (!(reply instanceof ReplyError)) return reply !== undefined;
+  // Some servers report in plain text that the port requires TLS.
+  if (/\b(TLS|SSL)\b/i.test(reply.message)) return false;
+  // The server closes the connection after these replies, so a later command would not show the reason.
+  if (!/^(DENIED|ERR max number of clients)/.test(reply.message)) return true;
+  connection.destroy();
+  throw connection.rejectionError(reply, ['PING']);
+}
+
+let hasWarned = false;
+
+function warnOnce(endpoint: Endpoint): void {
+  if (hasWarned) return;
+  hasWarned = true;
+  const problem = `${describeEndpoint(endpoint)} does not use TLS, although the URL's scheme asks for it, so its password and data are not encrypted`;
+  const fix = 'To require TLS, set `node.tls`. To accept this, set it to false.';
+  process.emitWarning(`${toSentence(problem)} ${fix}`, {
+    type: 'SwitchmasterWarning',
+    code: 'SWITCHMASTER_NODE_WITHOUT_TLS',
+  });
+}

@@ -1,0 +1,116 @@
+import { connect, type Socket } from 'node:net';
+import { TLSSocket } from 'node:tls';
+import { eventually, selfSignedCertificate, type Address } from '@switchmaster/testing';
+import { afterEach, expect, it, vi } from 'vitest';
+import { nodeConnectionOptions } from '../src/adapter/index.ts';
+import { formatAddress, type Resolver, type ServerOptions } from '../src/index.ts';
+import {
+  assertNoLeaks,
+  at,
+  expiredSignal,
+  fastResolver,
+  startFakes,
+  startServer,
+  within,
+} from './support.ts';
+
+assertNoLeaks();
+afterEach(() => void vi.restoreAllMocks());
+
+const certificate = selfSignedCertificate();
+const password = 'password-of-the-url';
+
+function relay(from: Socket, { host, port }: Address): void {
+  const to = connect(port, host).on('error', () => {});
+  from.on('close', () => to.destroy());
+  from.pipe(to.on('close', () => from.destroy())).pipe(from);
+}
+
+interface Setup extends AsyncDisposable {
+  readonly resolver: Resolver;
+  /** What the node's port does with a new connection. */
+  mode: 'tls' | 'plain' | ((socket: Socket) => void);
+  /** All bytes that the node's port has received. */
+  wire: string;
+}
+
+/** A sentinel with TLS, and a node behind a port that records its input. */
+async function start(mode: Setup['mode'], node?: ServerOptions): Promise<Setup> {
+  const fakes = await startFakes({ sentinels: 1, replicas: 0, node: { password } });
+  const withTls = { host: '127.0.0.1', tls: certificate };
+  const sentinel = await startServer((socket) => relay(socket, at(fakes.addresses, 0)), withTls);
+  const secure = await startServer((socket) => relay(socket, fakes.master), withTls);
+  const port = await startServer(
+    (socket) => {
+      socket.on('data', (bytes) => (setup.wire += bytes.toString('latin1')));
+      if (typeof setup.mode === 'function') setup.mode(socket);
+      else relay(socket, setup.mode === 'tls' ? secure : fakes.master);
+    },
+    { host: '127.0.0.1' },
+  );
+  const resolver = fastResolver({
+    sentinels: `rediss+sentinel://:${password}@${formatAddress(sentinel)}/mymaster`,
+    sentinel: { tls: { ca: certificate.ca } },
+    node,
+    mapAddress: (address) => (address.port === fakes.master.port ? port : address),
+  });
+  const setup: Setup = {
+    ...{ resolver, mode, wire: '' },
+    async [Symbol.asyncDispose]() {
+      await resolver.close();
+      for (const one of [port, secure, sentinel, fakes]) await one[Symbol.asyncDispose]();
+    },
+  };
+  return setup;
+}
+
+async function usesTls({ resolver }: Setup): Promise<boolean> {
+  return (await resolver.connect(within(20_000))).destroy() instanceof TLSSocket;
+}
+
+const failure = ({ resolver }: Setup, message: string): Promise<unknown> =>
+  eventually(() => expect(resolver.master(expiredSignal())).rejects.toThrow(message));
+
+it('a rediss+sentinel URL uses TLS for the nodes, with the CA of the sentinels', async () => {
+  await using setup = await start('tls');
+  expect(await usesTls(setup)).toBe(true);
+  expect((await nodeConnectionOptions(setup.resolver)).tls).toEqual({ ca: certificate.ca });
+  expect(setup.wire).not.toContain(password);
+});
+
+it('a node without TLS works, with one warning unless `node.tls` is false', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  await using expected = await start('plain', { tls: false });
+  expect(await usesTls(expected)).toBe(false);
+  expect(warn).not.toHaveBeenCalled();
+  await using setup = await start('plain');
+  expect([await usesTls(setup), await usesTls(setup)]).toEqual([false, false]);
+  expect((await nodeConnectionOptions(setup.resolver)).tls).toBeUndefined();
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('does not use TLS'), expect.anything()]]);
+});
+
+it('a port that changes to TLS gets no password in plain text', async () => {
+  await using setup = await start('plain', { tls: false });
+  expect(await usesTls(setup)).toBe(false);
+  Object.assign(setup, { mode: 'tls', wire: '' });
+  expect(await usesTls(setup)).toBe(true);
+  expect(setup.wire).not.toContain(password);
+});
+
+it('a node that has used TLS is not used without it', async () => {
+  await using setup = await start('tls');
+  expect(await usesTls(setup)).toBe(true);
+  setup.mode = (socket) => socket.once('data', () => socket.end('+PONG\r\n'));
+  await expect(setup.resolver.connect({ attempt: {} })).rejects.toThrow('does not use TLS on this port');
+  expect(setup.wire).not.toContain(password);
+});
+
+it.each<[string, string, ServerOptions?]>([
+  ['-ERR Bad TLS header', 'does not use TLS on this port'],
+  ['-ERR max number of clients reached', 'max number of clients'],
+  ['+PONG', 'does not use TLS on this port', { tls: true }],
+])('a port that replies %s gets no password (%s, %o)', async (reply, message, node) => {
+  await using setup = await start((socket) => socket.on('data', () => socket.write(`${reply}\r\n`)), node);
+  await failure(setup, message);
+  expect(setup.wire).not.toContain(password);
+});
