@@ -5,6 +5,7 @@ import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { isPromotionExpected } from '../event-loop/event-loop-lag.ts';
 import { advancePollClock, fullPoll, keepPollClockRecent, polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
+import { ReplyCheck, type ReplyCheckFacts } from './reply-check.ts';
 
 /**
  * For this long after the sockets were last polled, a promotion cannot have happened without the resolver knowing. The
@@ -18,35 +19,35 @@ export function knownThrough(): number {
   return polledThrough() + (isPromotionExpected() ? noticeMs.duringFailover : noticeMs.usual);
 }
 
+export function replyCheckFacts(resolver: Resolver): ReplyCheckFacts {
+  return { knownThrough, checkReply: (readAt) => safeUntilOf(resolver, readAt) };
+}
+
 /**
  * Decides whether the reply to a write is safe to deliver, which means that the master ran the write before any replica
  * was promoted.
  */
 export class ReplyGate {
-  readonly #resolver: Resolver;
+  readonly #facts: ReplyCheckFacts;
   readonly #onProgress: () => void;
-  #safeThrough = -Infinity;
+  readonly #check = new ReplyCheck();
   #isClosed = false;
 
   /** `onProgress` is called when {@link passes} should be called again for a reply for which it returned `false`. */
   constructor(resolver: Resolver, onProgress: () => void) {
-    this.#resolver = resolver;
+    this.#facts = replyCheckFacts(resolver);
     this.#onProgress = onProgress;
   }
 
   /** Whether a reply that was read at `readAt` was sent before any promotion. */
   passes(readAt: number): boolean {
-    if (readAt <= this.#safeThrough) return true;
+    if (this.#check.hasPassed(readAt)) return true;
     if (this.#isClosed) return false;
     applyDueHolds();
-    const knownAt = knownThrough();
-    this.#safeThrough = Math.max(
-      this.#safeThrough,
-      Math.min(readAt, knownAt, safeUntilOf(this.#resolver, readAt)),
-    );
-    if (readAt > knownAt) advancePollClock(this.#onProgress);
+    const verdict = this.#check.run(readAt, this.#facts);
+    if (verdict === 'needs-poll') advancePollClock(this.#onProgress);
     else keepPollClockRecent(readAt);
-    return readAt <= this.#safeThrough;
+    return verdict === 'safe';
   }
 
   /** Call this when the master has been replaced. {@link passes} then returns `false` for all later replies. */

@@ -1,4 +1,5 @@
 import type { NodeAddress } from '../address.ts';
+import { ReplyCheck } from '../connection/reply-check.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
 import { Queue } from '../queue.ts';
 import type { History } from '../topology/replication.ts';
@@ -51,6 +52,8 @@ export interface Connection {
   status: 'dialing' | 'aborting' | 'failed' | 'aborted' | 'open' | 'half-closed' | 'ended' | 'lost';
   /** What the resolver has said last. `moved` is final: the connection stays open only for its last replies. */
   traffic: 'flowing' | 'held' | 'moved';
+  /** Whether the server has refused a command that must be resent on another connection. */
+  isAbandoned: boolean;
   /** Why the dial failed, or why the connection was lost. */
   error: Error | undefined;
   peer: Peer | undefined;
@@ -59,8 +62,7 @@ export interface Connection {
   /** What is in flight on the short path. While there is any, the reader has nothing. */
   readonly plain: Queue<PlainBatch>;
   readonly flow: FlowControl;
-  /** Replies that were read by this time were sent before any promotion. */
-  safeThrough: number;
+  readonly replyCheck: ReplyCheck;
   lastReadAt: number;
   /** Like `lastReadAt`, but messages do not count while a command is blocked, because they can arrive indefinitely. */
   progressAt: number;
@@ -82,8 +84,7 @@ export type Note =
   | 'has written'
   | 'wait covers earlier writes'
   | 'requires auth'
-  | 'lacked replicas'
-  | 'abandoned';
+  | 'lacked replicas';
 
 const blank = createSession({ sharesCredentials: true, isStrict: false });
 
@@ -92,13 +93,14 @@ export function createConnection(dial: Dial): Connection {
     dial,
     status: 'dialing',
     traffic: 'flowing',
+    isAbandoned: false,
     error: undefined,
     peer: undefined,
     credentials: undefined,
     reader: new ReplyReader(blank),
     plain: new Queue(),
     flow: new FlowControl(),
-    safeThrough: -Infinity,
+    replyCheck: new ReplyCheck(),
     lastReadAt: -Infinity,
     progressAt: -Infinity,
     finalOffset: undefined,

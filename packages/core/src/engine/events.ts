@@ -1,4 +1,5 @@
 import type { NodeAddress } from '../address.ts';
+import type { ReplyCheckFacts } from '../connection/reply-check.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import type { Credentials } from '../auth/credentials.ts';
@@ -83,13 +84,11 @@ export interface Moves {
 }
 
 /** What an engine can look up about the deployment and the event loop. */
-export interface Facts {
+export interface Facts extends ReplyCheckFacts {
   /** Everything that had arrived on any socket by this time has been read. */
   polledThrough(): number;
-  /** Until this time, no promotion can have happened without the resolver knowing. */
-  knownThrough(): number;
-  /** The earliest time of the promotion for which traffic is held, or `Infinity`. `readAt` is the reply to be checked. */
-  safeUntil(readAt: number): number;
+  /** Whether traffic is held for a promotion. */
+  awaitsPromotion(): boolean;
   isPromotionExpected(): boolean;
   readonly msSinceLastPoll: () => number;
   /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */

@@ -2,7 +2,7 @@ import { MessageCounter } from '../wire/resp/message-counter.ts';
 import { isDrained, type Connection, type PlainBatch } from './connection.ts';
 import { createExchange, type Exchange } from './exchange.ts';
 import { parseRequest, type Request } from './protocol/request.ts';
-import { isSafe } from './receiving/checks.ts';
+import { checkReply } from './receiving/check-reply.ts';
 import { receivesPushes } from './session/session.ts';
 import type { Engine } from './state.ts';
 
@@ -48,7 +48,7 @@ export function receivePlain(e: Engine, connection: Connection, bytes: Buffer): 
   const first = plain.peek();
   const replies = first ? countReplies(bytes) : 0;
   if (!first || replies === 0 || replies > e.sent - e.answered) return false;
-  if ((first.hasWrite || plain.length > 1) && !isSafe(e, connection, e.now)) return false;
+  if ((first.hasWrite || plain.length > 1) && !checkReply(e, connection, e.now)) return false;
   for (let left = replies, next = plain.peek(); next && left > 0; next = plain.peek()) {
     const answered = Math.min(left, next.commands - next.answered);
     left -= answered;

@@ -1,5 +1,5 @@
 import { now } from '../clock.ts';
-import { knownThrough } from '../connection/reply-gate.ts';
+import { replyCheckFacts } from '../connection/reply-gate.ts';
 import { safeUntilOf } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
 import { diagnose } from '../resolver/diagnose.ts';
@@ -32,11 +32,11 @@ function createFacts(resolver: Resolver): ResolverFacts {
     movedAt = event.phases.movedAt ?? -Infinity;
   });
   return {
+    ...replyCheckFacts(resolver),
     polledThrough,
-    knownThrough,
     isPromotionExpected,
     msSinceLastPoll,
-    safeUntil: (readAt) => safeUntilOf(resolver, readAt),
+    awaitsPromotion: () => safeUntilOf(resolver, -Infinity) !== Infinity,
     moves: () => moves,
     isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,
     topology: () => resolver.topology,

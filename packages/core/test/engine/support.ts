@@ -170,7 +170,8 @@ export class TestDriver {
     return {
       polledThrough,
       knownThrough: () => polledThrough() + 50,
-      safeUntil: () => this.safeUntil,
+      checkReply: () => this.safeUntil,
+      awaitsPromotion: () => this.safeUntil !== Infinity,
       isPromotionExpected: () => this.isPromotionExpected,
       msSinceLastPoll: () => this.now - polledThrough(),
       mayWrite: () => !this.isCongested,

@@ -1,4 +1,3 @@
-import { classifyServerError } from '../../commands/server-errors.ts';
 import type { Connection } from '../connection.ts';
 import { appliedRequest, errorOf, type Exchange, type Reply } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
@@ -9,7 +8,8 @@ import { userOf } from '../session/settings.ts';
 import { queuedCommands } from '../session/transaction.ts';
 import { acknowledgesWrite, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
-import { isSafe, isSuspicious, willResend } from './checks.ts';
+import { checkReply } from './check-reply.ts';
+import { handleRefusal } from './refusals.ts';
 
 /**
  * A larger reply is passed on before it is complete, and its command can then no longer be resent. A strict stream
@@ -25,11 +25,14 @@ export function deliverReplies(e: Engine): void {
   for (let connection = nextSource(e); connection; connection = nextSource(e)) {
     const { messages } = connection.reader;
     const reply = messages.peek();
-    if (!reply || !mayDeliver(e, connection, reply)) return;
+    if (!reply) return;
+    const { exchange, header } = reply;
+    if (exchange && header.type === 'error' && handleRefusal(e, connection, exchange, header.text)) return;
+    if (!checkWrite(e, connection, reply)) return;
     if (!reply.isComplete) return forwardPartial(e, reply);
     messages.shift();
     deliver(e, reply);
-    if (reply.exchange) e.answered++;
+    if (exchange) e.answered++;
   }
 }
 
@@ -74,26 +77,13 @@ function nextSource(e: Engine): Connection | undefined {
   return fromReplica?.exchange?.sequence === e.answered ? replica : undefined;
 }
 
-/** The reply to a write is held back while a failover could lose the write. */
-function mayDeliver(e: Engine, connection: Connection, { exchange, header, readAt }: Reply): boolean {
+/** Returns `false` if the reply must be held back, because a failover could lose its write. */
+function checkWrite(e: Engine, connection: Connection, { exchange, readAt }: Reply): boolean {
   // Any message in passthrough mode may be the acknowledgement of a write.
-  if (!exchange) return connection.reader.confirmed.mode !== 'passthrough' || isSafe(e, connection, readAt);
-  if (header.type === 'error' && isRefused(e, connection, exchange, header.text)) return false;
+  if (!exchange)
+    return connection.reader.confirmed.mode !== 'passthrough' || checkReply(e, connection, readAt);
   if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange)) return true;
-  return isSafe(e, connection, readAt) && exchange.durable?.confirmation.status !== 'pending';
-}
-
-function isRefused(e: Engine, connection: Connection, exchange: Exchange, error: string): boolean {
-  const isNew = !connection.notes.has('abandoned') && connection.lastSuspicion !== exchange;
-  if (isNew && isSuspicious(connection, error)) {
-    connection.lastSuspicion = exchange;
-    e.effects.push({ type: 'suspect', connection, error: new Error(error) });
-    // The resolver may learn only from this error that the master lacks replicas.
-    if (classifyServerError(error) === 'no-replicas') return true;
-  }
-  if (!willResend(e, connection, exchange)) return false;
-  connection.notes.add('abandoned');
-  return true;
+  return checkReply(e, connection, readAt) && exchange.durable?.confirmation.status !== 'pending';
 }
 
 function forwardPartial(e: Engine, reply: Reply): void {

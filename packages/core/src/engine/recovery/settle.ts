@@ -3,8 +3,9 @@ import { closeConnection } from '../effects.ts';
 import type { Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
-import { isSafe, refusalsOf, willResend } from '../receiving/checks.ts';
+import { checkReply } from '../receiving/check-reply.ts';
 import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
+import { refusalsOf, willResend } from '../receiving/refusals.ts';
 import { replicaConnection, type Engine } from '../state.ts';
 import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
 import { hideRefusalsBeforeExec, withoutUnconfirmedTransactions } from './transactions.ts';
@@ -129,7 +130,7 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
   const sourceOf = (exchange: Exchange): Connection | undefined =>
     fromReplica.has(exchange) ? replica : main;
   return {
-    isSafe: ({ reply }) => main !== undefined && reply !== undefined && isSafe(e, main, reply.readAt),
+    isSafe: ({ reply }) => main !== undefined && reply !== undefined && checkReply(e, main, reply.readAt),
     isRefused(exchange) {
       const connection = sourceOf(exchange);
       return connection !== undefined && willResend(e, connection, exchange);

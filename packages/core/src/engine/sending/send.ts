@@ -40,10 +40,8 @@ function sendToReplica(e: Engine, { state, barrier }: Reads): boolean {
   );
 }
 
-function acceptsCommands({ status, traffic, notes, reader }: Connection): boolean {
-  return (
-    status === 'open' && traffic === 'flowing' && !notes.has('abandoned') && reader.predict().mode !== 'quit'
-  );
+function acceptsCommands({ status, traffic, isAbandoned, reader }: Connection): boolean {
+  return status === 'open' && traffic === 'flowing' && !isAbandoned && reader.predict().mode !== 'quit';
 }
 
 function capacityOf(e: Engine, connection: Connection): number {

@@ -8,17 +8,20 @@ import { replicaConnection, type Engine } from '../state.ts';
 /** The second refusal can come on a connection that was opened just before the server's demotion. */
 const maxRefusals = 3;
 
-/** The reply check: whether no replica can have been promoted before `readAt`, the time at which a reply was read. */
-export function isSafe(e: Engine, connection: Connection, readAt: number): boolean {
-  if (readAt <= connection.safeThrough || connection.dial.role === 'replica') return true;
-  if (connection.traffic === 'moved') return false;
-  const knownThrough = e.facts.knownThrough();
-  connection.safeThrough = Math.max(
-    connection.safeThrough,
-    Math.min(readAt, knownThrough, e.facts.safeUntil(readAt)),
-  );
-  if (readAt > knownThrough) e.effects.push({ type: 'poll' });
-  return readAt <= connection.safeThrough;
+/** Reports a suspicious error to the resolver, and abandons the connection for a resend. Returns whether to hold the error back. */
+export function handleRefusal(e: Engine, connection: Connection, exchange: Exchange, error: string): boolean {
+  const lacksReplicas = classifyServerError(error) === 'no-replicas';
+  const isNew = !connection.isAbandoned && connection.lastSuspicion !== exchange;
+  if (isNew && isSuspicious(connection, error)) {
+    connection.lastSuspicion = exchange;
+    e.effects.push({ type: 'suspect', connection, error: new Error(error) });
+    // The resolver may learn only from this error that the master lacks replicas.
+    if (lacksReplicas) return true;
+  }
+  if (!willResend(e, connection, exchange)) return false;
+  if (lacksReplicas) connection.notes.add('lacked replicas');
+  connection.isAbandoned = true;
+  return true;
 }
 
 /** Whether the server has refused a command that may succeed on another connection. The client must not see that error. */
@@ -32,8 +35,7 @@ export function willResend(e: Engine, connection: Connection, exchange: Exchange
   if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
   if (refusal === 'not-master') return mayRetry;
   // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
-  if (e.facts.topology().lacksReplicas) connection.notes.add('lacked replicas');
-  return connection.notes.has('lacked replicas');
+  return e.facts.topology().lacksReplicas === true || connection.notes.has('lacked replicas');
 }
 
 /** Counts how often in a row the same server has refused a command for the same kind of reason. */
@@ -46,7 +48,7 @@ export function refusalsOf(exchange: Exchange): Retry['refusals'] {
 }
 
 /** Whether the resolver should check the server after this error. */
-export function isSuspicious({ dial }: Connection, error: string): boolean {
+function isSuspicious({ dial }: Connection, error: string): boolean {
   if (dial.role === 'replica') return isUnavailable(error);
   return error.startsWith('READONLY') || classifyServerError(error) !== undefined;
 }
