@@ -31,15 +31,21 @@ data:
     sentinel down-after-milliseconds mymaster 5000
     END
     exec redis-server /data/sentinel.conf --sentinel
-  # The preStop hook of both containers. It fails over if this pod is the master, and keeps the sentinel running
-  # until it has announced the new master.
+  # The preStop hook of both containers. It fails over if this pod is the master, and waits for the end. The sentinel of
+  # another pod leads, which keeps the pause short. This pod's sentinel is the fallback.
   stop.sh: |
     me=$(hostname).redis
+    own='-p 26379'
+    others=$(timeout 2 redis-cli $own --raw SENTINEL SENTINELS mymaster |
+      awk 'last == "ip" { host = $0 } last == "port" { print "-h", host, "-p", $0 } { last = $0 }' | sort)
+    leader=$(printf '%s\n' "$others" "$own" | while read -r one; do
+      [ -n "$one" ] && timeout 1 redis-cli $one PING 2>/dev/null | grep -q PONG && echo "$one" && break
+    done)
     for _ in $(seq 25); do
-      state=$(timeout 2 redis-cli -p 26379 --raw SENTINEL MASTER mymaster)
+      state=$(timeout 2 redis-cli ${leader:=$own} --raw SENTINEL MASTER mymaster)
       if ! echo "$state" | grep -q failover_in_progress; then
         echo "$state" | grep -qxF "$me" || exit 0
-        timeout 2 redis-cli -p 26379 SENTINEL FAILOVER mymaster
+        timeout 2 redis-cli $leader SENTINEL FAILOVER mymaster
       fi
       sleep 1
     done

@@ -50,6 +50,16 @@ describe('a plan', () => {
           preferences: [{ address: second, priority: 1_000_100, before: 100 }],
         },
       ],
+      [
+        "prefers a leader that is not on the master's host",
+        surveyWith(healthy, [
+          aSentinel(1, { announced: { ...master, port: 26_379 } }),
+          aSentinel(2),
+          aSentinel(3),
+        ]),
+        options,
+        { sentinels: [2, 3, 1].map((number) => aSentinel(number).address) },
+      ],
       ['promotes the replica given by --to', surveyWith(), { ...options, to: second }, { candidate: second }],
       [
         'prefers the lowest priority',

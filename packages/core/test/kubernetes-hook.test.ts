@@ -8,11 +8,15 @@ import { at } from './support.ts';
 const manifest = await readFile(new URL('../../../docs/kubernetes/redis.yaml', import.meta.url), 'utf8');
 const hook = /stop\.sh: \|\n((?: {4}.*\n)+)/.exec(manifest)?.[1] ?? 'exit 1';
 
-it.runIf(process.platform === 'linux')(
-  "the manifest's preStop hook fails over only in the master's pod, and waits for the end",
-  async () => {
-    await using cluster = await startCluster({ replicas: 1, sentinels: 1 });
+it.runIf(process.platform === 'linux').each([
+  { sentinels: 2, leader: "another pod's sentinel" },
+  { sentinels: 1, leader: 'its own sentinel if there is no other' },
+])(
+  "the manifest's preStop hook fails over only in the master's pod, at $leader, and waits for the end",
+  async ({ sentinels }) => {
+    await using cluster = await startCluster({ replicas: 1, sentinels });
     const sentinel = at(cluster.sentinelHandles, 0);
+    const leader = at(cluster.sentinelHandles, sentinels - 1);
     const reportedPort = async (): Promise<unknown> =>
       sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', cluster.name);
     const old = await cluster.master();
@@ -35,8 +39,9 @@ it.runIf(process.platform === 'linux')(
 
     await Promise.all([runInPodOf(old.port), runInPodOf(old.port)]);
     expect(await reportedPort()).toContain(String(replica.port));
-    expect(JSON.stringify(await sentinel.command('SENTINEL', 'MASTER', cluster.name))).not.toContain(
+    expect(JSON.stringify(await leader.command('SENTINEL', 'MASTER', cluster.name))).not.toContain(
       'failover_in_progress',
     );
+    expect(leader.process.logTail(100)).toContain('+promoted-slave');
   },
 );

@@ -90,7 +90,7 @@ export function decide(snapshot: Snapshot, options: SwitchoverOptions): Decision
   const suitable = replicas.filter((replica) => problemOf(replica, snapshot, master, options) === undefined);
   const candidate = suitable.find(({ address }) => isSameAddress(address, options.to)) ?? bestOf(suitable);
   if (!candidate) return stop(noCandidateReasons(snapshot, master, options));
-  const sentinels = leadersFirst(snapshot, candidate, options);
+  const sentinels = leadersFirst(snapshot, master, candidate, options);
   return {
     kind: 'go',
     plan: {
@@ -206,12 +206,16 @@ function downAfterOverride(sentinels: readonly SentinelSnapshot[]): DownAfterOve
   );
 }
 
+/** Clients pause for longer if the leader runs on the master's host, because it may be stopped with the master. */
 function leadersFirst(
   snapshot: Snapshot,
+  master: NodeSnapshot,
   candidate: NodeSnapshot,
   { coordinated }: SwitchoverOptions,
 ): SentinelSnapshot[] {
-  const sentinels = monitoringSentinels(snapshot);
+  const isOnMasterHost = ({ announced, address }: SentinelSnapshot): number =>
+    Number([announced, address].some((one) => one?.host === master.address.host));
+  const sentinels = monitoringSentinels(snapshot).toSorted((a, b) => isOnMasterHost(a) - isOnMasterHost(b));
   const leads = (one: SentinelSnapshot): boolean =>
     canLead(one) && canPromote(one, candidate) && (!coordinated || canCoordinate(one));
   return [...sentinels.filter(leads), ...sentinels.filter((one) => !leads(one))];

@@ -62,7 +62,7 @@ export interface ResolverOptions extends Omit<SentinelSetOptions, 'sentinels'> {
    * When clients move during a failover. Default `'promotion'`.
    *
    * - `'promotion'`: as soon as the promoted replica reports the role `master`, about a second before the sentinels
-   *   announce it.
+   *   announce it. A planned failover that the sentinel on the master's host leads waits for the announcement.
    * - `'announcement'`: when a sentinel publishes `+switch-master`. This is slower, but unaffected if the leading
    *   sentinel fails during that second.
    */

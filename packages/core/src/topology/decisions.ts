@@ -21,6 +21,7 @@ import { discoveryDueAt, mayDiscover } from './discovery.ts';
 import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
+import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './leader-on-master-host.ts';
 import { lossOf } from './loss.ts';
 import { noOffsets, replicatedThrough } from './offsets.ts';
 import { discountStall, nextHeartbeatAt } from './hold-clock.ts';
@@ -63,7 +64,7 @@ const undoProvisional: Rule = (t, now, emit) => {
 
 /**
  * Moves as soon as the candidate reports the role `master`, about a second before the announcement. If another
- * sentinel may demote the candidate again, the move waits for the announcement.
+ * sentinel may demote the candidate again, or the leader may be stopped, the move waits for the announcement.
  */
 const followPromotion: Rule = (t, now, emit) => {
   const failover = activeFailover(t);
@@ -79,6 +80,7 @@ const followPromotion: Rule = (t, now, emit) => {
     return t;
   // With holds disabled, waiting would send writes to the old master until the announcement.
   if (t.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(t, failover)) return t;
+  if (now < needsOtherSentinelUntil(t)) return t;
   return move(t, failover.candidate, 'promotion', provisionalOn(t, failover.leader, now), now, emit);
 };
 
@@ -86,6 +88,7 @@ const followPromotion: Rule = (t, now, emit) => {
 const followAnnouncement: Rule = (t, now, emit) => {
   const best = announced(t, now);
   if (best === undefined || !hasFreshMasterRole(t, best.address, now)) return t;
+  if (isKnownOnlyToLeader(t, best) && now < needsOtherSentinelUntil(t)) return t;
   const agreed = best.supporters.length * 2 > reportingSentinels(t.sentinels).length;
   const provisional = agreed ? undefined : provisionalOn(t, best.supporters[0] ?? '', now);
   const reason = t.provisional ? 'undone' : 'announcement';
@@ -259,6 +262,7 @@ export function nextTimeout(t: Topology, now: number): number {
     t.failover ? promotionDueAt(t, t.failover) : Infinity,
     t.failoverStart ? t.failoverStart.at + selectionTimeoutMs : Infinity,
     earliestMoveAt(t),
+    needsOtherSentinelUntil(t),
     nextHoldAt(t),
     t.lacksReplicas && t.masterChange ? t.masterChange.since + fewReplicasMs : Infinity,
     t.minority ? Infinity : minoritySince(t),

@@ -14,6 +14,8 @@ export interface Setup {
   readonly sentinels: number;
   /** `min-replicas-to-write 1` */
   readonly wantsReplicas: boolean;
+  /** s1 runs on the host of A, s2 on that of B, and so on. */
+  readonly sharesHosts?: boolean;
   /** `replica-priority` of B, C and D. */
   readonly priorities?: readonly number[];
   /** By default, there are no writes. */
@@ -55,7 +57,9 @@ export class Deployment {
     this.nodes = nodes.map(
       (name, i) => new RedisNode(this, name, i === 0 ? undefined : 'A', setup.priorities?.[i - 1]),
     );
-    this.sentinels = sentinels.map((name) => new Sentinel(this, name));
+    this.sentinels = sentinels.map(
+      (name, i) => new Sentinel(this, name, setup.sharesHosts ? nodes[i] : undefined),
+    );
     for (const sentinel of this.sentinels) sentinel.know(nodes, sentinels);
     if (setup.writeEveryMs)
       this.clock.every(setup.writeEveryMs, () => this.nodes.forEach((node) => node.write()));

@@ -14,6 +14,7 @@ export interface History {
   readonly faults: readonly TimedFault[];
   /** Seeds the network delays and the sentinels' random choices. */
   readonly seed: number;
+  readonly sharesHosts: boolean;
 }
 
 export const settings: fc.Arbitrary<History['settings']> = fc.record({
@@ -32,6 +33,7 @@ export const histories: fc.Arbitrary<History> = fc.record({
   resp3: fc.boolean(),
   faults,
   seed: fc.noShrink(fc.integer()),
+  sharesHosts: fc.boolean(),
 });
 
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
@@ -52,7 +54,8 @@ export async function runHistory(
   subject: Subject = realSubject,
   withTrace = false,
 ): Promise<string[]> {
-  const world = new Deployment(history.setup, shortTimings, history.seed, withTrace);
+  const setup = { ...history.setup, sharesHosts: history.sharesHosts };
+  const world = new Deployment(setup, shortTimings, history.seed, withTrace);
   const checker = new InvariantChecker(world.trace, world.client);
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;

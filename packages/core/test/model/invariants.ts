@@ -25,6 +25,7 @@ export const invariants = [
   'final loss is last',
   'writes reach our master',
   'no write after the promotion',
+  'no move is undone',
 ] as const;
 export type Invariant = (typeof invariants)[number];
 

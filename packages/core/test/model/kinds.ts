@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { evictionHistories, runEvictionHistory } from './eviction-history.ts';
 import { fuzzHistories, runFuzzHistory } from './fuzz-history.ts';
 import { guardHistories, runGuardHistory } from './guard-history.ts';
 import { histories, runHistory } from './history.ts';
@@ -20,10 +21,10 @@ export interface Search {
   readonly shrink?: boolean;
 }
 
-/** The default kinds: faults around simulated sentinels, observations in any order, and starts during a failover. */
-export const kinds = ['sentinel', 'fuzz', 'start'] as const;
+/** The default kinds; see `docs/model.md`. */
+export const kinds = ['sentinel', 'fuzz', 'start', 'eviction'] as const;
 /** The guard's histories take longer, so they run only on request. */
-export const allKinds: readonly ['sentinel', 'fuzz', 'start', 'guard'] = [...kinds, 'guard'];
+export const allKinds: readonly ['sentinel', 'fuzz', 'start', 'eviction', 'guard'] = [...kinds, 'guard'];
 export type Kind = (typeof allKinds)[number];
 
 /** Runs random histories until an invariant is violated. */
@@ -34,6 +35,7 @@ export function search(kind: Kind, options: Search): Promise<SearchResult> {
       (history, _, withTrace) => runGuardHistory(history, undefined, withTrace),
       options,
     );
+  if (kind === 'eviction') return find(evictionHistories, runEvictionHistory, options);
   if (kind === 'start') return find(startHistories, runStartHistory, options);
   return kind === 'sentinel'
     ? find(histories, runHistory, options)

@@ -10,6 +10,7 @@ describe('the model', () => {
     ['sentinel', isFullRun ? 300 : 100],
     ['fuzz', isFullRun ? 1000 : 300],
     ['start', isFullRun ? 500 : 150],
+    ['eviction', isFullRun ? 200 : 50],
   ] as const)(
     'finds no violation: %s',
     async (kind, runs) => {

@@ -200,4 +200,15 @@ export const mutants: readonly Mutant[] = [
       return isUnannounced && before.master ? [before, []] : [after, changes];
     }),
   },
+  {
+    what: "a leader on the master's host is followed at the promotion",
+    breaks: 'no move is undone',
+    kind: 'eviction',
+    subject: rewritingObservations((observation) => {
+      if (observation.type === 'report')
+        return { ...observation, report: { ...observation.report, peers: [] } };
+      if (observation.type !== 'sentinel') return observation;
+      return { ...observation, view: { ...observation.view, address: { host: 'elsewhere', port: 1 } } };
+    }),
+  },
 ];

@@ -56,8 +56,8 @@ export class Sentinel extends Server {
   readonly subscribers: Set<Subscriber> = new Set<Subscriber>();
   readonly #files: Configuration[] = [];
 
-  constructor(world: Deployment, name: string) {
-    super(world, name, sentinelPort);
+  constructor(world: Deployment, name: string, host?: string) {
+    super(world, name, sentinelPort, host);
     this.#tickAfter(0);
   }
 

@@ -13,10 +13,10 @@ export abstract class Server {
   silentSince = 0;
   readonly #unread: (() => void)[] = [];
 
-  constructor(world: Deployment, name: string, port: number) {
+  constructor(world: Deployment, name: string, port: number, host: string = name) {
     this.world = world;
     this.name = name;
-    this.address = Object.freeze({ host: name, port });
+    this.address = Object.freeze({ host, port });
   }
 
   get now(): number {

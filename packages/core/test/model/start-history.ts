@@ -26,6 +26,7 @@ export const startHistories: fc.Arbitrary<StartHistory> = fc.record({
     nodes: fc.constantFrom(2, 3, 4),
     sentinels: fc.constantFrom(3, 3, 5),
     wantsReplicas: fc.constant(false),
+    sharesHosts: fc.boolean(),
   }),
   switchOn: fc.constantFrom('promotion', 'promotion', 'announcement'),
   resp3: fc.boolean(),
@@ -35,7 +36,7 @@ export const startHistories: fc.Arbitrary<StartHistory> = fc.record({
   seed: fc.noShrink(fc.integer()),
 });
 
-const fixedSettings = {
+export const fixedSettings = {
   holdTimeoutMs: 2000,
   holdLeadMs: 10,
   onMinority: 'continue',
