@@ -20,6 +20,8 @@ export interface ConnectionOwner {
   release?(): void;
   /** With `failFast`, receives the reason why no sentinel reports a node. `open()` keeps waiting until one does. */
   onWaiting?(reason: SwitchmasterError): void;
+  /** Receives the error of each connection attempt after which `open()` tries again. */
+  onRetry?(error: SwitchmasterError): void;
   /** Traffic moves to another node. Destroy the connection, if there is one, and open a new one at once. */
   reconnect(to: NodeAddress | undefined): void;
 }

@@ -55,6 +55,7 @@ export class FollowingConnection {
   readonly #role: ConnectRole;
   readonly #timeoutMs: number | undefined;
   readonly #attempt: ConnectOptions['attempt'];
+  readonly #owner: ConnectionOwner;
   readonly #anonymous: boolean | undefined;
   readonly #follower: ConnectionFollower;
   readonly #replicas: PreferredReplicas;
@@ -69,6 +70,7 @@ export class FollowingConnection {
     this.#role = role;
     this.#timeoutMs = timeoutMs;
     this.#attempt = failFast ? { timeoutMs, onWaiting: (reason) => owner.onWaiting?.(reason) } : undefined;
+    this.#owner = owner;
     this.#anonymous = options.anonymous;
     this.#follower = new ConnectionFollower(owner);
     this.#replicas = new PreferredReplicas(resolver, prefer);
@@ -144,7 +146,8 @@ export class FollowingConnection {
     const { signal } = (this.#dialing ??= new AbortController());
     signal.throwIfAborted();
     const options = { role: this.#role, prefer: this.#replicas.prefer, anonymous: this.#anonymous };
-    return await this.#resolver.connect({ ...options, signal, attempt });
+    const onRetry = (error: SwitchmasterError): void => this.#owner.onRetry?.(error);
+    return await this.#resolver.connect({ ...options, signal, attempt, onRetry });
   }
 
   #giveUpIfFatal(): void {

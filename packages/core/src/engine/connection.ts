@@ -49,12 +49,12 @@ export interface PlainBatch {
 export interface Connection {
   readonly dial: Dial;
   /** `ended`: closed after the server had ended its side. `lost`: closed in any other way. */
-  status: 'dialing' | 'aborting' | 'failed' | 'aborted' | 'open' | 'half-closed' | 'ended' | 'lost';
+  status: 'dialing' | 'failed' | 'open' | 'half-closed' | 'ended' | 'lost';
   /** What the resolver has said last. `moved` is final: the connection stays open only for its last replies. */
   traffic: 'flowing' | 'held' | 'moved';
   /** Whether the server has refused a command that must be resent on another connection. */
   isAbandoned: boolean;
-  /** Why the dial failed, or why the connection was lost. */
+  /** Why the last attempt of the dial failed, or why the connection was lost. */
   error: Error | undefined;
   peer: Peer | undefined;
   credentials: Credentials | undefined;
@@ -111,7 +111,7 @@ export function createConnection(dial: Dial): Connection {
 }
 
 export function isDialing({ status }: Connection): boolean {
-  return status === 'dialing' || status === 'aborting';
+  return status === 'dialing';
 }
 
 export function isClosed({ status }: Connection): boolean {

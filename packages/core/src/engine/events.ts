@@ -22,7 +22,7 @@ export type Event =
       readonly peer: Peer;
       readonly credentials: Credentials | undefined;
     }
-  | { readonly type: 'dial-failed'; readonly connection: Connection; readonly error: Error }
+  | { readonly type: 'dial-failed' | 'dial-retried'; readonly connection: Connection; readonly error: Error }
   | { readonly type: 'data'; readonly connection: Connection; readonly bytes: Buffer }
   /** `isOrderly`: the server has ended its side, so everything that it sent has been read. */
   | {
@@ -37,8 +37,6 @@ export type Event =
 export type ServerEffect =
   /** Answered by `connected` or `dial-failed`. */
   | { readonly type: 'dial'; readonly connection: Connection }
-  /** Answered by `dial-failed`, with the reason why no server is available. */
-  | { readonly type: 'abort-dial'; readonly connection: Connection; readonly error: Error }
   /** `commands` counts only the client's. */
   | {
       readonly type: 'write';

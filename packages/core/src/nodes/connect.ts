@@ -33,6 +33,7 @@ export interface DialRequest {
   readonly prefer?: ReplicaSelector | undefined;
   readonly attempt?: Attempt | undefined;
   readonly anonymous?: boolean | undefined;
+  readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
 }
 
 /** Retries until a node with the requested role replies; see {@link Resolver.connect}. */
@@ -121,6 +122,7 @@ async function dialWithRetries(
     const node = request.attempt && failure && !isTransient(failure) && context.nodeToTry();
     // While no sentinel reports a master, a client without switchmaster would keep retrying too.
     if (node && failure && !context.noMasterError()) throw context.explain(node, failure);
+    if (failure) request.onRetry?.(failure);
     await sleep(delay.delayMs, signal);
   }
 }

@@ -140,6 +140,7 @@ class MasterResolver implements Resolver {
     signal,
     attempt,
     anonymous,
+    onRetry,
     waitForName = false,
   }: ConnectOptions = {}): Promise<Socket> {
     const request = {
@@ -147,6 +148,7 @@ class MasterResolver implements Resolver {
       prefer: parseReplicaSelector(prefer) ?? this.prefer,
       attempt,
       anonymous,
+      onRetry,
     };
     if (waitForName) await this.master({ signal, waitForName });
     const { credentials } = this.#options.node;

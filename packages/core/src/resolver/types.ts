@@ -33,6 +33,8 @@ export interface ConnectOptions extends MasterOptions {
   readonly attempt?: Attempt | undefined;
   /** Returns a socket on which no password was sent. The role is then checked on a second connection. Default `false`. */
   readonly anonymous?: boolean | undefined;
+  /** Receives the error of each attempt that is retried. */
+  readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
 }
 
 /** Tracks the current master for one name, and notifies its followers when to hold, move and release traffic. */

@@ -143,8 +143,6 @@ export class Driver implements SocketOwner {
         return effect.commands > 0 ? this.options.onSent?.(effect.commands) : undefined;
       case 'dial':
         return void this.#sockets.set(effect.connection, new ServerSocket(effect.connection, this));
-      case 'abort-dial':
-        return this.#sockets.get(effect.connection)?.abort(effect.error);
       case 'half-close':
         return void this.socketOf(effect.connection)?.end();
       case 'close-connection':

@@ -76,6 +76,10 @@ export class ServerSocket implements ConnectionOwner {
     this.#owner.options.onWaiting?.(reason);
   }
 
+  onRetry(error: SwitchmasterError): void {
+    this.#report({ type: 'dial-retried', connection: this.#connection, error });
+  }
+
   write(chunks: readonly Buffer[], batch: Batch): void {
     const { socket } = this;
     if (!socket?.writable) return;
@@ -87,13 +91,6 @@ export class ServerSocket implements ConnectionOwner {
 
   suspect(error: Error | undefined): void {
     this.#following?.suspect(error);
-  }
-
-  /** Makes the dial fail with the reason why no server is available, or else with `error`. */
-  abort(error: Error): void {
-    if (this.#phase === 'dialing')
-      this.#following?.cancel(new DOMException('no server within the timeout', 'TimeoutError'));
-    else if (this.#phase !== 'open') this.#fail(error);
   }
 
   close(): void {

@@ -21,6 +21,13 @@ const steps: Record<string, Step> = {
       connection: driver.takeDial(role as 'master'),
       error: code ? new SwitchmasterError(code as SwitchmasterErrorCode, 'refused') : new Error('refused'),
     }),
+  /** An attempt fails, and the dial goes on. */
+  retry: (driver, code) =>
+    driver.dispatch({
+      type: 'dial-retried',
+      connection: driver.dials[0] as Connection,
+      error: new SwitchmasterError(code as SwitchmasterErrorCode, 'refused'),
+    }),
   /** `hold A 10`: the promotion comes in 10 ms at the earliest. */
   hold(driver, name = '', ms = 'Infinity') {
     driver.safeUntil = driver.now + Number(ms);
@@ -134,8 +141,6 @@ function describe(driver: TestDriver, effect: Effect): string[] {
       return ['disconnected'];
     case 'close-connection':
       return [`close ${nameOf(effect.connection)}`];
-    case 'abort-dial':
-      return ['abort the dial'];
     case 'half-close':
     case 'suspect':
       return [`${effect.type} ${nameOf(effect.connection)}`];

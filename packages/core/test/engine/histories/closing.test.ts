@@ -31,14 +31,13 @@ test.each<[title: string, options: TestOptions, history: string]>([
       dial after 100 ms once`,
   ],
   [
-    'a dial is aborted once, and the next timeout rejects the commands',
+    'a timeout reports why the last attempt to connect failed',
     { masterTimeoutMs: 50 },
     `
     client: GET a
+    retry AUTH_REFUSED
     pass 50
-      abort the dial
-    pass 50
-      to client: -TIMED_OUT`,
+      to client: -AUTH_REFUSED`,
   ],
   [
     'a timeout does not prolong the wait for the old master',

@@ -48,17 +48,13 @@ test.each<[title: string, options: TestOptions, history: string]>([
       close B`,
   ],
   [
-    'a timeout aborts the dial',
+    'a timeout does not interrupt the dial',
     { masterTimeoutMs: 50 },
     `
     client: GET a
     pass 49
     pass 1
-      abort the dial
-    refuse
-      close the dial
-      dial after 100 ms
-      to client: -MASTER_UNREACHABLE
+      to client: -TIMED_OUT
     open A
       connected`,
   ],
@@ -106,11 +102,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       close A
       to client: $-1
     pass 50
-      abort the dial
-    refuse
-      close the dial
-      dial after 100 ms
-      to client: -MASTER_UNREACHABLE`,
+      to client: -TIMED_OUT`,
   ],
   [
     'a write that may have run is in doubt if it cannot be resent',
