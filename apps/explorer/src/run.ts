@@ -1,14 +1,16 @@
 import type { Client, ClientFactory } from './clients/client.ts';
 import { pauseMs, type Group } from './programs/compile.ts';
+import type { Shutdown } from './programs/scenario.ts';
 import { Random } from './random.ts';
 import { clock } from './time.ts';
+import { Traffic } from './traffic.ts';
 import { Transcript } from './transcript.ts';
 import type { Phase } from './world/faults.ts';
 import type { Action, World } from './world/world.ts';
 
 export interface NamedPhase {
   readonly name: string;
-  readonly act: Phase;
+  readonly act: Phase | Shutdown;
 }
 
 export interface Plan {
@@ -17,9 +19,11 @@ export interface Plan {
   readonly gaps: readonly number[];
 }
 
-const maxSteps = 2000;
+const maxSteps = 4000;
 /** The longest time before the next phase of a fault, and before the probe. */
 const maxGapMs = 3000;
+/** The same during steady traffic. */
+const maxTrafficGapMs = 300;
 /** A client that has not finished this long after the last phase hangs. */
 const maxRecoveryMs = 30_000;
 
@@ -35,6 +39,9 @@ export class Run {
   #sentGroups = 0;
   #writes: (() => void)[] = [];
   #pause: 'none' | 'running' | 'over' = 'none';
+  #traffic: Traffic | undefined;
+  /** Whether the application has closed its client. */
+  #hasStopped = false;
   #steps = 0;
   #lastPhaseAt = clock.now;
 
@@ -55,7 +62,7 @@ export class Run {
   async execute(): Promise<void> {
     const { world } = this;
     await world.perform(() => {});
-    for (let action = this.#next(); action && world.step < maxSteps; action = this.#next())
+    for (let action = this.#next(); action && !this.#isEndless; action = this.#next())
       await world.perform(action);
     if (this.transcript.calls.some(({ command }) => command.name.endsWith('SUBSCRIBE'))) {
       for (const channel of ['a', 'b'])
@@ -72,8 +79,12 @@ export class Run {
       await this.world.perform(() => clock.runImmediates());
   }
 
+  get #isEndless(): boolean {
+    return this.world.step >= maxSteps || this.world.facts.isResendingForever;
+  }
+
   get #nextGroup(): Group | undefined {
-    return this.#plan.groups[this.#sentGroups];
+    return this.#hasStopped ? undefined : this.#plan.groups[this.#sentGroups];
   }
 
   #next(): Action | undefined {
@@ -82,19 +93,41 @@ export class Run {
     const isCounted = this.world.options.cold === true || this.#sentGroups > 1;
     if (phase && (!action || (isCounted && this.#steps >= (this.#plan.gaps[this.gaps.length] ?? 0))))
       return () => this.#begin(phase);
-    if (isCounted) this.#steps++;
+    if (isCounted && !this.#traffic?.isWaiting) this.#steps++;
     return action;
   }
 
   #nextAction(hasPhase: boolean): Action | undefined {
     const { world } = this;
+    this.#advanceTraffic(hasPhase);
     const actions = world.actions();
     if (this.#mayWrite()) actions.unshift(this.#write);
     if (actions.length > 0) return this.#choose(actions);
-    const isIdle = this.transcript.pending === 0 && this.#client.isReady && this.#pause !== 'running';
-    const timer = world.timer(this.#lastPhaseAt + (hasPhase || isIdle ? maxGapMs : maxRecoveryMs));
+    const isIdle =
+      this.transcript.pending === 0 && this.#isReady && this.#pause !== 'running' && !this.#traffic;
+    const timer = world.timer(this.#lastPhaseAt + this.#maxWaitMs(hasPhase, isIdle));
     if (this.transcript.closed || timer || hasPhase) return timer;
     return isIdle && this.#nextGroup ? this.#write : undefined;
+  }
+
+  get #isReady(): boolean {
+    return this.#client.isReady || this.world.facts.shutdownAt < Infinity;
+  }
+
+  #maxWaitMs(hasPhase: boolean, isIdle: boolean): number {
+    if (hasPhase && this.#traffic) return maxTrafficGapMs;
+    return hasPhase || isIdle ? maxGapMs : maxRecoveryMs;
+  }
+
+  #advanceTraffic(hasPhase: boolean): void {
+    const group = this.#nextGroup;
+    const [command] = group?.when === '^' && this.#writes.length === 0 ? group.commands : [];
+    if (command && this.#isReady && (this.gaps.length > 0 || !hasPhase))
+      this.#traffic ??= new Traffic(command, this.#client, this.transcript, this.world.facts);
+    if (!this.#traffic || !(this.#traffic.isOver || this.#hasStopped)) return;
+    this.#traffic.stop();
+    this.#traffic = undefined;
+    this.#sentGroups++;
   }
 
   #choose(actions: readonly Action[]): Action | undefined {
@@ -105,7 +138,7 @@ export class Run {
   }
 
   #mayWrite(): boolean {
-    if (!this.#client.isReady || this.transcript.closed) return false;
+    if (!this.#isReady || this.transcript.closed) return false;
     const when = this.#nextGroup?.when;
     if (this.#writes.length > 0 || when === '&') return true;
     if (this.transcript.pending > 0) return false;
@@ -119,7 +152,7 @@ export class Run {
   readonly #write = (): void => {
     const group = this.#writes.length === 0 && this.#nextGroup;
     if (group) {
-      const calls = group.commands.map((command) => this.transcript.prepare(command, group.when === '!'));
+      const calls = group.commands.map((command) => this.transcript.prepare(command, group.when));
       this.#writes = this.#client.writesFor(calls);
       this.#sentGroups++;
       this.#pause = 'none';
@@ -132,13 +165,26 @@ export class Run {
     this.gaps.push(this.#steps);
     this.#steps = 0;
     this.#lastPhaseAt = clock.now;
+    const { facts, step } = this.world;
+    if (this.gaps.length === this.#plan.phases.length) facts.faultsEndedAt = clock.now;
+    if (typeof act === 'string') return this.#shutDown(act);
+    facts.firstFaultAt = Math.min(facts.firstFaultAt, step);
     return act(this.world);
+  }
+
+  #shutDown(kind: Shutdown): void {
+    const { world } = this;
+    world.facts.shutdownAt = world.step;
+    if (kind === 'resolver') return world.resolver.close();
+    this.#hasStopped = true;
+    this.#writes = [];
+    this.#client[kind]();
   }
 
   async #drain(durationMs: number): Promise<void> {
     const { world } = this;
     const limit = clock.now + durationMs;
     const next = (): Action | undefined => world.actions()[0] ?? world.timer(limit);
-    for (let action = next(); action && world.step < maxSteps; action = next()) await world.perform(action);
+    for (let action = next(); action && !this.#isEndless; action = next()) await world.perform(action);
   }
 }

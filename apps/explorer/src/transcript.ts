@@ -21,7 +21,8 @@ export interface Answer extends Moment {
 export interface Call {
   readonly command: Command;
   readonly args: Args;
-  readonly isProbe: boolean;
+  /** See `Group.when`. */
+  readonly when: string;
   /** For `SSCAN`: the call whose cursor it continues. */
   readonly previousPage: Call | undefined;
   sentAt?: Moment;
@@ -38,6 +39,8 @@ export class Transcript {
   readonly complaints: string[] = [];
   /** Set when the stream has closed. `unsent` is its property of that name. */
   closed: (Moment & { readonly unsent: number }) | undefined;
+  /** When the application asked its client to close after the last reply. */
+  endedAt: Moment | undefined;
   pending = 0;
   isOver = false;
   readonly #world: World;
@@ -46,14 +49,14 @@ export class Transcript {
     this.#world = world;
   }
 
-  prepare(command: Command, isProbe: boolean): Call {
-    if (command.name !== 'SSCAN') return { command, args: command.args, isProbe, previousPage: undefined };
+  prepare(command: Command, when: string): Call {
+    if (command.name !== 'SSCAN') return { command, args: command.args, when, previousPage: undefined };
     const last = this.calls.findLast((call) => pageOf(call) !== undefined);
     const cursor = (last && pageOf(last)?.cursor) ?? '0';
     return {
       command,
       args: command.args.with(2, cursor),
-      isProbe,
+      when,
       previousPage: cursor === '0' ? undefined : last,
     };
   }
@@ -72,6 +75,7 @@ export class Transcript {
     trace?.(`    ${call.command.line} => ${JSON.stringify(reply).slice(0, 140)}`);
     const answer = (call.answer = { reply, step, now: clock.now, lackedReplicas: resolver.lacksReplicas });
     this.pending--;
+    this.#world.facts.progressed();
     if (reply !== 'QUEUED' && reply !== hidden) call.result = answer;
     if (call.command.name !== 'EXEC' || !isList(reply)) return;
     for (const [at, queued] of queuedBefore(this.calls, call).entries())
@@ -81,6 +85,16 @@ export class Transcript {
   message(kind: string, channel: string, payload: string): void {
     this.#world.trace?.(`    ${kind} on ${channel}: ${payload}`);
     if (!this.isOver) this.messages.push(`${kind} ${channel} ${payload}`);
+  }
+
+  /** Takes an `error` event. */
+  error(text: string): void {
+    this.#world.trace?.(`    error: ${text.slice(0, 140)}`);
+    if (!this.isOver && text.startsWith('UNKNOWN ')) this.complaints.push(`an unknown error: ${text}`);
+  }
+
+  end(): void {
+    this.endedAt ??= { step: this.#world.step, now: clock.now };
   }
 
   close(unsent: number): void {

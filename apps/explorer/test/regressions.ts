@@ -32,7 +32,7 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'SSCAN members @cursor;MULTI,SSCAN members @cursor,EXEC', 'sudden'),
   scenario('node-redis', 'MULTI,SSCAN members @cursor,EXEC', 'sudden'),
   // A write that may have run stays in doubt.
-  scenario('stream', 'RPUSH log #', 'dropInHold', { inFlight: 'resend', masterTimeout: true }),
+  scenario('stream', 'RPUSH log #', 'dropInHold', { inFlight: 'resend', timeoutMs: 200 }),
   scenario('ioredis', 'MULTI;RPUSH log #,EXEC', 'drop', { inFlight: 'resend' }),
   // A write that came too late for the new master has still run on the old one.
   scenario('stream', 'RPUSH log #', 'undone', { warned: true }),

@@ -8,6 +8,8 @@ export interface Client {
   readonly isReady: boolean;
   /** Returns the writes that send a group of commands. Each is one step. */
   writesFor(calls: readonly Call[]): (() => void)[];
+  /** Ends the client after the replies to its commands. */
+  close(): void;
   destroy(): void;
 }
 

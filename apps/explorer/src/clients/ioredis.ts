@@ -1,6 +1,7 @@
 import { createRedis } from '@switchmaster/ioredis';
 import type { Call } from '../transcript.ts';
 import { commonOptions, type ClientFactory } from './client.ts';
+import { errorText } from './errors.ts';
 import { LibraryClient, type Library } from './library.ts';
 
 type Results = readonly (readonly [error: Error | null, value: unknown])[] | null;
@@ -13,9 +14,10 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
     ...commonOptions(options),
     protocol: options.resp3 ? 3 : 2,
     autoResendUnfulfilledCommands: options.inFlight === 'resend',
+    ...(options.timeoutMs && { commandTimeout: options.timeoutMs }),
     retryStrategy: () => 50,
   });
-  redis.on('error', () => {});
+  redis.on('error', (error) => transcript.error(errorText(error)));
   redis.on('message', (channel: string, payload: string) => transcript.message('message', channel, payload));
   redis.on('pmessage', (_, channel: string, payload: string) =>
     transcript.message('pmessage', channel, payload),
@@ -30,6 +32,7 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
     },
     transaction: (calls) => run(redis.multi(), calls),
     pipeline: (calls) => run(redis.pipeline(), calls),
+    close: () => redis.quit(),
     destroy: () => redis.disconnect(),
   };
   return new LibraryClient(library, transcript, options.pipelines);

@@ -1,7 +1,7 @@
-import { isSwitchmasterError } from '@switchmaster/core';
 import { isList, type Value } from '../resp.ts';
 import { hidden, type Call, type Transcript } from '../transcript.ts';
 import type { Client } from './client.ts';
+import { errorText } from './errors.ts';
 
 /** The calls of a client library. In a list of results, an error stands for a failed command. */
 export interface Library {
@@ -9,6 +9,7 @@ export interface Library {
   call(call: Call): Promise<unknown>;
   transaction(calls: readonly Call[]): Promise<unknown>;
   pipeline(calls: readonly Call[]): Promise<unknown>;
+  close(): Promise<unknown>;
   destroy(): void;
 }
 
@@ -37,6 +38,16 @@ export class LibraryClient implements Client {
         for (let sent = 0; sent < calls.length;) sent += this.#sendFirst(calls.slice(sent));
       },
     ];
+  }
+
+  close(): void {
+    const transcript = this.#transcript;
+    transcript.end();
+    transcript.pending++;
+    void this.#library
+      .close()
+      .catch((error: Error) => transcript.error(errorText(error)))
+      .finally(() => transcript.pending--);
   }
 
   destroy(): void {
@@ -76,13 +87,4 @@ export class LibraryClient implements Client {
 function valueOf(outcome: unknown): Value {
   if (outcome instanceof Error) return { error: errorText(outcome) };
   return Array.isArray(outcome) ? outcome.map(valueOf) : ((outcome ?? null) as Value);
-}
-
-/** The error as the stream would report it. A library's own errors do not say whether the command ran. */
-function errorText(error: Error): string {
-  const { message } = error;
-  if (isSwitchmasterError(error) && !/was lost[:.]/.test(message))
-    return `${error.code} switchmaster: ${message}`;
-  if (/^EXECABORT .* connection was lost/.test(message)) return `NOT_RUN switchmaster: ${message}`;
-  return /^[A-Z_]{3,} /.test(message) ? message : `IN_DOUBT switchmaster: ${message}`;
 }

@@ -1,7 +1,9 @@
+import { SwitchmasterError } from '@switchmaster/core';
 import { createClient } from '@switchmaster/node-redis';
 import { MultiErrorReply, WatchError } from 'redis';
 import type { Call } from '../transcript.ts';
 import { commonOptions, type ClientFactory } from './client.ts';
+import { errorText } from './errors.ts';
 import { LibraryClient, type Library } from './library.ts';
 
 export const create: ClientFactory = ({ resolver, options }, transcript) => {
@@ -9,10 +11,9 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
     ...commonOptions(options),
     RESP: options.resp3 ? 3 : 2,
     repeat: options.inFlight === 'resend',
-    // This timeout would use a real timer.
-    commandOptions: { timeout: 0 },
+    commandOptions: { timeout: options.timeoutMs ?? 0 },
   });
-  redis.on('error', () => {});
+  redis.on('error', (error: Error) => transcript.error(errorText(error)));
   const onMessage = (payload: string, channel: string): void =>
     transcript.message('message', channel, payload);
   const onPattern = (payload: string, channel: string): void =>
@@ -46,6 +47,7 @@ export const create: ClientFactory = ({ resolver, options }, transcript) => {
       await (methods[command.name]?.(args.slice(1)).then(() => 'OK') ?? redis.sendCommand(args)),
     transaction: async (calls) => await batchOf(calls).exec().catch(transactionResult),
     pipeline: async (calls) => await batchOf(calls).execAsPipeline().catch(pipelineResult),
+    close: async () => await redis.close(),
     destroy: () => void (redis.isOpen && redis.destroy()),
   } satisfies Library;
   redis.connect().then(
@@ -62,7 +64,9 @@ function transactionResult(error: unknown): unknown {
 
 /** A pipeline reports only its first error, which says nothing about the other commands. */
 function pipelineResult(error: Error): unknown {
-  return error instanceof MultiErrorReply
-    ? error.replies
-    : new Error(`The pipeline failed: ${error.message}`);
+  if (error instanceof MultiErrorReply) return error.replies;
+  const text = errorText(error);
+  return text.startsWith('UNKNOWN ')
+    ? error
+    : new SwitchmasterError('IN_DOUBT', `The pipeline failed: ${text}`);
 }

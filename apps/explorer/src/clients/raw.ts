@@ -2,6 +2,7 @@ import type { Duplex } from 'node:stream';
 import { encode, isList, reader, type Value } from '../resp.ts';
 import type { Call, Transcript } from '../transcript.ts';
 import type { Client } from './client.ts';
+import { errorText } from './errors.ts';
 
 /** How many bytes of a group the second write has, with the option `halfWrites`. */
 const tailBytes = 5;
@@ -24,7 +25,8 @@ export class RawClient implements Client {
       'data',
       reader((value, text) => this.#receive(value, text)),
     );
-    stream.on('error', () => {}).on('close', () => transcript.close(this.#stream.unsent ?? 0));
+    stream.on('error', (error) => transcript.error(errorText(error)));
+    stream.on('close', () => transcript.close(this.#stream.unsent ?? 0));
   }
 
   writesFor(calls: readonly Call[]): (() => void)[] {
@@ -37,6 +39,11 @@ export class RawClient implements Client {
     ];
   }
 
+  close(): void {
+    this.#transcript.end();
+    this.#stream.end();
+  }
+
   destroy(): void {
     this.#stream.destroy();
   }
@@ -44,7 +51,7 @@ export class RawClient implements Client {
   #write(calls: readonly Call[], text: string): void {
     for (const call of calls) this.#transcript.send(call);
     this.#stream.write(Buffer.from(text, 'latin1'));
-    if (calls.at(-1)?.command.name === 'end()') this.#stream.end();
+    if (calls.at(-1)?.command.name === 'end()') this.close();
   }
 
   #receive(value: Value, text: string): void {

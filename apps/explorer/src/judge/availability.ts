@@ -1,70 +1,118 @@
 // Nothing hangs, and nothing fails or closes without a reason.
 
-import { endsConnection } from '../programs/compile.ts';
-import { errorOf, isList } from '../resp.ts';
+import { isClosedByShutdown } from '../programs/compile.ts';
+import { isList } from '../resp.ts';
+import { recoveryMs } from '../traffic.ts';
 import type { Call, Moment } from '../transcript.ts';
-import { transientRefusal } from '../world/facts.ts';
-import { blame, ownErrorOf, serverErrorOf, type Outcome, type Rule } from './outcome.ts';
+import { transientRefusal, type Attempt } from '../world/facts.ts';
+import * as exempt from './exemptions.ts';
+import { blame, hasSideEffect, ownErrorOf, serverErrorOf, type Outcome, type Rule } from './outcome.ts';
+
+/** How often a command may be written without any time passing. */
+const maxAttemptsAtOnce = 6;
 
 const nothingIsThrown: Rule = ({ transcript: { complaints } }) => {
   const [detail] = complaints;
-  return detail === undefined ? undefined : { rule: detail.replace(/(: [^\n]{0,30})[^]*/, '$1'), detail };
+  return detail === undefined ? undefined : { rule: detail.replace(/(: [^\n]{0,50})[^]*/, '$1'), detail };
 };
 
-const nothingHangs: Rule = ({ isComplete, calls }) => {
+const errorsAreKnown: Rule = ({ calls }) =>
+  blame(
+    calls.find(({ answer }) => JSON.stringify(answer?.reply ?? null).includes('"UNKNOWN ')),
+    () => 'a command got an unknown error',
+  );
+
+const resendsAreLimited: Rule = (outcome) => {
+  const { calls, facts } = outcome;
+  if (facts.isResendingForever) return { rule: 'a command was resent without a limit' };
+  const oversized = calls.filter((call) => exempt.oversizedReply(outcome, call));
+  const isHasty = ({ now }: Attempt, at: number, all: readonly Attempt[]): boolean =>
+    now - (all[at - maxAttemptsAtOnce * oversized.length]?.now ?? -Infinity) < 1;
+  return blame(
+    oversized.find((call) => outcome.attemptsOf(call).some(isHasty)),
+    (name) => `${name} was resent without a pause`,
+  );
+};
+
+const nothingHangs: Rule = ({ isComplete, calls, transcript }) => {
   if (isComplete) return undefined;
   const waiting = calls.find(({ answer }) => !answer);
-  return blame(waiting, (name) => `no reply to ${name}`) ?? { rule: 'the client never became ready' };
+  const rule = transcript.pending > 0 ? 'the client never finished closing' : 'the client never became ready';
+  return blame(waiting, (name) => `no reply to ${name}`) ?? { rule };
+};
+
+const shutdownIsComplete: Rule = ({ scenario, facts, isConnected }) => {
+  const { shutdown } = scenario.options;
+  if (isClosedByShutdown(scenario.options) && isConnected)
+    return { rule: 'a closed client kept a connection' };
+  // ioredis' `disconnect()` only half-closes its socket.
+  const isLate = ({ step }: Attempt): boolean => step > facts.shutdownAt;
+  return shutdown?.kind === 'destroy' && scenario.client !== 'ioredis' && facts.attempts.some(isLate)
+    ? { rule: 'a destroyed client sent a command' }
+    : undefined;
 };
 
 const closesForAReason: Rule = (outcome) => {
   const { closed } = outcome.transcript;
-  return closed && !mayClose(outcome, closed) ? { rule: 'the stream closed' } : undefined;
+  return closed && !mayClose(outcome, closed) ? { rule: 'the stream closed without a reason' } : undefined;
 };
 
 function mayClose(outcome: Outcome, closed: Moment): boolean {
-  const { scenario, facts, world } = outcome;
+  const { scenario, facts, calls, closingSince } = outcome;
   const { inFlight, reconnect } = scenario.options;
-  if (endsConnection(scenario.program)) return true;
-  const isDisturbed = facts.disturbedAt <= closed.step;
-  if (inFlight === 'close') return isDisturbed || outcome.hasTimedOut(closed);
-  // A server that refuses to restore the session ends it.
-  if (facts.refusals.size > 0 && (isDisturbed || outcome.hasTimedOut(closed))) return true;
-  // A demotion closes the connections that are blocked.
-  return !reconnect && (facts.losses.length > 0 || world.nodes.some(({ state }) => state === 'demoted'));
+  if (Math.min(closingSince?.step ?? Infinity, facts.shutdownAt) <= closed.step) return true;
+  if (!reconnect && outcome.wasInterrupted('lost', closed.step)) return true;
+  if (inFlight !== 'close') return false;
+  if (outcome.hasTimedOut(closed) || facts.lossyMoves.some((step) => step <= closed.step)) return true;
+  const last = calls.at(-1);
+  if (last && exempt.immovableStream(outcome, last)) return facts.disturbedAt <= closed.step;
+  return calls.some((call) => hasSideEffect(call) && !call.answer && outcome.mayBeInDoubt(call));
 }
 
-const failsForAReason: Rule = (outcome) =>
-  blame(
-    outcome.calls.find((call) => ownErrorOf(call.answer?.reply) !== undefined && !mayFail(outcome, call)),
-    (name) => `${name} failed without a reason`,
+const failsForAReason: Rule = (outcome) => {
+  const failed = outcome.calls.filter((call) => ownErrorOf(call.answer?.reply) !== undefined);
+  const unexplained = failed.filter((call) => !outcome.batchOf(call).some((one) => mayFail(outcome, one)));
+  const [call] = unexplained;
+  if (!call || !outcome.wasInFlight(call)) return blame(call, (name) => `${name} failed without a reason`);
+  return blame(
+    call,
+    (name) => `${name} was rejected instead of being ${outcome.mayBeInDoubt(call) ? 'resent' : 'answered'}`,
   );
+};
+
+const mayFailAnywhere = [
+  exempt.unconfirmedWrite,
+  exempt.refusedMulti,
+  exempt.retryLimit,
+  exempt.closingClient,
+  exempt.interruptedTransaction,
+  exempt.failedPipeline,
+];
+const mayFailInsteadOfResend = [
+  exempt.oversizedReply,
+  exempt.watchedTransaction,
+  exempt.durableReply,
+  exempt.refusedResend,
+  exempt.readBeforeWrite,
+  exempt.readAfterLoss,
+];
 
 function mayFail(outcome: Outcome, call: Call): boolean {
   const { scenario, facts } = outcome;
-  const { answer, command, isProbe } = call;
-  if (!answer || mayBeUnconfirmed(outcome)) return true;
-  if (isProbe) return false;
-  if (outcome.hasTimedOut(answer) || facts.losses.some((step) => step <= answer.step)) return true;
-  const failsAsGroup = scenario.client === 'node-redis' && scenario.options.pipelines === true;
-  if (failsAsGroup && transientRefusal.test(errorOf(answer.reply) ?? '')) return true;
-  // ioredis closes a connection whose ready check is refused, and then rejects a queued EXEC.
-  if (facts.refusals.has('BUSY') && errorOf(answer.reply)?.endsWith('aborted due to connection close'))
-    return true;
-  if (facts.disturbedAt > answer.step) return false;
-  // A planned failover may fail only those writes that were sent to the former master.
-  if (command.tag === undefined || failsAsGroup || outcome.isInTransaction(call)) return true;
-  return facts.firstDeliveries.get(command.tag)?.node.wasReplaced === true;
-}
-
-/** `durable` cannot confirm a write if `WAIT` fails, or if the write runs at once because its `MULTI` was refused. */
-function mayBeUnconfirmed({ scenario, facts, calls }: Outcome): boolean {
-  const isRefusedMulti = ({ command, answer }: Call): boolean =>
-    command.name === 'MULTI' && serverErrorOf(answer?.reply)?.startsWith('NOPERM') === true;
-  return (
-    scenario.options.durable === true &&
-    (facts.hasFailedWait || facts.refusals.size > 0 || calls.some(isRefusedMulti))
-  );
+  const { answer, sentAt } = call;
+  if (!answer || !sentAt) return false;
+  const applies = (exemption: exempt.Exemption): boolean => exemption(outcome, call);
+  if (scenario.options.shutdown?.kind !== 'close' && facts.shutdownAt <= answer.step) return true;
+  if (mayFailAnywhere.some(applies)) return true;
+  // A library's timeout also ends a command that blocks for longer.
+  if (outcome.hasTimedOut(answer))
+    return sentAt.now < facts.faultsEndedAt + recoveryMs || call.command.name === 'WAIT';
+  // A transaction fails as a whole.
+  const earlier = outcome.transactionOf(call).filter((one) => outcome.before(call).includes(one));
+  if (earlier.some(({ answer }) => ownErrorOf(answer?.reply))) return true;
+  if (!outcome.mayBeInDoubt(call)) return false;
+  const isWrite = [call, ...outcome.transactionOf(call)].some(hasSideEffect);
+  return (isWrite && scenario.options.inFlight !== 'resend') || mayFailInsteadOfResend.some(applies);
 }
 
 /** An open transaction may be restored during a hold, because its commands are only queued. */
@@ -72,45 +120,47 @@ const holdsTraffic: Rule = (outcome) =>
   blame(
     outcome.calls.find(
       (call) =>
-        outcome.facts.sentDuringHold.includes(call.command.tag ?? '') && !outcome.isInTransaction(call),
+        call.command.tag !== undefined &&
+        outcome.attemptsOf(call).some(({ wasHeld }) => wasHeld) &&
+        !outcome.isInTransaction(call),
     ),
     (name) => `${name} was sent during a hold`,
   );
 
 /** What a former master or a replica refuses goes to the master, and so does what a new master cannot accept yet. */
-const hidesRefusals: Rule = ({ scenario, calls, facts }) => {
-  // Such a stream cannot move, so it passes the errors on until it closes.
-  if (scenario.options.inFlight === 'close' && scenario.program.includes('TRACKING')) return undefined;
-  for (const call of calls) {
-    const { reply = null, lackedReplicas } = call.answer ?? {};
+const hidesRefusals: Rule = (outcome) => {
+  for (const call of outcome.calls) {
+    const { reply = null } = call.answer ?? {};
     for (const error of isList(reply) ? reply.map(serverErrorOf) : [serverErrorOf(reply)]) {
-      if (error === undefined) continue;
-      const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
-      // The documented limit: inside the reply to EXEC, the error of a script is passed on.
-      if (former && !isList(reply))
-        return blame(call, () => `${former} from a former master reached the client`);
-      const code = transientRefusal.exec(error)?.[1];
-      if (code && !facts.refusals.has(code))
-        return blame(call, () => `${code} from a replica reached the client`);
-      if (code === 'NOREPLICAS' && lackedReplicas && !isList(reply) && !precedesPossibleWrite(calls, call))
-        return blame(call, () => 'NOREPLICAS from a new master reached the client');
+      const refusal = error === undefined ? undefined : refusalToHide(outcome, call, error);
+      if (refusal) return blame(call, () => `${refusal} reached the client`);
     }
   }
   return undefined;
 };
 
-/** A script or transaction that ran behind `call` may have written, so a resend would change their order. */
-function precedesPossibleWrite(calls: readonly Call[], call: Call): boolean {
-  const hasRun = ({ command, sentAt, result }: Call): boolean =>
-    /^(?:EVAL|FCALL|EXEC)/.test(command.name) &&
-    (sentAt?.step ?? Infinity) < (call.answer?.step ?? 0) &&
-    !transientRefusal.test(errorOf(result?.reply) ?? '');
-  return calls.slice(calls.indexOf(call) + 1).some(hasRun);
+function refusalToHide(outcome: Outcome, call: Call, error: string): string | undefined {
+  const code = transientRefusal.exec(error)?.[1];
+  if (code && !outcome.facts.refusals.has(code)) return `${code} from a replica`;
+  if (exempt.immovableStream(outcome, call) || exempt.refusalInsideExec(outcome, call)) return undefined;
+  if (
+    outcome.facts.shutdownAt <= outcome.settledAt(call) &&
+    outcome.scenario.options.shutdown?.kind === 'resolver'
+  )
+    return undefined;
+  const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
+  if (former) return `${former} from a former master`;
+  return code === 'NOREPLICAS' && call.answer?.lackedReplicas && !exempt.refusalBeforeWrite(outcome, call)
+    ? 'NOREPLICAS from a new master'
+    : undefined;
 }
 
 export const availabilityRules: readonly Rule[] = [
   nothingIsThrown,
+  errorsAreKnown,
+  resendsAreLimited,
   nothingHangs,
+  shutdownIsComplete,
   closesForAReason,
   failsForAReason,
   holdsTraffic,

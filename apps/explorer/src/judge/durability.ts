@@ -3,6 +3,7 @@
 import { errorOf, type Value } from '../resp.ts';
 import type { Call } from '../transcript.ts';
 import { tagsIn, transientRefusal } from '../world/facts.ts';
+import { refusedResend } from './exemptions.ts';
 import { blame, ownErrorOf, type Outcome, type Rule } from './outcome.ts';
 
 function isAcknowledged({ command, result }: Call): boolean {
@@ -40,30 +41,25 @@ const waitCountsReplicas: Rule = (outcome) => {
 
 /** The documented limit: after a loss, a WAIT covers the earlier writes only until the client writes or waits again. */
 function isBeyondLimit(outcome: Outcome, write: Call, between: readonly Call[], wait: Call): boolean {
-  const { facts, scenario } = outcome;
+  const { facts } = outcome;
   const waitSentAt = wait.sentAt?.step ?? 0;
   // A library may keep a command in its own queue until it has reconnected.
-  const writtenAt = ({ command, sentAt }: Call): number =>
-    facts.firstDeliveries.get(command.tag ?? '')?.step ?? sentAt?.step ?? 0;
+  const writtenAt = (call: Call): number => outcome.attemptsOf(call)[0]?.step ?? call.sentAt?.step ?? 0;
   const isLater = (call: Call, loss: number): boolean =>
     call.command.name === 'WAIT' || writtenAt(call) > loss;
-  // node-redis also keeps commands in its queue during a hold, and the WAIT stays behind them.
-  const followsLoss = (call: Call, loss: number): boolean =>
-    loss < waitSentAt || (scenario.client === 'node-redis' && isLater(call, loss));
   const endsCover = (call: Call, loss: number): boolean =>
     /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
     (call.answer?.step ?? 0) > loss &&
     (isLater(call, loss) || isFromServer(call.answer?.reply) || mayBeRefusedResend(outcome, call));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
-    facts.losses.some((loss) => between.some((call) => followsLoss(call, loss) && endsCover(call, loss)))
+    facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
   );
 }
 
 /** A library reports the refusal of its resend as `IN_DOUBT`. */
 function mayBeRefusedResend(outcome: Outcome, call: Call): boolean {
-  const { scenario, facts, mayHaveResent } = outcome;
-  return scenario.client !== 'stream' && mayHaveResent && facts.refusals.size > 0 && outcome.isInDoubt(call);
+  return outcome.scenario.client !== 'stream' && outcome.mayBeResent(call) && refusedResend(outcome, call);
 }
 
 /** A pipeline of node-redis wraps a server's refusal in an error of its own. */

@@ -1,6 +1,7 @@
 import { commandOf, type Command } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { hidden, type Call } from '../transcript.ts';
+import { refusedSelect } from './exemptions.ts';
 import { ownErrorOf, serverErrorOf, type Outcome } from './outcome.ts';
 
 /** A command for the reference server. If there is a `call`, the two replies must be alike. */
@@ -43,19 +44,22 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   const { command, answer } = call;
   const unseen = [{ command }];
   const skipped = [command.name === 'EXEC' ? discard : invalid];
+  // Many commands of steady traffic can be in doubt at once, so the data decides which have run.
+  if (call.when === '^' && (!answer || errorOf(answer.reply)))
+    return [outcome.timesRun(call) > 0 ? unseen : []];
   if (!answer)
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
-  const isRetried = errorOf(call.result?.reply) && (outcome.mayHaveResent || outcome.isInDoubt(call));
+  const isRetried = errorOf(call.result?.reply) && (outcome.mayBeResent(call) || outcome.isInDoubt(call));
   const firstAttempt = isRetried || outcome.hasComeBack(call) || isInHandshake(outcome, call) ? [unseen] : [];
   // ioredis gives queued commands the error of a refused ready check. The transaction has ended with its connection.
   const discarded = command.name === 'DISCARD' && outcome.facts.disturbedAt <= answer.step ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
     return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
-  if (answer.reply === hidden) return [unseen];
+  if (answer.reply === hidden || refusedSelect(outcome, call)) return [unseen];
   const seen = [{ command, call }];
   if (command.name === 'WATCH' && wasOvertaken(outcome, call)) return [seen, []];
-  if (outcome.mayHaveResent && isList(answer.reply) && answer.reply.some((one) => errorOf(one)))
+  if (outcome.mayBeResent(call) && isList(answer.reply) && answer.reply.some((one) => errorOf(one)))
     return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }
@@ -119,6 +123,6 @@ function mayBeCancelled(outcome: Outcome, { command: { name }, sentAt, answer }:
   if (name !== 'EXEC') return false;
   // A server may have refused a queued command whose reply the application did not see.
   if (errorOf(answer.reply)) return facts.refusals.size > 0;
-  const hasReconnected = facts.disturbedAt <= answer.step || outcome.hasTimedOut(answer);
+  const hasReconnected = facts.disturbedAt <= answer.step || outcome.hadTimeout(answer.step);
   return hasReconnected && calls.some(({ command }) => command.name === 'WATCH');
 }

@@ -3,6 +3,7 @@ import { errorOf } from '../resp.ts';
 import type { Transcript } from '../transcript.ts';
 import { availabilityRules } from './availability.ts';
 import { durabilityRules } from './durability.ts';
+import { refusedResubscribe } from './exemptions.ts';
 import { explanations, type Step } from './explanations.ts';
 import { dataOf, type Outcome, type Verdict } from './outcome.ts';
 import type { Expectation, Reference } from './reference.ts';
@@ -17,16 +18,7 @@ export async function judge(outcome: Outcome, reference: Reference): Promise<Ver
     const verdict = rule(outcome);
     if (verdict) return verdict;
   }
-  return hasLostState(outcome) ? undefined : await compareWithReference(outcome, reference);
-}
-
-/**
- * After a lost connection, a library restores its own state, and loses a part if the server refuses that. The queued
- * commands of node-redis then run in database 0, and ioredis does not subscribe again. The plain libraries do the same.
- */
-function hasLostState({ scenario: { client }, facts }: Outcome): boolean {
-  if (client === 'node-redis') return facts.hasRefusedHandshake;
-  return client === 'ioredis' && facts.hasRefusedResubscribe;
+  return await compareWithReference(outcome, reference);
 }
 
 /** Looks for one explanation of all replies, data and subscriptions. Without one, reports how the closest differs. */
@@ -69,9 +61,11 @@ function replyDifferences(
   });
 }
 
-function subscriptionDifferences({ scenario, transcript }: Outcome, expected: Expectation): Verdict[] {
-  if (transcript.closed || endsConnection(scenario.program)) return [];
+function subscriptionDifferences(outcome: Outcome, expected: Expectation): Verdict[] {
+  const { scenario, transcript } = outcome;
+  if (transcript.closed || endsConnection(scenario.program) || scenario.options.shutdown) return [];
   const [actual, right] = [probesOf(transcript), probesOf(expected.transcript)];
+  if (refusedResubscribe(outcome) && actual.every((probe) => right.includes(probe))) return [];
   return actual.join() === right.join() ? [] : [difference('wrong subscriptions', actual, right)];
 }
 

@@ -1,7 +1,7 @@
-import { masterTimeoutMs, type Scenario } from '../programs/scenario.ts';
+import type { Scenario } from '../programs/scenario.ts';
 import { errorOf, type Value } from '../resp.ts';
 import type { Call, Moment, Transcript } from '../transcript.ts';
-import { tagsIn, transientRefusal, type Facts } from '../world/facts.ts';
+import { tagsIn, transientRefusal, type Attempt, type Facts, type Interruption } from '../world/facts.ts';
 import type { World } from '../world/world.ts';
 
 export interface Verdict {
@@ -11,9 +11,6 @@ export interface Verdict {
 }
 
 export type Rule = (outcome: Outcome) => Verdict | undefined;
-
-/** How long node-redis' `quit()` waits for the end of a hold. */
-const quitTimeoutMs = 2000;
 
 /** A finished schedule. */
 export class Outcome {
@@ -27,6 +24,10 @@ export class Outcome {
   readonly ran: readonly string[];
   /** The tags that a failover was allowed to lose. */
   readonly lost: readonly string[];
+  /** Whether the client still had a socket, or was waiting for one. */
+  readonly isConnected: boolean;
+  /** Whether the client may have sent writes again on request. Each reply is then that of the last attempt. */
+  readonly mayHaveResent: boolean;
 
   constructor(scenario: Scenario, world: World, transcript: Transcript, isComplete: boolean) {
     this.scenario = scenario;
@@ -42,24 +43,100 @@ export class Outcome {
     );
     this.ran = tagsIn([...log, ...messages]);
     this.lost = tagsIn(world.facts.lostEntries);
+    this.isConnected = world.isConnected;
+    this.mayHaveResent = this.calls.some((call) => hasSideEffect(call) && this.mayBeResent(call));
   }
 
-  /** Whether the client may have sent writes again on request. Each reply is then that of the last attempt. */
-  get mayHaveResent(): boolean {
-    if (this.scenario.options.inFlight !== 'resend') return false;
-    return (
-      this.facts.disturbedAt < Infinity || this.calls.some(({ answer }) => answer && this.hasTimedOut(answer))
+  /** When the application sent `QUIT`, or asked its client to close after the last reply. */
+  get closingSince(): Moment | undefined {
+    return this.calls.find(({ command }) => command.name === 'QUIT')?.sentAt ?? this.transcript.endedAt;
+  }
+
+  before(call: Call): readonly Call[] {
+    return this.calls.slice(0, this.calls.indexOf(call));
+  }
+
+  after(call: Call): readonly Call[] {
+    return this.calls.slice(this.calls.indexOf(call) + 1);
+  }
+
+  /** The calls that share the error of `call`: those of a pipeline of node-redis. */
+  batchOf(call: Call): readonly Call[] {
+    const reply = call.answer?.reply;
+    return this.calls.filter(({ answer }) => answer?.reply === reply);
+  }
+
+  /** Until which step a client was responsible for `call`. A library may still send a command that has timed out. */
+  settledAt({ answer }: Call): number {
+    return answer && !/Command timed out($| after \d+ms waiting for)/.test(errorOf(answer.reply) ?? '')
+      ? answer.step
+      : Infinity;
+  }
+
+  /** A command without a tag may get those of an equal command that was pending at the same time. */
+  attemptsOf(call: Call): Attempt[] {
+    const { name, tag, args } = call.command;
+    if (tag !== undefined) return this.facts.attempts.filter((one) => one.args.at(-1) === tag);
+    const [from, to] = [call.sentAt?.step ?? 0, this.settledAt(call)];
+    return this.facts.attempts.filter(
+      (one) => one.name === name && one.args[1] === args[1] && from <= one.step && one.step <= to,
     );
   }
 
-  /** Whether a command had waited for a documented timeout by then, which ends the connection. */
+  /** The attempts of `call` that were on a connection when a fault affected that. */
+  interruptedAttempts(call: Call): Attempt[] {
+    const settledAt = this.settledAt(call);
+    return this.attemptsOf(call).filter(({ link }) =>
+      link.interruptions.some(({ step }) => step <= settledAt),
+    );
+  }
+
+  /** Whether `call` was in flight at a fault. A command in a transaction also is while its `EXEC` is. */
+  wasInFlight(call: Call): boolean {
+    return [call, this.endOfTransaction(call) ?? call].some(
+      (one) => this.interruptedAttempts(one).length > 0,
+    );
+  }
+
+  /** Whether `call` was in flight at a fault, and the client had no way to learn what became of it. */
+  mayBeInDoubt(call: Call): boolean {
+    const attempts = [call, this.endOfTransaction(call) ?? call].flatMap((one) =>
+      this.interruptedAttempts(one),
+    );
+    return attempts.some((attempt) => !this.#isProvablyKept(attempt, this.settledAt(call)));
+  }
+
+  mayBeResent(call: Call): boolean {
+    return this.scenario.options.inFlight === 'resend' && this.mayBeInDoubt(call);
+  }
+
+  /** Whether a fault had affected one of the client's connections to a master by `step`. */
+  wasInterrupted(kind: Interruption['kind'], step: number): boolean {
+    const connections = this.world.nodes.flatMap((node) => (node.isReplica ? [] : node.connections));
+    return connections.some(({ interruptions }) =>
+      interruptions.some((one) => one.kind === kind && one.step <= step),
+    );
+  }
+
+  /** Whether a library had lost a connection, and not only moved, before it settled `call`. */
+  hasReconnected(call: Call): boolean {
+    return this.wasInterrupted('lost', this.settledAt(call));
+  }
+
+  /** Whether a command had waited for the client's timeout at that moment. The stream then fails all that are queued. */
   hasTimedOut(then: Moment): boolean {
-    const { client, options } = this.scenario;
-    const waitedFor = (timeoutMs: number, { sentAt, answer }: Call): boolean =>
-      sentAt !== undefined && Math.min(answer?.now ?? Infinity, then.now) - sentAt.now >= timeoutMs;
-    if (options.masterTimeout) return this.calls.some((call) => waitedFor(masterTimeoutMs, call));
-    const quit = client === 'node-redis' && this.calls.find(({ command }) => command.name === 'QUIT');
-    return Boolean(quit && waitedFor(quitTimeoutMs, quit));
+    const { timeoutMs = Infinity } = this.scenario.options;
+    return this.calls.some(
+      ({ sentAt, answer }) =>
+        (answer?.step ?? Infinity) >= then.step && then.now - (sentAt?.now ?? Infinity) >= timeoutMs - 1,
+    );
+  }
+
+  /** Whether a command has timed out by `step`. The stream then replaces its connection. */
+  hadTimeout(step: number): boolean {
+    return this.calls.some(
+      ({ answer }) => answer && answer.step <= step && ownErrorOf(answer.reply) && this.hasTimedOut(answer),
+    );
   }
 
   timesRun({ command: { tag } }: Call): number {
@@ -77,7 +154,7 @@ export class Outcome {
 
   /** Whether `error` is a refusal for a reason that the reference server does not have. */
   isRefusal(error: string): boolean {
-    if (error.startsWith('NOSCRIPT')) return this.facts.hasRefusedScript;
+    if (error.startsWith('NOSCRIPT')) return this.facts.answered(/^SCRIPT$/, /^-/).length > 0;
     return /^(?:(?:EXECABORT .*: )?READONLY|ERR WAIT cannot)/.test(error) || transientRefusal.test(error);
   }
 
@@ -94,12 +171,51 @@ export class Outcome {
     return later.find(({ command }) => isEnd(command.name));
   }
 
+  /** The calls from `MULTI` to `EXEC`, if `call` is one of them. */
+  transactionOf(call: Call): readonly Call[] {
+    const previous = this.before(call).at(-1);
+    const member = isEnd(call.command.name) ? previous : call;
+    if (!member || !this.isInTransaction(member)) return [];
+    const from = this.calls.indexOf(this.#startOfTransaction(member));
+    const end = this.endOfTransaction(member);
+    return this.calls.slice(from, end && this.calls.indexOf(end) + 1);
+  }
+
   /** Whether a failed `call` may have run, as far as its error says. That of a queued command says nothing without `EXEC`. */
   isInDoubt(call: Call): boolean {
     if (ownErrorOf(call.answer?.reply) === 'IN_DOUBT') return true;
     const end = this.endOfTransaction(call);
     return end !== undefined && ownErrorOf(end.answer?.reply) === 'IN_DOUBT';
   }
+
+  #startOfTransaction(member: Call): Call {
+    const previous = this.before(member).at(-1);
+    return previous && this.isInTransaction(previous) ? this.#startOfTransaction(previous) : member;
+  }
+
+  /** The reply was read before a lossless promotion, and nothing kept the client from comparing replication offsets. */
+  #isProvablyKept({ readAt = Infinity, link }: Attempt, settledAt: number): boolean {
+    const { facts, scenario, world } = this;
+    const faults = world.nodes.flatMap(({ connections }) => connections.flatMap((one) => one.interruptions));
+    const [first] = link.interruptions;
+    return (
+      first?.kind === 'replaced' &&
+      readAt < first.step &&
+      link.node.log.length === world.master.inherited &&
+      // These keep the server from answering INFO, or from answering in time.
+      !/BLMOVE|WAIT|QUIT|end\(\)|SUBSCRIBE|MULTI/.test(scenario.program) &&
+      !scenario.options.durable &&
+      !scenario.faults.some((name) => /slowReplies|paused|undone/.test(name)) &&
+      faults.every(({ step }) => step === first.step || step > settledAt) &&
+      [...facts.losses, facts.shutdownAt].every((step) => step > settledAt) &&
+      world.masters <= 2 &&
+      facts.answered(/^INFO$/, /^-/).length === 0
+    );
+  }
+}
+
+export function hasSideEffect({ command: { name, tag } }: Call): boolean {
+  return tag !== undefined || /^(EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE)/.test(name);
 }
 
 function isEnd(name: string): boolean {

@@ -7,9 +7,14 @@ import { pageOf, type Call } from '../transcript.ts';
 import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
 
 const writesRunOnce: Rule = (outcome) => {
-  if (outcome.scenario.options.inFlight === 'resend') return undefined;
-  const repeated = outcome.calls.find((call) => outcome.timesRun(call) > 1);
-  return blame(repeated, (name) => `${name} ran twice`);
+  const maxRuns = (call: Call): number =>
+    outcome.mayBeResent(call)
+      ? 1 + outcome.interruptedAttempts(outcome.endOfTransaction(call) ?? call).length
+      : 1;
+  const repeated = outcome.calls.find(
+    (call) => outcome.timesRun(call) > 1 && outcome.timesRun(call) > maxRuns(call),
+  );
+  return blame(repeated, (name) => `${name} ran too often`);
 };
 
 const writesGoToMasters: Rule = ({ world }) =>
@@ -26,13 +31,17 @@ const errorsAreHonest: Rule = (outcome) =>
   );
 
 const readsKeepTheirPlace: Rule = (outcome) => {
-  const { calls, mayHaveResent } = outcome;
-  // The first attempt of a write comes before the second attempt of the read.
-  if (mayHaveResent) return undefined;
+  const { calls } = outcome;
   const seesLater = ({ result }: Call, at: number): boolean => {
     const reply = result?.reply;
     if (!isList(reply)) return false;
-    return calls.slice(at + 1).some(({ command: { tag } }) => tag !== undefined && reply.includes(tag));
+    // The first attempt of a resent write comes before the second attempt of the read.
+    return calls
+      .slice(at + 1)
+      .some(
+        (later) =>
+          later.command.tag !== undefined && reply.includes(later.command.tag) && !outcome.mayBeResent(later),
+      );
   };
   return blame(calls.find(seesLater), () => 'a read saw a later write');
 };
@@ -46,7 +55,7 @@ const closesAfterLoss: Rule = ({ scenario, transcript, calls, lost }) => {
   return blame(calls.find(isLost), () => 'the stream stayed open after a write was lost');
 };
 
-const itemsAreAccountedFor: Rule = ({ scenario, calls, facts, world }) => {
+const itemsAreAccountedFor: Rule = ({ scenario, calls, facts, world, mayHaveResent }) => {
   if (!scenario.faults.includes('item') || facts.lostEntries.length > 0) return undefined;
   const replies = calls
     .filter(({ command }) => command.line.startsWith('BLMOVE empty'))
@@ -55,7 +64,7 @@ const itemsAreAccountedFor: Rule = ({ scenario, calls, facts, world }) => {
   if (replies.filter((reply) => reply === 'fed').length > taken)
     return { rule: 'an item was returned but not taken' };
   const isEmptyHanded = replies.every((reply) => reply === false || reply === null);
-  return isEmptyHanded && taken > 0 && scenario.options.inFlight !== 'resend'
+  return isEmptyHanded && taken > 0 && !mayHaveResent
     ? { rule: 'an item was taken but not returned' }
     : undefined;
 };

@@ -1,6 +1,7 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
+import { refusedSelect } from './exemptions.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -20,10 +21,20 @@ export class Shapes {
 
     this.#outcome = outcome;
     // The second run of an SADD changes nothing, so only its reply shows it.
-    const addedTwice = outcome.calls.flatMap(({ command, result }) =>
-      outcome.mayHaveResent && command.name === 'SADD' && result?.reply === 0 ? (command.tag ?? []) : [],
+    const addedTwice = outcome.calls.flatMap((call) =>
+      call.command.name === 'SADD' && call.result?.reply === 0 && outcome.mayBeResent(call)
+        ? (call.command.tag ?? [])
+        : [],
     );
-    this.#uncertainTags = [...lost, ...addedTwice, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
+    const misplaced = outcome.calls.flatMap((call) =>
+      refusedSelect(outcome, call) ? (call.command.tag ?? []) : [],
+    );
+    this.#uncertainTags = [
+      ...lost,
+      ...misplaced,
+      ...addedTwice,
+      ...ran.filter((tag, at) => ran.indexOf(tag) < at),
+    ];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some(
         (call) => call.command.tag === tag && (outcome.isInDoubt(call) || outcome.hasComeBack(call)),
@@ -31,10 +42,11 @@ export class Shapes {
     );
     const failedResends = outcome.calls.flatMap((call) => {
       const reply = call.result?.reply ?? outcome.endOfTransaction(call)?.answer?.reply;
-      return outcome.mayHaveResent && errorOf(reply) ? (call.command.tag ?? []) : [];
+      return errorOf(reply) && outcome.mayBeResent(call) ? (call.command.tag ?? []) : [];
     });
     this.#uncertainInReplies = [...this.#uncertainTags, ...restored, ...failedResends];
-    this.#isExact = facts.lostEntries.length === 0 && restored.length === 0 && !outcome.mayHaveResent;
+    this.#isExact =
+      facts.lostEntries.length === 0 && restored.length + misplaced.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
   }
 

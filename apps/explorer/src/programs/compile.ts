@@ -1,6 +1,6 @@
 import type { Args } from '../resp.ts';
 import { scripts } from '../servers/fixtures.ts';
-import type { Scenario } from './scenario.ts';
+import type { Options, Scenario } from './scenario.ts';
 
 export interface Command {
   readonly line: string;
@@ -16,6 +16,7 @@ export interface Group {
    * - `&`: at any step after the previous group.
    * - `;`: after all earlier replies.
    * - `~`: after all earlier replies and a pause.
+   * - `^`: again and again, from the first fault until the client works after the last.
    * - `!`: after all faults, when nothing else can happen.
    */
   readonly when: string;
@@ -36,6 +37,10 @@ export function endsConnection(program: string): boolean {
   return /QUIT|end\(\)/.test(program);
 }
 
+export function isClosedByShutdown({ shutdown }: Options): boolean {
+  return shutdown !== undefined && shutdown.kind !== 'resolver';
+}
+
 /**
  * A program is a list of commands, separated by `,` within a group and by a {@link Group.when} between groups. `#`
  * becomes a tag, `@name` a script, and `@cursor` the cursor of the latest `SSCAN`. `end()` half-closes the stream.
@@ -44,7 +49,7 @@ export function compile(scenario: Scenario): Group[] {
   const { client, program, options } = scenario;
   const greeting = client === 'stream' && options.resp3 ? 'HELLO 3' : 'PING';
   const setup = program.includes('@sha') ? `${greeting},SCRIPT LOAD @push` : greeting;
-  const groups = `;${setup};${program}${probeOf(scenario)}`.match(/[;&~!][^;&~!]+/g) ?? [];
+  const groups = `;${setup};${program}${probeOf(scenario)}`.match(/[;&~^!][^;&~^!]+/g) ?? [];
   let count = 0;
   return groups.map((group) => ({
     when: group.charAt(0),
@@ -58,7 +63,7 @@ export function compile(scenario: Scenario): Group[] {
 /** Commands that show the state of the connection after the faults: its database, protocol, user and so on. */
 function probeOf({ client, program, options }: Scenario): string {
   const isSubscriber = client !== 'stream' && !options.resp3 && program.includes('SUBSCRIBE');
-  if (endsConnection(program) || isSubscriber) return '';
+  if (endsConnection(program) || isSubscriber || isClosedByShutdown(options)) return '';
   const ifUsed = (word: string, line: string): string[] => (program.includes(word) ? [line] : []);
   const lines = [
     'WAIT 1 500',

@@ -1,7 +1,14 @@
 import { Random } from '../random.ts';
-import { faults } from '../world/faults.ts';
+import { faults, phaseCount } from '../world/faults.ts';
 import { hasErrors, randomProgram } from './random-program.ts';
-import type { ClientName, Flag, Flags, Options, Scenario } from './scenario.ts';
+import {
+  shutdowns,
+  type ClientName,
+  type Flag,
+  type Flags,
+  type Options,
+  type Scenario,
+} from './scenario.ts';
 
 export interface Selection {
   readonly clients: readonly ClientName[];
@@ -16,6 +23,9 @@ export interface Selection {
 /** A program runs with several sets of options and faults, because the servers' replies are then already known. */
 const seedsPerProgram = 2;
 
+/** Some are shorter than the engine's pauses between attempts, which are 20 and 100 ms. */
+const timeoutsMs = [10, 80, 80, 200, 1000];
+
 /** The same seed and selection always give the same scenario. */
 export function generate(seed: number, selection: Selection): Scenario {
   const shared = new Random(Math.floor(seed / seedsPerProgram));
@@ -27,18 +37,27 @@ export function generate(seed: number, selection: Selection): Scenario {
   const names = Object.keys(faults).filter(
     (name) => selection.only?.test(name) ?? isRelevant(name, program, options),
   );
+  const chosen = Array.from({ length: random.pick(selection.faultCounts) }, () => random.pick(names));
   return {
     client,
     program,
     options: {
       ...options,
+      ...(random.chance(program.includes('^') ? 0.8 : 0.25) && { timeoutMs: random.pick(timeoutsMs) }),
+      ...(random.chance(0.15) && { shutdown: shutdownDuring(chosen, random) }),
       // The process remembers scripts from one schedule to the next, so each SCRIPT LOAD has to succeed.
       ...(options.cold && program.includes('@sha') && { cold: false }),
       // A pipeline of node-redis reports only its first error.
       ...(client === 'node-redis' && hasErrors(program) && { pipelines: false }),
     },
-    faults: Array.from({ length: random.pick(selection.faultCounts) }, () => random.pick(names)),
+    faults: chosen,
   };
+}
+
+/** Before the first fault, or after any phase of the last. */
+function shutdownDuring(names: readonly string[], random: Random): Options['shutdown'] {
+  const phase = random.chance(0.2) ? 0 : phaseCount(names) - random.below(phaseCount(names.slice(-1)));
+  return { kind: random.pick(shutdowns), phase };
 }
 
 function isRelevant(fault: string, program: string, options: Options): boolean {
@@ -57,10 +76,7 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
     order: random.pick(['server first', 'replies first', seed] as const),
     split: random.pick([undefined, 'merge', 'merge', 'first', 'middle', 'last'] as const),
     ...flagsFrom({ durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.5 }, random),
-    ...flagsFrom(
-      isRaw ? { reconnect: 0.75, masterTimeout: 0.2, halfWrites: 0.1 } : { pipelines: 0.3 },
-      random,
-    ),
+    ...flagsFrom(isRaw ? { reconnect: 0.75, halfWrites: 0.1 } : { pipelines: 0.3 }, random),
   };
 }
 

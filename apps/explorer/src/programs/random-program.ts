@@ -29,6 +29,9 @@ const identity = [
   'AUTH default any',
   'SELECT 1',
 ];
+/** The server closes the connection instead of replying. */
+const oversized = ['GET huge', 'GET huge', 'RPUSH huge #'];
+const traffic = [write, 'GET none'];
 const scans = ['SSCAN members @cursor'];
 const pubSub = ['SUBSCRIBE a b', 'SUBSCRIBE a b', 'PSUBSCRIBE a*', 'UNSUBSCRIBE', 'UNSUBSCRIBE a'];
 const protocol = ['HELLO 2', 'HELLO 3', 'RESET', 'CLIENT TRACKING on', 'MULTI', 'EXEC', 'DISCARD', 'PING'];
@@ -53,7 +56,7 @@ export function randomProgram(
 
 /** Whether a healthy server may refuse a command of the program. */
 export function hasErrors(program: string): boolean {
-  return program.split(/[,;&~]/).some((line) => errors.includes(line) || line.startsWith('AUTH'));
+  return program.split(/[,;&~^]/).some((line) => errors.includes(line) || line.startsWith('AUTH'));
 }
 
 function poolsFor(client: ClientName, { resp3, readReplicas }: Flags, random: Random): Pool[] {
@@ -67,7 +70,8 @@ function poolsFor(client: ClientName, { resp3, readReplicas }: Flags, random: Ra
     scans,
     ...(isRaw ? [pubSub, protocol, rawIdentity] : [identity]),
   ];
-  return [writes, readReplicas ? reads : writes, reads, ...optional.filter(() => random.chance(0.35))];
+  const chosen = [...optional.filter(() => random.chance(0.35)), ...(random.chance(0.08) ? [oversized] : [])];
+  return [writes, readReplicas ? reads : writes, reads, ...chosen];
 }
 
 class ProgramBuilder {
@@ -101,6 +105,7 @@ class ProgramBuilder {
     }
     if (this.#inTransaction) this.#add('EXEC');
     const program = this.#parts.join('');
+    if (hasTransactions && random.chance(0.1)) return `${program.slice(0, -1)}^${random.pick(traffic)}`;
     if (!random.chance(0.1)) return program.slice(0, -1);
     return program + random.pick(this.#client === 'stream' ? ['QUIT', 'end()'] : ['QUIT']);
   }
@@ -136,7 +141,7 @@ class ProgramBuilder {
   #allows(line: string): boolean {
     if (!this.#inTransaction) return !this.#breaksHandshake(line);
     return (
-      !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH/.test(line) &&
+      !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH|huge/.test(line) &&
       !this.#needsDeniedEval(line) &&
       (this.#client === 'stream' || !line.includes('WATCH'))
     );

@@ -2,7 +2,7 @@ export const clientNames = ['stream', 'ioredis', 'node-redis'] as const;
 export type ClientName = (typeof clientNames)[number];
 
 /**
- * - `reconnect`, `masterTimeout`, `durable`, `readReplicas`, `resp3`: options of the client.
+ * - `reconnect`, `durable`, `readReplicas`, `resp3`: options of the client.
  * - `pipelines`: a library sends each group as a pipeline.
  * - `halfWrites`: the last command of each group reaches the stream in two writes.
  * - `cold`: faults can begin before the first connection.
@@ -12,7 +12,6 @@ export type ClientName = (typeof clientNames)[number];
  */
 export type Flag =
   | 'reconnect'
-  | 'masterTimeout'
   | 'durable'
   | 'readReplicas'
   | 'resp3'
@@ -25,12 +24,20 @@ export type Flag =
 
 export type Flags = Readonly<Partial<Record<Flag, boolean>>>;
 
+/** `close` lets the client's commands finish, `destroy` does not. */
+export const shutdowns = ['close', 'destroy', 'resolver'] as const;
+export type Shutdown = (typeof shutdowns)[number];
+
 export interface Options extends Flags {
   readonly inFlight: 'reject' | 'resend' | 'close';
   /** Which of several possible steps comes next. A number seeds a random choice. */
   readonly order: 'server first' | 'replies first' | number;
   /** Where each message is cut in two. `merge` delivers all waiting messages at once. */
   readonly split?: 'merge' | 'first' | 'middle' | 'last' | undefined;
+  /** The stream's `masterTimeoutMs`, ioredis' `commandTimeout` or node-redis' `commandOptions.timeout`. */
+  readonly timeoutMs?: number | undefined;
+  /** What the application closes, and before which phase of the faults. The later faults do not happen. */
+  readonly shutdown?: { readonly kind: Shutdown; readonly phase: number } | undefined;
 }
 
 export interface Scenario {
@@ -46,5 +53,3 @@ export interface Schedule extends Scenario {
   /** How many steps pass before each phase of the faults. */
   readonly gaps: readonly number[];
 }
-
-export const masterTimeoutMs = 200;

@@ -16,6 +16,9 @@ export interface Result {
   readonly verdict: Verdict | undefined;
 }
 
+/** Only resends and polling make a program longer, and their later steps add nothing. */
+const maxSweep = 60;
+
 /** A library is loaded only when it is needed, which takes a second or so. */
 const clients: Record<ClientName, () => Promise<{ create: ClientFactory }>> = {
   stream: () => import('../clients/stream.ts'),
@@ -42,22 +45,29 @@ export class Explorer {
     return await this.#check(schedule, create, plan, print);
   }
 
-  /** Starts the first fault at every step of the program, `rounds` times. The later gaps are random. */
+  /**
+   * Starts the first fault at every step of the program, `rounds` times. The other gaps are random. With a shutdown, it is
+   * that which comes at every step.
+   */
   async *explore(scenario: Scenario, rounds: number): AsyncIterable<Result> {
     const { create } = await clients[scenario.client]();
     const [groups, phases] = [compile(scenario), phasesOf(scenario)];
-    const last = await this.#check(scenario, create, { groups, phases, gaps: [Infinity] });
-    yield last;
     const random = new Random(scenario.program.length);
-    const seen = new Set([last.schedule.gaps.join()]);
-    const steps = (last.schedule.gaps[0] ?? -1) + 1;
-    for (let count = 0; count < rounds * steps; count++) {
-      const gaps = phases.map((_, at) => (at === 0 ? count % steps : randomGap(random)));
-      if (seen.has(gaps.join())) continue;
-      const result = await this.#check(scenario, create, { groups, phases, gaps });
-      const actual = result.schedule.gaps.join();
-      if (!seen.has(actual)) yield result;
-      seen.add(actual).add(gaps.join());
+    const swept = scenario.options.shutdown?.phase ?? 0;
+    const seen = new Set<string>();
+    for (let round = 0; round < rounds; round++) {
+      const earlier = Array.from({ length: swept }, () => randomGap(random));
+      // The first schedule of a round shows how many steps there are.
+      for (let step = -1, last = -1; step <= last; step++) {
+        const later = phases.slice(swept + 1).map(() => randomGap(random));
+        const gaps = [...earlier, step < 0 ? maxSweep : step, ...later];
+        if (step >= 0 && seen.has(gaps.join())) continue;
+        const result = await this.#check(scenario, create, { groups, phases, gaps });
+        if (step < 0) last = result.schedule.gaps[swept] ?? -1;
+        const actual = result.schedule.gaps.join();
+        if (!seen.has(actual)) yield result;
+        seen.add(actual).add(gaps.join());
+      }
     }
   }
 
@@ -90,10 +100,17 @@ function randomGap(random: Random): number {
   return Math.floor(random.next() ** 2 * 20);
 }
 
+/** A shutdown lets the fault that has begun run to its end. A closed resolver could not follow a later one. */
 function phasesOf(scenario: Scenario): NamedPhase[] {
-  return scenario.faults.flatMap((name) => {
+  const { shutdown } = scenario.options;
+  const all: NamedPhase[] = [];
+  for (const name of scenario.faults) {
     const phases = faults[name];
     if (!phases) throw new Error(`Unknown fault ${name}. Use one of ${Object.keys(faults).join(', ')}.`);
-    return phases.map((act, at) => ({ name: `${name}, phase ${at + 1} of ${phases.length}`, act }));
-  });
+    if (all.length >= (shutdown?.phase ?? Infinity)) break;
+    all.push(...phases.map((act, at) => ({ name: `${name}, phase ${at + 1} of ${phases.length}`, act })));
+  }
+  return shutdown
+    ? all.toSpliced(shutdown.phase, 0, { name: `shutdown: ${shutdown.kind}`, act: shutdown.kind })
+    : all;
 }

@@ -1,4 +1,5 @@
 import type { Options, Scenario } from '../programs/scenario.ts';
+import { phaseCount } from '../world/faults.ts';
 import type { Explorer, Result } from './explorer.ts';
 
 const rounds = 6;
@@ -18,14 +19,25 @@ export async function shrink(explorer: Explorer, finding: Result): Promise<Resul
 export function smallerThan(scenario: Scenario): Scenario[] {
   const { faults } = scenario;
   return [
-    ...faults.map((_, at) => ({ ...scenario, faults: faults.toSpliced(at, 1) })),
+    ...faults.map((_, at) => withoutFault(scenario, at)),
     ...shorterPrograms(scenario).map((program) => ({ ...scenario, program })),
     ...fewerOptions(scenario).map((options) => ({ ...scenario, options })),
   ];
 }
 
+function withoutFault(scenario: Scenario, at: number): Scenario {
+  const { options } = scenario;
+  const before = phaseCount(scenario.faults.slice(0, at));
+  const removed = phaseCount(scenario.faults.slice(at, at + 1));
+  const shutdown = options.shutdown && {
+    ...options.shutdown,
+    phase: Math.min(options.shutdown.phase, Math.max(before, options.shutdown.phase - removed)),
+  };
+  return { ...scenario, faults: scenario.faults.toSpliced(at, 1), options: { ...options, shutdown } };
+}
+
 function shorterPrograms({ client, program }: Scenario): string[] {
-  const lines = program.match(/[,;&~]?[^,;&~]+/g) ?? [];
+  const lines = program.match(/[,;&~^]?[^,;&~^]+/g) ?? [];
   const without = (...positions: number[]): string =>
     lines
       .filter((_, at) => !positions.includes(at))

@@ -3,7 +3,7 @@ import type { Options } from '../programs/scenario.ts';
 import { reader, type Args } from '../resp.ts';
 import type { Servers } from '../servers/servers.ts';
 import { clock, type Job } from '../time.ts';
-import type { Facts } from './facts.ts';
+import type { Attempt, Facts, Interruption, Link } from './facts.ts';
 import type { Node, Relay } from './node.ts';
 import { translate, type Translation } from './translation.ts';
 
@@ -12,17 +12,26 @@ export interface Surroundings {
   readonly step: number;
   readonly servers: Pick<Servers, 'commandFlags'>;
   readonly options: Pick<Options, 'split'>;
-  readonly resolver: { readonly isHeld: boolean };
+  readonly resolver: { readonly isHeld: boolean; readonly lacksReplicas: boolean };
+  /** Whether a server closes the connection instead of sending a reply about the key `huge`. */
+  readonly limitsReplies: boolean;
   readonly facts: Facts;
   readonly trace: ((text: string) => void) | undefined;
+  lose(): void;
 }
 
 /** A command that the server has read and not answered. */
 interface Running {
-  readonly name: string;
+  readonly attempt: Attempt;
   readonly rewrite: Translation['rewrite'];
   timer?: Job;
   hasTimedOut?: boolean;
+}
+
+/** A part of a message. The last part of a reply names its command. */
+interface Piece {
+  readonly text: string;
+  readonly ends?: Attempt | undefined;
 }
 
 const push = /^>\d\r\n\$\d+\r\n(p?message|invalidate)/;
@@ -31,76 +40,88 @@ const push = /^>\d\r\n\$\d+\r\n(p?message|invalidate)/;
  * The socket that a client gets. It relays one command, or one piece of a reply, per step. In both of its queues, `null`
  * is the end of the stream.
  */
-export class Connection extends Duplex implements Relay {
+export class Connection extends Duplex implements Relay, Link {
+  readonly node: Node;
+  readonly interruptions: Interruption[] = [];
   readonly remoteAddress: string;
   readonly remotePort = 6379;
   isSlow = false;
   readonly #world: Surroundings;
-  readonly #node: Node;
   readonly #id: number;
   readonly #parse: (chunk: Buffer) => void;
-  readonly #inbox: (Args | null)[] = [];
-  readonly #outbox: (string | null)[] = [];
+  readonly #inbox: (Attempt | null)[] = [];
+  readonly #outbox: (Piece | null)[] = [];
   #running: Running | undefined;
   #isOver = false;
 
   constructor(world: Surroundings, node: Node) {
     super({ allowHalfOpen: false });
     this.#world = world;
-    this.#node = node;
+    this.node = node;
     this.#id = node.connections.push(this) - 1;
     this.remoteAddress = node.name;
-    this.#parse = reader((args) => {
-      world.facts.written(args as Args, { node, step: world.step }, world.resolver.isHeld);
-      if (!this.#isOver) this.#inbox.push(args as Args);
-    });
+    this.#parse = reader((args) => this.#accept(args as Args));
     Reflect.set(this, Symbol.for('switchmaster.address'), node.address);
     this.on('error', () => {});
   }
 
   get isWaitingForReplicas(): boolean {
-    return this.#running?.name === 'WAIT';
+    return this.#running?.attempt.name === 'WAIT';
   }
 
   get canExecute(): boolean {
-    if (this.#isOver || !this.#node.canExecute) return false;
+    if (this.#isOver || !this.node.canExecute) return false;
     if (!this.#running) return this.#inbox.length > 0;
     return this.#running.hasTimedOut === true || this.#inbox.includes(null);
   }
 
   get canDeliver(): boolean {
-    return this.#outbox.length > 0 && !this.isSlow && !this.destroyed && this.#node.state !== 'hung';
+    return this.#outbox.length > 0 && !this.isSlow && !this.destroyed && this.node.state !== 'hung';
   }
 
   execute(): Promise<void> | void {
     const id = this.#id;
-    if (this.#running?.hasTimedOut) return this.#node.apply({ kind: 'timeout', id });
-    const args = this.#running ? null : this.#inbox.shift();
-    this.#world.trace?.(`${this.#name} runs ${args?.join(' ').slice(0, 60) ?? 'EOF'}`);
-    if (args) return this.#node.apply({ kind: 'send', id, args: this.#start(args) });
-    this.receive(null);
-    return this.#node.apply({ kind: 'close', id });
+    if (this.#running?.hasTimedOut) return this.node.apply({ kind: 'timeout', id });
+    const attempt = this.#running ? null : this.#inbox.shift();
+    this.#world.trace?.(`${this.#name} runs ${attempt?.args.join(' ').slice(0, 60) ?? 'EOF'}`);
+    if (attempt) return this.node.apply({ kind: 'send', id, args: this.#start(attempt) });
+    return this.#close();
   }
 
   receive(message: string | null): void {
     if (this.#isOver) return;
-    this.#isOver = message === null;
-    const text = message !== null && push.test(message) ? message : this.#finish(message);
-    const cut = text === null ? 0 : cutOf(text, this.#world.options.split);
-    if (text !== null && cut > 0) this.#outbox.push(text.slice(0, cut), text.slice(cut));
-    else this.#outbox.push(text);
+    if (message === null) return this.#endByServer();
+    const running = push.test(message) ? undefined : this.#stopRunning();
+    const text = running?.rewrite?.(message) ?? message;
+    if (running && this.#exceedsLimit(running.attempt, text)) {
+      this.#world.lose();
+      this.#world.facts.closedByCommand();
+      this.interrupt('lost');
+      return void this.#close();
+    }
+    if (running) this.#record(running.attempt, text);
+    const cut = cutOf(text, this.#world.options.split);
+    if (cut > 0) this.#outbox.push({ text: text.slice(0, cut) });
+    this.#outbox.push({ text: text.slice(cut), ends: running?.attempt });
   }
 
   deliver(): void {
-    let text = this.#outbox.shift() ?? null;
-    if (text !== null && this.#world.options.split === 'merge')
-      while (this.#outbox[0]) text += this.#outbox.shift();
+    const pieces = [this.#outbox.shift()];
+    if (pieces[0] && this.#world.options.split === 'merge')
+      while (this.#outbox[0]) pieces.push(this.#outbox.shift());
+    for (const piece of pieces) if (piece?.ends) piece.ends.readAt = this.#world.step;
+    const text = pieces[0] ? pieces.map((piece) => piece?.text).join('') : undefined;
     this.#world.trace?.(`${this.#name} delivers ${JSON.stringify(text?.slice(0, 70) ?? 'EOF')}`);
-    this.push(text === null ? null : Buffer.from(text, 'latin1'));
+    this.push(text === undefined ? null : Buffer.from(text, 'latin1'));
+  }
+
+  interrupt(kind: Interruption['kind']): void {
+    if (!this.destroyed) this.interruptions.push({ kind, step: this.#world.step });
   }
 
   reset(): void {
     if (this.destroyed) return;
+    this.interrupt('lost');
     this.#inbox.length = 0;
     this.destroy(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }));
   }
@@ -123,30 +144,58 @@ export class Connection extends Duplex implements Relay {
   }
 
   get #name(): string {
-    return `${this.#node.name}${this.#id}`;
+    return `${this.node.name}${this.#id}`;
   }
 
-  #start(command: Args): Args {
-    const name = command[0]?.toUpperCase() ?? '';
-    const { args, rewrite, timeoutMs } = translate(
-      name,
-      command,
-      this.#node,
-      this.#world.servers.commandFlags,
-    );
-    const running: Running = (this.#running = { name, rewrite });
+  #accept(args: Args): void {
+    const { facts, step, resolver } = this.#world;
+    const name = args[0]?.toUpperCase() ?? '';
+    const attempt = { name, args, link: this, step, now: clock.now, wasHeld: resolver.isHeld };
+    facts.attempts.push(attempt);
+    if (!this.#isOver) this.#inbox.push(attempt);
+  }
+
+  #start(attempt: Attempt): Args {
+    const { commandFlags } = this.#world.servers;
+    const { args, rewrite, timeoutMs } = translate(attempt.name, attempt.args, this.node, commandFlags);
+    const running: Running = (this.#running = { attempt, rewrite });
     if (timeoutMs) running.timer = clock.after(timeoutMs, () => (running.hasTimedOut = true));
     return args;
   }
 
-  #finish(reply: string | null): string | null {
-    const { name, rewrite, timer } = this.#running ?? {};
+  #stopRunning(): Running | undefined {
+    const running = this.#running;
     this.#running = undefined;
-    timer?.cancel();
-    if (reply === null) return null;
-    const text = rewrite?.(reply) ?? reply;
-    if (!this.#node.isReplica) this.#world.facts.replied(name, text, this.#inbox[0]);
-    return text;
+    running?.timer?.cancel();
+    return running;
+  }
+
+  #record(attempt: Attempt, text: string): void {
+    const { facts, step, resolver } = this.#world;
+    facts.replied(attempt, text, step);
+    if (resolver.lacksReplicas && text.includes('NOREPLICAS')) this.interrupt('replaced');
+  }
+
+  /** Stands in for `client-output-buffer-limit`, which needs a large reply. */
+  #exceedsLimit({ args }: Attempt, reply: string): boolean {
+    return this.#world.limitsReplies && args[1] === 'huge' && !/^(-|\+QUEUED)/.test(reply);
+  }
+
+  /** A server closes the connection after `QUIT`, and a demoted one closes those that are blocked. */
+  #endByServer(): void {
+    if (this.node.state === 'demoted') this.interrupt('lost');
+    this.#end();
+  }
+
+  #close(): Promise<void> | void {
+    this.#end();
+    return this.node.apply({ kind: 'close', id: this.#id });
+  }
+
+  #end(): void {
+    this.#isOver = true;
+    this.#stopRunning();
+    this.#outbox.push(null);
   }
 }
 

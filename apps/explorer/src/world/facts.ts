@@ -14,50 +14,84 @@ export function tagsIn(entries: readonly Entry[]): string[] {
   return entries.flatMap(({ effects }) => effects.flatMap(({ args }) => tagOf(args) ?? []));
 }
 
-interface Delivery {
-  readonly node: Node;
+/** A fault, as it affects one open connection. */
+export interface Interruption {
+  /** `lost`: the connection has ended or its node has failed. `replaced`: its node cannot take the client's writes. */
+  readonly kind: 'lost' | 'replaced';
   readonly step: number;
 }
 
+/** A connection of the client. */
+export interface Link {
+  readonly node: Node;
+  readonly interruptions: readonly Interruption[];
+}
+
+/** A command as the client has written it to one connection. */
+export interface Attempt {
+  /** In uppercase. */
+  readonly name: string;
+  readonly args: Args;
+  readonly link: Link;
+  readonly step: number;
+  readonly now: number;
+  /** Whether the resolver was holding traffic. */
+  readonly wasHeld: boolean;
+  /** What the server has replied, whether or not the client has read it. */
+  reply?: { readonly text: string; readonly step: number };
+  /** The step at which the client read the end of the reply. */
+  readAt?: number;
+}
+
+/** The limit of the engine and of the node-redis adapter is 16 resends, and both may apply to one command. */
+const maxClosesInARow = 36;
+
 /** What has really happened in a schedule. The judge allows an error or a loss only if one of these explains it. */
 export class Facts {
+  readonly attempts: Attempt[] = [];
   /** The steps at which the master's connections broke, or at which a failover may have lost data. */
   readonly losses: number[] = [];
+  /** The steps at which the resolver reported a failover that may have lost data. */
+  readonly lossyMoves: number[] = [];
   /** The first step at which a connection was lost, or the master was replaced. */
   disturbedAt: number = Infinity;
+  /** The step of the first phase of a fault. */
+  firstFaultAt: number = Infinity;
+  /** The time of the last phase, once that has begun. */
+  faultsEndedAt: number = Infinity;
+  /** The step at which the application closed its client or its resolver. */
+  shutdownAt: number = Infinity;
   /** The entries that a failover lost although they were written before the promotion. */
   readonly lostEntries: Entry[] = [];
   /** The entries that a promoted replica lacked, and that came back when its promotion was undone. */
   readonly restoredEntries: Entry[] = [];
   /** The codes of the transient refusals that a master has replied with. */
   readonly refusals: Set<string> = new Set();
-  /** Whether a master has replied to `WAIT` with 0 or an error. */
-  hasFailedWait = false;
-  hasRefusedScript = false;
-  /** Whether a server has refused the `SELECT` in a library's handshake. */
-  hasRefusedHandshake = false;
-  /** Whether a server has refused a subscription after a lost connection. */
-  hasRefusedResubscribe = false;
-  /** For each tag, when and to which node it was first sent. */
-  readonly firstDeliveries: Map<string, Delivery> = new Map();
-  /** The tags that were sent to a master while traffic was held. */
-  readonly sentDuringHold: string[] = [];
+  #closesInARow = 0;
 
-  written(args: Args, delivery: Delivery, isHeld: boolean): void {
-    const tag = tagOf(args);
-    if (tag === undefined) return;
-    if (!this.firstDeliveries.has(tag)) this.firstDeliveries.set(tag, delivery);
-    if (isHeld) this.sentDuringHold.push(tag);
+  /** Whether one command has made the server close more connections than any client's limit allows. */
+  get isResendingForever(): boolean {
+    return this.#closesInARow > maxClosesInARow;
   }
 
-  /** `next` is the following command of the same connection, if it has arrived. */
-  replied(name: string | undefined, text: string, next: Args | null | undefined): void {
+  /** Records that the server has closed a connection instead of replying. */
+  closedByCommand(): void {
+    this.#closesInARow++;
+  }
+
+  /** Records that the application has got a result. */
+  progressed(): void {
+    this.#closesInARow = 0;
+  }
+
+  /** The attempts of the commands in `name` that got a reply which matches `reply`. */
+  answered(name: RegExp, reply: RegExp): Attempt[] {
+    return this.attempts.filter((one) => name.test(one.name) && reply.test(one.reply?.text ?? ''));
+  }
+
+  replied(attempt: Attempt, text: string, step: number): void {
+    attempt.reply = { text, step };
     const refusal = text.includes('-') ? transientRefusal.exec(text)?.[1] : undefined;
-    if (refusal) this.refusals.add(refusal);
-    this.hasFailedWait ||= name === 'WAIT' && /^(-|:0)/.test(text);
-    this.hasRefusedScript ||= name === 'SCRIPT' && text.startsWith('-');
-    this.hasRefusedHandshake ||= name === 'SELECT' && text.startsWith('-') && next?.[1] === 'SETINFO';
-    this.hasRefusedResubscribe ||=
-      /^P?SUBSCRIBE/.test(name ?? '') && refusal !== undefined && this.losses.length > 0;
+    if (refusal && !attempt.link.node.isReplica) this.refusals.add(refusal);
   }
 }

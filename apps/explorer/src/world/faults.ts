@@ -22,32 +22,32 @@ const lose: Phase = (world) => world.lose();
 const drop: Phase = together(({ master }) => master.resetConnections(), lose);
 
 function move(lossless: boolean): Phase {
-  return ({ resolver, master }) => {
+  return (world) => {
     const at = performance.timeOrigin + clock.now;
     const phases = { selectedAt: at - 100, heldAt: at - 50, promotedAt: at, movedAt: at };
-    resolver.move(master, { reason: 'promotion', phases, lossless });
+    world.announce({ reason: 'promotion', phases, lossless });
   };
 }
 
-const moveAfterOutage: Phase = ({ resolver, master }) => {
+const moveAfterOutage: Phase = (world) => {
   const at = performance.timeOrigin + clock.now;
-  resolver.move(master, { reason: 'promotion', phases: { downAt: at - 1000, movedAt: at }, lossless: false });
+  world.announce({ reason: 'promotion', phases: { downAt: at - 1000, movedAt: at }, lossless: false });
 };
 
-const moveAfterDemotion: Phase = ({ resolver, master }) => {
+const moveAfterDemotion: Phase = (world) => {
   const at = performance.timeOrigin + clock.now;
-  resolver.hold('demoted');
-  resolver.move(master, { reason: 'demotion', phases: { heldAt: at, movedAt: at }, lossless: false });
+  world.resolver.hold('demoted');
+  world.announce({ reason: 'demotion', phases: { heldAt: at, movedAt: at }, lossless: false });
 };
 
 /** The sentinels give up a promotion, and traffic returns to the former master. */
 const undo: Phase = (world) => {
-  const { master, resolver } = world;
+  const { master } = world;
   const { former = master } = master;
   world.replace(former, master.inherited);
   world.lose();
   const phases = { movedAt: performance.timeOrigin + clock.now };
-  resolver.move(former, { reason: 'undone', phases, lossless: false });
+  world.announce({ reason: 'undone', phases, lossless: false });
 };
 
 const demote: Phase = (world) => {
@@ -61,6 +61,7 @@ function fail(state: Node['state']): Phase {
   return (world) => {
     world.master.state = state;
     if (state === 'crashed') world.master.resetConnections();
+    else world.master.interruptConnections('lost');
     world.lose();
     world.resolver.publish();
   };
@@ -135,3 +136,7 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   message: [({ master, step }) => master.run(`PUBLISH a news${step}`)],
   item: [({ master }) => master.run('RPUSH empty fed')],
 };
+
+export function phaseCount(names: readonly string[]): number {
+  return names.reduce((count, name) => count + (faults[name]?.length ?? 0), 0);
+}

@@ -3,6 +3,7 @@ import { bulk, type Args } from '../resp.ts';
 import { keyOf, type History, type Recorder, type Transition } from '../servers/histories.ts';
 import type { Effect, Operation } from '../servers/operation.ts';
 import { clock } from '../time.ts';
+import type { Interruption } from './facts.ts';
 
 /** What one command or transaction wrote to the replication stream. */
 export interface Entry {
@@ -16,15 +17,20 @@ export interface Entry {
 export interface Relay {
   /** While set, replies are delayed in the network. */
   isSlow: boolean;
+  readonly interruptions: readonly Interruption[];
   readonly isWaitingForReplicas: boolean;
   readonly canExecute: boolean;
   readonly canDeliver: boolean;
+  /** Whether the client has closed its socket. */
+  readonly destroyed: boolean;
   /** Lets the server run the next command. */
   execute(): Promise<void> | void;
   /** Takes a message from the server. */
   receive(message: string | null): void;
   /** Lets the client read the next piece. */
   deliver(): void;
+  /** Records that a fault affects the connection, if it is open. */
+  interrupt(kind: Interruption['kind']): void;
   reset(): void;
 }
 
@@ -48,7 +54,6 @@ export class Node {
   readonly isReplica: boolean;
   /** A `hung` node does not even send what it has already written. */
   state: 'up' | 'demoted' | 'crashed' | 'hung' = 'up';
-  wasReplaced = false;
   /** While set, the node reads no commands. */
   isPaused = false;
   /** While set, the node refuses most commands with this error. */
@@ -114,6 +119,10 @@ export class Node {
   run(line: string): Promise<void> | void {
     if (this.state === 'up')
       return this.apply({ kind: 'admin', commands: [['SELECT', '0'], line.split(' ')] });
+  }
+
+  interruptConnections(kind: Interruption['kind']): void {
+    for (const connection of this.connections) connection.interrupt(kind);
   }
 
   resetConnections(): void {

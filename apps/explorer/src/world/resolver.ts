@@ -1,13 +1,14 @@
 import { EventEmitter } from 'node:events';
-import type {
-  ConnectOptions,
-  FailoverPhases,
-  Follower,
-  HoldReason,
-  MoveReason,
-  NodeAddress,
-  Resolver,
-  TopologySnapshot,
+import {
+  SwitchmasterError,
+  type ConnectOptions,
+  type FailoverPhases,
+  type Follower,
+  type HoldReason,
+  type MoveReason,
+  type NodeAddress,
+  type Resolver,
+  type TopologySnapshot,
 } from '@switchmaster/core';
 import type { Connection } from './connection.ts';
 import type { Node } from './node.ts';
@@ -22,10 +23,14 @@ export interface Move {
 interface Dial {
   readonly options: ConnectOptions;
   readonly accept: () => void;
-  readonly refuse: () => void;
+  readonly refuse: (error: Error) => void;
 }
 
 type Listener = (event: unknown) => void;
+
+function closedError(): SwitchmasterError {
+  return new SwitchmasterError('CLOSED', 'The resolver is closed.');
+}
 
 /** The part of `Resolver` that the engine and the adapters use. It reports only what a fault makes it report. */
 export class ScriptedResolver {
@@ -34,6 +39,8 @@ export class ScriptedResolver {
   announced: Node;
   isHeld = false;
   lacksReplicas = false;
+  /** How many connection attempts a crashed master has refused. */
+  refusedDials = 0;
   readonly #open: (role: ConnectOptions['role']) => Connection;
   readonly #events = new EventEmitter();
   readonly #followers = new Set<Follower>();
@@ -41,6 +48,8 @@ export class ScriptedResolver {
   #safeUntil = Infinity;
   #epoch = 0;
   #isSuspecting = false;
+  /** Set when the resolver is closed. */
+  #lastTopology: TopologySnapshot | undefined;
 
   constructor(master: Node, open: (role: ConnectOptions['role']) => Connection) {
     this.announced = master;
@@ -49,6 +58,11 @@ export class ScriptedResolver {
 
   get asResolver(): Resolver {
     return this as unknown as Resolver;
+  }
+
+  /** Whether a client still follows the master, or waits for a connection. */
+  get isInUse(): boolean {
+    return this.#followers.size > 0 || this.#dials.size > 0;
   }
 
   /** `safeUntil` is the earliest time of the promotion, if one is to come. */
@@ -78,17 +92,30 @@ export class ScriptedResolver {
     this.#events.emit('topology', this.topology);
   }
 
+  close(): void {
+    this.#lastTopology = { ...this.topology, phase: 'closed' };
+    this.#followers.clear();
+    for (const { refuse } of [...this.#dials]) refuse(closedError());
+    this.publish();
+    this.#events.removeAllListeners();
+  }
+
   /** Adds what the resolver can do next: end a connection attempt, or react to a refused write. */
   addActions(actions: (() => void)[]): void {
     if (this.#isSuspecting && this.lacksReplicas && !this.isHeld)
       actions.push(() => this.hold('few-replicas'));
     for (const { options, accept, refuse } of this.#dials) {
       if (options.role === 'replica' || this.#isVerified) actions.push(accept);
-      else if (options.attempt && this.announced.state === 'crashed') actions.push(refuse);
+      else if (options.attempt && this.announced.state === 'crashed')
+        actions.push(() => {
+          this.refusedDials++;
+          refuse(new SwitchmasterError('MASTER_UNREACHABLE', 'The master refuses connections.'));
+        });
     }
   }
 
   get topology(): TopologySnapshot {
+    if (this.#lastTopology) return this.#lastTopology;
     return {
       name: this.name,
       phase: this.isHeld ? 'holding' : 'following',
@@ -111,10 +138,12 @@ export class ScriptedResolver {
   }
 
   follow(follower: Follower): () => void {
+    if (this.#lastTopology) throw closedError();
     let isActive = true;
     queueMicrotask(() => {
-      if (isActive) this.#followers.add(follower);
-      if (isActive && this.isHeld) follower.hold('failover');
+      if (!isActive || this.#lastTopology) return;
+      this.#followers.add(follower);
+      if (this.isHeld) follower.hold('failover');
     });
     return () => {
       isActive = false;
@@ -123,14 +152,17 @@ export class ScriptedResolver {
   }
 
   connect(options: ConnectOptions = {}): Promise<Connection> {
+    if (this.#lastTopology) return Promise.reject(closedError());
     return new Promise((resolve, reject) => {
       const dial: Dial = {
         options,
         accept: () => void (this.#dials.delete(dial) && resolve(this.#open(options.role))),
-        refuse: () => void (this.#dials.delete(dial) && reject(new Error('There is no master.'))),
+        refuse: (error) => void (this.#dials.delete(dial) && reject(error)),
       };
       this.#dials.add(dial);
-      options.signal?.addEventListener('abort', dial.refuse);
+      options.signal?.addEventListener('abort', () =>
+        dial.refuse(new SwitchmasterError('TIMED_OUT', 'There is no master.')),
+      );
     });
   }
 
@@ -138,7 +170,9 @@ export class ScriptedResolver {
     this.#isSuspecting = this.lacksReplicas;
   }
 
-  diagnose(): undefined {}
+  diagnose(): SwitchmasterError | undefined {
+    return this.#lastTopology && closedError();
+  }
 
   replicas(): [] {
     return [];

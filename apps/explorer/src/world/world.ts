@@ -4,7 +4,7 @@ import { clock, settle } from '../time.ts';
 import { Connection } from './connection.ts';
 import { Facts } from './facts.ts';
 import { Node, type NodeOptions } from './node.ts';
-import { ScriptedResolver } from './resolver.ts';
+import { ScriptedResolver, type Move } from './resolver.ts';
 
 export type Action = () => Promise<void> | void;
 
@@ -18,6 +18,7 @@ export class World {
   readonly resolver: ScriptedResolver;
   readonly facts: Facts = new Facts();
   readonly nodes: Node[] = [];
+  readonly limitsReplies: boolean;
   /** Set if the steps are printed. */
   readonly trace: ((text: string) => void) | undefined;
   /** The node whose data survives. */
@@ -27,12 +28,14 @@ export class World {
   step = 0;
   /** While set, the event loop stays in its poll phase, which began at this time: no timer or immediate runs. */
   stalledAt: number | undefined;
-  #masters = 0;
+  /** How many nodes have been the master. */
+  masters = 0;
 
   constructor(servers: Servers, options: Options, use: Use, print?: (line: string) => void) {
     clock.restart();
     this.servers = servers;
     this.options = options;
+    this.limitsReplies = use !== 'reference';
     this.trace = print && ((text) => print(`${`${this.step}`.padStart(3)} ${text}`));
     this.master = this.#addMaster(use);
     this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
@@ -41,8 +44,17 @@ export class World {
     if (lag) Reflect.set(lag, 'alertUntil', options.warned ? Infinity : -Infinity);
   }
 
+  /** Whether the client has a socket, or waits for one. */
+  get isConnected(): boolean {
+    const hasSocket = this.nodes.some(({ connections }) => connections.some(({ destroyed }) => !destroyed));
+    return hasSocket || this.resolver.isInUse;
+  }
+
   open(role?: string): Connection {
-    return new Connection(this, role === 'replica' ? this.#readReplica() : this.resolver.announced);
+    const node = role === 'replica' ? this.#readReplica() : this.resolver.announced;
+    const connection = new Connection(this, node);
+    if (node !== this.master && !node.isReplica) connection.interrupt('replaced');
+    return connection;
   }
 
   async perform(action: Action): Promise<void> {
@@ -86,7 +98,7 @@ export class World {
       kept === 'all'
         ? from.log.length
         : from.log.findLastIndex(({ confirmedAt }) => confirmedAt < Infinity) + 1;
-    this.replace(this.#addMaster(this.#masters % 2 ? 'successor' : 'master', { from, offset }), offset);
+    this.replace(this.#addMaster(this.masters % 2 ? 'successor' : 'master', { from, offset }), offset);
   }
 
   /** Makes `node` the master. It has the first `offset` entries of the current one. */
@@ -94,11 +106,17 @@ export class World {
     this.facts.lostEntries.push(...this.master.log.slice(offset));
     this.facts.restoredEntries.push(...node.log.slice(offset));
     this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
-    this.master.wasReplaced = true;
+    this.master.interruptConnections('replaced');
     this.master = node;
     // Sentinel closes the client connections of the replicas that it reconfigures.
     this.replica?.resetConnections();
     this.replica = undefined;
+  }
+
+  /** Lets the resolver move traffic to the current master. */
+  announce(move: Move): void {
+    if (!move.lossless) this.facts.lossyMoves.push(this.step);
+    this.resolver.move(this.master, move);
   }
 
   /** Records that the client may have lost a connection or acknowledged writes. */
@@ -121,7 +139,7 @@ export class World {
 
   #addMaster(use: Use, promotion?: NodeOptions['promotion']): Node {
     return this.#add(use, {
-      name: String.fromCharCode(65 + this.#masters++),
+      name: String.fromCharCode(65 + this.masters++),
       ...(promotion && { promotion }),
     });
   }
