@@ -46,7 +46,7 @@ export class LibraryClient implements Client {
     transcript.pending++;
     void this.#library
       .close()
-      .catch((error: Error) => transcript.error(errorText(error)))
+      .catch((error: unknown) => transcript.error(errorText(error as Error)))
       .finally(() => transcript.pending--);
   }
 

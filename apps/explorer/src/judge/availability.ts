@@ -71,8 +71,7 @@ function mayClose(outcome: Outcome, closed: Moment): boolean {
 
 const failsForAReason: Rule = (outcome) => {
   const failed = outcome.calls.filter((call) => ownErrorOf(call.answer?.reply) !== undefined);
-  const unexplained = failed.filter((call) => !outcome.batchOf(call).some((one) => mayFail(outcome, one)));
-  const [call] = unexplained;
+  const call = failed.find((member) => !outcome.batchOf(member).some((one) => mayFail(outcome, one)));
   if (!call || !outcome.wasInFlight(call)) return blame(call, (name) => `${name} failed without a reason`);
   return blame(
     call,
@@ -109,7 +108,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
     return sentAt.now < facts.faultsEndedAt + recoveryMs || call.command.name === 'WAIT';
   // A transaction fails as a whole.
   const earlier = outcome.transactionOf(call).filter((one) => outcome.before(call).includes(one));
-  if (earlier.some(({ answer }) => ownErrorOf(answer?.reply))) return true;
+  if (earlier.some((one) => ownErrorOf(one.answer?.reply))) return true;
   if (!outcome.mayBeInDoubt(call)) return false;
   const isWrite = [call, ...outcome.transactionOf(call)].some(hasSideEffect);
   return (isWrite && scenario.options.inFlight !== 'resend') || mayFailInsteadOfResend.some(applies);

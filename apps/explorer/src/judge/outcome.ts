@@ -1,7 +1,8 @@
 import type { Scenario } from '../programs/scenario.ts';
 import { errorOf, type Value } from '../resp.ts';
 import type { Call, Moment, Transcript } from '../transcript.ts';
-import { tagsIn, transientRefusal, type Attempt, type Facts, type Interruption } from '../world/facts.ts';
+import { tagsIn, transientRefusal, type Attempt, type Facts } from '../world/facts.ts';
+import type { Interruption } from '../world/node.ts';
 import type { World } from '../world/world.ts';
 
 export interface Verdict {

@@ -3,8 +3,8 @@ import type { Options } from '../programs/scenario.ts';
 import { reader, type Args } from '../resp.ts';
 import type { Servers } from '../servers/servers.ts';
 import { clock, type Job } from '../time.ts';
-import type { Attempt, Facts, Interruption, Link } from './facts.ts';
-import type { Node, Relay } from './node.ts';
+import type { Attempt, Facts } from './facts.ts';
+import type { Interruption, Node, Relay } from './node.ts';
 import { translate, type Translation } from './translation.ts';
 
 /** What a connection needs of its deployment. */
@@ -40,7 +40,7 @@ const push = /^>\d\r\n\$\d+\r\n(p?message|invalidate)/;
  * The socket that a client gets. It relays one command, or one piece of a reply, per step. In both of its queues, `null`
  * is the end of the stream.
  */
-export class Connection extends Duplex implements Relay, Link {
+export class Connection extends Duplex implements Relay {
   readonly node: Node;
   readonly interruptions: Interruption[] = [];
   readonly remoteAddress: string;

@@ -1,5 +1,5 @@
 import type { Args } from '../resp.ts';
-import type { Entry, Node } from './node.ts';
+import type { Entry, Relay } from './node.ts';
 
 /** The errors of a master that is healthy again later. */
 export const transientRefusal: RegExp = /\b(OOM|NOREPLICAS|BUSY|LOADING) /;
@@ -14,25 +14,12 @@ export function tagsIn(entries: readonly Entry[]): string[] {
   return entries.flatMap(({ effects }) => effects.flatMap(({ args }) => tagOf(args) ?? []));
 }
 
-/** A fault, as it affects one open connection. */
-export interface Interruption {
-  /** `lost`: the connection has ended or its node has failed. `replaced`: its node cannot take the client's writes. */
-  readonly kind: 'lost' | 'replaced';
-  readonly step: number;
-}
-
-/** A connection of the client. */
-export interface Link {
-  readonly node: Node;
-  readonly interruptions: readonly Interruption[];
-}
-
 /** A command as the client has written it to one connection. */
 export interface Attempt {
   /** In uppercase. */
   readonly name: string;
   readonly args: Args;
-  readonly link: Link;
+  readonly link: Relay;
   readonly step: number;
   readonly now: number;
   /** Whether the resolver was holding traffic. */

@@ -3,7 +3,6 @@ import { bulk, type Args } from '../resp.ts';
 import { keyOf, type History, type Recorder, type Transition } from '../servers/histories.ts';
 import type { Effect, Operation } from '../servers/operation.ts';
 import { clock } from '../time.ts';
-import type { Interruption } from './facts.ts';
 
 /** What one command or transaction wrote to the replication stream. */
 export interface Entry {
@@ -13,8 +12,16 @@ export interface Entry {
   confirmedAt: number;
 }
 
+/** A fault, as it affects one open connection. */
+export interface Interruption {
+  /** `lost`: the connection has ended or its node has failed. `replaced`: its node cannot take the client's writes. */
+  readonly kind: 'lost' | 'replaced';
+  readonly step: number;
+}
+
 /** A client connection, as the node and the schedule see it. */
 export interface Relay {
+  readonly node: Node;
   /** While set, replies are delayed in the network. */
   isSlow: boolean;
   readonly interruptions: readonly Interruption[];
