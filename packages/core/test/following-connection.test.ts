@@ -161,6 +161,7 @@ describe('FollowingConnection with slow commands', () => {
         follower = one;
         return () => {};
       },
+      on: () => () => {},
       connect: async () => Object.assign(new Socket(), { [Symbol.for('switchmaster.address')]: master }),
     };
     const calls: string[] = [];

@@ -80,7 +80,7 @@ export class ConnectionFollower implements Follower {
     this.#cancelTimer = after(Math.min(minDrainMs + 2 * slowestMs, maxDrainMs), () => this.move(to));
   }
 
-  move(to: NodeAddress): void {
+  move(to: NodeAddress | undefined): void {
     // A connection that was opened late in the failover may already be connected to the new master.
     if (isSameNode(this.address, to)) return this.release();
     this.clearTimer();

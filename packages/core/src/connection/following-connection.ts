@@ -187,7 +187,19 @@ export class FollowingConnection {
     // `open()` reports that the resolver is closed.
     if (this.#resolver.topology.phase === 'closed') return () => {};
     if (this.#role === 'replica') return this.#followReplicas();
-    return this.#resolver.follow(this.#follower);
+    return this.#followMaster();
+  }
+
+  /** A closed resolver never ends its hold. The owner reconnects instead, and `open()` then reports the cause. */
+  #followMaster(): () => void {
+    const unfollow = this.#resolver.follow(this.#follower);
+    const unsubscribe = this.#resolver.on('topology', ({ phase }) => {
+      if (phase === 'closed' && this.isHeld && this.address) this.#follower.move(undefined);
+    });
+    return () => {
+      unfollow();
+      unsubscribe();
+    };
   }
 
   #followReplicas(): () => void {

@@ -76,6 +76,7 @@ class MasterResolver implements Resolver {
   readonly #cleanups: (() => void)[];
   readonly #closing = createCloseController();
   #lastTopology: TopologySnapshot | undefined;
+  #lastSafeUntil: number | undefined;
 
   constructor(options: ParsedResolverOptions) {
     this.name = options.name;
@@ -169,7 +170,8 @@ class MasterResolver implements Resolver {
   }
 
   [safeUntilBrand](readAt: number = now()): number {
-    return this.#monitor.checkReply(readAt);
+    // A shared monitor goes on, but its holds no longer reach this resolver's clients.
+    return this.#lastSafeUntil ?? this.#monitor.checkReply(readAt);
   }
 
   follow(follower: Follower): () => void {
@@ -195,6 +197,7 @@ class MasterResolver implements Resolver {
 
   async close(): Promise<void> {
     if (this.#isClosed) return;
+    this.#lastSafeUntil = this.#monitor.checkReply(-Infinity);
     this.#closing.abort(this.#closedError());
     this.#followers.clear();
     this.#sockets.close();
