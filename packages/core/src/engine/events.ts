@@ -77,6 +77,8 @@ export interface Moves {
   readonly total: number;
   /** Those after which the new master may lack a write that was acknowledged. */
   readonly lossy: number;
+  /** The last lossy one has kept the writes that were acknowledged before this time. */
+  readonly keptThrough: number;
   /** Whether the sentinels had marked the old master of the last one as down. */
   readonly wasMasterDown: boolean;
 }

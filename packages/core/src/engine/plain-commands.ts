@@ -53,7 +53,7 @@ export function receivePlain(e: Engine, connection: Connection, bytes: Buffer): 
     const answered = Math.min(left, next.commands - next.answered);
     left -= answered;
     next.answered += answered;
-    if (next.hasWrite) e.unconfirmedWrites.acknowledged();
+    if (next.hasWrite) e.unconfirmedWrites.acknowledged(e.now);
     if (next.answered === next.commands) plain.shift();
   }
   e.answered += replies;

@@ -1,11 +1,21 @@
 import { errorOf, type Exchange } from './exchange.ts';
+import { subcommandOf, type Request } from './protocol/request.ts';
+
+const serverControls: ReadonlySet<string> = new Set(['shutdown', 'failover', 'replicaof', 'slaveof']);
+const clientControls: ReadonlySet<string> = new Set(['kill', 'pause', 'unpause', 'unblock']);
+
+/** Whether the command is meant for one server or its clients, and would do harm on the next one. */
+export function controlsServer(request: Request): boolean {
+  const { kind, name } = request.command;
+  return kind === 'client' ? clientControls.has(subcommandOf(request)) : serverControls.has(name);
+}
 
 /** Whether the command has, or without a reply may have, an effect that must not be repeated. */
 export function hasSideEffect(exchange: Exchange): boolean {
   const { sent, reply } = exchange;
   const { kind, effect, isBlocking } = sent.command;
   if (isQueued(exchange)) return false;
-  if (kind === 'client' || (effect !== 'write' && effect !== 'other')) return false;
+  if (kind === 'client' ? !controlsServer(sent) : effect !== 'write' && effect !== 'other') return false;
   const error = errorOf(exchange);
   // A script, a function or a module command may have written before it failed.
   if (error !== undefined)

@@ -6,7 +6,7 @@ import { diagnose } from '../resolver/diagnose.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import { polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
-import { keepsCheckedWrites } from '../topology/lossless.ts';
+import { keepsCheckedWrites, keptThrough } from '../topology/lossless.ts';
 
 type ResolverFacts = Omit<Facts, 'mayWrite'>;
 
@@ -23,12 +23,13 @@ export function factsOf(resolver: Resolver): ResolverFacts {
 }
 
 function createFacts(resolver: Resolver): ResolverFacts {
-  let moves: Moves = { total: 0, lossy: 0, wasMasterDown: false };
+  let moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false };
   let movedAt = -Infinity;
   resolver.on('switch', (event) => {
     if (!event.from) return;
-    const lossy = moves.lossy + (keepsCheckedWrites(event) ? 0 : 1);
-    moves = { total: moves.total + 1, lossy, wasMasterDown: event.phases.downAt !== undefined };
+    moves = { ...moves, total: moves.total + 1, wasMasterDown: event.phases.downAt !== undefined };
+    if (!keepsCheckedWrites(event))
+      moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
     movedAt = event.phases.movedAt ?? -Infinity;
   });
   return {

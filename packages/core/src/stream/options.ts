@@ -32,7 +32,8 @@ export interface FailoverStreamOptions {
    *
    * - `'reject'`: it gets an `IN_DOUBT` error reply, and runs at most once.
    * - `'resend'`: it is sent again, and runs at least once.
-   * - `'close'`: the stream closes. It also closes after a failover that may have lost data or connection state.
+   * - `'close'`: the stream closes. It also closes after a failover that may have lost one of its writes, or its
+   *   connection state.
    */
   readonly inFlight?: 'reject' | 'resend' | 'close' | undefined;
   /** Whether the stream also stays open when its connection is lost, as in a crash. Default: `false`. */

@@ -3,7 +3,7 @@ import type { SwitchmasterError } from '../errors.ts';
 import type { Restriction } from '../auth/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
 import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
-import { checkedWritesBrand, judgeMove } from './lossless.ts';
+import { checkedWritesBrand, judgeMove, keptThroughBrand } from './lossless.ts';
 import type { TopologySnapshot } from './snapshot.ts';
 import type { Change, FailoverPhases, Move } from './topology.ts';
 
@@ -170,7 +170,10 @@ function switchEvent(
   const event: SwitchEvent = { name, from, to, reason, configEpoch, phases, lossless: allWrites, at };
   return {
     type: 'switch',
-    event: Object.defineProperty(event, checkedWritesBrand, { value: checkedWrites }),
+    event: Object.defineProperties(event, {
+      [checkedWritesBrand]: { value: checkedWrites },
+      [keptThroughBrand]: { value: move.replicatedThrough },
+    }),
   };
 }
 

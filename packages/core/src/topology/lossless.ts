@@ -6,6 +6,9 @@ const minHoldMs = 5;
 /** The hidden property of a `switch` event with {@link Verdict.checkedWrites}. Other copies of core read it too. */
 export const checkedWritesBrand: unique symbol = Symbol.for('switchmaster.keeps-checked-writes');
 
+/** The hidden property of a `switch` event with the result of {@link keptThrough}. */
+export const keptThroughBrand: unique symbol = Symbol.for('switchmaster.kept-through');
+
 /** Which writes of this process the new master has. Unknown counts as `false`. */
 export interface Verdict {
   /** Also those of a client that does not check its replies. */
@@ -43,6 +46,11 @@ export function keepsCheckedWrites(event: {
   readonly [checkedWritesBrand]?: boolean;
 }): boolean {
   return event[checkedWritesBrand] ?? wasPlanned(event.phases);
+}
+
+/** The new master has every write that was acknowledged before this time. `-Infinity` if nothing is proven. */
+export function keptThrough(event: { readonly name: string; readonly [keptThroughBrand]?: number }): number {
+  return event[keptThroughBrand] ?? -Infinity;
 }
 
 function wasHeldInTime({ downAt, heldAt = Infinity, promotedAt = -Infinity }: FailoverPhases): boolean {

@@ -45,8 +45,9 @@ const steps: Record<string, Step> = {
       driver.countMove({ isLossy: kind !== undefined, wasMasterDown: kind === 'down' });
     driver.dispatch({ type: 'move', connection: driver.connection(name) });
   },
-  /** A failover of which no connection is told. */
-  failover: (driver, kind) => driver.countMove({ isLossy: kind === 'lossy' }),
+  /** A failover of which no connection is told. `failover lossy 5` may have lost the writes of the last 5 ms. */
+  failover: (driver, kind, ms = 'Infinity') =>
+    driver.countMove({ isLossy: kind === 'lossy', keptThrough: driver.now - Number(ms) }),
   /** `reset A`, or `reset A ECONNRESET` with the socket's error */
   reset: (driver, name = '', error) => close(driver, name, false, error ? new Error(error) : undefined),
   eof: (driver, name = '') => close(driver, name, true),

@@ -44,7 +44,7 @@ export class TestDriver {
   /** Whether a history shows error messages and other details. */
   isVerbose = false;
   topology: ReturnType<Facts['topology']> = {};
-  moves: Moves = { total: 0, lossy: 0, wasMasterDown: false };
+  moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false };
   readonly dials: Connection[] = [];
   readonly names: Map<Connection, string> = new Map();
   readonly #options: TestOptions;
@@ -125,8 +125,14 @@ export class TestDriver {
   countMove({
     isLossy = false,
     wasMasterDown = false,
-  }: { isLossy?: boolean; wasMasterDown?: boolean } = {}): void {
-    this.moves = { total: this.moves.total + 1, lossy: this.moves.lossy + Number(isLossy), wasMasterDown };
+    keptThrough = -Infinity,
+  }: { isLossy?: boolean; wasMasterDown?: boolean; keptThrough?: number } = {}): void {
+    this.moves = {
+      total: this.moves.total + 1,
+      lossy: this.moves.lossy + Number(isLossy),
+      keptThrough,
+      wasMasterDown,
+    };
     this.safeUntil = Infinity;
   }
 

@@ -49,14 +49,15 @@ test('a stream that replaces another one knows its unconfirmed writes', () => {
 
 test.each([
   ['WAIT 10 0', ':10', true],
-  ['WAITAOF 1 0 0', '*2|:1|:0', true],
+  ['WAITAOF 1 0 0', '*2|:1|:0', false],
+  ['WAITAOF 1 1 0', '*2|:1|:1', true],
   ['WAITAOF 1 1 9', '*2|:1|:0', false],
 ])('%s, answered with %s, confirms the earlier writes: %s', (wait, reply, isConfirmed) => {
   const writes = new UnconfirmedWrites();
-  writes.acknowledged();
+  writes.acknowledged(0);
   writes.waited(request(wait), Buffer.from(resp(reply)));
   writes.lost();
-  expect(writes.sending(request('WAIT 1 0'))).toBe(!isConfirmed);
+  expect(writes.mustFail(request('WAIT 1 0'))).toBe(!isConfirmed);
 });
 
 test.each([
@@ -67,7 +68,7 @@ test.each([
   const writes = new UnconfirmedWrites();
   const wait = request('WAIT 1 0');
   writes.lost([{ ...request(line), retry }, wait]);
-  expect(writes.sending(wait)).toBe(fails);
+  expect(writes.mustFail(wait)).toBe(fails);
 });
 
 test.each([
@@ -78,9 +79,10 @@ test.each([
   const writes = new UnconfirmedWrites();
   const [earlier, write] = [request('WAIT 1 0'), { ...request(line), retry }];
   writes.lost([earlier, write]);
-  expect(writes.sending(earlier)).toBe(false);
-  writes.sending(write, isInTransaction);
-  expect(writes.sending(request('WAIT 1 0'))).toBe(true);
+  expect(writes.mustFail(earlier)).toBe(false);
+  expect([writes.hasLost([earlier]), writes.hasLost([write])]).toEqual([false, true]);
+  writes.sent(write, isInTransaction);
+  expect(writes.mustFail(request('WAIT 1 0'))).toBe(true);
 });
 
 test.each<[commands: string, replies: string, sent: string]>([

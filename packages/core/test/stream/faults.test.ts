@@ -54,7 +54,7 @@ async function setUp(options: ClusterOptions = {}) {
       mapAddress: ({ host, port }) => ({ host, port: ports.get(port) ?? port }),
     });
     onTestFinished(() => resolver.close());
-    return rawClient(resolver, streamOptions);
+    return { ...rawClient(resolver, streamOptions), resolver };
   };
   const untilBlocked = () =>
     eventually(async () => expect(await master.command('INFO', 'clients')).toContain('blocked_clients:1'));
@@ -133,6 +133,35 @@ test('a transaction aborts if one of its commands times out while it is being re
   relay.resume();
   await once(stream, 'move');
   expect(await all('EXEC', 'EXISTS first')).toEqual([expect.stringMatching(/^-EXECABORT/), ':0']);
+});
+
+test('a stream closes if its resolver is closed during a hold', async () => {
+  const { cluster, master, connect } = await setUp();
+  const { stream, send, resolver } = connect();
+  await send('PING');
+  const error = new Promise((resolve) => stream.once('error', resolve));
+  const reply = new Promise((resolve) =>
+    stream.once('hold', () => {
+      resolve(send('SET last 1'));
+      queueMicrotask(() => void resolver.close());
+    }),
+  );
+  await cluster.failover();
+  expect(await reply).toMatch(/^closed$|^-CLOSED /);
+  expect(await error).toMatchObject({ code: 'CLOSED' });
+  expect(await master.command('GET', 'last')).toBeNull();
+});
+
+test('a read whose reply ends the connection fails, and the others succeed', async () => {
+  const { master, connect } = await setUp({ replicas: 0 });
+  await master.command('SETRANGE', 'large', 2_000_000, 'x');
+  await master.command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 1mb 0 0');
+  const { all } = connect({ reconnect: true });
+  expect(await all('GET a', 'GET large', 'GET b')).toEqual([
+    '$-1',
+    expect.stringMatching(/^-IN_DOUBT .*client-output-buffer-limit/),
+    '$-1',
+  ]);
 });
 
 test('commands that are held when the client ends still run', async () => {

@@ -25,6 +25,8 @@ export interface Request {
 export interface Retry {
   /** How many of the earlier attempts may have run. */
   readonly attempts: number;
+  /** How many connections in a row have broken before the reply. */
+  readonly losses?: number | undefined;
   /** Who has refused the last attempts. If that goes on, the client receives the error. */
   readonly refusals: { readonly by: string; readonly count: number } | undefined;
   /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */

@@ -6,6 +6,7 @@ import { calledScript, recordScript } from '../session/script-use.ts';
 import { nextSession } from '../session/session.ts';
 import { userOf } from '../session/settings.ts';
 import { queuedCommands } from '../session/transaction.ts';
+import { isAnsweredWrite } from '../session/unconfirmed-writes.ts';
 import { acknowledgesWrite, mayHaveWritten, repeatsLateWrite } from '../side-effects.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
 import { checkReply } from './check-reply.ts';
@@ -49,7 +50,7 @@ export function deliver(e: Engine, reply: Reply): void {
 export function rejectRequest(e: Engine, request: Request, reply: Buffer): void {
   e.output.add(reply);
   e.session = nextSession(e.session, request, 'rejected');
-  if (request.retry?.reply && request.command.effect === 'write') e.unconfirmedWrites.acknowledged();
+  if (isAnsweredWrite(request)) e.unconfirmedWrites.acknowledged(e.now);
   if (request.command.kind === 'script') noteScript(e, request, undefined);
 }
 
@@ -118,9 +119,11 @@ function durabilityFailure(exchange: Exchange): string | undefined {
 
 function updateSession(e: Engine, exchange: Exchange, reply: Reply | Buffer): void {
   const { request, result = 'succeeded', session } = exchange;
-  const { kind, effect } = request.command;
+  const { kind, effect, isBlocking } = request.command;
+  if (isBlocking) e.unblockedAt = e.now;
   e.session = nextSession(e.session, appliedRequest(exchange), result);
-  if (effect === 'write' && (result !== 'failed' || request.retry?.reply)) e.unconfirmedWrites.acknowledged();
+  if (effect === 'write' && (result !== 'failed' || request.retry?.reply))
+    e.unconfirmedWrites.acknowledged(e.now);
   if (kind === 'wait' && !session.transaction)
     e.unconfirmedWrites.waited(request, Buffer.isBuffer(reply) ? reply : reply.toBuffer());
   if (kind === 'script' || kind === 'exec') updateScripts(e, exchange);

@@ -1,7 +1,10 @@
 import { asSwitchmasterError } from '../../errors.ts';
 import { isDrained } from '../connection.ts';
 import { errorReply } from '../protocol/error-reply.ts';
-import { inDoubtReply, mayHaveRun } from '../recovery/settle.ts';
+import type { Request } from '../protocol/request.ts';
+import { inDoubtReply } from '../recovery/requeue.ts';
+import { mayHaveRun } from '../recovery/settle.ts';
+import { repliesBeforeExec } from '../recovery/transactions.ts';
 import { mainConnection, replicaConnection, type Engine } from '../state.ts';
 import { rejectRequest } from './deliver.ts';
 
@@ -10,15 +13,24 @@ export function rejectQueued(e: Engine, error: Error): void {
   if (!hasAllReplies(e)) return;
   const { code, message } = asSwitchmasterError(error, 'MASTER_UNREACHABLE');
   const notRun = errorReply(code, message);
-  for (let request = e.requests.shift(); request; request = e.requests.shift()) {
-    const { command, retry } = request;
-    const reply =
-      retry?.reply ?? (mayHaveRun(request) ? inDoubtReply(request, 'No server is available') : notRun);
+  const requests = e.requests.toArray();
+  const inTransactions = repliesBeforeExec(requests, earlierResult);
+  for (const [at, request] of requests.entries()) {
+    const reply = inTransactions[at] ?? earlierResult(request) ?? notRun;
+    e.requests.shift();
     // A client that waits for the reply to MULTI learns that there is no transaction, and will not end one.
-    if (command.kind === 'multi' && e.requests.bytes === 0) e.output.add(reply);
+    if (request.command.kind === 'multi' && e.requests.bytes === 0) e.output.add(reply);
     else rejectRequest(e, request, reply);
   }
   e.waitingSince = undefined;
+}
+
+/** The reply to a command that has run, or may have run, on an earlier connection. */
+function earlierResult(request: Request): Buffer | undefined {
+  return (
+    request.retry?.reply ??
+    (mayHaveRun(request) ? inDoubtReply(request, 'No server is available') : undefined)
+  );
 }
 
 export function hasAllReplies(e: Engine): boolean {

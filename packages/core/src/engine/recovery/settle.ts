@@ -1,27 +1,21 @@
 import { isDrained, type Connection } from '../connection.ts';
 import { closeConnection } from '../effects.ts';
 import type { Exchange } from '../exchange.ts';
-import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
 import { checkReply } from '../receiving/check-reply.ts';
-import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
-import { refusalsOf, willResend } from '../receiving/refusals.ts';
+import { deliver } from '../receiving/deliver.ts';
+import { willResend } from '../receiving/refusals.ts';
 import { replicaConnection, type Engine } from '../state.ts';
-import { actionsFor, lastKeptWrite, outcomesOf, type Action, type Evidence, type Outcome } from './plan.ts';
+import { actionsFor, outcomesOf, type Evidence } from './plan.ts';
+import { deliverOrRequeue, inDoubtReply, type RequeueOptions } from './requeue.ts';
+import { exceedsLosses, lossesOf, mayRepeat } from './resend-limits.ts';
 import { hideRefusalsBeforeExec, withoutUnconfirmedTransactions } from './transactions.ts';
 
 export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
 
-interface SettleOptions extends Findings {
-  /** The first words of an error message, such as "The master changed". */
-  readonly reason: string;
+interface SettleOptions extends Findings, RequeueOptions {
   readonly mayContinue: boolean;
-  /** The server that has reported `promotedAt`. */
-  readonly nextServer?: string | undefined;
 }
-
-/** A command that crashes its server must not be resent indefinitely. */
-const maxAttempts = 16;
 
 export function hasUnknownOutcome(e: Engine, main: Connection, findings: Findings): boolean {
   return outcomesOf(unsettled(main), evidenceOf(e, main, findings)).includes('may-have-run');
@@ -82,15 +76,6 @@ export function reviewLateWrites(e: Engine, server: string | undefined): boolean
   return affected.length > 0;
 }
 
-export function inDoubtReply({ command }: Request, reason: string): Buffer {
-  const name = command.name.toUpperCase();
-  const isRead = command.effect === 'read' || command.effect === 'none';
-  const consequence = isRead
-    ? `${name} has no reply. It was not resent, because a later write may have run.`
-    : `whether ${name} took effect is unknown. Check before you retry it.`;
-  return errorReply('IN_DOUBT', `${reason}, so ${consequence}`);
-}
-
 function settleAll(
   e: Engine,
   main: Connection | undefined,
@@ -103,12 +88,21 @@ function settleAll(
     return false;
   const exchanges = [...unsettled(main), ...unsettled(replica)].toSorted((a, b) => a.sequence - b.sequence);
   const outcomes = outcomesOf(exchanges, evidenceOf(e, main, options));
+  const losses = exchanges.map((exchange) => lossesOf(exchange, main, e.now));
+  const exhausted = exchanges.filter((_, at) => outcomes[at] === 'not-run' && exceedsLosses(losses[at] ?? 0));
   const isUnsafe =
     e.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
-  const continues = options.mayContinue && !isUnsafe;
+  // Without a command such as SELECT, the later ones would have another meaning.
+  const continues = options.mayContinue && !isUnsafe && exhausted.every(keepsSession);
   const actions = actionsFor(exchanges, outcomes, ({ request }) => mayRepeat(e, request, continues));
+  const decisions = exchanges.map((exchange, at) => ({
+    exchange,
+    outcome: outcomes[at] ?? 'may-have-run',
+    action: continues && exhausted.includes(exchange) ? 'reject' : (actions[at] ?? 'reject'),
+    losses: losses[at] ?? 0,
+  }));
   if (main) deliverPushes(e, main);
-  apply(e, exchanges, outcomes, actions, options);
+  deliverOrRequeue(e, decisions, options);
   e.answered += exchanges.length;
   return continues;
 }
@@ -141,13 +135,6 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
   };
 }
 
-function mayRepeat({ options }: Engine, request: Request, continues: boolean): boolean {
-  if ((request.retry?.attempts ?? 0) >= maxAttempts) return false;
-  return (
-    !continues || (options.inFlight === 'resend' && options.isResendable?.(request.command.name) !== false)
-  );
-}
-
 /** A push that follows a subscription must not overtake its confirmation, and is dropped. */
 function deliverPushes(e: Engine, { reader }: Connection): void {
   for (const reply of reader.messages.takeAll()) {
@@ -156,41 +143,8 @@ function deliverPushes(e: Engine, { reader }: Connection): void {
   }
 }
 
-/** Replies are delivered up to the first command that is resent. That one and all later ones are requeued, in order. */
-function apply(
-  e: Engine,
-  exchanges: readonly Exchange[],
-  outcomes: readonly Outcome[],
-  actions: readonly Action[],
-  { reason, nextServer }: SettleOptions,
-): void {
-  const requeued: Request[] = [];
-  const lastWrite = lastKeptWrite(exchanges, actions);
-  // A late write shows that the next server descends from this one, so it also lacks what this one lacked.
-  const isSuccessor = outcomes.includes('too-late');
-  for (const [at, exchange] of exchanges.entries()) {
-    const { request, reply, batch } = exchange;
-    const isAbsent = outcomes[at] === 'too-late' || (isSuccessor && request.retry?.absentOn !== undefined);
-    const delivered = actions[at] === 'deliver' ? reply : undefined;
-    const rejection = actions[at] === 'reject' ? inDoubtReply(request, reason) : undefined;
-    if (requeued.length === 0 && delivered) deliver(e, delivered);
-    else if (requeued.length === 0 && rejection) rejectRequest(e, request, rejection);
-    else {
-      const next = exchange.resendAs ?? request;
-      next.timeoutFrom = request.timeoutFrom ?? batch.sentAt;
-      next.retry = {
-        attempts: (request.retry?.attempts ?? 0) + (outcomes[at] === 'may-have-run' ? 1 : 0),
-        absentOn: isAbsent ? nextServer : request.retry?.absentOn,
-        isOvertaken: at < lastWrite || request.retry?.isOvertaken,
-        refusals: refusalsOf(exchange),
-        reply:
-          rejection ??
-          (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),
-      };
-      requeued.push(next);
-    }
-  }
-  e.requests.requeue(requeued);
+function keepsSession({ sent: { command } }: Exchange): boolean {
+  return command.kind === 'data' || command.kind === 'scan' || command.kind === 'script';
 }
 
 /** Whether the command is an unanswered `XREAD` with the ID `$` or `+`, whose resend could skip entries. */

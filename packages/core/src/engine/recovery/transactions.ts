@@ -1,6 +1,7 @@
 import type { Exchange } from '../exchange.ts';
 import type { Request } from '../protocol/request.ts';
 
+const okReply = Buffer.from('+OK\r\n');
 const queuedReply = Buffer.from('+QUEUED\r\n');
 const errorMarker = 0x2d;
 
@@ -16,17 +17,30 @@ export function withoutUnconfirmedTransactions(unanswered: readonly Exchange[]):
   });
 }
 
-/**
- * The commands of a transaction may be resent although its `EXEC` is not. An error for one of them would tell the client
- * that the transaction has not run, so the client receives a reply that agrees with that of `EXEC`.
- */
+/** The commands of a transaction may be resent although its `EXEC` is not. Their errors must then be replaced. */
 export function hideRefusalsBeforeExec(requeued: readonly Request[]): void {
-  let execReply: Buffer | undefined;
-  for (const request of requeued.toReversed()) {
-    const { command, retry } = request;
-    if (command.kind === 'exec') execReply = retry?.reply;
-    else if (command.kind === 'multi') execReply = undefined;
-    else if (execReply && retry)
-      request.retry = { ...retry, replacesError: execReply[0] === errorMarker ? execReply : queuedReply };
+  const replies = repliesBeforeExec(requeued, ({ retry }) => retry?.reply);
+  for (const [at, request] of requeued.entries()) {
+    const replacesError = request.command.kind === 'multi' ? undefined : replies[at];
+    if (replacesError && request.retry) request.retry = { ...request.retry, replacesError };
   }
+}
+
+/**
+ * For each command of a transaction whose `EXEC` has a result from an earlier connection, returns a reply that agrees with
+ * that result. Any other error would tell the client that the transaction has not run.
+ */
+export function repliesBeforeExec(
+  requests: readonly Request[],
+  resultOf: (exec: Request) => Buffer | undefined,
+): (Buffer | undefined)[] {
+  let result: Buffer | undefined;
+  const replyTo = (request: Request): Buffer | undefined => {
+    const { kind } = request.command;
+    if (kind === 'exec') return void (result = resultOf(request));
+    const reply = result && (result[0] === errorMarker ? result : kind === 'multi' ? okReply : queuedReply);
+    if (kind === 'multi') result = undefined;
+    return reply;
+  };
+  return requests.toReversed().map(replyTo).toReversed();
 }

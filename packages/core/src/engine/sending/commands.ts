@@ -60,9 +60,9 @@ function probe(draft: Draft, range: Offsets | undefined): Offsets {
 function addCommand(draft: Draft, request: Request): Exchange {
   const { engine, session } = draft;
   const { kind, name, isKnown } = request.command;
-  const coversLostWrite = engine.unconfirmedWrites.sending(request, session.transaction !== undefined);
+  engine.unconfirmedWrites.sent(request, session.transaction !== undefined);
   if (request.retry?.reply) return addSubstitute(draft, request, request.retry.reply);
-  if (kind === 'wait' && !session.transaction) return addClientWait(draft, request, coversLostWrite);
+  if (kind === 'wait' && !session.transaction) return addClientWait(draft, request);
   if (engine.options.durable && kind !== 'invalid' && startsPassthrough(session, request))
     return addSubstitute(draft, request, unsupported(name));
   if (!isKnown) lookUp(draft, name);

@@ -1,5 +1,6 @@
 import { isDrained, isIdle, type Connection } from '../connection.ts';
 import type { Request } from '../protocol/request.ts';
+import { isSentAlone } from '../recovery/resend-limits.ts';
 import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
 import { goesToReplica, isIndependent } from './routing.ts';
@@ -65,10 +66,12 @@ function sendBatch(
   for (let bytes = 0; requests.length < capacity && bytes < maxBatch.bytes;) {
     const request = e.requests.peek();
     if (!request || accepts?.(request) === false) break;
+    const isAlone = isSentAlone(request);
+    if (isAlone && (requests.length > 0 || !isIdle(connection))) break;
     e.requests.shift();
     requests.push(request);
     bytes += request.size;
-    if (request.command.kind === 'quit') break;
+    if (isAlone || request.command.kind === 'quit') break;
   }
   if (requests.length === 0) return false;
   sendCommands(e, connection, requests);

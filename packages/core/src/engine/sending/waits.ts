@@ -15,8 +15,8 @@ const replicatedNoOp = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
 const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
 
 /** Adds the client's own `WAIT` or `WAITAOF`, so that it covers the client's writes on earlier connections too. */
-export function addClientWait(draft: Draft, request: Request, coversLostWrite: boolean): Exchange {
-  if (coversLostWrite)
+export function addClientWait(draft: Draft, request: Request): Exchange {
+  if (draft.engine.unconfirmedWrites.mustFail(request))
     return addSubstitute(draft, request, noReplicas[request.command.name === 'waitaof' ? 'waitaof' : 'wait']);
   const { notes } = draft.connection;
   if (

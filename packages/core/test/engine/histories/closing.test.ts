@@ -221,6 +221,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     set isVerbose
     reset A
       suspect A

@@ -559,6 +559,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     move A lossy
       dial
       close A
@@ -571,6 +575,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     move A lossy
       dial
       close A
@@ -584,6 +592,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     move A unreported
       dial
       close A

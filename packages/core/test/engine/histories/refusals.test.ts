@@ -78,6 +78,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     client: SET a 1
       to A: SET a 1
     A: -READONLY You can't write against a read only replica.
@@ -93,6 +97,10 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `
     open A
       connected
+    client: SET z 1
+      to A: SET z 1
+    A: +OK
+      to client: +OK
     move A unreported
       dial
       close A

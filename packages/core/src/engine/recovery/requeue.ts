@@ -1,0 +1,90 @@
+import type { Exchange } from '../exchange.ts';
+import { errorReply } from '../protocol/error-reply.ts';
+import type { Request } from '../protocol/request.ts';
+import { changedReply, deliver, rejectRequest } from '../receiving/deliver.ts';
+import { refusalsOf } from '../receiving/refusals.ts';
+import type { Engine } from '../state.ts';
+import { lastKeptWrite, type Action, type Outcome } from './plan.ts';
+import { exceedsLosses } from './resend-limits.ts';
+
+/** What happens to one command of a connection that has ended. */
+export interface Decision {
+  readonly exchange: Exchange;
+  readonly outcome: Outcome;
+  readonly action: Action;
+  readonly losses: number;
+}
+
+export interface RequeueOptions {
+  /** The first words of an error message, such as "The master changed". */
+  readonly reason: string;
+  /** The server that has reported where it was promoted. */
+  readonly nextServer?: string | undefined;
+}
+
+/** Replies are delivered up to the first command that is resent. That one and all later ones are requeued, in order. */
+export function deliverOrRequeue(
+  e: Engine,
+  decisions: readonly Decision[],
+  { reason, nextServer }: RequeueOptions,
+): void {
+  const requeued: Request[] = [];
+  const lastWrite = lastKeptWrite(
+    decisions.map(({ exchange }) => exchange),
+    decisions.map(({ action }) => action),
+  );
+  // A late write shows that the next server descends from this one, so it also lacks what this one lacked.
+  const isSuccessor = decisions.some(({ outcome }) => outcome === 'too-late');
+  const starts = blockingStarts(decisions, e.unblockedAt);
+  for (const [at, decision] of decisions.entries()) {
+    const { exchange, outcome, action, losses } = decision;
+    const { request, reply } = exchange;
+    const isAbsent = outcome === 'too-late' || (isSuccessor && request.retry?.absentOn !== undefined);
+    const delivered = action === 'deliver' ? reply : undefined;
+    const rejection = action === 'reject' ? rejectionOf(decision, reason) : undefined;
+    if (requeued.length === 0 && delivered) deliver(e, delivered);
+    else if (requeued.length === 0 && rejection) rejectRequest(e, request, rejection);
+    else {
+      const next = exchange.resendAs ?? request;
+      next.timeoutFrom = request.timeoutFrom ?? starts[at];
+      next.retry = {
+        attempts: (request.retry?.attempts ?? 0) + (outcome === 'may-have-run' ? 1 : 0),
+        losses,
+        absentOn: isAbsent ? nextServer : request.retry?.absentOn,
+        isOvertaken: at < lastWrite || request.retry?.isOvertaken,
+        refusals: refusalsOf(exchange),
+        reply:
+          rejection ??
+          (delivered ? (changedReply(e, exchange, delivered) ?? delivered.toBuffer()) : request.retry?.reply),
+      };
+      requeued.push(next);
+    }
+  }
+  e.requests.requeue(requeued);
+}
+
+export function inDoubtReply({ command }: Request, reason: string): Buffer {
+  const name = command.name.toUpperCase();
+  const isRead = command.effect === 'read' || command.effect === 'none';
+  const consequence = isRead
+    ? `${name} has no reply. It was not resent, because a later write may have run.`
+    : `whether ${name} took effect is unknown. Check before you retry it.`;
+  return errorReply('IN_DOUBT', `${reason}, so ${consequence}`);
+}
+
+function rejectionOf({ exchange: { request }, outcome, losses }: Decision, reason: string): Buffer {
+  if (outcome !== 'not-run' || !exceedsLosses(losses)) return inDoubtReply(request, reason);
+  const message = `The connection was lost ${losses} times before the reply to ${request.command.name.toUpperCase()}. Check whether the reply exceeds the server's client-output-buffer-limit.`;
+  return request.retry?.reply ?? errorReply('IN_DOUBT', message);
+}
+
+/** When the timeout of each command began to run. A server starts a command only after the blocking one before it has returned. */
+function blockingStarts(decisions: readonly Decision[], unblockedAt: number): (number | undefined)[] {
+  let earliest: number | undefined = unblockedAt;
+  return decisions.map(({ exchange: { sent, session, batch, reply }, action }) => {
+    const start = earliest === undefined ? undefined : Math.max(earliest, batch.sentAt);
+    if (sent.command.isBlocking && !session.transaction)
+      earliest = action === 'deliver' ? reply?.readAt : undefined;
+    return start;
+  });
+}
