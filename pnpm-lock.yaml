@@ -153,6 +153,9 @@ importers:
       '@valkey/valkey-glide':
         specifier: 'catalog:'
         version: 2.5.3
+      bullmq:
+        specifier: ^6.7.12
+        version: 6.7.12(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0))
       cache-manager:
         specifier: ^7.2.9
         version: 7.2.9
@@ -7435,6 +7438,17 @@ snapshots:
       tslib: 2.9.1
     optionalDependencies:
       ioredis: 6.2.0(supports-color@7.2.0)
+      redis: 6.4.0(@opentelemetry/api@1.10.0)
+
+  bullmq@6.7.12(ioredis@6.2.0(supports-color@8.1.1))(redis@6.4.0(@opentelemetry/api@1.10.0)):
+    dependencies:
+      cron-parser: 5.10.7
+      msgpackr: 2.1.4
+      node-abort-controller: 3.1.1
+      semver: 7.8.6
+      tslib: 2.9.1
+    optionalDependencies:
+      ioredis: 6.2.0(supports-color@8.1.1)
       redis: 6.4.0(@opentelemetry/api@1.10.0)
 
   busboy@1.6.0:

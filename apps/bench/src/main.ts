@@ -9,6 +9,7 @@ const commands: Readonly<Record<string, () => Promise<unknown>>> = {
   'chaos stalls': () => import('./chaos/stalls.ts'),
   'chaos starts': () => import('./chaos/starts.ts'),
   'chaos lossless': () => import('./chaos/lossless.ts'),
+  'chaos planned': () => import('./chaos/planned.ts'),
   'chaos kubernetes': () => import('./chaos/kubernetes.ts'),
   'chaos partition': () => import('./chaos/partition.ts'),
   'chaos durable': () => import('./chaos/durable.ts'),

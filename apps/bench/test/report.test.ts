@@ -6,6 +6,7 @@ import {
   conditionRows,
   durableRows,
   failoverRows,
+  productionRows,
   reportPlan,
   throughputRows,
 } from '../src/benchmark/plan.ts';
@@ -46,8 +47,14 @@ test('replaces only the tables that were measured', () => {
 });
 
 test('the report measures every table that the pages mark', () => {
-  const names = 'outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted'.split(' ');
-  const figures = { ...Object.fromEntries(names.map((name) => [name, 1000])), ratio: 0.9, p99Ratio: 1.1 };
+  const names = `outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted
+    cpu writePauseMs readPauseMs rejected missed`.split(/\s+/);
+  const figures = {
+    ...Object.fromEntries(names.map((name) => [name, 1000])),
+    ratio: 0.9,
+    p99Ratio: 1.1,
+    cpuRatio: 1.2,
+  };
   const plan = reportPlan(sectionNames);
   const measured = (id: string, clients: readonly string[]): ScenarioResult => ({
     ...scenario(id, []),
@@ -57,6 +64,14 @@ test('the report measures every table that the pages mark', () => {
     ...results,
     sections: {
       faults: plan.faults.map((step) => measured(step.scenario.id, step.clients)),
+      production: [measured('production', Object.keys(productionRows))],
+      lag: [...plan.lagsMs.map((ms) => `lag-${ms}`), ...plan.bulkSizes.map((size) => `bulk-${size}`)].map(
+        (id) => ({
+          ...scenario(id, []),
+          figures: [{ name: 'lost', title: 'lost', unit: 'count' }],
+          clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
+        }),
+      ),
       throughput: plan.loads.map((load) => measured(load.id, load.clients)),
       conditions: plan.conditions.map(({ id }) => measured(id, Object.keys(conditionRows))),
       features: [
@@ -70,9 +85,10 @@ test('the report measures every table that the pages mark', () => {
       readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8').match(/(?<=<!-- benchmark:)\w+/g) ??
       [],
   );
-  expect(markers).toEqual(Object.keys(tables));
+  expect(markers.toSorted()).toEqual(Object.keys(tables).toSorted());
   for (const table of Object.values(tables)) expect(table).not.toContain('–');
-  expect(tables['throughput']).toContain('| GLIDE | 1,000 (0.90×) | 1,000 (0.90×) |');
+  expect(tables['throughput']).toContain('| GLIDE | 1,000 (0.90×) | 1000.0 µs (1.20×) |');
+  expect(tables['lag']).toContain('| lag-100 | 1,000 |');
   expect(tables['conditions']).toContain('| jitter | 1,000 (0.90×) | 1,000 ms (1.10×) |');
 });
 

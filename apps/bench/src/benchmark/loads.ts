@@ -7,7 +7,13 @@ import { clientSpec } from '../clients/index.ts';
 import { type Quantity, resultOf, type Run, type ScenarioResult, type SectionName } from './results.ts';
 
 /** The measurements that `sample-main.ts` can take. */
-export type Measure = 'set' | 'get' | 'wrap' | 'latency' | 'heap';
+export type Measure = 'set' | 'get' | 'wrap' | 'jobs' | 'latency' | 'heap';
+
+export interface Sample {
+  readonly value: number;
+  /** The CPU time per operation of the client and of its proxy, in microseconds. Only for rates. */
+  readonly cpuUs?: number;
+}
 
 export interface Load {
   readonly section: SectionName;
@@ -68,6 +74,15 @@ export const loads: readonly Load[] = [
     clients: caches,
     forCaches: true,
   },
+  ...[1, 50].map((level): Load => ({
+    ...throughput,
+    id: `jobs-${level}`,
+    title: `BullMQ jobs, ${inFlight(level)}`,
+    measure: 'jobs',
+    level,
+    clients: ours('ioredis6'),
+    forCaches: false,
+  })),
   ...[30, 60].map((level): Load => {
     const title = `p99 write latency, ${level} ms of CPU work per event-loop iteration`;
     return {
@@ -94,6 +109,11 @@ export const loads: readonly Load[] = [
   },
 ];
 
+const cpuQuantities: readonly Quantity[] = [
+  { name: 'cpu', title: 'CPU µs each', unit: 'µs' },
+  { name: 'cpuRatio', title: 'CPU ratio', unit: 'ratio' },
+];
+
 const program = fileURLToPath(new URL('sample-main.ts', import.meta.url));
 
 /**
@@ -109,14 +129,14 @@ export async function measureLoad(
   const { id, title, unit, measure, level, forCaches } = load;
   const { host, port } = await cluster.master();
   const runsByClient = new Map<ClientSpec, Run[]>();
-  const sample = async ({ name, startProxy }: ClientSpec): Promise<number> => {
+  const sample = async ({ name, startProxy }: ClientSpec): Promise<Sample> => {
     await using proxy = await startProxy?.(cluster);
     const address = proxy?.address ?? { host, port };
     const deployment = JSON.stringify({ name: cluster.name, sentinels: cluster.sentinels, address });
     // No `@switchmaster/source` condition here: the built packages are measured.
-    const args = ['--import=tsx', program, measure, `${level}`, name, deployment];
+    const args = ['--import=tsx', program, measure, `${level}`, name, deployment, `${proxy?.pid ?? ''}`];
     const { stdout } = await promisify(execFile)(process.execPath, args);
-    return Number(stdout);
+    return JSON.parse(stdout) as Sample;
   };
   for (const client of selected) {
     if (client.baseline === undefined) continue;
@@ -124,14 +144,11 @@ export async function measureLoad(
     const plain = clientSpec(client.baseline);
     for (let run = 1; run <= rounds; run++) {
       const first = run % 2 === 0 ? await sample(plain) : undefined;
-      const value = await sample(client);
+      const own = await sample(client);
       const base = first ?? (await sample(plain));
       runsByClient.set(client, [
         ...(runsByClient.get(client) ?? []),
-        {
-          run,
-          figures: { figure: value, plain: base, ratio: unit === 'per second' ? value / base : base / value },
-        },
+        { run, figures: compare(own, base, unit) },
       ]);
     }
   }
@@ -142,7 +159,17 @@ export async function measureLoad(
       { name: 'figure', title: unit, unit },
       { name: 'plain', title: 'plain client', unit },
       { name: 'ratio', title: 'ratio', unit: 'ratio' },
+      ...(unit === 'per second' ? cpuQuantities : []),
     ],
     clients: [...runsByClient].map(([client, runs]) => resultOf(client, runs)),
+  };
+}
+
+function compare(own: Sample, plain: Sample, unit: Quantity['unit']): Run['figures'] {
+  return {
+    figure: own.value,
+    plain: plain.value,
+    ratio: unit === 'per second' ? own.value / plain.value : plain.value / own.value,
+    ...(own.cpuUs && plain.cpuUs && { cpu: own.cpuUs, cpuRatio: own.cpuUs / plain.cpuUs }),
   };
 }

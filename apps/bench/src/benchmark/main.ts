@@ -3,17 +3,21 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { startCluster } from '@switchmaster/testing';
 import { Command, Option } from 'commander';
 import { clientSpec, clientSpecs } from '../clients/index.ts';
+import { build } from '../util/build.ts';
 import { listOption, parseCommandLine, integerParser } from '../util/options.ts';
 import { colorsOf } from '../util/terminal.ts';
 import type { Mode } from '../scenario/messages.ts';
 import { scenarioNamed, scenarios } from '../scenario/scenarios.ts';
+import { measureAddBulk } from './add-bulk.ts';
 import { measureCaches } from './cache.ts';
 import { measureDurable } from './durable.ts';
 import { measureFault } from './faults.ts';
+import { measureLag } from './lag.ts';
 import { loads, measureLoad } from './loads.ts';
 import { describeMachine } from './machine.ts';
 import { measureCondition } from './paced.ts';
-import { cacheRows, conditionRows, failoverRows, reportPlan, type Plan } from './plan.ts';
+import { cacheRows, conditionRows, failoverRows, productionRows, reportPlan, type Plan } from './plan.ts';
+import { measureProduction } from './production.ts';
 import { writeReport } from './report.ts';
 import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
 
@@ -35,6 +39,7 @@ const ids = scenarios.map(({ id }) => id);
 const families = [...new Set(ids.map((id) => id.replace(/[a-z]$/, '')))].filter((id) => !ids.includes(id));
 const kinds = ['ours', 'peer', 'plain'];
 const conditionMs = 7000;
+const lagFailovers = 12;
 
 const command = new Command('bench')
   .usage('[options]')
@@ -120,6 +125,13 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
       measureFault(scenario, clients, { mode, runs: runs ?? step.runs, busy }),
     );
   }
+  if (plan.production) {
+    const clients = clientsNamed(client ?? Object.keys(productionRows));
+    await record('production', 'production', measureProduction(clients, runs ?? 3));
+  }
+  for (const lagMs of plan.lagsMs) await record('lag', 'lag', measureLag(lagMs, runs ?? lagFailovers));
+  for (const size of plan.bulkSizes)
+    await record('lag', 'addBulk', measureAddBulk(size, runs ?? lagFailovers));
   if (plan.durable) await record('features', 'durable', measureDurable());
   for (const fault of plan.cacheFaults)
     await record('features', fault.id, measureCaches(fault, clientsNamed(Object.keys(cacheRows))));
@@ -142,12 +154,6 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
       );
   }
   if (report) writeReport(results);
-}
-
-/** Loads and conditions measure the built packages: the TypeScript loader adds CPU time and memory. */
-function build(): void {
-  if (spawnSync('pnpm', ['build'], { stdio: ['ignore', 'ignore', 2] }).status !== 0)
-    throw new Error('The build failed. Run "pnpm build" to see why.');
 }
 
 function clientsNamed(names: readonly string[]): ReturnType<typeof clientSpec>[] {

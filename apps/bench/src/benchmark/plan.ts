@@ -20,6 +20,11 @@ export interface Plan {
   /** The faults for the cache stores. */
   readonly cacheFaults: readonly Scenario[];
   readonly durable: boolean;
+  readonly production: boolean;
+  /** How far the replica is behind. */
+  readonly lagsMs: readonly number[];
+  /** The jobs in each call of `addBulk()`. */
+  readonly bulkSizes: readonly number[];
 }
 
 /** The rows of the failover table: a label by client name. */
@@ -33,6 +38,19 @@ export const failoverRows: Readonly<Record<string, string>> = {
   'switchmaster-proxy': '**switchmaster proxy**',
   haproxy: 'HAProxy',
 };
+
+export const productionRows: Readonly<Record<string, string>> = {
+  'switchmaster-ioredis6': '**ioredis with switchmaster**',
+  ioredis6: 'ioredis',
+  'ioredis6-tuned': 'ioredis, tuned',
+  'switchmaster-node-redis6': '**node-redis with switchmaster**',
+  'node-redis6': 'node-redis',
+  'switchmaster-cache-manager': '**cache store**',
+  'keyv-redis': '`@keyv/redis`',
+};
+
+export const lagsMs: readonly number[] = [25, 100, 500];
+export const bulkSizes: readonly number[] = [500, 4000];
 
 /** The rows of the throughput table. */
 export const throughputRows: Readonly<Record<string, string>> = {
@@ -87,11 +105,18 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
   return {
     faults: publishedFaults.filter(({ section }) => sections.includes(section)),
     loads: loads
-      .filter(({ id, section }) => sections.includes(section) && /^(set|get)-(1|50)$/.test(id))
-      .map((load) => ({ ...load, rounds: 3, clients: Object.keys(throughputRows) })),
+      .filter(({ id, section }) => sections.includes(section) && /^(set|get|jobs)-(1|50)$/.test(id))
+      .map((load) => ({
+        ...load,
+        rounds: 3,
+        clients: load.measure === 'jobs' ? load.clients : Object.keys(throughputRows),
+      })),
     conditions: sections.includes('conditions') ? conditions : [],
     cacheFaults: hasFeatures ? ['S3', 'S1', 'S2'].map(scenarioNamed) : [],
     durable: hasFeatures,
+    production: sections.includes('production'),
+    lagsMs: sections.includes('lag') ? lagsMs : [],
+    bulkSizes: sections.includes('lag') ? bulkSizes : [],
   };
 }
 

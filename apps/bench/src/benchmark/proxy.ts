@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { type Address, startCluster } from '@switchmaster/testing';
 import { Command } from 'commander';
 import { clientSpec } from '../clients/index.ts';
 import { startHaproxy, startOurProxy } from '../clients/proxies.ts';
+import { cpuMsOf } from '../util/cpu-time.ts';
 import { median } from '../util/numbers.ts';
 import { parseCommandLine, integerParser } from '../util/options.ts';
 import { colorsOf } from '../util/terminal.ts';
@@ -15,8 +15,6 @@ import { renderScenario } from './results.ts';
 const clients = 50;
 /** Number of requests by pipeline depth. */
 const requests = { 1: 100_000, 16: 300_000 } as const;
-/** Length of a clock tick in `/proc/<pid>/stat`. */
-const tickMs = 10;
 
 const command = new Command('bench proxy')
   .description(
@@ -40,7 +38,7 @@ for (const pipeline of [1, 16] as const) {
   const runs: (ProxyResult & { readonly name: string })[] = [];
   // Alternate between the targets, so that background load affects all equally. Round 0 is JIT warm-up.
   for (let round = 0; round <= rounds; round++)
-    for (const [name, { address, pid }] of Object.entries(targets)) {
+    for (const [name, { address, pid = process.pid }] of Object.entries(targets)) {
       const result = await benchmark(address, pid, pipeline);
       if (round > 0) runs.push({ name, ...result });
     }
@@ -63,15 +61,15 @@ interface ProxyResult {
 
 async function benchmark(
   { host, port }: Address,
-  pid: number | undefined,
+  pid: number,
   pipeline: keyof typeof requests,
 ): Promise<ProxyResult> {
   const count = requests[pipeline];
   const flags = { h: host, p: port, c: clients, n: count, P: pipeline, t: 'set', r: 100_000 };
   const args = Object.entries(flags).flatMap(([flag, value]) => [`-${flag}`, `${value}`]);
-  const before = await cpuMs(pid);
+  const before = cpuMsOf(pid);
   const { stdout } = await promisify(execFile)('redis-benchmark', [...args, '--csv']);
-  const cpuUs = ((await cpuMs(pid)) - before) * (1000 / count);
+  const cpuUs = (cpuMsOf(pid) - before) * (1000 / count);
   const [columns = [], values = []] = stdout
     .replaceAll('"', '')
     .trim()
@@ -80,11 +78,4 @@ async function benchmark(
     .map((line) => line.split(','));
   const value = (column: string): number => Number(values[columns.indexOf(column)]);
   return { perSecond: value('rps'), p99Ms: value('p99_latency_ms'), cpuUs };
-}
-
-async function cpuMs(pid = 0): Promise<number> {
-  const stat = await readFile(`/proc/${pid || 'self'}/stat`, 'utf8');
-  // The command name is in parentheses and may itself contain spaces and parentheses.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) * tickMs;
 }

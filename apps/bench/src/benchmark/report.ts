@@ -4,12 +4,15 @@ import { fileURLToPath } from 'node:url';
 import { formatMs, formatCount } from '../util/numbers.ts';
 import { conditions } from './conditions.ts';
 import {
+  bulkSizes,
   cacheRows,
   conditionRows,
   durableRows,
   failoverRows,
   guardRows,
+  lagsMs,
   partitionRows,
+  productionRows,
   throughputRows,
 } from './plan.ts';
 import { medianOf, type Results, type ScenarioResult } from './results.ts';
@@ -21,6 +24,7 @@ const files = ['README.md', 'docs/benchmark.md'];
 const headlineClients = new Set([
   'switchmaster-ioredis6',
   'ioredis6',
+  'ioredis6-tuned',
   'switchmaster-node-redis6',
   'node-redis6',
 ]);
@@ -60,16 +64,25 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
     Object.entries(failoverRows).filter(([client]) => headlineClients.has(client)),
   );
   return {
+    production: from(['production'], productionTable),
     headline: from(['S3', 'S1', 'S2'], (...faults) => table(headlineRows, byFault(faults, impact))),
     machine: `Last measured on ${results.startedAt.slice(0, 10)}: ${results.machine}.`,
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
       table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
     ),
+    lag: from(
+      lagsMs.map((lagMs) => `lag-${lagMs}`),
+      (...lags) => totalsTable('replica', lags),
+    ),
+    bulk: from(
+      bulkSizes.map((size) => `bulk-${size}`),
+      (...sizes) => totalsTable('`addBulk()` of', sizes),
+    ),
     throughput: from(['set-1', 'get-1', 'set-50', 'get-50'], (...loads) =>
-      table(throughputRows, {
-        'one at a time': rate(loads.slice(0, 2)),
-        '50 in flight': rate(loads.slice(2)),
-      }),
+      table(throughputRows, rateColumns(loads.slice(0, 2), loads.slice(2))),
+    ),
+    jobs: from(['jobs-1', 'jobs-50'], (...loads) =>
+      table({ 'switchmaster-ioredis6': 'BullMQ on ioredis' }, rateColumns(loads.slice(0, 1), loads.slice(1))),
     ),
     conditions: from(
       conditions.map(({ id }) => id),
@@ -115,6 +128,33 @@ function cacheImpact(result: ScenarioResult): Cell {
     `${show(result, client, 'slowestRead', formatMs)}, ${show(result, client, 'servedAgain')} of ${show(result, client, 'deleted')}`;
 }
 
+function productionTable(result: ScenarioResult): string {
+  const column =
+    (name: string, format = formatCount): Cell =>
+    (client) =>
+      medianOf(result, client, name) === null ? 'never' : show(result, client, name, format);
+  return table(productionRows, {
+    'write pause': column('writePauseMs', formatMs),
+    'read pause': column('readPauseMs', formatMs),
+    'lost writes': column('lost'),
+    'rejected writes': column('rejected'),
+    'failed reads or cache misses': column('missed'),
+  });
+}
+
+/** One row for each result, whose only client has the totals. */
+function totalsTable(heading: string, results: readonly ScenarioResult[]): string {
+  const quantities = results[0]?.figures ?? [];
+  const cells = (result: ScenarioResult): string[] =>
+    quantities.map(({ name, unit }) =>
+      show(result, 'switchmaster', name, unit === 'ms' ? formatMs : formatCount),
+    );
+  return markdown(
+    [heading, ...quantities.map(({ title }) => title)],
+    results.map((result) => [result.title, ...cells(result)]),
+  );
+}
+
 function conditionTable(...results: readonly ScenarioResult[]): string {
   const clients = Object.entries(conditionRows);
   const cells = (result: ScenarioResult, client: string): string[] => [
@@ -154,12 +194,30 @@ function lossesOf(result: ScenarioResult, client: string): string[] {
   });
 }
 
-/** Operations per second and their ratio to the plain client, from whichever load measured the client. */
-function rate(loads: readonly ScenarioResult[]): Cell {
+function rateColumns(
+  single: readonly ScenarioResult[],
+  many: readonly ScenarioResult[],
+): Record<string, Cell> {
+  const formatUs = (us: number): string => `${us.toFixed(1)} µs`;
+  return {
+    'one at a time': withRatio(single, 'figure', 'ratio', formatCount),
+    'CPU time': withRatio(single, 'cpu', 'cpuRatio', formatUs),
+    '50 in flight': withRatio(many, 'figure', 'ratio', formatCount),
+    'CPU time with 50': withRatio(many, 'cpu', 'cpuRatio', formatUs),
+  };
+}
+
+/** A quantity and its ratio to the plain client, from whichever load measured the client. */
+function withRatio(
+  loads: readonly ScenarioResult[],
+  name: string,
+  ratioName: string,
+  format: (value: number) => string,
+): Cell {
   return (client) => {
-    const load = loads.find((result) => medianOf(result, client, 'ratio'));
-    const [perSecond, ratio] = ['figure', 'ratio'].map((name) => medianOf(load, client, name));
-    return perSecond && ratio ? `${formatCount(perSecond)} (${formatRatio(ratio)})` : notMeasured;
+    const load = loads.find((result) => medianOf(result, client, ratioName));
+    const [value, ratio] = [name, ratioName].map((quantity) => medianOf(load, client, quantity));
+    return value && ratio ? `${format(value)} (${formatRatio(ratio)})` : notMeasured;
   };
 }
 

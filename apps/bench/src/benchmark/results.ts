@@ -3,11 +3,14 @@ import { formatCount, median } from '../util/numbers.ts';
 import { type Colors, renderTable } from '../util/terminal.ts';
 
 /**
- * `faults` runs the failover scenarios, and `features` those of the guard, partitions, `durable` and the cache. The other
+ * `faults` runs the failover scenarios, and `features` those of the guard, partitions, `durable` and the cache.
+ * `production` fails over the production deployment, and `lag` deployments whose replica is behind. The other
  * sections compare a client with its library's plain client.
  */
 export const sectionNames = [
   'faults',
+  'production',
+  'lag',
   'features',
   'throughput',
   'conditions',
@@ -43,7 +46,7 @@ export interface Quantity {
   /** The key in {@link Run.figures}. */
   readonly name: string;
   readonly title: string;
-  readonly unit: 'ms' | 'count' | 'per second' | 'bytes' | 'ratio';
+  readonly unit: 'ms' | 'µs' | 'count' | 'per second' | 'bytes' | 'ratio';
 }
 
 export interface ClientResult {
@@ -78,7 +81,10 @@ export interface Spread {
   readonly max: number;
 }
 
-export function resultOf({ name, kind }: ClientSpec, all: readonly Run[]): ClientResult {
+export function resultOf(
+  { name, kind }: Pick<ClientSpec, 'name' | 'kind'>,
+  all: readonly Run[],
+): ClientResult {
   const runs = all.filter(({ apart }) => apart === undefined);
   const names = new Set(runs.flatMap(({ figures }) => Object.keys(figures)));
   const summary: Record<string, Spread> = {};
@@ -118,10 +124,15 @@ export function renderScenario(result: ScenarioResult, colors: Colors): string {
   return `${head}\n${renderTable(rows, { headings, textColumns: 1, gap: 2, colors })}`;
 }
 
+function formatQuantity(value: number, unit: Quantity['unit']): string {
+  if (unit === 'ratio') return value.toFixed(2);
+  return unit === 'µs' ? value.toFixed(1) : formatCount(value);
+}
+
 function cell({ runs, summary }: ClientResult, { name, unit }: Quantity): string {
   const spread = summary[name];
   if (!spread) return runs.length === 0 ? '' : 'never';
-  const show = (value: number): string => (unit === 'ratio' ? value.toFixed(2) : formatCount(value));
+  const show = (value: number): string => formatQuantity(value, unit);
   const [middle, low, high] = [spread.median, spread.min, spread.max].map(show);
   // The median ignores runs without a value, so show how many there were.
   const missing = runs.length - spread.n;

@@ -8,8 +8,8 @@ import {
   type WriterStats,
 } from '@switchmaster/testing';
 import { clientSpec } from '../clients/index.ts';
-import { type StartedProxy, startOurProxy } from '../clients/proxies.ts';
-import type { Client, Deployment } from '../clients/types.ts';
+import { startOurProxy } from '../clients/proxies.ts';
+import type { Client, Deployment, StartedProxy } from '../clients/types.ts';
 import { heapUsed } from '../util/heap.ts';
 
 /** A client's write statistics for one round of writing. */

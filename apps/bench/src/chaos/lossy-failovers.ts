@@ -8,6 +8,7 @@ import {
   type TcpProxy,
   until,
   Writer,
+  type WriterStats,
 } from '@switchmaster/testing';
 import { type Random, seededRandom } from './random.ts';
 import { type ClientName, RunningClient } from './resolver-clients.ts';
@@ -31,12 +32,11 @@ export interface LossOptions {
 }
 
 /** What one client's resolver claimed about a failover, and what happened. */
-export interface Claim {
+export interface Claim extends Pick<WriterStats, 'lost' | 'failed' | 'longestGapMs'> {
   readonly seed: number;
   readonly fault: LossFault;
   readonly mayReadInfo: boolean;
   readonly lossless: boolean;
-  readonly lost: number;
 }
 
 const withoutInfo = { username: 'no-info', password: 'secret' };
@@ -112,8 +112,8 @@ async function runRound(cluster: Cluster, options: LossOptions, seed: number): P
     return await Promise.all(
       clients.map(async ({ running, verdicts, mayReadInfo }) => {
         await until(() => verdicts.length > 0);
-        const { lost } = await running.finish(master);
-        return { seed, fault, mayReadInfo, lossless: verdicts.every(Boolean), lost };
+        const { lost, failed, longestGapMs } = await running.finish(master);
+        return { seed, fault, mayReadInfo, lossless: verdicts.every(Boolean), lost, failed, longestGapMs };
       }),
     );
   } finally {

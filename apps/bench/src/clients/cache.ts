@@ -1,16 +1,17 @@
 import { until } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
+import { sentinelOptions } from './node-redis.ts';
 import type { Client, ClientSpec } from './types.ts';
 
 const namespace = 'bench';
 
 /** The switchmaster cache store. */
-export const cache: ClientSpec['connect'] = async ({ name, sentinels }) => {
+export const cache: ClientSpec['connect'] = async ({ name, sentinels, access }) => {
   const [{ createResolver }, { createStore }] = await Promise.all([
     import('@switchmaster/core'),
     import('@switchmaster/cache-manager'),
   ]);
-  const resolver = createResolver({ name, sentinels });
+  const resolver = createResolver({ name, sentinels, ...access });
   return await connected(createStore({ resolver, namespace }), () => resolver.close());
 };
 
@@ -40,12 +41,9 @@ export const plainCache: ClientSpec['connect'] = async ({ address: { host, port 
 };
 
 /** `@keyv/redis` with node-redis' built-in Sentinel support. */
-export const sentinelCache: ClientSpec['connect'] = async ({ name, sentinels }) => {
+export const sentinelCache: ClientSpec['connect'] = async (deployment) => {
   const { createKeyv, createSentinel } = await import('@keyv/redis');
-  const client = createSentinel({
-    name,
-    sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
-  });
+  const client = createSentinel(sentinelOptions(deployment) as Parameters<typeof createSentinel>[0]);
   client.on('error', () => {});
   // createKeyv() accepts a sentinel client, although its types do not.
   const store = createKeyv(client as never, { namespace });

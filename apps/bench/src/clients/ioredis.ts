@@ -21,14 +21,14 @@ export function ioredis(
   options: Partial<ResolverOptions> = {},
   clientOptions: FollowingOptions = {},
 ): ClientSpec['connect'] {
-  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+  return async ({ name, sentinels, access }, { role, ...listeners } = {}) => {
     const [{ createRedis }, client] = await Promise.all([
       import('@switchmaster/ioredis'),
       libraries[library](),
     ]);
     return await ready(
-      createRedis({ name, sentinels, ...options }, { ...clientOptions, client, role }),
-      onEvent,
+      createRedis({ name, sentinels, ...access, ...options }, { ...clientOptions, client, role }),
+      listeners,
     );
   };
 }
@@ -52,22 +52,29 @@ export const ioredisFactory: ClientSpec['connect'] = async ({ name, sentinels })
 
 /** ioredis with its built-in Sentinel support, configured as in its README. */
 export function ioredisSentinel(library: Library, options: Options = {}): ClientSpec['connect'] {
-  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+  return async ({ name, sentinels, access }, { role, ...listeners } = {}) => {
     const Client = await libraries[library]();
     const all = {
       ...options,
+      ...(access && {
+        ...access.node,
+        sentinelUsername: access.sentinel.username,
+        sentinelPassword: access.sentinel.password,
+        sentinelTLS: access.sentinel.tls,
+        enableTLSForSentinelMode: true,
+      }),
       name,
       sentinels: [...sentinels],
       role: role === 'replica' ? 'slave' : 'master',
     };
-    return await ready(new Client(all as Options), onEvent);
+    return await ready(new Client(all as Options), listeners);
   };
 }
 
 /** ioredis connected to a fixed address. */
 export function plainIoredis(library: Library): ClientSpec['connect'] {
-  return async ({ address: { host, port } }, { onEvent } = {}) =>
-    await ready(new (await libraries[library]())({ host, port }), onEvent);
+  return async ({ address: { host, port }, access }, listeners = {}) =>
+    await ready(new (await libraries[library]())({ host, port, ...access?.node }), listeners);
 }
 
 /**
@@ -84,10 +91,11 @@ export const tuned: Options = {
   maxRetriesPerRequest: null,
 };
 
-async function ready(redis: Redis, onEvent: ConnectOptions['onEvent']): Promise<Client> {
+async function ready(redis: Redis, { onEvent, onClosed }: ConnectOptions): Promise<Client> {
   // Without a listener, ioredis logs every connection error.
   redis.on('error', () => {});
   redis.on('close', () => onEvent?.({ kind: 'disconnected' }));
+  redis.on('close', () => onClosed?.());
   redis.on('ready', () => {
     const { remoteAddress, remotePort } = redis.stream;
     onEvent?.({ kind: 'connected', to: `${remoteAddress}:${remotePort}` });
@@ -96,6 +104,8 @@ async function ready(redis: Redis, onEvent: ConnectOptions['onEvent']): Promise<
   return {
     set: (key, value) => redis.set(key, value),
     get: (key) => redis.get(key),
+    incr: (key) => redis.incr(key),
+    redis,
     wait: (replicas, timeoutMs) => redis.wait(replicas, timeoutMs),
     close: () => redis.disconnect(),
   };

@@ -2,13 +2,13 @@ import { subscribe } from 'node:diagnostics_channel';
 import type { SwitchEvent } from '@switchmaster/core';
 import type { FollowingOptions } from '@switchmaster/node-redis';
 import type { RedisClientOptions, RedisSentinelOptions } from 'redis';
-import type { Client, ClientSpec } from './types.ts';
+import type { Client, ClientSpec, Deployment, Login } from './types.ts';
 
 type Options = Pick<FollowingOptions<RedisClientOptions>, 'durable' | 'repeat' | 'readReplicas'>;
 
 /** node-redis with switchmaster. */
 export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
-  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+  return async ({ name, sentinels, access }, { role, onEvent, onClosed } = {}) => {
     const { createClient } = await import('@switchmaster/node-redis');
     // node-redis does not expose the address it is connected to.
     let master = '';
@@ -16,8 +16,10 @@ export function nodeRedis(options: Options = {}): ClientSpec['connect'] {
       const { host, port } = (event as SwitchEvent).to;
       master = `${host}:${port}`;
     });
-    const client = createClient({ name, sentinels }, { ...options, role });
+    const client = createClient({ name, sentinels, ...access }, { ...options, role });
     client.on('reconnecting', () => onEvent?.({ kind: 'disconnected' }));
+    // A planned move also emits `reconnecting`, but no `error`.
+    client.on('error', () => onClosed?.());
     client.on('ready', () => onEvent?.({ kind: 'connected', to: master }));
     return { ...(await connected(client)), wait: (replicas, timeoutMs) => client.wait(replicas, timeoutMs) };
   };
@@ -27,13 +29,12 @@ type Tuning = Omit<RedisSentinelOptions, 'name' | 'sentinelRootNodes'>;
 
 /** node-redis with its built-in Sentinel support, configured as in its documentation. */
 export function nodeRedisSentinel(options: Tuning = {}): ClientSpec['connect'] {
-  return async ({ name, sentinels }, { role, onEvent } = {}) => {
+  return async (deployment, { role, onEvent } = {}) => {
     const { createSentinel } = await import('redis');
     const client = createSentinel({
       ...options,
       ...(role === 'replica' ? { replicaPoolSize: 1 } : {}),
-      name,
-      sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
+      ...sentinelOptions(deployment),
     });
     client.on(
       'topology-change',
@@ -43,6 +44,19 @@ export function nodeRedisSentinel(options: Tuning = {}): ClientSpec['connect'] {
       },
     );
     return await connected(client);
+  };
+}
+
+/** The options with which `createSentinel()` reaches a deployment. */
+export function sentinelOptions({ name, sentinels, access }: Deployment): RedisSentinelOptions {
+  const login = ({ tls, ...user }: Login): NonNullable<RedisSentinelOptions['nodeClientOptions']> => ({
+    ...user,
+    ...(tls && { socket: { ...tls, tls: true } }),
+  });
+  return {
+    name,
+    sentinelRootNodes: sentinels.map(({ host, port }) => ({ host, port })),
+    ...(access && { nodeClientOptions: login(access.node), sentinelClientOptions: login(access.sentinel) }),
   };
 }
 
@@ -64,6 +78,7 @@ export const tuned: Tuning = {
 interface Commands {
   set: (key: string, value: string) => Promise<unknown>;
   get: (key: string) => Promise<unknown>;
+  incr: (key: string) => Promise<unknown>;
   destroy(): unknown;
   on(event: 'error', listener: () => void): unknown;
   connect(): Promise<unknown>;
@@ -76,6 +91,7 @@ async function connected(client: Commands): Promise<Client> {
   return {
     set: (key, value) => client.set(key, value),
     get: (key) => client.get(key),
+    incr: (key) => client.incr(key),
     close: () => client.destroy(),
   };
 }

@@ -6,27 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Address, type Cluster, connectRedis, eventually } from '@switchmaster/testing';
 import { startSwitchmaster } from '../scenario/cli-process.ts';
-
-export interface StartedProxy extends AsyncDisposable {
-  readonly address: Address;
-  readonly pid: number | undefined;
-}
+import type { StartedProxy } from './types.ts';
 
 /** Starts `switchmaster proxy` in a child process. */
-export async function startOurProxy({
-  name,
-  sentinels,
-}: Pick<Cluster, 'name' | 'sentinels'>): Promise<StartedProxy> {
+export async function startOurProxy(
+  { name, sentinels }: Pick<Cluster, 'name' | 'sentinels'>,
+  env?: NodeJS.ProcessEnv,
+): Promise<StartedProxy> {
   const sentinelFlags = sentinels.flatMap(({ host, port }) => ['--sentinel', `${host}:${port}`]);
-  const proxy = await startSwitchmaster([
-    'proxy',
-    '--listen',
-    '0',
-    '--json',
-    '--name',
-    name,
-    ...sentinelFlags,
-  ]);
+  const args = ['proxy', '--listen', '0', '--json', '--name', name, ...sentinelFlags];
+  const proxy = await startSwitchmaster(args, undefined, env);
   const { address } = JSON.parse(proxy.output[0] ?? '') as { address: Address };
   return { address, pid: proxy.pid, [Symbol.asyncDispose]: () => proxy[Symbol.asyncDispose]() };
 }

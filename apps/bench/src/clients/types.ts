@@ -1,4 +1,17 @@
 import type { Address, Cluster, ReadMany } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
+
+export interface Login {
+  readonly username: string;
+  readonly password: string;
+  readonly tls: { readonly ca: string } | undefined;
+}
+
+/** How a client authenticates, in the form of the resolver's options. */
+export interface Access {
+  readonly node: Login;
+  readonly sentinel: Login;
+}
 
 /** The addresses that a client gets. */
 export interface Deployment {
@@ -7,6 +20,8 @@ export interface Deployment {
   readonly sentinels: readonly Address[];
   /** The initial master, or a proxy in front of it. Sentinel-aware clients ignore it. */
   readonly address: Address;
+  /** Default: no TLS and no passwords. Only the clients of the production deployment support it. */
+  readonly access?: Access;
 }
 
 /** What a client reports during a failover. */
@@ -18,6 +33,10 @@ export type ClientEvent =
 export interface Client {
   set(key: string, value: string): Promise<unknown>;
   get(key: string): Promise<unknown>;
+  /** Not available on a cache store. */
+  incr?(key: string): Promise<unknown>;
+  /** The client itself, if it is an ioredis client. */
+  readonly redis?: Redis;
   /** Sends `WAIT`. Not available on a cache store. */
   wait?(replicas: number, timeoutMs: number): Promise<number>;
   /** Cache stores only. */
@@ -32,6 +51,13 @@ export interface ConnectOptions {
   /** With `replica`, `get` reads from a replica. Default: `master`. */
   readonly role?: 'master' | 'replica' | undefined;
   readonly onEvent?: ((event: ClientEvent) => void) | undefined;
+  /** Called when our client, or ioredis behind a proxy, reports a lost connection. */
+  readonly onClosed?: (() => void) | undefined;
+}
+
+export interface StartedProxy extends AsyncDisposable {
+  readonly address: Address;
+  readonly pid: number | undefined;
 }
 
 /** A client configuration under test. */
@@ -44,7 +70,7 @@ export interface ClientSpec {
   /** The client that serves as the baseline in throughput, latency and memory measurements. */
   readonly baseline?: string;
   /** Starts the proxy that the client connects to, if there is one. */
-  readonly startProxy?: (cluster: Cluster) => Promise<AsyncDisposable & { readonly address: Address }>;
+  readonly startProxy?: (cluster: Cluster) => Promise<StartedProxy>;
   /** Loads the client library, connects, and resolves when the client is ready. */
   readonly connect: (deployment: Deployment, options?: ConnectOptions) => Promise<Client>;
 }

@@ -11,14 +11,14 @@ import type { Client, ClientSpec } from './types.ts';
 const options = { requestTimeout: 5000, inflightRequestsLimit: 10_000 };
 
 /** GLIDE with switchmaster. */
-export const glide: ClientSpec['connect'] = async ({ name, sentinels }, { role, onEvent } = {}) => {
+export const glide: ClientSpec['connect'] = async ({ name, sentinels, access }, { role, onEvent } = {}) => {
   const { createGlideClient } = await import('@switchmaster/valkey-glide');
   subscribe('switchmaster:switch', (event) => {
     const { host, port } = (event as SwitchEvent).to;
     onEvent?.({ kind: 'connected', to: `${host}:${port}` });
   });
   const readFrom = role === 'replica' ? 'preferReplica' : 'primary';
-  return await connected(createGlideClient({ name, sentinels }, { ...options, readFrom }));
+  return await connected(createGlideClient({ name, sentinels, ...access }, { ...options, readFrom }));
 };
 
 /** GLIDE on an existing resolver. */
@@ -46,6 +46,7 @@ async function connected(client: GlideClient): Promise<Client> {
   return {
     set: (key, value) => client.set(key, value),
     get: (key) => client.get(key),
+    incr: (key) => client.incr(key),
     close: () => client.close(),
   };
 }

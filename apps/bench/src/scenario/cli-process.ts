@@ -21,9 +21,11 @@ export interface CliProcess extends AsyncDisposable {
 export async function startSwitchmaster(
   args: readonly string[],
   isReady: (line: string) => boolean = () => true,
+  env: NodeJS.ProcessEnv = process.env,
 ): Promise<CliProcess> {
   const child = spawn(process.execPath, [...fromSource, program, ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
+    env,
   });
   const exited = once(child, 'exit');
   const lines = createInterface({ input: child.stdout });

@@ -13,3 +13,7 @@ export function median(values: readonly number[]): number {
   const [lower = NaN, upper = lower] = sorted.slice((sorted.length - 1) >> 1);
   return sorted.length % 2 === 0 ? (lower + upper) / 2 : lower;
 }
+
+export function sumOf<T>(items: readonly T[], value: (item: T) => number): number {
+  return items.reduce((total, item) => total + value(item), 0);
+}

@@ -1,0 +1,32 @@
+import { type Claim, runLossyFailovers } from '../chaos/lossy-failovers.ts';
+import { runSideBySide } from '../chaos/side-by-side.ts';
+import { median, sumOf } from '../util/numbers.ts';
+import { resultOf, type ScenarioResult } from './results.ts';
+
+/** Totals over planned failovers whose replica is `lagMs` behind. All clients of `chaos lossless` count together. */
+export async function measureLag(lagMs: number, failovers: number): Promise<ScenarioResult> {
+  const rounds: (readonly Claim[])[] = [];
+  await runSideBySide({ seed: 1, failovers, clusters: 2 }, (seeds) =>
+    runLossyFailovers(seeds, { fault: ['lag'], lag: lagMs, rate: 100 }, (round) => rounds.push(round)),
+  );
+  const claims = rounds.flat();
+  const figures = {
+    failovers: rounds.length,
+    lost: sumOf(claims, ({ lost }) => lost),
+    withLoss: rounds.filter((round) => round.some(({ lost }) => lost > 0)).length,
+    rejected: sumOf(claims, ({ failed }) => failed),
+    pause: median(claims.map(({ longestGapMs }) => longestGapMs)),
+  };
+  return {
+    scenario: `lag-${lagMs}`,
+    title: `${lagMs} ms behind`,
+    figures: [
+      { name: 'failovers', title: 'failovers', unit: 'count' },
+      { name: 'withLoss', title: 'with a loss', unit: 'count' },
+      { name: 'lost', title: 'lost writes', unit: 'count' },
+      { name: 'rejected', title: 'rejected writes', unit: 'count' },
+      { name: 'pause', title: 'median pause', unit: 'ms' },
+    ],
+    clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
+  };
+}
