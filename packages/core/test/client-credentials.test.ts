@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually, startCluster, type Cluster } from '@switchmaster/testing';
+import { eventually, startCluster, startFakeNode, type Cluster } from '@switchmaster/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import {
   clientCredentials,
@@ -187,6 +187,15 @@ describe('a rejected password', () => {
     expect(resolver.diagnose()).toMatchObject({ code: 'AUTH_REFUSED' });
     expect(inspect([error, resolver], { depth: 10, showHidden: true })).not.toContain('wrong-secret');
   });
+});
+
+it('the error for a missing password names the options that can hold it', async () => {
+  await using node = await startFakeNode({ password: 'secret' });
+  const credentials = clientCredentials(() => ({}));
+  await using resolver = createResolver({ nodes: [formatAddress(node)], node: { credentials } });
+  await expect(resolver.master(within(20_000))).rejects.toThrow(
+    'NOAUTH. Check `node.username` and `node.password`, or `username` and `password` of the client: no password is set.',
+  );
 });
 
 describe('withClientDefaults()', () => {

@@ -27,9 +27,10 @@ export function handshakeError(
   reply: ReplyError,
   command: Command,
   serverText: string,
+  hasPassword: boolean,
 ): SwitchmasterError {
   const error: unknown = reply;
-  if (isAuthError(error)) return authError(endpoint, error, command, serverText);
+  if (isAuthError(error)) return authError(endpoint, error, command, serverText, hasPassword);
   const code = endpoint.kind === 'sentinel' ? 'SENTINELS_UNREACHABLE' : 'MASTER_UNREACHABLE';
   const message = `${describeEndpoint(endpoint)} rejected the connection: ${serverText}`;
   return new SwitchmasterError(code, toSentence(message));
@@ -41,11 +42,12 @@ export function authError(
   reply: ReplyError,
   command: Command,
   serverText?: string,
+  hasPassword = true,
 ): SwitchmasterError {
   const problem =
     reply.code === 'NOPERM'
       ? `denied ${commandName(command)}: NOPERM. ${grantHint(aclRuleFor(command, reply))}`
-      : `rejected the connection: ${authErrorCodes.has(reply.code) ? reply.code : 'ERR'}. ${credentialsHint(endpoint)}`;
+      : `rejected the connection: ${authErrorCodes.has(reply.code) ? reply.code : 'ERR'}. ${credentialsHint(endpoint, reply.code === 'NOAUTH' && !hasPassword)}`;
   const options = serverText ? { cause: new ReplyError(serverText) } : undefined;
   return new SwitchmasterError(
     'AUTH_REFUSED',
@@ -70,9 +72,10 @@ export function restriction(endpoint: Endpoint, query: Query, reply: ReplyError)
   };
 }
 
-function credentialsHint({ kind, credentials }: Endpoint): string {
+function credentialsHint({ kind, credentials }: Endpoint, isMissing: boolean): string {
   const origin = originOf(credentials);
   const ownOptions = `\`${kind}.username\` and \`${kind}.password\``;
+  if (isMissing && origin) return `Check ${ownOptions}, or ${origin}: no password is set.`;
   // A sentinel that rejects the URL's credentials needs its own.
   return `Check ${!origin || (kind === 'sentinel' && origin === urlOrigin) ? ownOptions : origin}.`;
 }

@@ -99,7 +99,9 @@ export class ClientCredentials extends DynamicCredentials {
 
   get origin(): string {
     const usesUrl = this.#fromUrl.password !== undefined && this.current() === this.#fromUrl;
-    return usesUrl ? urlOrigin : `\`${this.#names.username}\` and \`${this.#names.password}\` of the client`;
+    return usesUrl
+      ? (this.#fromUrl.origin ?? urlOrigin)
+      : `\`${this.#names.username}\` and \`${this.#names.password}\` of the client`;
   }
 
   current(): StaticCredentials {

@@ -172,7 +172,7 @@ export class Connection {
 
   /** Builds the error for a rejected command, and reports rejected credentials to their source. */
   rejectionError(reply: ReplyError, command: Command): SwitchmasterError {
-    const error = handshakeError(this.#endpoint, reply, command, this.redact(reply));
+    const error = handshakeError(this.#endpoint, reply, command, this.redact(reply), this.hasPassword);
     const { credentials } = this.#endpoint;
     if (error.code === 'AUTH_REFUSED' && credentials instanceof DynamicCredentials)
       credentials.onRejected(this.#credentials);
