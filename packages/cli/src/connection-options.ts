@@ -1,15 +1,16 @@
 import { createServers, formatAddress, isSwitchmasterError, type ServerOptions } from '@switchmaster/core';
-import { parseSetting } from '@switchmaster/core/internal';
+import { ignoredUrls, parseSetting } from '@switchmaster/core/internal';
 import type { Command } from 'commander';
 import { settingsFromRedisVariables, settingsFromEnvironment, variableOf } from './connection/environment.ts';
 import { fileName, settingsFromFile } from './connection/file.ts';
 import { addConnectionFlags, defaultTimeoutMs, flagOf, settingsFromFlags } from './connection/flags.ts';
 import { Origins, type SettingPath } from './connection/origin.ts';
-import { dropOverridden, dropForeignEnv, masterNameInUrl } from './connection/precedence.ts';
-import { asSentinelUrl, discoverMasterNames, isPlainUrl, pointsToSentinel } from './connection/names.ts';
+import { dropOverridden, dropForeignEnv } from './connection/precedence.ts';
+import { discoverMasterNames, pointsToSentinel } from './connection/names.ts';
 import type { ConnectionOptions, UnnamedConnectionOptions } from './connection/options.ts';
 import { PasswordReader } from './connection/password-reader.ts';
 import { mergeSettings, type Kind, type Settings } from './connection/settings.ts';
+import { asSentinelUrl, asSingleUrl, hasLogin, isPlainUrl, masterNameInUrl } from './connection/url.ts';
 import type { Context } from './context.ts';
 import type { TimedOutServers } from './deployment.ts';
 import { asUsage, UsageError } from './errors.ts';
@@ -54,9 +55,8 @@ export async function readAllConnectionOptions(
   };
   context.hasSharedPassword = settings.auth !== undefined;
   try {
-    const { url } = settings;
-    const isSentinel = isPlainUrl(url) && (await pointsToSentinel(unnamed, context.signal));
-    const options = isSentinel ? { ...unnamed, sentinels: asSentinelUrl(url) } : unnamed;
+    const url = settings.url === undefined ? undefined : await effectiveUrl(settings.url, unnamed, context);
+    const options = { ...unnamed, sentinels: url ?? unnamed.sentinels };
     const name = settings.name ?? masterNameInUrl(url);
     const names =
       name === undefined && hasSentinels(options)
@@ -68,6 +68,17 @@ export async function readAllConnectionOptions(
       throw new UsageError(context.translate(cause.message), { cause });
     throw cause;
   }
+}
+
+/** A `redis://` URL may name a sentinel, as it does for redis-cli. */
+async function effectiveUrl(
+  text: string,
+  options: UnnamedConnectionOptions,
+  { signal }: Context,
+): Promise<string> {
+  const url = asSingleUrl(text);
+  const isSentinel = isPlainUrl(url) && (await pointsToSentinel({ ...options, sentinels: url }, signal));
+  return isSentinel ? asSentinelUrl(url) : url;
 }
 
 function withName(options: UnnamedConnectionOptions, wantedName: string | undefined): ConnectionOptions {
@@ -110,6 +121,8 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
     ...explicit,
   ];
   const origins = new Origins(sources);
+  if (origins.of('sentinels') === variableOf('sentinels', context.env))
+    ignoredUrls(context.env).forEach(note);
   context.translate = (message) => explainAuthCode(origins.translate(message));
   const auth = context.env['REDISCLI_AUTH'];
   return {
@@ -136,7 +149,7 @@ async function serverOptions(
 ): Promise<ServerOptions> {
   const { username, passwordFile } = settings;
   // A password in the URL overrides `auth`.
-  const password = settings.password ?? (url?.includes('@') ? undefined : auth);
+  const password = settings.password ?? (hasLogin(url) ? undefined : auth);
   const originOf = (path: SettingPath): string => origins.of(path) ?? path;
   const tls = asUsage(() => parseSetting.tls(settings, (key) => originOf(`${kind}.${key}`)));
   return {
@@ -145,7 +158,8 @@ async function serverOptions(
       passwordFile === undefined
         ? password
         : await passwords.read(passwordFile, originOf(`${kind}.passwordFile`)),
-    tls,
+    // `false` would turn off the warning about nodes without TLS behind a `rediss+sentinel:` URL.
+    tls: tls || (url === undefined ? false : settings.tls),
   };
 }
 

@@ -5,13 +5,16 @@ export { minDownAfterMs } from './guard/blockers.ts';
 export { decodeRaisedDownAfter } from './guard/down-after-override.ts';
 export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
+export { settingsFromEnv } from './options/environment.ts';
+export { ignoredUrls } from './options/ignored-variables.ts';
+export { splitUrls, urlParts, type UrlParts } from './options/url-parts.ts';
+export { formatDeploymentUrl, parseDeploymentUrl } from './options/url.ts';
 export {
   envVarNamesFor,
-  settingsFromEnv,
   type DeploymentEnvironment,
   type EnvironmentKey,
   type ServerEnvironment,
-} from './options/environment.ts';
+} from './options/variables.ts';
 /** Parsers for settings that arrive as strings, from environment variables, flags or a config file. */
 export * as parseSetting from './options/settings.ts';
 /** Option validators. Their error messages never contain a password. */

@@ -73,6 +73,25 @@ it('concurrent connections to one host name share a lookup', async () => {
   expect(hosts).toEqual(['sentinel.test']);
 });
 
+it.each(['redis+sentinel://sentinel.test:1/mymaster', 'redis://node.test:1'])(
+  '`family` in %s is passed to the lookup',
+  async (url) => {
+    const families: unknown[] = [];
+    const lookup: LookupFunction = (_, { family }, callback) => {
+      families.push(family);
+      callback(new Error('getaddrinfo ENOTFOUND'), []);
+    };
+    await using resolver = fastResolver({
+      sentinels: `${url}?family=6`,
+      sentinel: { lookup },
+      node: { lookup },
+    });
+
+    await eventually(() => expect(resolver.master(within(50))).rejects.toThrow('ENOTFOUND'));
+    expect(new Set(families)).toEqual(new Set([6]));
+  },
+);
+
 it('a failed lookup is reported as DNS', async () => {
   const lookup: LookupFunction = (_, __, callback) => callback(new Error('getaddrinfo ENOTFOUND'), []);
   await using resolver = fastResolver({ sentinels: ['sentinel.test:26379'], sentinel: { lookup } });

@@ -1,8 +1,8 @@
 import { parseSetting } from '@switchmaster/core/internal';
 import { type Command, Option } from 'commander';
-import { asSentinelUrl } from './names.ts';
 import type { SettingPath } from './origin.ts';
 import { kinds, type Kind, type ServerSettings, type Settings } from './settings.ts';
+import { asSentinelUrl } from './url.ts';
 
 export const defaultTimeoutMs = 2000;
 

@@ -30,11 +30,6 @@ export async function discoverMasterNames(
   return [...new Set(names)].toSorted();
 }
 
-/** Whether the scheme of a URL lacks `+sentinel`. */
-export function isPlainUrl(url: string | undefined): url is string {
-  return url !== undefined && /^(redis|valkey)s?:/i.test(url);
-}
-
 /** Whether the server at a plain URL is a sentinel. */
 export async function pointsToSentinel(
   options: UnnamedConnectionOptions,
@@ -45,11 +40,6 @@ export async function pointsToSentinel(
   if (!node) return false;
   const names = await queryMasterNames(servers, 'node', node, signal).catch(() => undefined);
   return names !== undefined;
-}
-
-/** Turns `redis://s1:26379/0` into `redis+sentinel://s1:26379`. */
-export function asSentinelUrl(text: string): string {
-  return isPlainUrl(text) ? text.replace(/^(\w+):(\/\/(?:.*@)?[^/?#@]*).*$/s, '$1+sentinel:$2') : text;
 }
 
 /** `createServers()` requires a master name, so a placeholder is passed. Only the addresses are used here. */

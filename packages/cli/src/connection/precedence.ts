@@ -1,6 +1,7 @@
 import { addressKey, createServers } from '@switchmaster/core';
 import type { Source } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
+import { hasLogin, masterNameInUrl, onlyHosts, withoutName } from './url.ts';
 
 /** Removes the settings of a source that conflict with `overrides`. Calls `note` if it drops credentials. */
 export function dropOverridden(
@@ -23,11 +24,11 @@ function dropConflicts(overrides: Settings, settings: Settings): Settings {
   const { name, url, ...rest } = settings;
   const isNamed = masterNameInUrl(overrides.url) !== undefined;
   const isRenamed = overrides.name !== undefined && masterNameInUrl(url) !== undefined;
-  const hasUrlCredentials = splitUrl(overrides.url)[1] !== '';
+  const hasUrlCredentials = hasLogin(overrides.url);
   return {
     ...rest,
     ...(name !== undefined && !isNamed && { name }),
-    ...(url !== undefined && { url: isRenamed ? splitUrl(url).join('') : url }),
+    ...(url !== undefined && { url: isRenamed ? withoutName(url) : url }),
     ...(hasUrlCredentials && { node: withoutCredentials(settings.node) }),
   };
 }
@@ -57,30 +58,11 @@ function withoutCredentials(server: ServerSettings = {}): ServerSettings {
   return rest;
 }
 
-/**
- * Splits a URL into `scheme://`, `user:password@` and hosts, and drops the rest. The password may contain any
- * character.
- */
-function splitUrl(url = ''): [scheme: string, login: string, hosts: string] {
-  const [, scheme = '', login = '', hosts = ''] = /^([^:/]+:\/\/)(.*@)?([^/?#@]*)/s.exec(url) ?? [];
-  return [scheme, login, hosts];
-}
-
-/** The master name, or the address of a standalone node. `undefined` if the URL has no name or is invalid. */
-export function masterNameInUrl(url: string | undefined): string | undefined {
-  try {
-    return url === undefined ? undefined : createServers({ url }).name;
-  } catch {
-    return undefined;
-  }
-}
-
 /** The keys of the configured addresses, if any. Invalid addresses are reported later. */
 function addressKeysOf({ url, sentinels }: Settings): ReadonlySet<string> | undefined {
   // `sentinels` may be a URL as well.
   const strings = [url ?? sentinels].flat().filter((one) => typeof one === 'string');
-  const [scheme, , hosts] = splitUrl(strings.join(','));
-  const addresses = url === undefined && scheme === '' ? sentinels : `${scheme}${hosts}`;
+  const addresses = onlyHosts(strings.join(',')) ?? (url === undefined ? sentinels : '');
   if (addresses === undefined) return undefined;
   try {
     const { sentinels: found, nodes } = createServers({ name: 'any', sentinels: addresses });

@@ -1,6 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { UsageError } from '../errors.ts';
-import { masterNameInUrl } from './precedence.ts';
+import { masterNameInUrl } from './url.ts';
 import type { SettingPath } from './origin.ts';
 import type { ServerSettings, Settings } from './settings.ts';
 

@@ -9,6 +9,7 @@ import {
 } from '../address.ts';
 import { SwitchmasterError } from '../errors.ts';
 import { invalid, kindOf, show } from '../validate.ts';
+import { expandJsonAddresses } from './json-addresses.ts';
 import { isUrl, parseDeploymentUrl, splitAddresses, type DeploymentUrl } from './url.ts';
 
 /** The parsed value of `sentinels`, `nodes` or `url`. */
@@ -19,13 +20,14 @@ export interface Location {
   readonly url?: DeploymentUrl;
 }
 
-/** Parses addresses or a URL. `kind` applies only to addresses: a URL has it in its scheme. */
-export function parseLocation(value: unknown, option: string, kind: ServerKind): Location {
+/** Parses addresses or URLs. `kind` does not apply to a single URL, which has it in its scheme. */
+export function parseLocation(input: unknown, option: string, kind: ServerKind): Location {
+  const value = typeof input === 'string' ? expandJsonAddresses(input, option) : input;
   // The caller may have split a URL with several hosts at its commas.
   const text = Array.isArray(value) && typeof value[0] === 'string' ? value.join(',') : value;
   if (typeof text !== 'string' || !isUrl(text))
     return { kind, addresses: parseAddresses(value, option, kind) };
-  const url = parseDeploymentUrl(text, option);
+  const url = parseDeploymentUrl(text, option, kind);
   return { kind: url.kind, addresses: url.addresses, url };
 }
 

@@ -13,6 +13,7 @@ import { hintFor, serverOptionHint } from './hints.ts';
 import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failover.ts';
 import { parseServerOptions } from './server.ts';
 import { isUrl } from './url.ts';
+import { warnIgnoredOnce } from './warnings.ts';
 
 /** Resolver options after validation, with all defaults applied. The rest of core does not validate them again. */
 export interface ParsedResolverOptions extends DialOptions {
@@ -89,6 +90,10 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
       "sentinels, such as 'redis+sentinel://s1:26379' (pass a node URL to createResolver() instead)";
     throw invalid('sentinels', expected, 'a node URL');
   }
+  if (location.url?.name !== undefined || location.url?.database) {
+    const fix = 'Pass the name to createResolver(), and the database to the client.';
+    warnIgnoredOnce(`createSentinelSet() ignores the master name and the database in the URL. ${fix}`);
+  }
   return parseSet(options, location, parseDialOptions(options));
 }
 
@@ -155,7 +160,7 @@ function locationOf(options: AnyOptions): Location {
       expected.url,
       isString && value !== '' ? 'an invalid string (not shown, as it may contain a password)' : show(value),
     );
-  return parseLocation(value, option, option === 'nodes' ? 'node' : 'sentinel');
+  return parseLocation(value, option, option === 'sentinels' ? 'sentinel' : 'node');
 }
 
 function parseName(options: AnyOptions, { kind, addresses: [first], url }: Location): string {
@@ -167,7 +172,9 @@ function parseName(options: AnyOptions, { kind, addresses: [first], url }: Locat
   if (typeof value !== 'string' || !/^\S+$/.test(value)) {
     throw invalid(
       'name',
-      "the master's name from sentinel.conf, such as 'mymaster'",
+      url && value === undefined
+        ? "the master's name at the end of the URL, as in 'redis+sentinel://s1:26379/mymaster', or in this option"
+        : "the master's name from sentinel.conf, such as 'mymaster'",
       value === undefined ? missingName(options) : show(value),
     );
   }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type EnvironmentKey, optionsFromEnv, envVarNamesFor } from './environment.ts';
 import { parseResolverOptions } from './deployment.ts';
 
@@ -163,6 +163,36 @@ describe('optionsFromEnv()', () => {
     [{ REDIS_HOST: 'r1', SWITCHMASTER_NODE_KEY: notPem }, '`SWITCHMASTER_NODE_KEY`: expected'],
   ])('names the variable in the error for %o', (env, message) => {
     expect(() => parseResolverOptions(optionsFromEnv(env))).toThrow(message);
+  });
+
+  it.each<[Record<string, string>, string | undefined, object]>([
+    [
+      { REDIS_SENTINELS: 's1', REDIS_MASTER_NAME: 'm', REDIS_URL: 'rediss://:secret@r1/3' },
+      'REDIS_URL is ignored, because REDIS_SENTINELS is set.',
+      { database: undefined, node: { credentials: {}, tls: undefined } },
+    ],
+    [
+      { REDIS_HOST: 'r1', REDIS_SENTINEL_NAME: 'm', REDIS_SENTINEL_PORT: '26379' },
+      'REDIS_SENTINEL_NAME, REDIS_SENTINEL_PORT are ignored, because REDIS_HOST names a standalone node.',
+      { source: { kind: 'node', addresses: [{ host: 'r1', port: 6379 }] } },
+    ],
+    [
+      { SWITCHMASTER_URL: 'redis://r1', REDIS_URL: 'redis+sentinel://s1/m' },
+      'SWITCHMASTER_URL is ignored, because REDIS_URL is set.',
+      { name: 'm' },
+    ],
+    [{ REDIS_URL: 'redis://r1/2', REDIS_DB: '2', REDIS_TLS: '1', REDIS_USERNAME: 'default' }, undefined, {}],
+    [
+      { REDIS_URL: 'rediss+sentinel://s1/m', SWITCHMASTER_NODE_TLS: '0' },
+      undefined,
+      { node: { plainText: { isExpected: true } } },
+    ],
+  ])('warns about %o: %s', (env, message, expected) => {
+    using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject(expected);
+    expect(warn.mock.calls.map(([text]) => String(text).split(/(?<=\.) /)[0])).toEqual(
+      message ? [message] : [],
+    );
   });
 
   it('names the variables to set if there is no address', () => {

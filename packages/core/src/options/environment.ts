@@ -1,73 +1,27 @@
 import { defaultPorts, formatAddress, isPort, type ServerKind } from '../address.ts';
 import { renameOptionsInError, SwitchmasterError } from '../errors.ts';
-import { invalid, kindOf, show } from '../validate.ts';
+import { invalid, show } from '../validate.ts';
 import { parseAddressString, parseLocation, type Location } from './addresses.ts';
 import type { ResolverOptions } from './types.ts';
 import { credentialOrigins, parseServerOptions, type ServerOptions } from './server.ts';
 import * as setting from './settings.ts';
-import { isUrl, splitAddresses } from './url.ts';
+import { ignoredVariables } from './ignored-variables.ts';
+import { expandJsonAddresses } from './json-addresses.ts';
+import { splitUrls } from './url-parts.ts';
+import { formatDeploymentUrl, isUrl, splitAddresses } from './url.ts';
+import {
+  envVarNamesFor,
+  urlVariableIn,
+  valueOf,
+  variableIn,
+  type DeploymentEnvironment,
+  type Environment,
+  type EnvironmentKey,
+  type ServerEnvironment,
+} from './variables.ts';
+import { warnIgnored } from './warnings.ts';
 
-/** Numbers and booleans are accepted because validated configuration, such as Nest's `ConfigService`, has them. */
-type Environment = Readonly<Record<string, string | number | boolean | null | undefined>>;
-
-/** The settings for sentinels or for nodes that were found in environment variables. */
-export type ServerEnvironment = setting.ServerSettings;
-
-/** The settings that were found in environment variables. */
-export interface DeploymentEnvironment {
-  readonly name?: string;
-  /** A Sentinel URL or the URL of a standalone node. Never set together with `sentinels`. */
-  readonly url?: string;
-  /** Comma-separated addresses. */
-  readonly sentinels?: string;
-  readonly database?: number;
-  /** Maps announced addresses to the addresses to connect to. */
-  readonly mapAddress?: Readonly<Record<string, string>>;
-  readonly timeoutMs?: number;
-  readonly sentinel: ServerEnvironment;
-  readonly node: ServerEnvironment;
-}
-
-/** A setting that can come from an environment variable. */
-export type EnvironmentKey =
-  | Exclude<keyof DeploymentEnvironment, ServerKind>
-  | 'sentinelPort'
-  | 'host'
-  | 'port'
-  | `${ServerKind}.${keyof ServerEnvironment}`;
-
-/** Variable names that other programs commonly use. They have a lower precedence than `SWITCHMASTER_*`. */
-const commonVariables: Readonly<Partial<Record<EnvironmentKey, readonly string[]>>> = {
-  name: ['REDIS_SENTINEL_MASTER_NAME', 'REDIS_SENTINEL_NAME', 'REDIS_SENTINEL_MASTER', 'REDIS_MASTER_NAME'],
-  url: ['REDIS_URL'],
-  sentinels: [
-    'SWITCHMASTER_SENTINELS',
-    'REDIS_SENTINELS',
-    'REDIS_SENTINEL_HOSTS',
-    'REDIS_SENTINEL_NODES',
-    'REDIS_SENTINEL_HOST',
-  ],
-  sentinelPort: ['REDIS_SENTINEL_PORT'],
-  host: ['REDIS_HOST'],
-  port: ['REDIS_PORT'],
-  database: ['REDIS_DB'],
-  'sentinel.username': ['REDIS_SENTINEL_USERNAME'],
-  'sentinel.password': ['REDIS_SENTINEL_PASSWORD'],
-  // REDIS_TLS applies to sentinels too: a failed handshake is better than a password sent in plain text.
-  'sentinel.tls': ['REDIS_SENTINEL_TLS', 'REDIS_TLS'],
-  'node.username': ['REDIS_USERNAME'],
-  'node.password': ['REDIS_PASSWORD'],
-  'node.tls': ['REDIS_TLS'],
-};
-
-/** The environment variables for a setting, in order of precedence. */
-export function envVarNamesFor(key: EnvironmentKey): readonly string[] {
-  const suffix = key === 'sentinels' ? 'sentinel' : key.replace('.', '_');
-  const own = `SWITCHMASTER_${suffix.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}`;
-  return key === 'host' || key === 'port' || key === 'sentinelPort'
-    ? (commonVariables[key] ?? [])
-    : [own, ...(commonVariables[key] ?? [])];
-}
+export { envVarNamesFor, type EnvironmentKey };
 
 /**
  * Reads all `SWITCHMASTER_*` and `REDIS_*` variables. Used by both `optionsFromEnv()` and the CLI.
@@ -91,7 +45,7 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
 /**
  * Builds resolver options from common environment variables, such as `REDIS_SENTINELS`, `REDIS_SENTINEL_MASTER_NAME`,
  * `REDIS_PASSWORD`, `REDIS_SENTINEL_PASSWORD` and `REDIS_URL`. If no variable lists sentinels, the options are for the
- * standalone node in `REDIS_URL` or `REDIS_HOST`.
+ * standalone node in `REDIS_URL` or `REDIS_HOST`. A variable that conflicts with another is named in a process warning.
  *
  * @throws SwitchmasterError `INVALID_OPTION` if a variable is invalid, or if none contains an address.
  *
@@ -99,38 +53,30 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
  * const resolver = createResolver(optionsFromEnv());
  */
 export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
-  const { name, url, sentinels = url, database, mapAddress, timeoutMs, ...servers } = settingsFromEnv(env);
+  const settings = settingsFromEnv(env);
+  const { name, url, sentinels = url, database, mapAddress, timeoutMs } = settings;
   if (sentinels === undefined) {
     const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
     throw new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}`);
   }
   const variable = url === undefined ? variableIn(env, 'sentinels') : urlVariableIn(env);
-  const location = parseLocation(sentinels, variable ?? 'REDIS_HOST', 'sentinel');
+  const location = parseLocation(
+    sentinels,
+    variable ?? 'REDIS_HOST',
+    url === undefined ? 'sentinel' : 'node',
+  );
+  for (const message of ignoredVariables(env, settings, location)) warnIgnored(message);
+  const node = serverOptions(env, settings.node, 'node');
+  // This accepts nodes without TLS behind a `rediss+sentinel:` URL.
+  const isNodePlain = settings.node.tls === false && location.kind === 'sentinel' && location.url?.secure;
   return {
-    sentinels: database === undefined ? sentinels : withDatabase(sentinels, location, database),
+    sentinels: locationOption(sentinels, location, database),
     name: location.url?.name ?? name,
-    sentinel: serverOptions(env, servers.sentinel, 'sentinel'),
-    node: serverOptions(env, servers.node, 'node'),
+    sentinel: serverOptions(env, settings.sentinel, 'sentinel'),
+    node: isNodePlain ? Object.assign(node ?? {}, { tls: false }) : node,
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
   };
-}
-
-function valueOf(env: Environment, name: string): string {
-  const value = env[name] ?? '';
-  if (['string', 'number', 'boolean'].includes(typeof value)) return String(value);
-  throw invalid(name, 'a string, a number or a boolean', kindOf(value));
-}
-
-function variableIn(env: Environment, key: EnvironmentKey): string | undefined {
-  return envVarNamesFor(key).find((name) => valueOf(env, name).trim());
-}
-
-/** A Sentinel URL takes precedence over the URL of a standalone node. */
-function urlVariableIn(env: Environment): string | undefined {
-  const hasSentinels = (name: string): boolean =>
-    /^\s*(redis|valkey)s?[+-]sentinel:/i.test(valueOf(env, name));
-  return envVarNamesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
 }
 
 function read<T>(
@@ -145,7 +91,8 @@ function read<T>(
 /** In order of precedence: sentinels, a URL, a host. */
 function locationInEnv(env: Environment): Pick<DeploymentEnvironment, 'url' | 'sentinels'> {
   const port = read(env, 'sentinelPort', toPort);
-  const sentinels = read(env, 'sentinels', (text, name) => {
+  const sentinels = read(env, 'sentinels', (value, name) => {
+    const text = expandJsonAddresses(value, name);
     if (port === undefined || isUrl(text)) return trim(text);
     const addresses = splitAddresses(text).map((one) => parseAddressString(one, name, port));
     return addresses.map(formatAddress).join(',');
@@ -166,13 +113,18 @@ function serverIn(env: Environment, kind: ServerKind): ServerEnvironment {
   return omitUndefined({ ...Object.fromEntries(texts), tls: read(env, `${kind}.tls`, toBoolean) });
 }
 
-/** Adds the database to the URL, because there is no option for it. A database that is already in the URL wins. */
-function withDatabase(text: string, { addresses, url }: Location, database: number): string {
-  if (!url) return `redis+sentinel://${addresses.map(formatAddress).join(',')}?db=${database}`;
-  if (url.database !== undefined) return text;
-  // The query goes before `#name`. The password may contain `#` and `?` too.
-  const [, login = '', target = '', fragment = ''] = /^(.*@)?([^#]*)(.*)$/s.exec(text) ?? [];
-  return `${login}${target}${target.includes('?') ? '&' : '?'}db=${database}${fragment}`;
+/**
+ * The option `sentinels`. It also carries the database, which has no option, unless the URL has one. A list of URLs
+ * becomes one, because in that option it would name sentinels.
+ */
+function locationOption(text: string, { addresses, url }: Location, database: number | undefined): string {
+  if (url) {
+    const isComplete = splitUrls(text).length === 1 && (database === undefined || url.database !== undefined);
+    return isComplete ? text : formatDeploymentUrl({ ...url, database: url.database ?? database });
+  }
+  return database === undefined
+    ? text
+    : `redis+sentinel://${addresses.map(formatAddress).join(',')}?db=${database}`;
 }
 
 function serverOptions(

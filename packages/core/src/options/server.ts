@@ -59,14 +59,16 @@ export function parseServerOptions(
   const { tls, lookup } = server as ServerOptions;
   if (lookup !== undefined && typeof lookup !== 'function')
     throw invalid(`${option}.lookup`, 'a function like dns.lookup()', kindOf(lookup));
-  const parsed = parseCredentials(server, option, url);
+  const fromUrl = (option === 'sentinel' && url?.sentinelCredentials) || url?.credentials;
+  const parsed = parseCredentials(server, option, fromUrl);
   const origin = credentialOrigins.get(server);
   const explicit =
     origin === undefined || parsed instanceof DynamicCredentials ? parsed : { ...parsed, origin };
   return {
-    credentials: url && isEmpty(explicit) && !isEmpty(url.credentials) ? url.credentials : explicit,
+    credentials: fromUrl && isEmpty(explicit) && !isEmpty(fromUrl) ? fromUrl : explicit,
     tls: parseTls(tls, option) ?? (url?.secure && url.kind === option ? {} : undefined),
     lookup,
+    family: url?.family,
   };
 }
 
@@ -74,7 +76,7 @@ export function parseServerOptions(
 function parseCredentials(
   { username, password, credentials }: ServerOptions,
   option: ServerKind,
-  url: DeploymentUrl | undefined,
+  fromUrl: StaticCredentials | undefined,
 ): CredentialsSource {
   for (const [key, value] of Object.entries({ username, password })) {
     if (value !== undefined && typeof value !== 'string') {
@@ -84,7 +86,7 @@ function parseCredentials(
     if (value !== undefined && credentials !== undefined)
       throw invalid(`${option}.${key}`, `no value because \`${option}.credentials\` is set`, kindOf(value));
   }
-  if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`, url);
+  if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`, fromUrl);
   if (!username || password !== undefined) return normalizeCredentials({ username, password });
   throw invalid(`${option}.password`, `a string because \`${option}.username\` is set`, kindOf(password));
 }
@@ -92,13 +94,13 @@ function parseCredentials(
 function parseProvider(
   provider: unknown,
   option: string,
-  url: DeploymentUrl | undefined,
+  fromUrl: StaticCredentials | undefined,
 ): DynamicCredentials {
   if (typeof provider !== 'function')
     throw invalid(option, 'a function that returns { username, password }', kindOf(provider));
   const call = (): unknown => (provider as CredentialsProvider)();
   return (
-    boundCredentials(provider, url?.credentials) ??
+    boundCredentials(provider, fromUrl) ??
     new ProviderCredentials({ option, identity: provider, call, parse: parseProviderResult })
   );
 }

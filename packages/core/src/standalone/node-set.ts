@@ -177,7 +177,7 @@ export class NodeSet {
 
   async #resolveHost(node: NodeAddress, onReport: (report: NodeReport) => void): Promise<NodeAddress[]> {
     try {
-      const addresses = await resolveHost(node, this.#options.server.lookup, this.#closing.signal);
+      const addresses = await resolveHost(node, this.#options.server, this.#closing.signal);
       if (!isIP(node.host)) for (const one of addresses) this.#hostNames.set(addressKey(one), node.host);
       return addresses;
     } catch (error) {

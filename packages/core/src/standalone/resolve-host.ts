@@ -1,12 +1,13 @@
-import { isIP, type LookupFunction } from 'node:net';
+import { isIP } from 'node:net';
 import { formatAddress, type NodeAddress } from '../address.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
+import type { ParsedServerOptions } from '../wire/dial.ts';
 import { lookupHost } from '../wire/lookup.ts';
 
 /** The current IP addresses of a host name. Managed services change the DNS record at a failover. */
 export function resolveHost(
   node: NodeAddress,
-  lookup: LookupFunction | undefined,
+  { lookup, family }: ParsedServerOptions,
   signal: AbortSignal,
 ): Promise<NodeAddress[]> {
   if (isIP(node.host)) return Promise.resolve([node]);
@@ -15,7 +16,7 @@ export function resolveHost(
       stopWaiting();
       resolve([]);
     };
-    const stopWaiting = lookupHost(node.host, {}, lookup, (result) => {
+    const stopWaiting = lookupHost(node.host, family ? { family } : {}, lookup, (result) => {
       signal.removeEventListener('abort', onAbort);
       if ('addresses' in result) {
         return resolve(

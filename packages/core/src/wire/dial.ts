@@ -14,6 +14,8 @@ export interface ParsedServerOptions {
   readonly tls: ConnectionOptions | undefined;
   /** The user's DNS lookup function, which may throw. */
   readonly lookup: LookupFunction | undefined;
+  /** The IP version to resolve host names to. Default: both. */
+  readonly family?: 4 | 6 | undefined;
   /** Set if `tls` is only implied by the URL, so that the server may turn out to have none. */
   readonly plainText?: PlainTextFallback | undefined;
 }
@@ -124,7 +126,7 @@ function ignore(): void {}
 
 function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFunction): Socket {
   const { address, tls } = endpoint;
-  const target = { host, port, ...sharedReadBuffer(() => socket) };
+  const target = { host, port, family: endpoint.family, ...sharedReadBuffer(() => socket) };
   const socket: Socket = tls
     ? connectTls({ ...target, ...serverName(host, address.host), ...tls, lookup })
     : connectTcp({ ...target, lookup });

@@ -1,0 +1,65 @@
+import { createServers } from '@switchmaster/core';
+import {
+  formatDeploymentUrl,
+  parseDeploymentUrl,
+  splitUrls,
+  urlParts,
+  type UrlParts,
+} from '@switchmaster/core/internal';
+
+/** Whether the scheme of a URL lacks `+sentinel`. */
+export function isPlainUrl(url: string | undefined): url is string {
+  return url !== undefined && /^(redis|valkey)s?:/i.test(url);
+}
+
+/** Whether a URL has credentials before its hosts. */
+export function hasLogin(url = ''): boolean {
+  return partsOf(url)[0]?.login !== undefined;
+}
+
+/** The master name, or the address of a standalone node. `undefined` if the URL has no name or is invalid. */
+export function masterNameInUrl(url: string | undefined): string | undefined {
+  try {
+    return url === undefined ? undefined : createServers({ url }).name;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Merges a list of URLs. The CLI passes its URL in the option `sentinels`, where any list would name sentinels. */
+export function asSingleUrl(text: string): string {
+  return splitUrls(text).length > 1 ? formatDeploymentUrl(parseDeploymentUrl(text, 'sentinels')) : text;
+}
+
+/** Turns `redis://s1:26379/0` into `redis+sentinel://s1:26379`. */
+export function asSentinelUrl(text: string): string {
+  if (!isPlainUrl(text)) return text;
+  return partsOf(text)
+    .map((parts) => formatServers({ ...parts, scheme: parts.scheme.replace(/^\w+$/, '$&+sentinel') }))
+    .join(',');
+}
+
+/** Removes the master name and the database. */
+export function withoutName(text: string): string {
+  return partsOf(text).map(formatServers).join(',');
+}
+
+/** Removes everything but the schemes and the hosts. Returns `undefined` if the text is not a URL. */
+export function onlyHosts(text: string): string | undefined {
+  const all = partsOf(text);
+  return all[0]?.scheme ? all.map(({ scheme, hosts }) => `${scheme}://${hosts}`).join(',') : undefined;
+}
+
+function partsOf(text: string): UrlParts[] {
+  return splitUrls(text).map(urlParts);
+}
+
+function formatServers({ scheme, login, hosts, query }: UrlParts): string {
+  const pairs = query.split('&').filter((pair) => !/^((db|database|sentinel_?master_?id)=|$)/i.test(pair));
+  const kept = pairs.filter((pair) => /^(family|sentinel_?(username|password))=/i.test(pair));
+  for (const pair of pairs.filter((one) => !kept.includes(one))) {
+    const name = /^[\w.-]+(?==)/.exec(pair)?.[0] ?? '…';
+    process.emitWarning(`the URL parameter '${name}' is unknown, and ignored`, 'SwitchmasterWarning');
+  }
+  return `${scheme}://${login === undefined ? '' : `${login}@`}${hosts}${kept.length > 0 ? '?' : ''}${kept.join('&')}`;
+}

@@ -1,0 +1,12 @@
+const emitted = new Set<string>();
+
+/** Emits a process warning about a setting that is not applied. */
+export function warnIgnored(message: string): void {
+  process.emitWarning(message, { type: 'SwitchmasterWarning', code: 'SWITCHMASTER_SETTING_IGNORED' });
+}
+
+/** Like {@link warnIgnored}, for options that are parsed again for each client. */
+export function warnIgnoredOnce(message: string): void {
+  if (!emitted.has(message)) warnIgnored(message);
+  emitted.add(message);
+}
