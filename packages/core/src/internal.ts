@@ -30,6 +30,7 @@ export {
   type SentinelMasterView,
   type SentinelReplicaView,
 } from './replica-selection.ts';
+export { BlockingOrder, type BlockingTimer } from './commands/blocking-order.ts';
 export { commandInfo } from './commands/table.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';

@@ -5,6 +5,7 @@ import { ClientIdentity } from './credentials.ts';
 import { assertClientInternals, originalOf, selfOf } from './internals.ts';
 import { createLibraryPool, type Client, type Library, type Pool } from './library.ts';
 import { assertNoCache, hasAddress, parseOptions, type ClientConfig, type ClientOptions } from './options.ts';
+import { ownEvents } from './own-events.ts';
 import type { ClientLink } from './socket/client-link.ts';
 import { SocketManager, type Context } from './socket/socket-manager.ts';
 
@@ -57,7 +58,7 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
   const client = create(sockets.libraryOptions);
   assertClientInternals(client);
   const link = sockets.attach(client);
-  client.on('end', () => sockets.destroy());
+  ownEvents(client).on('end', () => sockets.destroy());
   const original = originalOf(client);
   Object.assign(selfOf(client), lifecycleMethods(original, sockets, link), {
     duplicate(this: Client, overrides: ClientOptions = {}): Client {
@@ -163,7 +164,7 @@ function createPool(context: Context, config: ClientConfig, poolOptions: object)
   const sockets = new SocketManager(context, config, 'pool');
   const pool = createLibraryPool(context.library, sockets.libraryOptions, poolOptions);
   // Prevents an unhandled `error` event from crashing the process.
-  pool.on('error', () => {});
+  ownEvents(pool);
   const { connect, execute, close, destroy } = pool;
   const destroyAndThrow = async (error: unknown): Promise<never> => {
     // A node-redis 5 pool stays open if two of its clients fail to connect in the same tick.
@@ -181,7 +182,7 @@ function createPool(context: Context, config: ClientConfig, poolOptions: object)
     // client is attached before its first command.
     execute: (run: (client: Client) => unknown) =>
       execute.call(pool, (client) => {
-        sockets.attach(client);
+        sockets.attach(client).state.beginUse();
         return run(client);
       }),
     async close() {

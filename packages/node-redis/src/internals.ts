@@ -61,12 +61,27 @@ export interface PendingErrors {
 export function rejectPending(client: Client, { inFlight, notSent, neverSent }: PendingErrors): void {
   const queue = (client as ClientInternals)['_getQueue']?.();
   if (queue?.pendingCount === undefined) {
-    queue?.flushWaitingForReply(inFlight);
+    // `wrapQueueReset()` has replaced the method of the instance.
+    if (queue) (Object.getPrototypeOf(queue) as Queue).flushWaitingForReply.call(queue, inFlight);
     return queue?.flushAll(notSent);
   }
   const last = neverSent + [...queue.commandsToWrite()].length;
   for (let left = queue.pendingCount; left > 0; left--)
     queue.decoder.onErrorReply(left > last ? inFlight : notSent);
+}
+
+/** Intercepts the reset of the queue that follows each lost connection and each failed attempt. */
+export function wrapQueueReset(client: Client, wrapper: (reset: () => void, error: Error) => void): void {
+  const queue = (client as ClientInternals)['_getQueue']?.();
+  if (!queue) return;
+  const original = queue.flushWaitingForReply.bind(queue);
+  queue.flushWaitingForReply = (error) => wrapper(() => original(error), error);
+}
+
+/** Sets the database of the next handshake. Only `SELECT()` can do that, so it is called with a stub of `sendCommand()`. */
+export function setDatabase(client: Client, database: number): void {
+  const stub = { _self: selfOf(client), sendCommand: () => Promise.resolve() };
+  void Reflect.apply(Reflect.get(originalOf(client), 'SELECT') as () => unknown, stub, [database]);
 }
 
 const observedQueues = new WeakSet<Queue>();

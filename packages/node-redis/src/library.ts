@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import type { NodeAddress } from '@switchmaster/core';
+import { isSwitchmasterError, type NodeAddress } from '@switchmaster/core';
 import type { CredentialOptions } from './credentials.ts';
 
 /*
@@ -10,13 +10,19 @@ import type { CredentialOptions } from './credentials.ts';
 export interface Library {
   createClient(options: never): unknown;
   createSentinel(options: never): unknown;
-  /** `redis` 5.0.0 exports neither of these. */
+  /** `redis` 5.0.0 exports none of these. */
   readonly createClientPool?: (options: never, poolOptions: never) => unknown;
   readonly ClientClosedError?: new () => Error;
+  readonly ErrorReply?: new (message: string) => Error;
 }
 
 export function clientClosedError({ ClientClosedError }: Library): Error {
   return ClientClosedError ? new ClientClosedError() : new Error('The client is closed');
+}
+
+/** Whether a command could fail like this on a healthy connection: with a server's error reply, or for an invalid argument. */
+export function isOrdinaryError({ ErrorReply = Error }: Library, error: unknown): boolean {
+  return !isSwitchmasterError(error) && (error instanceof ErrorReply || error instanceof TypeError);
 }
 
 export function createLibraryPool(library: Library, options: object, poolOptions: object): Pool {
@@ -35,7 +41,11 @@ export const subscriptionMethods: readonly string[] = [
 ];
 
 export interface Client extends EventEmitter {
-  readonly options: CredentialOptions & { readonly socket: NodeAddress; readonly RESP?: number };
+  readonly options: CredentialOptions & {
+    readonly socket: NodeAddress;
+    readonly RESP?: number;
+    readonly emitInvalidate?: boolean;
+  };
   readonly isOpen: boolean;
   readonly isReady: boolean;
   connect(): Promise<Client>;
@@ -74,7 +84,7 @@ export function respOf(library: Library, client: Client): number {
 }
 
 /** Only version 6 exports `RedisSentinel`. */
-function isVersion6(library: Library): boolean {
+export function isVersion6(library: Library): boolean {
   return 'RedisSentinel' in library;
 }
 

@@ -137,6 +137,41 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     expect(await Promise.all(calls)).toMatchObject([1, watchError, [2], undefined]);
   });
 
+  test('a write that may have run is in doubt if its resend times out', async () => {
+    const [client, lose] = await connect({ repeat: true, commandOptions: { timeout: 500 } });
+    const refusing = vi.spyOn(resolver, 'connect').mockRejectedValue(new Error('refused'));
+    onTestFinished(() => refusing.mockRestore());
+    const write = outcomeOf(client.blPop('jobs', 0));
+    await lose();
+    expect(await write).toMatchObject({ code: 'IN_DOUBT' });
+  });
+
+  test('a blocking command behind another one is resent with its whole timeout', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const calls = [client.blPop('jobs', 0), client.blPop('others', 60)];
+    const slowLog = ['CONFIG', 'SET', 'slowlog-log-slower-than'];
+    await master.command(...slowLog, 0);
+    onTestFinished(async () => void (await master.command(...slowLog, 10_000)));
+    await lose();
+    await master.command('RPUSH', 'others', 'other');
+    await master.command('RPUSH', 'jobs', 'job');
+    await Promise.all(calls);
+    expect(JSON.stringify(await master.command('SLOWLOG', 'GET', 10))).toContain('["BLPOP","others","60"]');
+  });
+
+  test('the client ends if its resolver is closed', async () => {
+    const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    const client = await createTestClient(library, own, { commandOptions: { timeout: undefined } }).connect();
+    const id = await client.clientId();
+    await own.close();
+    const queued = new Promise((resolve) =>
+      client.once('error', () => resolve(outcomeOf(client.get('key')))),
+    );
+    await master.command('CLIENT', 'KILL', 'ID', id);
+    expect(await queued).toBeInstanceOf(Error);
+    await eventually(() => !client.isOpen);
+  });
+
   test("node-redis waits for reconnectStrategy's delay, and applies abort signals to resent commands", async () => {
     const calledAt: number[] = [];
     const reconnectStrategy = (): number => (calledAt.push(performance.now()), 200);

@@ -6,6 +6,7 @@ import { enqueue } from '../engine/engine.ts';
 import type { ClientEffect, Event } from '../engine/events.ts';
 import type { Args, Request } from '../engine/protocol/request.ts';
 import { mayHaveRun } from '../engine/recovery/settle.ts';
+import { settingOf } from '../engine/session/settings.ts';
 import { isHeld, mainConnection, replicaConnection } from '../engine/state.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { Credentials } from '../auth/credentials.ts';
@@ -87,6 +88,15 @@ class EngineStream extends SocketLike implements FailoverStream {
 
   get neverSent(): number {
     return this.#countAfterLast(({ retry }) => retry !== undefined);
+  }
+
+  get database(): number | undefined {
+    const select = settingOf(this.#driver.engine.session.settings.entries, 'select');
+    return select && Number(select[1]);
+  }
+
+  get hasLostWrites(): boolean {
+    return this.#driver.engine.unconfirmedWrites.isLatestLost;
   }
 
   get queuedBytes(): number {

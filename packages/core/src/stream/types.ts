@@ -53,6 +53,13 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly unreadBytes: number;
   /** The connection error, if the stream closed because its server connection was lost. */
   readonly lostBy: Error | undefined;
+  /** The database of the last `SELECT` that a server has accepted, if there was one. */
+  readonly database: number | undefined;
+  /**
+   * Whether a write may have been lost with an earlier connection, and no `WAIT` has reported that yet. If this is true at
+   * `move`, a `WAIT` that is still queued in the client library must not confirm anything.
+   */
+  readonly hasLostWrites: boolean;
   /** With `readReplicas`: sends the commands that are written in this tick to the master. */
   preferMaster(): void;
   /** As for a socket. */

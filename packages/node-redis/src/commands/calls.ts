@@ -13,8 +13,19 @@ export interface Call {
   readonly signal?: AbortSignal | undefined;
   /** The name of a command in this call that has a side effect. */
   readonly sideEffect: string | undefined;
+  readonly isBlocking?: boolean;
+  /** Whether a part of this call has received its reply. */
+  hasReplies?(): Promise<boolean>;
   /** Returns the call that completes this one on a new connection, or `undefined` if that could give a wrong result. */
   resume(progress: Progress, elapsedMs: number): Call | undefined | Promise<Call | undefined>;
+}
+
+/** Protects a command whose result depends on the connection on which it runs. */
+export interface Guard {
+  /** Called each time the command is enqueued. Returns the arguments to enqueue. */
+  prepare(args: Args): Args;
+  /** Called once, with the outcome of all attempts. Returns what the application receives. */
+  finish(reply: Promise<unknown>): Promise<unknown>;
 }
 
 export function infoOf(args: Args): ReturnType<typeof commandInfo> {
@@ -25,31 +36,34 @@ export class CommandCall implements Call {
   readonly signal: AbortSignal | undefined;
   readonly #args: Args;
   readonly #send: (args: Args) => Promise<unknown>;
-  readonly #needsConnection: boolean;
+  readonly #isInTransaction: boolean;
 
-  /** `needsConnection` is true for a command that is valid only on its own connection, such as one after `MULTI`. */
   constructor(
     args: Args,
     send: (args: Args) => Promise<unknown>,
-    needsConnection: boolean,
+    isInTransaction: boolean,
     signal: AbortSignal | undefined,
   ) {
     this.signal = signal;
     this.#args = args;
     this.#send = send;
-    this.#needsConnection = needsConnection;
+    this.#isInTransaction = isInTransaction;
   }
 
   get sideEffect(): string | undefined {
     return sideEffectIn([{ args: this.#args }]);
   }
 
+  get isBlocking(): boolean {
+    return blocks({ args: this.#args });
+  }
+
   send(): Promise<unknown> {
     return this.#send(this.#args);
   }
 
-  resume(_: Progress, elapsedMs: number): Call | undefined {
-    if (this.#needsConnection) return undefined;
+  resume(progress: Progress, elapsedMs: number): Call | undefined {
+    if (this.#isInTransaction) return progress === 'never-sent' ? this : undefined;
     const unconfirmed = unconfirmedReply(this.#args);
     if (unconfirmed !== undefined)
       return new CommandCall([], () => Promise.resolve(unconfirmed), false, undefined);
@@ -80,16 +94,23 @@ export class PipelineCall implements Call {
     return sideEffectIn(this.#commands);
   }
 
+  get isBlocking(): boolean {
+    return this.#commands.some(blocks);
+  }
+
   send(): Promise<unknown> {
     const { replies, parts } = this.#send(this.#commands);
     this.#parts = parts;
     return replies;
   }
 
+  async hasReplies(): Promise<boolean> {
+    return (await this.#received()).length > 0;
+  }
+
   async resume(progress: Progress, elapsedMs: number): Promise<Call | undefined> {
     if (this.#needsConnection || (!this.#parts && progress === 'never-sent')) return undefined;
-    const outcomes = await Promise.allSettled(this.#parts ?? []);
-    const received = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
+    const received = await this.#received();
     const commands = this.#commands;
     if (commands.slice(0, received.length).some(changesConnection)) return undefined;
     const rest = commands.slice(received.length);
@@ -97,8 +118,17 @@ export class PipelineCall implements Call {
       ...received,
       ...rest.map(({ args }, index) => unconfirmedReply(args) ?? (replies as unknown[])[index]),
     ];
-    const remaining = rest.map((command) => ({ ...command, args: shortened(command.args, elapsedMs) }));
+    // Only the first blocking command is known to have started with the pipeline.
+    const first = commands.findIndex(blocks) - received.length;
+    const remaining = rest.map((one, at) =>
+      at === first ? { ...one, args: shortened(one.args, elapsedMs) } : one,
+    );
     return mapReply(new PipelineCall(remaining, this.#send, false), complete);
+  }
+
+  async #received(): Promise<unknown[]> {
+    const outcomes = await Promise.allSettled(this.#parts ?? []);
+    return outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []));
   }
 }
 
@@ -133,12 +163,16 @@ function sideEffectIn(commands: Batch): string | undefined {
   return infos.find(({ effect }) => effect === 'write' || effect === 'other')?.name.toUpperCase();
 }
 
+function blocks({ args }: Batch[number]): boolean {
+  return infoOf(args).isBlocking;
+}
+
 function changesConnection({ args }: Batch[number]): boolean {
   return !['data', 'scan', 'script', 'wait'].includes(infoOf(args).kind);
 }
 
 /** A `WAIT` that was pending reports no replicas, because the writes before it may have been lost with the connection. */
-function unconfirmedReply(args: Args): number | number[] | undefined {
+export function unconfirmedReply(args: Args): number | number[] | undefined {
   const { name } = infoOf(args);
   return name === 'wait' ? 0 : name === 'waitaof' ? [0, 0] : undefined;
 }

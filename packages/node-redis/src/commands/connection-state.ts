@@ -1,79 +1,123 @@
-import { infoOf, type Args } from './calls.ts';
+import { isOrdinaryError, type Library } from '../library.ts';
+import { infoOf, unconfirmedReply, type Args, type Guard } from './calls.ts';
+import { isLost, Transaction, type Placement, type TransactionOwner } from './transaction.ts';
 
 /** The state that the application's commands create on a connection, and that node-redis does not track reliably. */
-export class ConnectionState {
+export class ConnectionState implements TransactionOwner {
   /** Whether the application has sent its own `AUTH`. */
   hasOwnAuth = false;
-  /** Whether the application has sent `MULTI` with `sendCommand()`, and has not ended that transaction. */
-  isInTransaction = false;
-  readonly #onTransactionEnd: () => void;
   /** The number of connections that have closed, which identifies the current one. */
-  #connection = 0;
-  #watchedOn: number | undefined;
-  #pendingWatches = 0;
+  connection = 0;
+  /** The number of failovers that may have lost a write of this client while its stream stayed open. */
+  lossyMoves = 0;
+  readonly #library: Library;
+  readonly #onTransactionEnd: () => void;
+  #watches: readonly Placement[] = [];
+  #transaction: Transaction | undefined;
 
-  constructor(onTransactionEnd: () => void) {
+  constructor(library: Library, onTransactionEnd: () => void) {
+    this.#library = library;
     this.#onTransactionEnd = onTransactionEnd;
   }
 
+  /** Whether the application has sent `MULTI` as a command of its own, and has not ended that transaction. */
+  get isInTransaction(): boolean {
+    return this.#transaction !== undefined;
+  }
+
   get isWatching(): boolean {
-    return this.#watchedOn !== undefined || this.#pendingWatches > 0;
+    return this.#watches.length > 0;
   }
 
-  /** Records a command that has just been enqueued. */
-  record(args: Args, reply: Promise<unknown>): void {
+  /** Records a command that the application issues. Returns a guard if its result depends on its connection. */
+  track(args: Args): Guard | undefined {
     const { kind, name } = infoOf(args);
-    if (kind === 'data') return;
-    if (name === 'auth' || (name === 'hello' && args.some((arg) => /^auth$/i.test(String(arg)))))
-      reply.then(() => (this.hasOwnAuth = true), ignore);
-    else if (kind === 'watch') this.#watch(reply);
-    else if (kind === 'unwatch') this.#watchedOn = undefined;
-    else if (kind === 'multi' && !this.isInTransaction) this.#begin(reply);
-    else if (kind === 'exec' || kind === 'discard' || kind === 'reset') this.#endTransaction();
+    const transaction = this.#transaction;
+    if (kind === 'data') return transaction?.guardCommand();
+    if (kind === 'multi' && (!transaction || transaction.isAborted)) return this.#begin();
+    if (kind === 'exec' || kind === 'discard' || kind === 'reset' || kind === 'quit') {
+      this.#endTransaction();
+      if (kind === 'exec') return transaction?.guardExec();
+      return kind === 'discard' ? transaction?.guardDiscard() : undefined;
+    }
+    if (transaction) return transaction.guardCommand();
+    if (kind === 'unwatch') this.#watches = [];
+    if (kind === 'watch') return this.#guardWatch();
+    if (kind === 'wait') return this.#guardWait(args);
+    const isAuth = name === 'auth' || (name === 'hello' && args.some((arg) => /^auth$/i.test(String(arg))));
+    return isAuth ? afterReply((reply) => ((this.hasOwnAuth = true), reply)) : undefined;
   }
 
-  /** Ends the current `WATCH`. If there was one, returns a function that reports whether its connection has closed. */
+  /** Records `multi().exec()`. If keys are watched, returns a function that reports whether their connection has closed. */
   takeWatch(): (() => boolean) | undefined {
-    const watchedOn = this.isWatching ? (this.#watchedOn ?? this.#connection) : undefined;
-    this.#watchedOn = undefined;
-    return watchedOn === undefined ? undefined : () => watchedOn !== this.#connection;
+    const watches = this.#watches;
+    this.#watches = [];
+    this.#transaction = undefined;
+    return watches.length === 0 ? undefined : () => watches.some((watch) => isLost(watch, this));
   }
 
-  /** Records a `RESET`, after which node-redis repeats its handshake. */
+  /** Records a `RESET`, after which node-redis repeats its handshake, or the end of the client. */
   reset(): void {
     this.hasOwnAuth = false;
     this.#endTransaction();
   }
 
+  /**
+   * Called when a pool lends the client. An aborted transaction that an earlier `execute()` has left open is forgotten,
+   * unless the application sends each of its commands through the pool.
+   */
+  beginUse(): void {
+    const transaction = this.#transaction;
+    if (!transaction) return;
+    transaction.spansUses ||= !transaction.hasCommands;
+    if (transaction.isAborted && !transaction.spansUses) this.#endTransaction();
+  }
+
   onClose(): void {
-    this.#connection++;
+    this.connection++;
     this.hasOwnAuth = false;
-    this.isInTransaction = false;
+  }
+
+  isOrdinaryError(error: unknown): boolean {
+    return isOrdinaryError(this.#library, error);
+  }
+
+  #begin(): Guard {
+    const transaction = (this.#transaction = new Transaction(this, this.#watches));
+    return transaction.guardMulti(() => {
+      if (this.#transaction !== transaction) return;
+      this.#transaction = undefined;
+      this.#onTransactionEnd();
+    });
   }
 
   #endTransaction(): void {
-    this.#watchedOn = undefined;
-    this.isInTransaction = false;
-    this.#onTransactionEnd();
+    this.#watches = [];
+    this.#transaction = undefined;
+    // The command that ends the transaction has not been enqueued yet.
+    queueMicrotask(this.#onTransactionEnd);
   }
 
-  #watch(reply: Promise<unknown>): void {
-    this.#pendingWatches++;
-    const settle = (isWatching: boolean): void => {
-      this.#pendingWatches--;
-      if (isWatching) this.#watchedOn ??= this.#connection;
+  #guardWatch(): Guard {
+    const watch: Placement = { connection: undefined };
+    this.#watches = [...this.#watches, watch];
+    return {
+      prepare: (args) => ((watch.connection = this.connection), args),
+      finish: (reply) =>
+        reply.catch((error: unknown) => {
+          this.#watches = this.#watches.filter((other) => other !== watch);
+          throw error;
+        }),
     };
-    reply.then(
-      () => settle(true),
-      () => settle(false),
-    );
   }
 
-  #begin(reply: Promise<unknown>): void {
-    const connection = this.#connection;
-    this.isInTransaction = true;
-    reply.catch(() => connection === this.#connection && this.#endTransaction());
+  /** The stream cannot tell that a `WAIT` from node-redis' queue was issued before the failover. */
+  #guardWait(args: Args): Guard {
+    const { lossyMoves } = this;
+    return afterReply((reply) => (lossyMoves === this.lossyMoves ? reply : unconfirmedReply(args)));
   }
 }
 
-function ignore(): void {}
+function afterReply(map: (reply: unknown) => unknown): Guard {
+  return { prepare: (args) => args, finish: (reply) => reply.then(map) };
+}

@@ -1,12 +1,15 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
-import { restoreError } from '@switchmaster/core/adapter';
+import { classifyServerError, restoreError } from '@switchmaster/core/adapter';
+import { BlockingOrder, type BlockingTimer } from '@switchmaster/core/internal';
 import { rejectPending } from '../internals.ts';
-import type { Client } from '../library.ts';
+import { isOrdinaryError, type Client, type Library } from '../library.ts';
+import { ownEvents } from '../own-events.ts';
 import { Backlog } from './backlog.ts';
 import type { Call, Progress } from './calls.ts';
 
 export interface ResendOptions {
+  readonly library: Library;
   /** Whether commands that may have run are resent too. */
   readonly repeat: boolean;
   /**
@@ -18,8 +21,19 @@ export interface ResendOptions {
   readonly diagnose: () => Error | undefined;
 }
 
+interface Issued {
+  /** The position among the calls of the client. */
+  readonly order: number;
+  /** Set for a blocking call that may be resent. */
+  readonly timer: BlockingTimer | undefined;
+  readonly sentAt: number;
+}
+
 /** A command that crashes its server must not be resent indefinitely. */
 const maxRepeats = 16;
+
+/** The first resend is immediate, and each further one waits this much longer than the last. */
+const pauseStepMs = 20;
 
 /** The errors with which node-redis rejects the commands of a lost connection. */
 const progressByError = new WeakMap<object, Progress>();
@@ -37,33 +51,39 @@ export class Resender {
   readonly #client: Client;
   readonly #options: ResendOptions;
   readonly #backlog = new Backlog();
+  readonly #blocking = new BlockingOrder();
   /** Set while calls go to the backlog. Aborting it cancels the timer that ends this. */
   #collecting: AbortController | undefined;
+  #pause: NodeJS.Timeout | undefined;
   #calls = 0;
 
   constructor(client: Client, options: ResendOptions) {
     this.#client = client;
     this.#options = options;
-    for (const event of ['ready', 'end']) client.on(event, () => this.flush());
+    ownEvents(client)
+      .on('ready', () => this.#flushIfDue())
+      .on('end', () => this.flush());
   }
 
   run(call: Call): Promise<unknown> {
     const order = this.#calls++;
-    const calledAt = this.#options.repeat ? performance.now() : undefined;
+    const timer = this.#options.repeat && call.isBlocking ? this.#blocking.add() : undefined;
+    const sentAt = timer ? performance.now() : 0;
     const reply = this.#collecting ? this.#backlog.add(() => call.send(), order, call.signal) : call.send();
-    return reply.catch((error: unknown) => this.#recover(call, error, order, calledAt));
+    const result = reply.catch((error: unknown) => this.#recover(call, error, { order, timer, sentAt }));
+    return timer ? result.finally(() => timer.end(performance.now())) : result;
   }
 
   /** Call this before node-redis learns of the loss. The last `neverSent` commands that it wrote reached no server. */
   onLoss(cause: Error, neverSent: number): void {
-    const notSent = new SwitchmasterError(
-      'MASTER_UNREACHABLE',
-      'The connection was lost before the command was sent.',
-      { cause },
-    );
-    progressByError.set(notSent, 'never-sent');
     this.#collect(cause);
-    rejectPending(this.#client, { inFlight: markInFlight(cause), notSent, neverSent });
+    rejectPending(this.#client, { inFlight: markInFlight(cause), notSent: notSentError(cause), neverSent });
+  }
+
+  /** Takes the commands out of node-redis' queue, and enqueues them again. None may be in flight. */
+  requeue(cause: Error): void {
+    this.#collect(cause);
+    rejectPending(this.#client, { inFlight: cause, notSent: notSentError(cause), neverSent: 0 });
   }
 
   /** Moves the backlog to node-redis' queue. */
@@ -72,24 +92,48 @@ export class Resender {
     this.#backlog.send();
   }
 
-  async #recover(first: Call, cause: unknown, order: number, calledAt: number | undefined): Promise<unknown> {
-    let sentAt = calledAt;
+  async #recover(first: Call, cause: unknown, { order, timer, sentAt }: Issued): Promise<unknown> {
     for (let call = first, error = cause, repeats = 0, mayHaveRun = false; ;) {
       const progress = error instanceof Error ? progressByError.get(error) : undefined;
-      if (!progress) throw restored(error);
-      mayHaveRun ||= progress === 'in-flight';
+      restoreError(error);
+      if (!progress) throw mayHaveRun && this.#hidesFirstAttempt(error, call) ? inDoubt(first, error) : error;
+      mayHaveRun ||= progress === 'in-flight' || (call.hasReplies !== undefined && (await call.hasReplies()));
       const isAllowed = progress === 'never-sent' || (this.#options.repeat && repeats++ < maxRepeats);
-      const elapsedMs = sentAt === undefined || progress === 'never-sent' ? 0 : performance.now() - sentAt;
+      const elapsedMs = timer && progress === 'in-flight' ? timer.elapsedMs(sentAt, performance.now()) : 0;
       const next = isAllowed ? await call.resume(progress, elapsedMs) : undefined;
-      if (!next || !this.#client.isOpen) throw mayHaveRun ? inDoubt(call, error as Error) : error;
-      sentAt &&= performance.now();
+      // Errors of node-redis itself, such as `SocketTimeoutError`, keep their class.
+      if (!next || !this.#client.isOpen)
+        throw mayHaveRun && isSwitchmasterError(error) ? inDoubt(first, error) : error;
+      sentAt = performance.now();
       this.#collect(error as Error);
+      if (repeats > 1) this.#pauseFor((repeats - 1) * pauseStepMs);
       try {
         return await this.#backlog.add(() => next.send(), order, next.signal);
       } catch (nextError) {
         [call, error] = [next, nextError];
       }
     }
+  }
+
+  /** Whether the error of a resend, such as a timeout in the queue, would suggest that the call has had no effect. */
+  #hidesFirstAttempt(error: unknown, { signal }: Call): boolean {
+    if (isSwitchmasterError(error)) return error.code !== 'IN_DOUBT';
+    if (!(error instanceof Error) || signal?.aborted || !this.#client.isOpen) return false;
+    const isRefused =
+      classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
+    return isRefused || !isOrdinaryError(this.#options.library, error);
+  }
+
+  #pauseFor(delayMs: number): void {
+    this.#pause ??= setTimeout(() => {
+      this.#pause = undefined;
+      this.#flushIfDue();
+    }, delayMs);
+  }
+
+  #flushIfDue(): void {
+    const { isReady, isOpen } = this.#client;
+    if (!this.#pause && (this.#options.masterTimeoutMs === undefined || isReady || !isOpen)) this.flush();
   }
 
   /** The rejections of one loss arrive in several microtasks, and no later call may overtake them. */
@@ -103,7 +147,8 @@ export class Resender {
   async #flushLater(cause: Error, signal: AbortSignal): Promise<void> {
     const { masterTimeoutMs, diagnose } = this.#options;
     await setImmediate(undefined, { signal });
-    if (masterTimeoutMs === undefined || this.#client.isReady || !this.#client.isOpen) return this.flush();
+    this.#flushIfDue();
+    if (masterTimeoutMs === undefined || signal.aborted) return;
     await sleep(masterTimeoutMs, undefined, { signal, ref: false });
     this.#stopCollecting();
     this.#backlog.reject(diagnose() ?? new SwitchmasterError('MASTER_UNREACHABLE', cause.message, { cause }));
@@ -111,19 +156,20 @@ export class Resender {
 
   #stopCollecting(): void {
     this.#collecting?.abort();
-    this.#collecting = undefined;
+    clearTimeout(this.#pause);
+    this.#collecting = this.#pause = undefined;
   }
 }
 
-/** The stream encodes its own errors as RESP error replies. This restores the original error's details. */
-function restored(error: unknown): unknown {
-  restoreError(error);
+function notSentError(cause: Error): Error {
+  const message = 'The connection was lost before the command was sent.';
+  const error = new SwitchmasterError('MASTER_UNREACHABLE', message, { cause });
+  progressByError.set(error, 'never-sent');
   return error;
 }
 
-/** Errors of node-redis itself, such as `SocketTimeoutError`, keep their class. */
-function inDoubt({ sideEffect }: Call, cause: Error): Error {
-  if (!sideEffect || !isSwitchmasterError(cause)) return cause;
+function inDoubt({ sideEffect }: Call, cause: unknown): unknown {
+  if (!sideEffect) return cause;
   const message = `The connection was lost, so whether ${sideEffect} took effect is unknown. Check before you retry it.`;
   return new SwitchmasterError('IN_DOUBT', message, { cause });
 }

@@ -6,6 +6,7 @@ import {
   subscriptionCall,
   transactionCall,
   type Args,
+  type Guard,
   type SentPipeline,
 } from './calls.ts';
 import type { ConnectionState } from './connection-state.ts';
@@ -27,23 +28,49 @@ export function wrapCommands(
   const { sendCommand } = original;
   Object.assign(selfOf(client), subscriptionWrappers(original, resender), {
     sendCommand(this: Client, args: Args, options?: { readonly abortSignal?: AbortSignal }) {
-      const send = (current: Args): Promise<unknown> => sendCommand.call(this, current, options);
+      const { isInTransaction } = state;
+      const guard = state.track(args);
+      const send = (current: Args): Promise<unknown> =>
+        sendCommand.call(this, guard ? guard.prepare(current) : current, options);
       observer.onCommand(args);
-      const reply = resender.run(new CommandCall(args, send, state.isInTransaction, options?.abortSignal));
-      state.record(args, reply);
-      return reply;
+      const reply = resender.run(new CommandCall(args, send, isInTransaction, options?.abortSignal));
+      return guard ? guard.finish(reply) : reply;
     },
   });
   wrapBatches(client, (kind, commands, send) => {
     for (const { args } of commands) observer.onCommand(args);
     if (kind === 'multi') return runTransaction(client, resender, state, () => send(commands));
-    const sendPipeline = (current: Batch): SentPipeline => {
+    return runPipeline(resender, state, commands, (current) => {
       const [replies, parts] = capturePromises(client, () => send(current));
       observer.onPipeline(replies);
       return { replies, parts: parts.length === current.length ? parts : undefined };
-    };
-    return resender.run(new PipelineCall(commands, sendPipeline, state.isInTransaction || state.isWatching));
+    });
   });
+}
+
+function runPipeline(
+  resender: Resender,
+  state: ConnectionState,
+  commands: Batch,
+  send: (commands: Batch) => SentPipeline,
+): Promise<unknown> {
+  const needsConnection = state.isInTransaction || state.isWatching;
+  const guards = commands.map(({ args }) => state.track(args));
+  if (!guards.some(Boolean)) return resender.run(new PipelineCall(commands, send, needsConnection));
+  // A resend has the last commands of the pipeline.
+  const sendGuarded = (rest: Batch): SentPipeline =>
+    send(rest.map((command, at) => prepared(command, guards.at(at - rest.length))));
+  const replies = resender.run(new PipelineCall(commands, sendGuarded, needsConnection));
+  return Promise.all(
+    guards.map((guard, at) => {
+      const reply = replies.then((all) => (all as unknown[])[at]);
+      return guard ? guard.finish(reply) : reply;
+    }),
+  );
+}
+
+function prepared(command: Batch[number], guard: Guard | undefined): Batch[number] {
+  return guard ? { ...command, args: guard.prepare(command.args) } : command;
 }
 
 /** A server forgets a `WATCH` with its connection, and would run the transaction unguarded on the next one. */

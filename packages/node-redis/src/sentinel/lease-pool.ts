@@ -80,8 +80,8 @@ export class LeasePool {
   }
 }
 
-async function reset({ client }: NodeConnection): Promise<boolean> {
-  if (!client.isReady) return false;
+async function reset({ client, isInTransaction }: NodeConnection): Promise<boolean> {
+  if (!client.isReady || isInTransaction) return false;
   try {
     await client.resetIfDirty();
     return true;

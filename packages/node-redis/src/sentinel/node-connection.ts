@@ -1,6 +1,8 @@
 import { Backlog } from '../commands/backlog.ts';
 import type { Command } from '../internals.ts';
 import type { Client } from '../library.ts';
+import { ownEvents } from '../own-events.ts';
+import { linkOf } from '../socket/client-link.ts';
 
 export interface NodeConnectionOptions {
   readonly masterTimeoutMs: number;
@@ -25,11 +27,11 @@ export class NodeConnection {
     this.client = client;
     this.#options = options;
     let wasReady = false;
-    client.on('ready', () => {
+    ownEvents(client).on('ready', () => {
       wasReady = true;
       this.#sendWaiting();
     });
-    client.on('error', (error: Error) => {
+    ownEvents(client).on('error', (error: Error) => {
       this.#lastError = error;
       const isLoss = wasReady;
       wasReady = client.isReady;
@@ -37,15 +39,24 @@ export class NodeConnection {
     });
   }
 
+  get isInTransaction(): boolean {
+    return linkOf(this.client)?.state.isInTransaction === true;
+  }
+
   /** Starts connecting. Failures go to `onError` and to the commands that wait. */
   open(): this {
-    this.client.connect().catch(() => {});
+    // Without an `error` listener, `connect()` would give up after the first failure.
+    this.client
+      .on('error', () => {})
+      .connect()
+      .catch(() => {});
     return this;
   }
 
   run<T>(command: Command<T>): Promise<T> {
     const { client } = this;
-    if (client.isReady || !client.isOpen) return command(client);
+    // The client must see the end of an open transaction, even if no master is found in time.
+    if (client.isReady || !client.isOpen || this.isInTransaction) return command(client);
     this.#timer ??= setTimeout(() => this.#timeOut(), this.#options.masterTimeoutMs);
     return this.#waiting.add(() => command(client));
   }

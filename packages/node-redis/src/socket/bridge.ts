@@ -33,9 +33,12 @@ export class SocketBridge {
   listener: BridgeListener | undefined;
   state: 'connecting' | 'online' | 'closed' = 'connecting';
   #idleTimeoutMs = 0;
+  #hasWritten = false;
   #hasReplied = false;
   #isInTransaction = false;
   #mustEmitDrain = false;
+  /** The error that ended the stream, until node-redis can handle it. */
+  #deferredError: Error | undefined;
 
   /**
    * Finds a client's bridge. node-redis keeps its socket private, but forwards `ref()` and `unref()` to the
@@ -49,7 +52,8 @@ export class SocketBridge {
     return bridge;
   }
 
-  constructor(socket: Socket, stream: FailoverStream) {
+  /** With `awaitsHandshake`, a lost connection is reported only once node-redis has written something. */
+  constructor(socket: Socket, stream: FailoverStream, awaitsHandshake: boolean) {
     this.socket = socket;
     this.stream = stream;
     // Disable node-redis' connect timeout: the stream has its own, whose error explains why there is no
@@ -68,15 +72,19 @@ export class SocketBridge {
     for (const event of ['hold', 'release']) stream.on(event, () => this.setIdleTimeout());
     stream.on('timeout', () => socket.emit('timeout'));
     for (const event of ['hold', 'release', 'drain']) stream.on(event, () => this.#onFlowChange());
-    const onEnd = (error?: Error): void =>
-      void socket.destroy(
-        stream.lostBy ?? error ?? new SwitchmasterError('MASTER_UNREACHABLE', 'The connection was lost.'),
-      );
+    const onEnd = (error?: Error): void => {
+      const cause =
+        stream.lostBy ?? error ?? new SwitchmasterError('MASTER_UNREACHABLE', 'The connection was lost.');
+      if (!awaitsHandshake || this.state !== 'online' || this.#hasWritten) return void socket.destroy(cause);
+      this.#deferredError = cause;
+      this.#onFlowChange();
+    };
     stream.on('error', onEnd).on('end', onEnd);
   }
 
   /** Whether commands should stay in node-redis' queue, where their timeouts and abort signals apply. */
   get mustPause(): boolean {
+    if (this.#deferredError) return false;
     return this.state !== 'online' || this.stream.isHeld || this.stream.writableNeedDrain;
   }
 
@@ -104,18 +112,21 @@ export class SocketBridge {
   write(chunk: string | Buffer): void {
     if (chunk === multi) this.#isInTransaction = true;
     else if (chunk === exec || chunk === discard) this.#isInTransaction = false;
-    if (this.state !== 'closed') this.stream.write(chunk);
+    if (this.state === 'closed' || this.#deferredError) return;
+    this.#hasWritten = true;
+    this.stream.write(chunk);
   }
 
   endBatch(): void {
     this.stream.uncork();
+    if (this.#deferredError) this.socket.destroy(this.#deferredError);
     this.#onFlowChange();
   }
 
   /** Called when the socket has been destroyed. */
   close(error: Error | null): void {
     const { stream } = this;
-    const { neverSent } = stream;
+    const neverSent = this.#hasWritten ? stream.neverSent : Infinity;
     if (error && this.state === 'online')
       this.socket.prependOnceListener('error', () => this.listener?.onLoss(error, neverSent));
     this.state = 'closed';

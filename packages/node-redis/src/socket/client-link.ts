@@ -1,11 +1,18 @@
-import type { HeldCommands } from '@switchmaster/core';
+import type { FailoverStream, HeldCommands } from '@switchmaster/core';
 import type { Args } from '../commands/calls.ts';
 import { ConnectionState } from '../commands/connection-state.ts';
 import { Resender, type ResendOptions } from '../commands/resender.ts';
 import { wrapCommands, type CommandObserver } from '../commands/wrap-commands.ts';
-import { originalOf, pendingCountOf, selfOf, setPaused } from '../internals.ts';
+import { originalOf, pendingCountOf, selfOf, setDatabase, setPaused, wrapQueueReset } from '../internals.ts';
 import type { Client } from '../library.ts';
+import { ownEvents } from '../own-events.ts';
 import { SocketBridge, type BridgeListener } from './bridge.ts';
+
+const links = new WeakMap<Client, ClientLink>();
+
+export function linkOf(client: Client): ClientLink | undefined {
+  return links.get(selfOf(client));
+}
 
 /**
  * Connects a client with its current socket. The socket stays open in a planned failover, so this class pauses the client's
@@ -13,11 +20,14 @@ import { SocketBridge, type BridgeListener } from './bridge.ts';
  */
 export class ClientLink implements BridgeListener, CommandObserver {
   readonly resender: Resender;
-  readonly state: ConnectionState = new ConnectionState(() => this.#reportMove());
+  readonly state: ConnectionState;
+  /** The stream of the last connection, from which the next stream inherits. */
+  lastStream: FailoverStream | undefined;
   readonly #client: Client;
   readonly #isRef: () => boolean;
   #bridge: SocketBridge | undefined;
   #isPaused = false;
+  #hasConnectedSinceReset = false;
   #hasUnreportedMove = false;
   /** The commands that were enqueued during this pause. */
   #sample = { commands: 0, bytes: 0 };
@@ -26,11 +36,13 @@ export class ClientLink implements BridgeListener, CommandObserver {
   constructor(client: Client, options: ResendOptions, isRef: () => boolean) {
     this.#client = selfOf(client);
     this.#isRef = isRef;
-    // Prevents an unhandled `error` event from crashing the process.
-    client.on('error', () => {});
-    client.on('connect', () => this.#attach());
-    client.on('ready', () => this.onFlowChange());
+    links.set(this.#client, this);
+    ownEvents(client)
+      .on('connect', () => this.#attach())
+      .on('ready', () => this.onFlowChange());
+    this.state = new ConnectionState(options.library, () => this.#reportMove());
     this.resender = new Resender(this.#client, options);
+    wrapQueueReset(client, (reset, error) => this.#resetQueue(reset, error));
     wrapCommands(client, this.resender, this.state, this);
     if (client.isOpen) this.#attach();
   }
@@ -78,6 +90,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
   }
 
   onMove(): void {
+    if (this.lastStream?.hasLostWrites) this.state.lossyMoves++;
     this.#hasUnreportedMove = true;
     this.#reportMove();
   }
@@ -88,8 +101,32 @@ export class ClientLink implements BridgeListener, CommandObserver {
     this.onFlowChange();
   }
 
+  /** Carries over what node-redis would forget with the connection. The next stream and `state` keep the rest. */
   onLoss(cause: Error, neverSent: number): void {
+    const client = this.#client;
+    const database = this.lastStream?.database;
+    if (client.isReady && database !== undefined) setDatabase(client, database);
     this.resender.onLoss(cause, neverSent);
+    // The server no longer tracks the keys that the application has cached.
+    if (client.isReady && client.options.emitInvalidate)
+      process.nextTick(() => client.emit('invalidate', null));
+  }
+
+  /** A client that has ended starts from its options again. */
+  forgetSession(): void {
+    this.lastStream = undefined;
+    this.state.reset();
+  }
+
+  /**
+   * A reset makes node-redis forget that a queued command is a subscription, so that it misreads the messages. It is
+   * therefore skipped if there was no connection, and otherwise the queued commands are enqueued again.
+   */
+  #resetQueue(reset: () => void, error: Error): void {
+    if (!this.#hasConnectedSinceReset) return;
+    this.#hasConnectedSinceReset = false;
+    reset();
+    this.resender.requeue(error);
   }
 
   /**
@@ -107,7 +144,11 @@ export class ClientLink implements BridgeListener, CommandObserver {
   #attach(): void {
     const method = this.#isRef() ? 'ref' : 'unref';
     this.#bridge = SocketBridge.referencedBy(() => originalOf(this.#client)[method].call(this.#client));
-    if (this.#bridge) this.#bridge.listener = this;
+    if (this.#bridge) {
+      this.#bridge.listener = this;
+      this.lastStream = this.#bridge.stream;
+      this.#hasConnectedSinceReset = true;
+    }
     this.onFlowChange();
   }
 }

@@ -1,4 +1,5 @@
 import type { EventEmitter } from 'node:events';
+import { isSwitchmasterError } from '@switchmaster/core';
 import type { ReconnectStrategy, SocketOptions } from '../options.ts';
 
 type Decision = ReturnType<ReconnectStrategy>;
@@ -49,10 +50,11 @@ export class ReconnectPolicy {
   next(retries: number, cause: Error): Decision {
     const decided = this.#decided.get(cause);
     if (decided !== undefined) return decided;
+    // A closed resolver never finds a master again.
+    if (isSwitchmasterError(cause) && cause.code === 'CLOSED') return false;
     const decision = this.#strategy(retries, cause);
     const connecting = this.#connecting;
-    // This package adds one `error` listener, so the application has its own only if there are at least two.
-    const isHandled = !connecting || connecting.owner.listenerCount('error') > 1;
+    const isHandled = !connecting || connecting.owner.listenerCount('error') > 0;
     if (isHandled || typeof decision !== 'number' || this.#isWaitingForCredentials()) return decision;
     connecting.failure ??= cause;
     return false;

@@ -2,21 +2,23 @@ import type { EventEmitter } from 'node:events';
 import { Socket } from 'node:net';
 import type { Duplex, DuplexOptions } from 'node:stream';
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
-import {
-  createFailoverStream,
-  type AdapterStreamOptions,
-  type Credentials,
-  type FailoverStream,
-} from '@switchmaster/core';
+import { createFailoverStream, type AdapterStreamOptions, type Credentials } from '@switchmaster/core';
 import type { ResolverLease } from '@switchmaster/core/adapter';
 import { diagnose } from '@switchmaster/core/internal';
 import { markInFlight } from '../commands/resender.ts';
 import { credentialsOf, type ClientIdentity } from '../credentials.ts';
 import { canPause } from '../internals.ts';
-import { clientClosedError, defaultCommandTimeoutMs, type Client, type Library } from '../library.ts';
+import {
+  clientClosedError,
+  defaultCommandTimeoutMs,
+  isVersion6,
+  type Client,
+  type Library,
+} from '../library.ts';
 import type { ClientConfig, ReconnectStrategy } from '../options.ts';
+import { ownEvents } from '../own-events.ts';
 import { SocketBridge } from './bridge.ts';
-import { ClientLink } from './client-link.ts';
+import { ClientLink, linkOf } from './client-link.ts';
 import { ReconnectPolicy } from './reconnect-policy.ts';
 
 /** What a client shares with its duplicates and pools. */
@@ -42,11 +44,10 @@ export class SocketManager {
   readonly #isPool: boolean;
   readonly #policy: ReconnectPolicy;
   readonly #bridges = new Map<Duplex, SocketBridge>();
-  readonly #links = new WeakMap<Client, ClientLink>();
   #delayTimer: NodeJS.Timeout | undefined;
   #isDestroyed = false;
-  /** Not set for a pool, whose sockets belong to different clients. */
-  #lastStream: FailoverStream | undefined;
+  /** The client that the next socket belongs to. In a pool, it is known only for a client that reconnects. */
+  #nextLink: ClientLink | undefined;
   #abortConnect: ((error: Error) => void) | undefined;
   #canPause = true;
   /** The number of sockets that failed while their client could not be paused. See `#failOnce()`. */
@@ -83,18 +84,28 @@ export class SocketManager {
   }
 
   attach(client: Client): ClientLink {
-    const known = this.#links.get(client);
+    const known = linkOf(client);
     if (known) return known;
     const { own, library } = this.#config;
     const resendOptions = {
+      library: this.#context.library,
       repeat: own.repeat === true && !library.disableOfflineQueue,
       masterTimeoutMs: own.masterTimeoutMs,
       diagnose: () => diagnose(this.#context.lease.current),
     };
     const link = new ClientLink(client, resendOptions, () => this.isRef);
     this.#canPause = canPause(client);
-    this.#links.set(client, link);
+    if (this.#isPool) ownEvents(client).on('reconnecting', () => this.#claimNextSocket(client, link));
+    else this.#nextLink = link;
     return link;
+  }
+
+  /**
+   * node-redis creates a client's socket directly after `reconnecting`, and the socket reaches `#open()` in the next tick,
+   * directly after this callback.
+   */
+  #claimNextSocket({ isOpen, isReady }: Client, link: ClientLink): void {
+    if (isOpen && !isReady) process.nextTick(() => (this.#nextLink = link));
   }
 
   connect(owner: EventEmitter, connect: () => Promise<unknown>): Promise<void> {
@@ -103,12 +114,13 @@ export class SocketManager {
     // A retry loop that started before `destroy()` may establish the connection. The original `connect()`
     // then never settles, so also wait for `ready`.
     return this.#policy.connect(owner, async () => {
+      const events = ownEvents(owner);
       let onReady = (): void => {};
       await new Promise<unknown>((resolve, reject) => {
         this.#abortConnect = reject;
-        owner.once('ready', (onReady = () => resolve(undefined)));
+        events.once('ready', (onReady = () => resolve(undefined)));
         connect().then(resolve, reject);
-      }).finally(() => owner.off('ready', onReady));
+      }).finally(() => events.off('ready', onReady));
     });
   }
 
@@ -130,7 +142,7 @@ export class SocketManager {
   /** Destroys all sockets, including those that are still connecting, which node-redis would leave open. */
   destroy(): void {
     this.#isDestroyed = true;
-    this.#lastStream = undefined;
+    this.#nextLink?.forgetSession();
     this.#abortConnect?.(clientClosedError(this.#context.library));
     if (this.#delayTimer) this.#context.lease.release(this);
     clearTimeout(this.#delayTimer);
@@ -164,19 +176,22 @@ export class SocketManager {
   }
 
   #open(socket: Socket): void {
+    const previous = this.#nextLink?.lastStream;
+    if (this.#isPool) this.#nextLink = undefined;
     if (this.#isDestroyed || !this.#abortOlderAttempts()) return this.#abandon(socket);
     if (this.#brokenSockets > 0) return this.#failOnce(socket);
-    const { lease, identity } = this.#context;
+    const { library, lease, identity } = this.#context;
     const stream = createFailoverStream(lease.acquire(socket), {
       ...this.#config.stream,
-      previous: this.#lastStream,
+      previous,
       masterTimeoutMs: this.#masterTimeoutMs,
       ...this.#credentialOptions(() => bridge),
-      waiting: () => linkOf(bridge)?.queued,
+      waiting: () => listenerOf(bridge)?.queued,
     });
-    const bridge: SocketBridge = new SocketBridge(socket, stream);
+    // If a socket breaks while node-redis 5 awaits the provider, it waits forever for the replies to its handshake.
+    const awaitsHandshake = this.#config.library.credentialsProvider !== undefined && !isVersion6(library);
+    const bridge: SocketBridge = new SocketBridge(socket, stream, awaitsHandshake);
     this.#bridges.set(socket, bridge);
-    if (!this.#isPool) this.#lastStream = stream;
     if (!this.isRef) stream.unref();
     stream.on('auth', (credentials: Credentials) => identity.onAuth(credentials));
   }
@@ -185,7 +200,7 @@ export class SocketManager {
   #credentialOptions(bridge: () => SocketBridge): AdapterStreamOptions {
     const provider = this.#config.library.credentialsProvider;
     if (!provider) return { credentials: () => this.#context.identity.current() };
-    const keepsUser = (): boolean => linkOf(bridge())?.state.hasOwnAuth === true;
+    const keepsUser = (): boolean => listenerOf(bridge())?.state.hasOwnAuth === true;
     return { replacesUser: true, credentials: () => (keepsUser() ? undefined : credentialsOf(provider)) };
   }
 
@@ -238,7 +253,7 @@ export class SocketManager {
   }
 }
 
-function linkOf({ listener }: SocketBridge): ClientLink | undefined {
+function listenerOf({ listener }: SocketBridge): ClientLink | undefined {
   return listener as ClientLink | undefined;
 }
 

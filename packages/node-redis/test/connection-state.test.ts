@@ -1,0 +1,217 @@
+import { createResolver, type Resolver } from '@switchmaster/core';
+import { eventually, startCluster, type Cluster, type ClusterNode } from '@switchmaster/testing';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { Library } from '../src/library.ts';
+import { createTestClient, createTestPool, libraries, type Client } from './harness.ts';
+import { creators } from './sentinels.ts';
+
+let cluster: Cluster;
+let master: ClusterNode;
+let resolver: Resolver;
+beforeAll(async () => {
+  cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 60_000 });
+  master = await cluster.master();
+  resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+});
+beforeEach(async () => void (await master.command('FLUSHALL')));
+afterAll(async () => {
+  await resolver.close();
+  await cluster.stop();
+});
+
+type Connect = (library: Library, options?: object) => Promise<Client>;
+
+const kinds = {
+  client: (library, options) => {
+    const client = createTestClient(library, resolver, options);
+    onTestFinished(() => client.destroy());
+    return client.connect();
+  },
+  'client of a pool': async (library, options) => {
+    const pool = createTestPool(library, resolver, options, { minimum: 2 });
+    onTestFinished(() => pool.destroy());
+    await pool.connect();
+    return await new Promise(
+      (resolve) => void pool.execute((one) => new Promise(() => resolve(one as Client))),
+    );
+  },
+  'createSentinel()': async (library, options) => {
+    const given = { name: cluster.name, sentinelRootNodes: cluster.sentinels, nodeClientOptions: options };
+    const sentinel = creators(library).import(given);
+    onTestFinished(() => sentinel.destroy());
+    return (await sentinel.connect()) as unknown as Client;
+  },
+} satisfies Record<string, Connect>;
+
+/** Sends each line when the one before it has settled, and returns the replies and the first words of the errors. */
+async function send(
+  client: { sendCommand(args: string[]): Promise<unknown> },
+  ...lines: string[]
+): Promise<unknown[]> {
+  const outcomes = [];
+  for (const line of lines) outcomes.push(await outcomeOf(client.sendCommand(line.split(' '))));
+  return outcomes;
+}
+
+function outcomeOf(reply: Promise<unknown>): Promise<unknown> {
+  return reply.catch((error: unknown) => (error as Error).message.split(' ')[0]);
+}
+
+/** Returns a function that kills the current connection, and resolves when the next one is ready. */
+async function prepareLoss(client: Client): Promise<() => Promise<unknown>> {
+  const id = await client.clientId();
+  return () =>
+    Promise.all([
+      new Promise((resolve) => client.once('ready', resolve)),
+      master.command('CLIENT', 'KILL', 'ID', id),
+    ]);
+}
+
+/** As in a hold. */
+function setPaused(client: Client, isPaused: boolean): void {
+  (client as unknown as Record<string, () => void>)[isPaused ? '_pause' : '_unpause']?.();
+}
+
+describe.each(libraries)('%s', (_, library) => {
+  describe.each(Object.entries(kinds))('%s: after a lost connection', (kind, connect: Connect) => {
+    test.each([
+      ['EXEC', 'EXECABORT'],
+      ['DISCARD', 'OK'],
+    ])('the rest of a transaction does not run, up to its %s', async (end, outcome) => {
+      const client = await connect(library);
+      const lose = await prepareLoss(client);
+      await send(client, 'MULTI', 'INCR first');
+      await lose();
+      const pipeline = await outcomeOf(client.multi().incr('pipelined').execAsPipeline());
+      const rest = await send(client, 'INCR second', end, 'INCR later');
+      expect([pipeline, ...rest]).toEqual(['EXECABORT', 'EXECABORT', outcome, 1]);
+      expect(await master.command('KEYS', '*')).toEqual(['later']);
+    });
+
+    test('EXEC returns null once if its WATCH was lost', async () => {
+      const client = await connect(library);
+      const lose = await prepareLoss(client);
+      await send(client, 'WATCH stock');
+      await lose();
+      expect(await send(client, 'MULTI', 'INCR stock', 'EXEC')).toEqual(['OK', 'QUEUED', null]);
+      expect(await send(client, 'MULTI', 'INCR stock', 'EXEC')).toEqual(['OK', 'QUEUED', [1]]);
+    });
+
+    test('a database from sendCommand() stays selected', async () => {
+      const client = await connect(library, { database: 2 });
+      const lose = await prepareLoss(client);
+      await send(client, 'SELECT 3');
+      await lose();
+      expect(await client.clientInfo()).toMatchObject({ db: 3 });
+    });
+
+    test('the tracked keys are invalidated', async () => {
+      const client = await connect(library, { RESP: 3, emitInvalidate: true });
+      const onInvalidate = vi.fn<(key: unknown) => void>();
+      const lose = await prepareLoss(client.on('invalidate', onInvalidate));
+      await lose();
+      expect(onInvalidate.mock.calls).toEqual([[null]]);
+    });
+
+    test('WAIT does not confirm an earlier write', async () => {
+      const client = await connect(library);
+      const lose = await prepareLoss(client);
+      await client.set('key', 'value');
+      await lose();
+      expect(await send(client, 'WAIT 1 0', 'SET key value', 'WAIT 1 0')).toEqual([0, 'OK', 1]);
+    });
+
+    test('it reconnects without any listeners', async () => {
+      const client = await connect(library);
+      const id = await client.clientId();
+      for (const event of ['connect', 'ready', 'reconnecting', 'error', 'end'])
+        client.removeAllListeners(event);
+      await master.command('CLIENT', 'KILL', 'ID', id);
+      await eventually(async () => expect(await client.clientId()).not.toBe(id));
+    });
+
+    // A sentinel object passes commands to its client only when that is ready.
+    test.skipIf(kind === 'createSentinel()')(
+      'a first subscription in RESP2 survives failed attempts',
+      async () => {
+        const client = await connect(library, { RESP: 2 });
+        const lose = await prepareLoss(client);
+        const refusing = vi.spyOn(resolver, 'connect').mockRejectedValue(new Error('refused'));
+        onTestFinished(() => refusing.mockRestore());
+        const messages: string[] = [];
+        const subscribed = new Promise((resolve) =>
+          client.once('error', () =>
+            resolve(client.subscribe('orders', (message) => messages.push(message))),
+          ),
+        );
+        const ready = lose();
+        await eventually(() => refusing.mock.calls.length >= 3);
+        refusing.mockRestore();
+        await Promise.all([ready, subscribed]);
+        await master.command('PUBLISH', 'orders', 'first');
+        await eventually(() => expect(messages).toEqual(['first']));
+      },
+    );
+  });
+
+  test('a transaction that was never sent runs whole on the next connection', async () => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    setPaused(client, true);
+    const calls = ['MULTI', 'INCR key', 'EXEC'].map((line) => client.sendCommand(line.split(' ')));
+    await lose();
+    expect(await Promise.all(calls)).toEqual(['OK', 'QUEUED', [1]]);
+  });
+
+  test.each([0, 1])(
+    'a transaction does not run if its command %i is aborted in the queue',
+    async (aborted) => {
+      const client = await kinds.client(library, {});
+      const abort = new AbortController();
+      setPaused(client, true);
+      const calls = ['MULTI', 'INCR first', 'INCR second', 'EXEC', 'INCR later'].map((line, at) =>
+        outcomeOf(client.sendCommand(line.split(' '), at === aborted ? { abortSignal: abort.signal } : {})),
+      );
+      abort.abort();
+      setPaused(client, false);
+      expect((await Promise.all(calls)).slice(-2)).toEqual(['EXECABORT', 1]);
+      expect(await master.command('KEYS', '*')).toEqual(['later']);
+    },
+  );
+
+  test("a pool's next user does not inherit an aborted transaction", async () => {
+    const pool = createTestPool(library, resolver, {}, { minimum: 1, maximum: 1 });
+    onTestFinished(() => pool.destroy());
+    await pool.connect();
+    const lose = await pool.execute((client) => prepareLoss(client as Client));
+    await pool.execute(async (client) => [await send(client, 'MULTI', 'INCR first'), await lose()]);
+    expect(await pool.incr('later')).toBe(1);
+    const loseAgain = await pool.execute((client) => prepareLoss(client as Client));
+    await send(pool, 'MULTI', 'INCR first');
+    await loseAgain();
+    expect(await send(pool, 'INCR second', 'INCR third', 'EXEC')).toEqual(Array(3).fill('EXECABORT'));
+  });
+
+  test('the client becomes ready if its connection breaks while `credentialsProvider` runs', async () => {
+    let resume = (): void => {};
+    const resumed = new Promise<void>((resolve) => (resume = resolve));
+    const credentials = vi.fn<() => Promise<object>>().mockResolvedValue({});
+    credentials.mockImplementationOnce(async () => {
+      await master.command('CLIENT', 'KILL', 'TYPE', 'normal');
+      await resumed;
+      return {};
+    });
+    const connecting = vi.spyOn(resolver, 'connect');
+    onTestFinished(() => connecting.mockRestore());
+    const credentialsProvider = { type: 'async-credentials-provider', credentials };
+    const client = createTestClient(library, resolver, { credentialsProvider }).on('error', () => {});
+    onTestFinished(() => client.destroy());
+    const calls = [client.connect(), client.incr('visits')];
+    await eventually(async () =>
+      expect(await connecting.mock.results[0]?.value).toMatchObject({ closed: true }),
+    );
+    await master.command('PING');
+    resume();
+    expect(await Promise.all(calls)).toEqual([client, 1]);
+  });
+});

@@ -1,0 +1,31 @@
+import { createResolver } from '@switchmaster/core';
+import { eventually, startFakeNode, startFakeSentinel } from '@switchmaster/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { createTestClient, libraries } from './harness.ts';
+
+test.each(libraries)('%s: a WAIT from the hold of a lossy failover confirms nothing', async (_, library) => {
+  await using master = await startFakeNode();
+  await using replica = await startFakeNode({ role: 'replica', master });
+  await using sentinel = await startFakeSentinel({ master, replicas: [replica] });
+  const resolver = createResolver({ name: 'mymaster', sentinels: [sentinel], hold: { timeoutMs: 60_000 } });
+  const client = createTestClient(library, resolver, { RESP: 2, commandOptions: { timeout: 60_000 } });
+  onTestFinished(() => (client.destroy(), resolver.close()));
+  for (const command of ['wait', 'publish']) replica.reply(command, ':1\r\n');
+  await client.connect();
+  await client.set('first', 'value');
+  const group = sentinel.group('mymaster');
+  group.fields = { flags: 'master,s_down,failover_in_progress', 'failover-state': 'send_slaveof_noone' };
+  sentinel.publish('+odown', `master mymaster ${master.host} ${master.port} #quorum 1/1`);
+  sentinel.publishReplica('+selected-slave', replica);
+  await eventually(() => expect(resolver.topology.phase).toBe('holding'));
+  const calls = [
+    client.set('second', 'value'),
+    client.wait(1, 0),
+    client.multi().wait(1, 0).execAsPipeline(),
+  ];
+  replica.promote();
+  group.fields = {};
+  sentinel.switchMaster(replica);
+  expect(await Promise.all(calls)).toEqual(['OK', 0, [0]]);
+  expect(await client.wait(1, 0)).toBe(1);
+});
