@@ -10,6 +10,7 @@ import { hasReplicaRoute, streamOptionsOf, type GlideOptions } from './options.t
 import { ReplicaRoute } from './replica-route.ts';
 import { snapshot } from './snapshot.ts';
 import { Timeouts } from './timeouts.ts';
+import { withoutConfirmation } from './unconfirmed.ts';
 
 /**
  * - `command`: `requestTimeout` applies.
@@ -171,7 +172,17 @@ export class Calls {
   #wait(call: Call): void {
     const dequeue = (): void => (timeout?.remove(), link.remove());
     const reject = (error: unknown): void => (dequeue(), call.reject(error));
-    const start = AsyncResource.bind((client: GlideClient) => (dequeue(), this.#send(client, call)));
+    const { lossyMoves } = this.connection;
+    // The stream cannot tell that a WAIT from this queue was issued before the failover.
+    const resolve = (reply: unknown): void =>
+      call.resolve(
+        lossyMoves === this.connection.lossyMoves
+          ? reply
+          : withoutConfirmation(call.method, call.args, reply),
+      );
+    const start = AsyncResource.bind(
+      (client: GlideClient) => (dequeue(), this.#send(client, { ...call, resolve })),
+    );
     const expire = (): void => reject(diagnose(this.connection.resolver) ?? noMaster());
     const timeout = call.kind === 'local' ? undefined : this.#masterTimeouts.add(expire);
     const link = this.#waiting.push({ start, reject });

@@ -18,7 +18,7 @@ import { removeSocketFileAtExit } from './socket-file.ts';
 export interface ConnectionEvents {
   /** Called when commands can be sent. */
   onReady(): void;
-  /** Called if the GLIDE client could not be created. */
+  /** Called if the GLIDE client could not be created, or if the resolver is closed. */
   onError(error: unknown): void;
 }
 
@@ -31,6 +31,8 @@ export class Connection {
   readonly resolver: Resolver;
   client: GlideClient | undefined;
   credentials: Credentials | undefined;
+  /** The number of moves that may have lost a write of this client. */
+  lossyMoves = 0;
   readonly #options: GlideOptions;
   readonly #events: ConnectionEvents;
   readonly #lease: ResolverLease;
@@ -144,7 +146,13 @@ export class Connection {
       this.#streams = this.#streams.filter((other) => other !== stream);
       this.#lease.release(stream);
     });
+    // Without its resolver, the client will never have a connection again.
+    stream.on(
+      'error',
+      (error) => isSwitchmasterError(error) && error.code === 'CLOSED' && this.#events.onError(error),
+    );
     stream.on('connect', () => this.#events.onReady()).on('release', () => this.#events.onReady());
+    stream.on('move', () => stream.hasLostWrites && this.lossyMoves++);
     return stream.on('auth', (credentials: Credentials) => (this.credentials = credentials));
   }
 }

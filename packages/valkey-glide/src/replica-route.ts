@@ -1,5 +1,6 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
-import { Batch, type GlideClient } from '@valkey/valkey-glide';
+import type { Batch, GlideClient } from '@valkey/valkey-glide';
+import { commandNamesOf } from './batch.ts';
 import { Connection } from './connection.ts';
 import { streamOptionsOf, type GlideOptions } from './options.ts';
 
@@ -74,26 +75,8 @@ function changeOf(method: string, [first]: readonly unknown[]): Change {
   );
 }
 
-interface BatchCommand {
-  readonly requestType: number;
-  readonly argsArray?: { readonly args: readonly Uint8Array[] } | null;
-}
-
 function batchChange(batch: Batch): Change {
-  const [select, custom] = commandsOf(new Batch(false).select(0).customCommand(['PING']));
-  const changesSession = ({ requestType, argsArray }: BatchCommand): boolean =>
-    requestType === select?.requestType ||
-    (requestType === custom?.requestType &&
-      changes.has(
-        Buffer.from(argsArray?.args[0] ?? '')
-          .toString()
-          .toLowerCase(),
-      ));
-  if (!select || commandsOf(batch).some(changesSession)) return 'unknown';
+  if (commandNamesOf(batch)?.some((name) => name !== undefined && changes.has(name)) ?? true)
+    return 'unknown';
   return batch.isAtomic ? 'unwatch' : undefined;
-}
-
-/** `commands` is a private member. */
-function commandsOf(batch: Batch): readonly BatchCommand[] {
-  return (Reflect.get(batch, 'commands') as BatchCommand[] | undefined) ?? [];
 }

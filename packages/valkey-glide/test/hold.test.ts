@@ -7,7 +7,7 @@ import type { GlideOptions } from '../src/index.ts';
 import { connect } from './support.ts';
 
 /** Connects a client to fake servers, and starts a failover that holds traffic until the test aborts it. */
-async function startHold(options: GlideOptions) {
+async function startHold(options: GlideOptions, before: (client: GlideClient) => unknown = () => {}) {
   const master = await startFakeNode();
   const replica = await startFakeNode({ role: 'replica', master });
   const sentinel = await startFakeSentinel({ master, replicas: [replica] });
@@ -19,6 +19,7 @@ async function startHold(options: GlideOptions) {
   master.reply('info', '$13\r\nrole:master\r\n\r\n');
   const client = connect(resolver, { protocol: ProtocolVersion.RESP2, ...options });
   await eventually(() => client.ping());
+  await before(client);
   const group = sentinel.group('mymaster');
   group.fields = { flags: 'master,failover_in_progress', 'failover-state': 'send_slaveof_noone' };
   sentinel.publishReplica('+selected-slave', replica);
@@ -27,7 +28,13 @@ async function startHold(options: GlideOptions) {
     group.fields = {};
     sentinel.publish('-failover-abort-slave-timeout', `master mymaster ${master.host} ${master.port}`);
   };
-  return { client, master, replica, abort };
+  const failOver = (): void => {
+    sentinel.publish('+odown', `master mymaster ${master.host} ${master.port} #quorum 1/1`);
+    replica.promote();
+    group.fields = {};
+    sentinel.switchMaster(replica);
+  };
+  return { client, resolver, master, replica, abort, failOver };
 }
 
 test('`requestTimeout` does not count the time that a command is held', async () => {
@@ -75,6 +82,20 @@ test('the arguments of a held call may be reused', async () => {
   abort();
   await Promise.all(calls);
   expect(Object.fromEntries(master.data)).toEqual({ a: 'first', b: 'first', c: 'first' });
+});
+
+test('a WAIT from the hold of a lossy failover confirms nothing', async () => {
+  const { client, replica, failOver } = await startHold({}, (one) => one.set('first', 'value'));
+  for (const command of ['wait', 'publish']) replica.reply(command, ':1\r\n');
+  const calls = [
+    client.set('second', 'value'),
+    client.wait(1, 0),
+    client.customCommand(['WAIT', '1', '0']),
+    client.exec(new Batch(false).set('third', 'value').wait(1, 0), true),
+  ];
+  failOver();
+  expect(await Promise.all(calls)).toEqual(['OK', 0, 0, ['OK', 0]]);
+  expect(await client.wait(1, 0)).toBe(1);
 });
 
 test('with `readFrom`, reads continue while traffic is held', async () => {
