@@ -11,7 +11,7 @@ export async function measureProduction(specs: readonly ClientSpec[], runs: numb
   const outcomes: ClientOutcome[] = [];
   for (const group of groupsOf(scenarioNamed('S3'), specs)) {
     const processes = group.map((spec) => [spec]);
-    await runPlannedFailovers(numbers, { procedure: 'failover', processes }, (round) =>
+    await runPlannedFailovers(numbers, { procedure: 'failover', rate: 100, processes }, (round) =>
       outcomes.push(...round.flatMap(({ clients }) => clients)),
     );
   }

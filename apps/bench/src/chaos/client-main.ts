@@ -3,4 +3,4 @@
 import { serveCalls } from '../util/remote.ts';
 import { ClientHost } from './client-host.ts';
 
-serveCalls(new ClientHost());
+serveCalls(() => new ClientHost());

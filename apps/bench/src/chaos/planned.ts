@@ -24,16 +24,19 @@ const command = new Command('chaos planned')
   )
   .addOption(listOption('--kind <names>', 'kinds of failover', procedureNames).default(procedureNames, 'all'))
   .option('--failovers <number>', 'failovers of each kind', integerParser(1, 1000), 10)
+  .option('--rate <number>', 'writes and reads per second per client', integerParser(1, 5000), 50)
   .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), 4)
   .option('--valkey <path>', 'Valkey 9 or later, for the kind "coordinated" (default: the usual server)');
 const {
   kind: kinds,
   valkey,
+  rate,
   ...counts
 } = parseCommandLine(command).opts<{
   kind: readonly Procedure[];
   failovers: number;
   clusters: number;
+  rate: number;
   valkey?: string;
 }>();
 
@@ -54,7 +57,12 @@ async function runDeployment(
   numbers: Iterable<number>,
   outcomes: Outcome[],
 ): Promise<void> {
-  const run = { procedure, processes: [clients], server: procedure === 'coordinated' ? valkey : undefined };
+  const run = {
+    procedure,
+    rate,
+    processes: [clients],
+    server: procedure === 'coordinated' ? valkey : undefined,
+  };
   for (let restarts = 0; restarts <= maxRestarts; restarts++) {
     try {
       return await runPlannedFailovers(numbers, run, (round, number) => {

@@ -5,4 +5,4 @@ import { Application } from './application.ts';
 
 // A rejection that a library leaves unhandled must not end the process: the client may recover.
 process.on('unhandledRejection', (error) => console.error(error));
-serveCalls(new Application());
+serveCalls(() => new Application());

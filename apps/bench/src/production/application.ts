@@ -46,12 +46,12 @@ export class Application {
     this.#subjects.push({ name, writing, reading: writing.incr ? await connect() : writing, events });
   }
 
-  start(number: number): void {
+  start(number: number, perSecond: number): void {
     this.#delay.reset();
     this.#delay.enable();
     for (const subject of this.#subjects) {
       const { name, writing, reading } = subject;
-      this.#traffic.set(subject, new Traffic(writing, reading, `${name}:${number}:`));
+      this.#traffic.set(subject, new Traffic(writing, reading, `${name}:${number}:`, perSecond));
     }
   }
 

@@ -15,6 +15,8 @@ const afterDemotionMs = 2500;
 
 export interface ProductionRun {
   readonly procedure: Procedure;
+  /** Writes per second of each client, and as many reads. */
+  readonly rate: number;
   /** The clients of each application process. */
   readonly processes: readonly (readonly ClientSpec[])[];
   /** The server's executable. Default: the one that tests use. */
@@ -24,9 +26,10 @@ export interface ProductionRun {
 /** Starts a production deployment, and runs one planned failover on it for each of `numbers`. */
 export async function runPlannedFailovers(
   numbers: Iterable<number>,
-  { procedure, processes, server }: ProductionRun,
+  run: ProductionRun,
   onResult: (outcomes: readonly Outcome[], number: number) => void,
 ): Promise<void> {
+  const { processes, server } = run;
   await using cluster = await startProduction(server);
   const needsProxy = processes.flat().some(({ startProxy }) => startProxy);
   await using proxy = needsProxy
@@ -44,7 +47,7 @@ export async function runPlannedFailovers(
           address: { host, port },
           access: accessOf(spec),
         });
-    for (const number of numbers) onResult(await runFailover(cluster, children, procedure, number), number);
+    for (const number of numbers) onResult(await runFailover(cluster, children, run, number), number);
   } finally {
     await Promise.all(children.map((child) => child[Symbol.asyncDispose]()));
   }
@@ -59,11 +62,11 @@ function accessOf({ kind, startProxy }: ClientSpec): Access {
 async function runFailover(
   cluster: Cluster,
   children: readonly RemoteProcess<Application>[],
-  procedure: Procedure,
+  { procedure, rate }: ProductionRun,
   number: number,
 ): Promise<Outcome[]> {
   const old = await cluster.settled();
-  await Promise.all(children.map((child) => child.call('start', number)));
+  await Promise.all(children.map((child) => child.call('start', number, rate)));
   await sleep(warmUpMs);
   const { host, port } = await failOver(procedure, cluster, old, number);
   await sleep(afterDemotionMs);

@@ -20,7 +20,6 @@ export interface TrafficResult {
 /** The key that is read. It is written once, before the first failover. */
 export const readKey = 'constant';
 
-const load = { perSecond: 100, maxPending: 50 };
 const hungAfterMs = 2000;
 
 /**
@@ -34,7 +33,7 @@ export class Traffic {
   readonly #reads: Writer;
   readonly #startedAt = performance.now();
 
-  constructor(writing: Client, reading: Client, prefix: string) {
+  constructor(writing: Client, reading: Client, prefix: string, perSecond: number) {
     this.#client = writing;
     this.#prefix = prefix;
     const write = async (key: string, value: string): Promise<void> => {
@@ -44,8 +43,8 @@ export class Traffic {
     const read = async (): Promise<void> => {
       if (!(await reading.get(readKey))) throw new Error('A read missed.');
     };
-    this.#writes = new Writer({ ...load, prefix, set: write });
-    this.#reads = new Writer({ ...load, set: read });
+    this.#writes = new Writer({ perSecond, prefix, set: write });
+    this.#reads = new Writer({ perSecond, set: read });
     this.#writes.start();
     this.#reads.start();
   }

@@ -62,11 +62,13 @@ export class RemoteProcess<Host extends Methods<Host>> implements AsyncDisposabl
   }
 }
 
-/** Runs the calls of the parent's {@link RemoteProcess} on `host`. */
-export function serveCalls<Host extends Methods<Host>>(host: Host): void {
+/** Runs the calls of the parent's {@link RemoteProcess} on the object that `createHost` returns. */
+export function serveCalls<Host extends Methods<Host>>(createHost: () => Host): void {
   process.on('disconnect', () => process.exit());
   // The parent may have exited while the program was loading.
   if (!process.connected) process.exit();
+  // Created after the first listener, which keeps the IPC channel open, so that a leak check does not count the channel.
+  const host = createHost();
   const run = async ({ id, method, args }: Call): Promise<CallResult> => {
     try {
       return { id, value: await Reflect.apply(host[method as keyof Host], host, args) };
