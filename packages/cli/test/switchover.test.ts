@@ -1,4 +1,5 @@
-import { type Cluster, expectNoLeaks, snapshotHandles, startCluster } from '@switchmaster/testing';
+import { createFailoverStream, createResolver, type LossEvent } from '@switchmaster/core';
+import { type Cluster, expectNoLeaks, snapshotHandles, startCluster, until } from '@switchmaster/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pollOften, cli, flagsOf, Load, priorities, stepsOf, switchover } from './switchover-support.ts';
 
@@ -105,6 +106,26 @@ describe('a switchover', () => {
     expect(await popped).toBe(`Error: ${old.address} closed the connection`);
     // The old master is no longer paused.
     await expect(old.command('SET', 'key', 'value')).rejects.toThrow('READONLY');
+  });
+
+  test('rejects no write of a failover stream, and is reported as no loss', async () => {
+    await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    const losses: LossEvent[] = [];
+    resolver.on('loss', (event) => losses.push(event));
+    const old = await cluster.settled();
+    const stream = createFailoverStream(resolver);
+    let replies = '';
+    stream.on('data', (data) => (replies += String(data)));
+    const writing = setInterval(() => stream.write('*2\r\n$4\r\nINCR\r\n$1\r\nn\r\n'), 10);
+    const { report } = await switchover(cluster).finally(() => clearInterval(writing));
+    stream.write('*1\r\n$4\r\nPING\r\n');
+    await until(() => replies.endsWith('+PONG\r\n') && losses.at(-1)?.final).finally(() => stream.destroy());
+
+    expect(report.verdict).toBe('switched');
+    const counts = replies.split('\r\n').slice(0, -2);
+    expect(counts).toEqual(counts.map((_, at) => `:${at + 1}`));
+    expect(await (await cluster.masterAfter(old)).command('GET', 'n')).toBe(String(counts.length));
+    expect(losses.filter(({ bytes }) => bytes !== 0)).toEqual([]);
   });
 });
 

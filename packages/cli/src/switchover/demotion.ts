@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { demotionDeadline } from './pause.ts';
 import { queryRole } from './role.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -29,8 +30,15 @@ export async function rewriteConfig(connection: ReconnectingConnection): Promise
   });
 }
 
+/**
+ * A switchmaster client moves at the promotion. It needs about 100 ms to make sure that the paused master has not run its
+ * last write, which is in doubt if the master closes the connection first.
+ */
+const clientsLeaveMs = 300;
+
 export async function demote(context: SwitchoverContext): Promise<string> {
   const { master, candidate, progress } = context;
+  await sleep(Math.max(0, (progress.promotedAt ?? 0) + clientsLeaveMs - performance.now()));
   try {
     await demoteAndKillClients(master, candidate.address);
   } catch (error) {
