@@ -1,4 +1,4 @@
-import { startCluster, until } from '@switchmaster/testing';
+import { eventually, startCluster, until } from '@switchmaster/testing';
 import { expect, it } from 'vitest';
 import { confirmWrite, createResolver, type LossEvent, type SwitchEvent } from '../src/index.ts';
 import { keepsCheckedWrites } from '../src/topology/lossless.ts';
@@ -34,4 +34,47 @@ it.each([
   expect(seen.move && keepsCheckedWrites(seen.move)).toBe(isReplicated);
   expect(seen.move?.lossless).toBeOneOf([false, isReplicated]);
   expect(isReplicated || Number(bytes) > 0).toBe(true);
+});
+
+it('a snapshot and hello messages on the old master are no loss', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const old = await cluster.settled();
+  await using resolver = createResolver({
+    name: cluster.name,
+    sentinels: cluster.sentinels,
+    roleIntervalMs: 50,
+  });
+  const losses: (number | undefined)[] = [];
+  let polls = 0;
+  resolver.on('loss', ({ bytes }) => losses.push(bytes));
+  resolver.on('stale-master', () => (polls += 1));
+  await old.command('SET', 'key', 'value');
+  await resolver.master();
+  await cluster.failover();
+  await until(() => losses.length > 0, { timeoutMs: 30_000 });
+
+  using client = await old.client();
+  const runAndAwaitPoll = async (...commands: string[][]): Promise<void> => {
+    await Promise.all(commands.map((command) => client.command(...command)));
+    const before = polls;
+    await until(() => polls >= before + 2);
+  };
+  await runAndAwaitPoll(['PUBLISH', 'hello', 'message'], ['SAVE']);
+  expect(losses).toHaveLength(1);
+  await runAndAwaitPoll(['SET', 'key', 'lost'], ['SAVE']);
+  expect(losses).toEqual([losses[0], expect.toSatisfy((bytes: number) => bytes > Number(losses[0]))]);
+});
+
+it('a handover with FAILOVER is lossless, although no sentinel led it', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const old = await cluster.settled();
+  await using resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+  await resolver.master();
+  const seen: { move?: SwitchEvent; loss?: LossEvent } = {};
+  resolver.on('switch', (event) => event.from && (seen.move = event));
+  resolver.on('loss', (event) => (seen.loss = event));
+  await old.command('SET', 'key', 'value');
+  await old.command('FAILOVER');
+  await eventually(() => expect(seen.loss).toMatchObject({ bytes: 0, final: true }), { timeoutMs: 30_000 });
+  expect(seen.move).toMatchObject({ reason: 'demotion', lossless: true });
 });

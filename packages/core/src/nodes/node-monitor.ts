@@ -1,7 +1,7 @@
 import { after, afterIo, now } from '../clock.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import { nextPollDelay, type PollRate } from '../topology/poll-interval.ts';
-import { nodeInfoQueries } from '../topology/queries.ts';
+import { nodeInfoQueries, type NodeInfo } from '../topology/queries.ts';
 import { parseReplication, type Replication } from '../topology/replication.ts';
 import type { NodeRole } from '../topology/node-role.ts';
 import type { Unreachable } from '../topology/topology.ts';
@@ -33,7 +33,7 @@ export class NodeMonitor {
   readonly #report: (result: PollResult) => void;
   readonly #onStaleSockets: (reason: StaleSocketReason) => void;
   #rate: PollRate;
-  #wantsInfo: boolean;
+  #info: NodeInfo;
   #connection: Connection | undefined;
   #isPolling = false;
   #isPollWanted = false;
@@ -45,22 +45,24 @@ export class NodeMonitor {
 
   constructor(
     endpoint: Endpoint,
-    { rate, wantsInfo, idleMs }: { rate: PollRate; wantsInfo: boolean; idleMs: number },
+    { rate, info, idleMs }: { rate: PollRate; info: NodeInfo; idleMs: number },
     report: (result: PollResult) => void,
     onStaleSockets: (reason: StaleSocketReason) => void,
   ) {
     this.#endpoint = endpoint;
     this.#rate = rate;
-    this.#wantsInfo = wantsInfo;
+    this.#info = info;
     this.#idleMs = idleMs;
     this.#report = report;
     this.#onStaleSockets = onStaleSockets;
     void this.#poll();
   }
 
-  /** Polls immediately if the new rate is faster. With `wantsInfo`, polls of a master include `INFO`. */
-  setRate(rate: PollRate, wantsInfo: boolean): void {
-    this.#wantsInfo = wantsInfo;
+  /** Polls immediately if the new rate is faster, or if writes are counted from now on. */
+  setRate(rate: PollRate, info: NodeInfo): void {
+    const needsFirstCount = info === 'writes' && this.#info !== info;
+    this.#info = info;
+    if (needsFirstCount) this.pollNow();
     if (rate === this.#rate) return;
     const before = this.#delayMs();
     this.#rate = rate;
@@ -116,7 +118,7 @@ export class NodeMonitor {
         this.#onStaleSockets('dead');
       }
       if (this.#endpoint.isStandalone) this.#detectAddressReuse(role);
-      return role.kind === 'master' ? { ...role, ...(await replication) } : role;
+      return { ...role, ...(await replication) };
     } catch (error) {
       // A broken connection does not mean that the node is down, so retry once on a new connection.
       const shouldRetry = existing !== undefined && this.#connection === undefined && !isTimeout(error);
@@ -126,8 +128,10 @@ export class NodeMonitor {
   }
 
   async #queryReplication(connection: Connection): Promise<Replication> {
-    if (!this.#wantsInfo) return {};
-    const replies = await this.#endpoint.fallbacks.run(connection, nodeInfoQueries).catch(() => []);
+    if (this.#info === 'none') return {};
+    const replies = await this.#endpoint.fallbacks
+      .run(connection, nodeInfoQueries[this.#info])
+      .catch(() => []);
     return parseReplication(
       replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n'),
     );

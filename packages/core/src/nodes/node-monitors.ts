@@ -1,6 +1,7 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import type { PollTarget } from '../topology/poll-targets.ts';
 import type { PollRate } from '../topology/poll-interval.ts';
+import type { NodeInfo } from '../topology/queries.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { NodeMonitor, type PollResult, type StaleSocketReason } from './node-monitor.ts';
 
@@ -29,10 +30,10 @@ export class NodeMonitors {
     for (const [key, monitor] of this.#monitors) {
       if (!wanted.has(key)) this.#stop(key, monitor);
     }
-    for (const [key, { address, rate, wantsInfo }] of wanted) {
+    for (const [key, { address, rate, info }] of wanted) {
       const known = this.#monitors.get(key);
-      if (known) known.setRate(rate, wantsInfo);
-      else this.#monitors.set(key, this.#start(address, rate, wantsInfo));
+      if (known) known.setRate(rate, info);
+      else this.#monitors.set(key, this.#start(address, rate, info));
     }
   }
 
@@ -44,10 +45,10 @@ export class NodeMonitors {
     for (const [key, monitor] of this.#monitors) this.#stop(key, monitor);
   }
 
-  #start(address: NodeAddress, rate: PollRate, wantsInfo: boolean): NodeMonitor {
+  #start(address: NodeAddress, rate: PollRate, info: NodeInfo): NodeMonitor {
     return new NodeMonitor(
       this.#endpoint(address),
-      { rate, wantsInfo, idleMs: this.#idleMs },
+      { rate, info, idleMs: this.#idleMs },
       (result) => this.#report(address, result),
       (why) => this.#onStaleSockets(address, why),
     );

@@ -22,7 +22,7 @@ import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './leader-on-master-host.ts';
-import { lossOf } from './loss.ts';
+import { hasAllWritesOfDemotedMaster, lossOf } from './loss.ts';
 import { noOffsets, replicatedThrough } from './offsets.ts';
 import { discountStall, nextHeartbeatAt } from './hold-clock.ts';
 import { holdOrRelease, nextHoldAt } from './holding.ts';
@@ -170,8 +170,10 @@ const reportLoss: Rule = (t, _, emit) => {
   if (masterChange === undefined || master === undefined || masterChange.loss?.isFinal) return t;
   const loss = lossOf(t, masterChange);
   const known = masterChange.loss;
-  if (loss === undefined || (known && known.bytes === loss.bytes && known.isFinal === loss.isFinal)) return t;
-  emit({ type: 'loss', from: masterChange.from, to: master, loss });
+  if (loss === undefined) return t;
+  if (!known || known.bytes !== loss.bytes || known.isFinal !== loss.isFinal)
+    emit({ type: 'loss', from: masterChange.from, to: master, loss });
+  else if (known.countedThrough === loss.countedThrough) return t;
   return { ...t, masterChange: { ...masterChange, loss } };
 };
 
@@ -213,7 +215,12 @@ function move(
   emit: Emit,
 ): Topology {
   const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
-  const proof = { replicatedThrough: replicatedThrough(t, to), heldSince: t.hold?.heldSince };
+  const hasAllWrites = hasAllWritesOfDemotedMaster(t, to);
+  const proof = {
+    replicatedThrough: hasAllWrites ? Infinity : replicatedThrough(t, to),
+    hasAllWrites,
+    heldSince: t.hold?.heldSince,
+  };
   emit({ type: 'move', from: t.master, to, reason, phases, ...proof });
   const formerMasters = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
   const moved: Topology = {

@@ -1,4 +1,5 @@
-import { addressKey, sameAddress } from '../address.ts';
+import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import type { LastWrite } from './last-write.ts';
 import type { Loss, Replication } from './replication.ts';
 import type { RoleReport, MasterChange, Topology } from './topology.ts';
 
@@ -7,20 +8,47 @@ export function lossOf(t: Topology, { from, since, replication, loss }: MasterCh
   const role = t.roles.get(addressKey(from));
   const isFinal = !t.formerMasters.some(({ address }) => sameAddress(address, from));
   if (!isFinal && (role === undefined || role.at <= since)) return undefined;
-  const bytes = role?.kind === 'master' ? bytesOnlyIn(role, replication) : undefined;
-  // If the old master is down or was demoted, keep the last measurement.
-  return { bytes: bytes ?? loss?.bytes, isFinal };
+  const lastWrite = role && currentLastWrite(role);
+  const measured = lastWrite && measure(role, lastWrite, replication, loss);
+  // If the old master is down, or has replaced its data, keep the last measurement.
+  return { bytes: undefined, ...loss, ...measured, isFinal };
+}
+
+/** Whether the master has been demoted, and the node `to` was promoted with all of its writes. */
+export function hasAllWritesOfDemotedMaster(t: Topology, to: NodeAddress): boolean {
+  const [old, fresh] = [t.master, to].map((address) => address && t.roles.get(addressKey(address)));
+  if (old?.kind !== 'replica' || !old.lastWrite?.isFinal || fresh?.kind !== 'master') return false;
+  const { seen, through } = old.lastWrite;
+  return fresh.before?.id === seen.history.id && through <= fresh.before.offset;
+}
+
+function currentLastWrite(role: RoleReport): LastWrite | undefined {
+  const isCurrent = role.kind === 'master' ? role.history !== undefined : role.lastWrite?.isFinal;
+  return isCurrent ? role.lastWrite : undefined;
 }
 
 /** The bytes that the old master wrote after the two replication histories diverged. */
-function bytesOnlyIn(old: RoleReport & Replication, fresh: Replication): number | undefined {
-  const { history, lastWriteOffset } = old;
-  if (history === undefined || lastWriteOffset === undefined) return undefined;
-  const isOlder = fresh.before?.id === history.id;
-  const common = isOlder ? fresh.before : old.before?.id === fresh.history?.id ? old.before : undefined;
-  if (common) return Math.max(0, lastWriteOffset - common.offset);
-  // The IDs are unrelated, as when a replica is promoted before its first synchronization. It cannot have more of the old
-  // master's stream than its own offset, which gives a lower bound.
-  const missing = lastWriteOffset - ((fresh.before ?? fresh.history)?.offset ?? Infinity);
-  return missing > 0 ? missing : undefined;
+function measure(
+  old: RoleReport,
+  { after, through, seen }: LastWrite,
+  fresh: Replication,
+  known: Loss | undefined,
+): Pick<Loss, 'bytes' | 'countedThrough'> | undefined {
+  const common = commonOffset(old, seen.history.id, fresh);
+  if (common === undefined) {
+    // The IDs are unrelated, as when a replica is promoted before its first synchronization. It cannot have more of the
+    // old master's stream than its own offset, which gives a lower bound.
+    const bytes = through - ((fresh.before ?? fresh.history)?.offset ?? Infinity);
+    return bytes > 0 ? { bytes } : undefined;
+  }
+  const { bytes = 0, countedThrough } = known ?? {};
+  if (countedThrough === undefined) return { bytes: Math.max(0, through - common), countedThrough: through };
+  const added = through - Math.max(common, countedThrough, after);
+  return { bytes: bytes + Math.max(0, added), countedThrough: through };
+}
+
+function commonOffset(old: RoleReport, id: string, fresh: Replication): number | undefined {
+  if (fresh.before?.id === id) return fresh.before.offset;
+  // The promotion was undone.
+  return old.kind === 'master' && old.before?.id === fresh.history?.id ? old.before?.offset : undefined;
 }

@@ -26,9 +26,11 @@ export function judgeMove(
     phases,
     replicatedThrough = Infinity,
     heldSince = Infinity,
-  }: Pick<Move, 'phases' | 'replicatedThrough' | 'heldSince'>,
+    hasAllWrites = false,
+  }: Pick<Move, 'phases' | 'replicatedThrough' | 'heldSince' | 'hasAllWrites'>,
   acknowledgedThrough: number,
 ): Verdict {
+  if (hasAllWrites) return { allWrites: true, checkedWrites: true };
   const isProven = replicatedThrough > acknowledgedThrough;
   return {
     allWrites: isProven && replicatedThrough >= heldSince && wasHeldInTime(phases),

@@ -26,14 +26,14 @@ export type NodeRole =
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
     } & Replication)
-  | {
+  | ({
       readonly kind: 'replica';
       readonly of: NodeAddress | undefined;
       readonly linkUp: boolean;
       readonly offset: number;
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
-    };
+    } & Replication);
 
 /**
  * How much is known about a node that denies `ROLE` and `INFO`.

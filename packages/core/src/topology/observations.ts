@@ -2,6 +2,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Restriction } from '../auth/permissions.ts';
 import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
+import { trackLastWrite } from './last-write.ts';
 import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { recordOffset } from './offsets.ts';
@@ -9,7 +10,7 @@ import { fitnessOf } from './replica-fitness.ts';
 import { isMaster, currentPhases, minTickMs, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
-import type { Change, Failover, Observation, RoleReport, Topology, Unreachable } from './topology.ts';
+import type { Change, Failover, Observation, Topology, Unreachable } from './topology.ts';
 
 type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: number | undefined };
 
@@ -217,7 +218,7 @@ function recordRole(
     roundTripMs: shortestMs === Infinity ? undefined : shortestMs,
     at: now,
     since,
-    lastWriteOffset: lastWriteOffset(last, role),
+    lastWrite: role.kind === 'unreachable' ? last?.lastWrite : trackLastWrite(last?.lastWrite, role),
   });
   const t = learnAlias({ ...before, roles, offsets: recordOffset(before, address, role, askedAt) }, address);
   if (!isMaster(t, address)) {
@@ -235,13 +236,6 @@ function recordRole(
   }
   if (role.kind === 'unreachable') return beginOutage({ ...t, verified }, now);
   return recordMasterInstance({ ...(verified ? endOutage(t) : t), verified }, address, role, now, emit);
-}
-
-function lastWriteOffset(before: RoleReport | undefined, role: NodeRole | Unreachable): number | undefined {
-  if (role.kind !== 'master' || role.history === undefined) return undefined;
-  const isUnchanged =
-    before?.kind === 'master' && before.history?.id === role.history.id && before.changes === role.changes;
-  return isUnchanged && role.changes !== undefined ? before.lastWriteOffset : role.history.offset;
 }
 
 function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boolean {

@@ -7,26 +7,27 @@ import {
   activeFailover,
   needsFastPolling,
   isMaster,
+  isPromotionSent,
   undoTarget,
   successorOf,
 } from './selectors.ts';
 import type { PollRate } from './poll-interval.ts';
+import type { NodeInfo } from './queries.ts';
 import { replicasOf } from './replicas.ts';
 import type { Topology } from './topology.ts';
 
 export interface PollTarget {
   readonly address: NodeAddress;
   readonly rate: PollRate;
-  /** Whether to send `INFO` as well, if the node is a master. */
-  readonly wantsInfo: boolean;
+  readonly info: NodeInfo;
 }
 
 /** The nodes whose role has to be polled now. A node that qualifies twice gets the first rate. */
 export function pollTargets(t: Topology, now: number): PollTarget[] {
   const list: PollTarget[] = [];
-  const add = (address: NodeAddress | undefined, rate: PollRate, wantsInfo = true): void => {
+  const add = (address: NodeAddress | undefined, rate: PollRate, info: NodeInfo = 'offsets'): void => {
     if (address && !list.some((one) => sameAddress(one.address, address)))
-      list.push({ address: { host: address.host, port: address.port }, rate, wantsInfo });
+      list.push({ address: { host: address.host, port: address.port }, rate, info });
   };
   const failover = activeFailover(t);
   if (failover) add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
@@ -38,15 +39,21 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   const isIdle = t.verified && !failover && !t.lacksReplicas;
   // The master's offset during the hold shows later whether writes were lost.
   const isHeldForFailover = t.verified && t.hold?.reason === 'failover';
-  add(t.master, isIdle ? 'idle' : isHeldForFailover ? 'fast' : 'medium', !isIdle);
+  if (isIdle) add(t.master, 'idle', 'none');
+  else
+    add(
+      t.master,
+      isHeldForFailover ? 'fast' : 'medium',
+      failover && isPromotionSent(failover) ? 'writes' : 'offsets',
+    );
   // Poll the old master soon, to find out whether it has more data than the new one.
-  if (t.masterChange && t.masterChange.loss === undefined) add(t.masterChange.from, 'medium');
-  for (const { address } of t.formerMasters) add(address, 'idle');
+  if (t.masterChange && t.masterChange.loss === undefined) add(t.masterChange.from, 'medium', 'writes');
+  for (const { address } of t.formerMasters) add(address, 'idle', 'writes');
   add(unconfirmedReportedMaster(t), 'idle');
-  for (const address of t.readers) add(address, 'idle', false);
-  for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master === undefined);
+  for (const address of t.readers) add(address, 'idle', 'none');
+  for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master ? 'none' : 'offsets');
   if (needsAllReplicas(t)) {
-    for (const replica of replicasOf(t).slice(0, maxPolledReplicas)) add(replica, 'idle', false);
+    for (const replica of replicasOf(t).slice(0, maxPolledReplicas)) add(replica, 'idle', 'none');
   }
   return list;
 }

@@ -64,8 +64,18 @@ const withoutNodeInfo =
 
 export const nodeInstanceQuery: Query = { variants: [['INFO', 'server']], degradation: withoutNodeInfo };
 
-/** Reads a master's replication offset, its number of changes, and whether it requires replicas. */
-export const nodeInfoQueries: readonly Query[] = ['replication', 'persistence'].map((section) => ({
-  variants: [['INFO', section]],
-  degradation: withoutNodeInfo,
-}));
+/**
+ * What a poll reads besides the role. `offsets`: the replication offsets, the number of changes, and whether the node
+ * requires replicas. `writes`: also the number of calls, which costs the node more time.
+ */
+export type NodeInfo = 'none' | 'offsets' | 'writes';
+
+export const nodeInfoQueries: Readonly<Record<NodeInfo, readonly Query[]>> = {
+  none: [],
+  offsets: ['replication', 'persistence'].map(infoQuery),
+  writes: ['replication', 'persistence', 'commandstats'].map(infoQuery),
+};
+
+function infoQuery(section: string): Query {
+  return { variants: [['INFO', section]], degradation: withoutNodeInfo };
+}

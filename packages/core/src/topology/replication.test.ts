@@ -21,6 +21,12 @@ it.each([
       wantsReplicas: true,
     },
   ],
+  [
+    'a former master',
+    ['rdb_last_save_time:1700000000', 'cmdstat_set:calls=3,usec=9', 'cmdstat_xgroup|create:calls=1,usec=9'],
+    ['publish', 'exec', 'get', 'client|kill'].map((name) => `cmdstat_${name}:calls=50,usec=9`),
+    { snapshot: '1700000000', writeCalls: 4, wantsReplicas: false },
+  ],
   ['a server with no known fields', ['# Replication'], ['role:master'], { wantsReplicas: false }],
 ])('INFO replication of %s', (_, some, more, expected) => {
   expect(parseReplication([...some, ...more, ''].join('\r\n'))).toEqual(expected);

@@ -1,6 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import type { Restriction } from '../auth/permissions.ts';
 import type { SentinelViews, SentinelView } from './consensus.ts';
+import type { LastWrite } from './last-write.ts';
 import type { Loss, Offsets, Replication } from './replication.ts';
 import type { HoldReason, MoveReason, ReleaseReason } from './follower.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
@@ -84,6 +85,8 @@ export interface Move {
   readonly phases: FailoverPhases;
   /** See `replicatedThrough()`. */
   readonly replicatedThrough?: number | undefined;
+  /** See `hasAllWritesOfDemotedMaster()`. */
+  readonly hasAllWrites?: boolean;
   /** The start of the hold that the move ends, if any. */
   readonly heldSince?: number | undefined;
 }
@@ -182,8 +185,8 @@ export type RoleReport = (NodeRole | Unreachable) & {
   readonly roundTripMs?: number | undefined;
   readonly at: number;
   readonly since: number;
-  /** The master has had no writes after this offset. */
-  readonly lastWriteOffset?: number | undefined;
+  /** `undefined` until `INFO` has shown the node as a master. */
+  readonly lastWrite?: LastWrite | undefined;
 };
 
 /** The most recent change of master. */

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { addressKey, type NodeAddress } from '../../src/address.ts';
 import type { SentinelView } from '../../src/topology/consensus.ts';
 import { nextDeadline, step } from '../../src/topology/decisions.ts';
+import type { WriteCounters } from '../../src/topology/replication.ts';
 import type {
   FailoverStage,
   Notice,
@@ -132,19 +133,27 @@ export const hasReplicas =
     ...{ type: 'role', address },
     role: { kind: 'master', offset: 0, replicas, ...(wantsReplicas !== undefined && { wantsReplicas }) },
   });
-/** A master that reports its replication ID and offset, and those that it had when it was promoted. */
+interface HistoryFields extends WriteCounters {
+  readonly before?: readonly [id: string, offset: number];
+  readonly runId?: string;
+  /** The node is a replica of this master. */
+  readonly of?: NodeAddress;
+}
+/** A node that reports its replication ID and offset, and those that it had before. */
 export const reportsHistory =
   (
     address: NodeAddress,
     id: string,
     offset: number,
-    { changes = offset, before }: { changes?: number; before?: readonly [id: string, offset: number] } = {},
+    { before, runId, of, ...counters }: HistoryFields = {},
   ): ObservationAt =>
   (askedAt) => ({
     ...{ type: 'role', address, askedAt },
     role: {
-      ...{ kind: 'master', offset, history: { id, offset }, changes },
+      ...(of ? { kind: 'replica', of, linkUp: true } : { kind: 'master' }),
+      ...{ offset, history: { id, offset }, changes: offset, ...counters },
       ...(before && { before: { id: before[0], offset: before[1] } }),
+      ...(runId && { instance: { runId, peer: undefined, startedBy: 0 } }),
     },
   });
 export const refuses =

@@ -8,11 +8,22 @@ import {
   promoted,
   reportsHistory,
   type History,
+  type ObservationAt,
 } from './history.ts';
 
 /** B is promoted with 500 bytes of A's writes. */
 const taken: History = [...promoted.slice(0, -1), [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })]];
 const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
+
+const running = { runId: 'first' };
+/** A hands over to B, and is a replica before the move. */
+const handedOver = (demoted: ObservationAt): History => [
+  ...promoted.slice(0, -1),
+  [165, reportsHistory(A, 'a', 480, running)],
+  [169, demoted],
+  [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })],
+  [175, demoted],
+];
 
 cases('the loss of a failover', [
   {
@@ -46,6 +57,50 @@ cases('the loss of a failover', [
     ],
     actions: [...actions, '200 loss A 0', '10000 loss A 0, final'],
   },
+  {
+    title: 'excludes the hello messages between two writes',
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 540, { changes: 7 })],
+      [1200, reportsHistory(A, 'a', 900, { changes: 7 })],
+      [2200, reportsHistory(A, 'a', 930, { changes: 8 })],
+    ],
+    actions: [...actions, '200 loss A 40', '2200 loss A 70'],
+  },
+  {
+    title: 'excludes the hello messages around a snapshot, or a failed poll',
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 500, { changes: 7, snapshot: '1', writeCalls: 9 })],
+      [1200, reportsHistory(A, 'a', 900, { changes: 0, snapshot: '2', writeCalls: 9 })],
+      [2200, isDown(A)],
+      [3200, reportsHistory(A, 'a', 1300, { changes: 0, snapshot: '2', writeCalls: 9 })],
+    ],
+    actions: [...actions, '200 loss A 0'],
+  },
+  {
+    title: 'includes a write that a snapshot has followed, but no command that changed nothing',
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 500, { changes: 0, snapshot: '1', writeCalls: 9 })],
+      [1200, reportsHistory(A, 'a', 900, { changes: 0, snapshot: '1', writeCalls: 10 })],
+      [2200, reportsHistory(A, 'a', 930, { changes: 0, snapshot: '2', writeCalls: 11 })],
+    ],
+    actions: [...actions, '200 loss A 0', '2200 loss A 30'],
+  },
+  ...(
+    [
+      ['has not connected yet', 'a', 500, running, '0'],
+      ['had further writes', 'a', 520, running, '20'],
+      ['has continued with the new history', 'b', 700, { ...running, before: ['a', 500] }, '0'],
+      ['has replaced its data', 'b', 700, running, 'unknown'],
+      ['was restarted from a snapshot', 'b', 700, { runId: 'second', before: ['a', 300] }, 'unknown'],
+    ] as const
+  ).map(([what, id, offset, fields, bytes]) => ({
+    title: `is ${bytes} if a demoted master ${what}`,
+    history: handedOver(reportsHistory(A, id, offset, { ...fields, of: B })),
+    actions: [...actions, `175 loss A ${bytes}, final`],
+  })),
   {
     title: 'is unknown while the old master is down',
     history: [...taken, [200, isDown(A)], [30_000, isDown(A)], [60_171, isDown(A)]],

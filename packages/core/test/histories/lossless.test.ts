@@ -31,6 +31,13 @@ const heldWithoutInfo: History = [...selected, [101, isMaster(A, 500)], [159, is
 const promotion = (...roles: ObservationAt[]): History => [[160, stage('s1', 'waiting', B), ...roles]];
 const promotedAt = (offset: number, id = 'a'): History =>
   promotion(reportsHistory(B, 'b', 2000, { before: [id, offset] }));
+/** No failover is seen, as with the `FAILOVER` command. B is promoted at the offset 600. */
+const handedOver = (offset: number): History => [
+  ...settled,
+  [50, reportsHistory(A, 'a', 400, { runId: 'a' })],
+  [150, reportsHistory(A, 'a', offset, { runId: 'a', of: B })],
+  [160, reportsHistory(B, 'b', 2000, { before: ['a', 600] })],
+];
 const withoutOffset: ObservationAt = () => ({
   type: 'role',
   address: B,
@@ -87,6 +94,8 @@ test.each<
     false,
     false,
   ],
+  ['the master has handed over all of its writes', handedOver(600), 159, true, true],
+  ['it was demoted with one more byte', handedOver(601), 159, false, false],
   ['the user may not read offsets', [...selected, ...promotion(withoutOffset)], 99, true, true],
 ])('%s', (_, history, acknowledgedThrough, lossless, checked) => {
   const { lastMove } = runHistory(history);

@@ -3,7 +3,7 @@ import type { Reply } from './reply.ts';
 
 /** Parses the `field:value` lines of `INFO`. */
 export function parseInfo(info: string): Map<string, string> {
-  const fields = info.matchAll(/^(\w+):(.+?)\r?$/gm);
+  const fields = info.matchAll(/^([\w|.-]+):(.+?)\r?$/gm);
   return new Map([...fields].map(([, field = '', value = '']) => [field, value]));
 }
 
