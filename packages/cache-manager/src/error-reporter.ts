@@ -45,6 +45,14 @@ export class ErrorReporter {
     this.#warn(noConnection, error.message);
   }
 
+  /** Reports that the store has closed although its journal is not empty. */
+  reportAbandonedDeletes(): void {
+    const message =
+      'The cache was disconnected before Redis accepted all invalidations. Other processes can read the old values until their TTL ends.';
+    this.#options.emit(new SwitchmasterError('CLOSED', message));
+    if (this.#options.hasConnected()) this.#warn('abandoned', message);
+  }
+
   /** Call this before the resolver is closed, while it still knows why there is no master. */
   close(): void {
     if (!this.#connectTimer) return;

@@ -53,6 +53,12 @@ export class Memory {
     this.#entries.set(key, { value, at: now });
   }
 
+  /** Drops the key unless it has this value, and ignores the reads of it that are in flight. */
+  keepOnly(key: string, value: string): void {
+    this.#pendingReads.delete(key);
+    if (this.#entries.peek(key)?.value !== value) this.#entries.delete(key);
+  }
+
   deleted(key: string): void {
     this.#pendingReads.delete(key);
     this.#entries.delete(key);

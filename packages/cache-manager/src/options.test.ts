@@ -60,3 +60,9 @@ describe('parseStoreOptions()', () => {
     expect(create).not.toThrow(/s3cret/);
   });
 });
+
+it('names the option for a URL, without showing the URL', () => {
+  expect(() => parseStoreOptions('redis://:secret@localhost' as never)).toThrow(
+    /^`options`: expected an object, got a string. To connect to a URL, write `createStore\({ resolver: url }\)`$/,
+  );
+});

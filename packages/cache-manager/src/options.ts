@@ -28,8 +28,8 @@ export interface JournalOptions {
    */
   readonly maxKeys?: number | undefined;
   /**
-   * Deletes that succeeded within this many milliseconds before a failover are repeated on the new master, which may
-   * have missed them. Default: 10000.
+   * Deletes that succeeded within this many milliseconds before a failover are repeated, unless the new master provably
+   * has them. Default: 10000.
    */
   readonly windowMs?: number | undefined;
 }
@@ -125,6 +125,10 @@ const optionNames = [
 
 /** Validates all options and fills in the defaults. */
 export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
+  if (typeof options === 'string') {
+    const fix = 'a string. To connect to a URL, write `createStore({ resolver: url })`';
+    throw validate.invalid('options', 'an object', fix);
+  }
   validate.knownKeys(options, 'createStore()', optionNames);
   const { resolver, client } = options;
   if (!isSet(resolver) && !isSet(client)) {

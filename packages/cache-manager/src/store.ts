@@ -1,18 +1,14 @@
-import { createResolver, isResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
+import type { SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
+import { Backend } from './backend.ts';
 import type { Breaker } from './breaker/breaker.ts';
-import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
-import { ErrorReporter } from './error-reporter.ts';
-import { EntryReader } from './entries/reader.ts';
-import { EntryWriter, type Write } from './entries/writer.ts';
-import { ProtectedConnection } from './breaker/protected-connection.ts';
-import { Journal } from './journal/journal.ts';
+import type { CacheClient } from './redis/client.ts';
+import type { EntryReader } from './entries/reader.ts';
+import type { EntryWriter, Write } from './entries/writer.ts';
 import { parseNamespace } from './layout/keys.ts';
 import { layouts, type Layout } from './layout/layout.ts';
 import { assertNotWrappedByNest } from './keyv-version.ts';
-import { Memory } from './memory.ts';
-import { parseStoreOptions, type StoreOptions } from './options.ts';
-import { createDefaultClient } from './redis/default-client.ts';
+import { parseStoreOptions, type ParsedStoreOptions, type StoreOptions } from './options.ts';
 import { StoreEmitter, type StoreEvents } from './store-events.ts';
 import { untilAborted } from './until-aborted.ts';
 
@@ -50,61 +46,28 @@ export class SwitchmasterStore {
   /** Keyv 5 enables its iterator only for known dialects. */
   readonly opts: { dialect: string; [name: string]: unknown } = { dialect: 'redis' };
 
-  readonly #defaultNamespace: string;
-  readonly #resolver: Resolver | undefined;
-  readonly #ownsResolver: boolean;
-  readonly #ownsClient: boolean;
-  readonly #journal: Journal;
+  readonly #options: ParsedStoreOptions;
   readonly #layout: Layout;
-  readonly #connection: ProtectedConnection;
+  readonly #backend: Backend;
   readonly #reader: EntryReader;
-  readonly #writer: EntryWriter;
   readonly #emitter = new StoreEmitter();
-  readonly #errors: ErrorReporter;
+  /** Replaced if a write arrives after it has closed. */
+  #backendForWrites: Backend;
   #namespace: string;
-  #client: CacheClient | undefined;
   #isUsedByKeyv6 = false;
   #hasReportedTtl = false;
   #disconnected: Promise<void> | undefined;
 
   constructor(options: StoreOptions) {
-    const { resolver, client, layout: layoutName, ...settings } = parseStoreOptions(options);
-    const layout = layouts[layoutName];
-    const userConnection = client && connectionOf(client);
-    this.#client = client;
-    this.#defaultNamespace = settings.namespace;
-    this.#namespace = settings.namespace;
-    this.#ownsResolver = resolver !== undefined && !isResolver(resolver);
-    this.#resolver = resolver === undefined || isResolver(resolver) ? resolver : createResolver(resolver);
-    this.#errors = new ErrorReporter({
-      resolver: this.#resolver,
-      hasConnected: () => this.#connection.queue.hasConnected,
-      emit: (error) => this.#emitter.emit('error', error),
+    this.#options = parseStoreOptions(options);
+    this.#namespace = this.#options.namespace;
+    this.#layout = layouts[this.#options.layout];
+    this.#backend = new Backend(this.#options, {
+      state: (state) => this.#emitter.emit('state', state),
+      error: (error) => this.#emitter.emit('error', error),
     });
-    this.#ownsClient = userConnection === undefined;
-    this.#journal = new Journal(settings.journal);
-    this.#layout = layout;
-    const memory = settings.memory && new Memory(settings.memory);
-    this.#connection = new ProtectedConnection(
-      {
-        ...settings,
-        source: userConnection ?? this.#createClient(),
-        resolver: this.#resolver,
-        journal: this.#journal,
-        layout,
-      },
-      {
-        state: (state) => {
-          // Other processes may have deleted entries during the outage.
-          if (state === 'closed') memory?.clear();
-          this.#emitter.emit('state', state);
-        },
-        error: (error) => this.#errors.report(error),
-      },
-    );
-    const entries = { ...settings, connection: this.#connection, journal: this.#journal, layout, memory };
-    this.#reader = new EntryReader(entries);
-    this.#writer = new EntryWriter(entries);
+    this.#backendForWrites = this.#backend;
+    this.#reader = this.#backend.reader;
   }
 
   /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
@@ -113,7 +76,7 @@ export class SwitchmasterStore {
   }
 
   set namespace(namespace: string | undefined) {
-    this.#namespace = namespace === undefined ? this.#defaultNamespace : parseNamespace(namespace);
+    this.#namespace = namespace === undefined ? this.#options.namespace : parseNamespace(namespace);
   }
 
   /**
@@ -128,7 +91,7 @@ export class SwitchmasterStore {
 
   /** The Redis client. If the store creates its own, this is `undefined` until the client library has loaded. */
   get client(): CacheClient | undefined {
-    return this.#client;
+    return this.#backend.client;
   }
 
   /**
@@ -137,13 +100,13 @@ export class SwitchmasterStore {
    * immediately.
    */
   get state(): Breaker['state'] {
-    return this.#connection.state;
+    return this.#backend.connection.state;
   }
 
   /** A snapshot of the store's counters. */
   get stats(): StoreStats {
-    const { state, counts, replayed } = this.#connection;
-    return { state, ...this.#reader.counts, ...counts, journal: this.#journal.size, replayed };
+    const { state, counts, replayed } = this.#backend.connection;
+    return { state, ...this.#reader.counts, ...counts, journal: this.#backend.journal.size, replayed };
   }
 
   /**
@@ -155,9 +118,9 @@ export class SwitchmasterStore {
    * await store.ready({ signal: AbortSignal.timeout(5000) });
    */
   async ready({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    await this.#resolver?.master({ signal });
+    await this.#backend.resolver?.master({ signal });
     await untilAborted(
-      this.#connection.queue.ready(),
+      this.#backend.connection.queue.ready(),
       signal,
       "The cache's Redis client did not connect in time.",
     );
@@ -247,11 +210,11 @@ export class SwitchmasterStore {
   }
 
   /**
-   * Closes the client and the resolver if the store created them. Afterwards, reads are misses. Safe to call
-   * repeatedly.
+   * Finishes pending writes, and closes the client and the resolver if the store created them. Afterwards, reads are misses.
+   * Writes and deletes are still applied, on a connection that closes after them. Safe to call repeatedly.
    */
   async disconnect(): Promise<void> {
-    this.#disconnected ??= this.#disconnect();
+    this.#disconnected ??= this.#backend.connection.close();
     await this.#disconnected;
   }
 
@@ -265,6 +228,20 @@ export class SwitchmasterStore {
   off<Name extends keyof StoreEvents>(name: Name, listener: (event: StoreEvents[Name]) => void): this {
     this.#emitter.off(name, listener);
     return this;
+  }
+
+  /** Nest disconnects its stores before the last requests have finished, and their invalidations must not be lost. */
+  get #writer(): EntryWriter {
+    if (this.#backendForWrites.connection.isClosed) {
+      const listener = {
+        state() {},
+        error: (error: SwitchmasterError) => this.#emitter.emit('error', error),
+      };
+      const backend = new Backend(this.#options, listener, 'late-writes');
+      setImmediate(() => void backend.connection.close());
+      this.#backendForWrites = backend;
+    }
+    return this.#backendForWrites.writer;
   }
 
   get #prefix(): string {
@@ -299,23 +276,5 @@ export class SwitchmasterStore {
 
   #redisKey(key: string): string {
     return this.#prefix + key;
-  }
-
-  async #createClient(): Promise<Connection> {
-    try {
-      const connection = await createDefaultClient(this.#resolver as Resolver);
-      this.#client = connection.client;
-      return connection;
-    } catch (error) {
-      this.#errors.reportNoClient(error as SwitchmasterError);
-      throw error;
-    }
-  }
-
-  async #disconnect(): Promise<void> {
-    await this.#connection.close();
-    this.#errors.close();
-    if (this.#ownsClient) this.#connection.queue.destroy();
-    if (this.#ownsResolver) await this.#resolver?.close();
   }
 }

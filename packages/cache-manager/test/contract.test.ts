@@ -161,21 +161,22 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect(errors[0]).toMatch(/^GET failed: WRONGTYPE/);
   });
 
-  it('after disconnect(), reads miss and the client stays connected', async () => {
+  it('after disconnect(), reads miss, writes are applied and the client stays connected', async () => {
     const client = await connect();
     const keyv = createStore({ client, ...longTimeouts });
     await (keyv.store as SwitchmasterStore).ready({ signal: AbortSignal.timeout(20_000) });
     await keyv.set('a', 1);
     await Promise.all([keyv.disconnect(), keyv.disconnect()]);
     await keyv.disconnect();
-    expect([await keyv.get('a'), await keyv.set('a', 2), await keyv.delete('a')]).toEqual([
+    expect([await keyv.get('a'), await keyv.set('b', 2), await keyv.delete('a')]).toEqual([
       undefined,
-      false,
-      false,
+      true,
+      true,
     ]);
+    expect(await redis.mget(`${prefix}cache::a`, `${prefix}cache::b`)).toEqual([null, '{"value":2}']);
     await keyv.clear();
+    expect(await redis.dbsize()).toBe(0);
     expect('status' in client ? client.status : client.isReady).toBe('status' in client ? 'ready' : true);
-    expect(await redis.get(`${prefix}cache::a`)).toBe('{"value":1}');
   });
 });
 

@@ -8,6 +8,7 @@ import {
   until,
   retryOnStall,
   type Cluster,
+  type ClusterOptions,
 } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -50,8 +51,8 @@ function storeOf(keyv: Keyv): SwitchmasterStore {
   return keyv.store as SwitchmasterStore;
 }
 
-async function clusterAndResolver(): Promise<[Cluster, Resolver]> {
-  const cluster = await startCluster({ replicas: 2, sentinels: 3 });
+async function clusterAndResolver(options?: ClusterOptions): Promise<[Cluster, Resolver]> {
+  const cluster = await startCluster({ replicas: 2, sentinels: 3, ...options });
   const resolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
   onTestFinished(async () => {
     await resolver.close();
@@ -115,6 +116,29 @@ it.each(faults)('under load, nothing hangs, rejects or serves a deleted value du
     Object.fromEntries(caches.map(([name]) => [name, noViolations])),
   );
 });
+
+it('a planned failover with `min-replicas-to-write` causes no misses', () =>
+  retryOnStall(async () => {
+    const nodeConfig = { 'min-replicas-to-write': '1' };
+    const [cluster, resolver] = await clusterAndResolver({ nodeConfig, downAfterMs: 5000 });
+    const old = await cluster.settled();
+    const loads: Load[] = [];
+    for (const [number, [, open]] of selectedSetups.entries()) {
+      const keyv = await open(resolver, { namespace: `cache${number}` });
+      loads.push(new Load(keyv, 300));
+      onTestFinished(async () => void (await loads[number]?.stop()));
+    }
+    await until(() => loads.every((load) => load.isWarm));
+    const warmAt = performance.now();
+    await cluster.failover();
+    const master = await cluster.masterAfter(old);
+    await eventually(() => master.command('SET', 'writable', '1'), { timeoutMs: 30_000 });
+    await resolver.master();
+    for (const { misses, ...report } of await Promise.all(loads.map((load) => load.stop()))) {
+      expect(misses.filter((at) => at > warmAt)).toEqual([]);
+      expect(report).toMatchObject(noViolations);
+    }
+  }));
 
 describe.each(selectedSetups)('with %s', (_, open) => {
   it('fails fast while Redis is down, and recovers when it restarts', async () => {

@@ -54,6 +54,12 @@ export class Load {
     this.#running = this.#run(perSecond);
   }
 
+  /** Whether every hot key is cached: each has been read again since the last miss. */
+  get isWarm(): boolean {
+    const lastMissAt = this.#misses.at(-1) ?? Infinity;
+    return this.#hits.filter((at) => at > lastMissAt).length >= hotKeys;
+  }
+
   async stop(): Promise<LoadReport> {
     this.#stopped = true;
     await this.#running;

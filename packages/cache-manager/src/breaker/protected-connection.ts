@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Follower, Resolver, SwitchmasterError } from '@switchmaster/core';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
@@ -6,7 +5,13 @@ import type { Journal } from '../journal/journal.ts';
 import type { Layout } from '../layout/layout.ts';
 import { RequestQueue } from '../redis/request-queue.ts';
 import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
-import { Replayer } from '../journal/replayer.ts';
+import { Replayer, type ReplayResult } from '../journal/replayer.ts';
+import { LossDetector } from '../journal/loss-detector.ts';
+import { isWrite, NotSentError } from '../redis/request.ts';
+import { PendingOperations } from './pending-operations.ts';
+
+/** How long operations wait for a planned failover before their timeouts apply: the longest pause of a switchover. */
+const maxFailoverWaitMs = 5000;
 
 /** Returned instead of a reply when the command was skipped, was rejected or timed out. */
 const failed: unique symbol = Symbol('failed');
@@ -30,6 +35,8 @@ export interface ProtectedConnectionListener {
   state(state: Breaker['state']): void;
   /** Called for each failure while the breaker is closed. */
   error(error: SwitchmasterError): void;
+  /** The last command has ended, so the client is no longer needed. */
+  closed(): Promise<void>;
 }
 
 /**
@@ -44,19 +51,15 @@ export class ProtectedConnection {
   readonly #options: ProtectedConnectionOptions;
   readonly #listener: ProtectedConnectionListener;
   readonly #replayer: Replayer;
+  readonly #lossDetector: LossDetector;
   readonly #unfollow: readonly (() => void)[];
   #breaker: Breaker = closed;
   #attempt = 0;
-  #inFlight = 0;
-  #onIdle: (() => void) | undefined;
-  #lastReplyAt = 0;
-  /** Whether the connection was lost or the master changed since the breaker last closed. */
-  #mayHaveNewMaster = false;
-  /** Whether all failovers since the breaker last closed were lossless. `undefined` if there was none. */
-  #wasLossless: boolean | undefined;
+  #recovery: Promise<void> | undefined;
+  #pending = new PendingOperations();
   #isFlushing = false;
   #timer: NodeJS.Timeout | undefined;
-  #isDisconnected = false;
+  #phase: 'running' | 'closing' | 'closed' = 'running';
 
   constructor(options: ProtectedConnectionOptions, listener: ProtectedConnectionListener) {
     this.#options = options;
@@ -73,6 +76,12 @@ export class ProtectedConnection {
       timeoutMs: writeTimeoutMs,
       onRejected: (error) => this.#listener.error(error),
     });
+    this.#lossDetector = new LossDetector({
+      queue: this.queue,
+      journal: options.journal,
+      timeoutMs: writeTimeoutMs,
+      isWritable: () => this.#isWritable,
+    });
     this.#unfollow = resolver ? this.#follow(resolver) : [];
   }
 
@@ -86,11 +95,17 @@ export class ProtectedConnection {
 
   /** Whether commands are being sent to Redis. */
   get isAvailable(): boolean {
-    return this.#breaker.state === 'closed' && !this.#isDisconnected;
+    return this.#breaker.state === 'closed' && !this.isClosed;
   }
 
+  /** Whether {@link close} was called. Reads are then skipped. */
   get isDisconnected(): boolean {
-    return this.#isDisconnected;
+    return this.#phase !== 'running';
+  }
+
+  /** Whether closing has finished. Until then, writes are accepted. */
+  get isClosed(): boolean {
+    return this.#phase === 'closed';
   }
 
   /** Resolves with the reply or {@link failed}. Never rejects. */
@@ -100,28 +115,32 @@ export class ProtectedConnection {
 
   /** Like `request().then(use)`, but allocates one promise fewer. */
   requestFor<T>(command: readonly string[], timeoutMs: number, use: (reply: unknown) => T): Promise<T> {
-    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass()).then(use);
-    this.#inFlight++;
+    if (this.isDisconnected && !isWrite(command)) return Promise.resolve(this.#bypass()).then(use);
+    const pending = this.#pending.begin();
+    const finish = (reply: unknown): T => {
+      pending.end();
+      return use(reply);
+    };
+    if (this.#isBypassed(timeoutMs)) return Promise.resolve(this.#bypass()).then(finish);
     // Not `async`: a suspended function uses more memory, and 100,000 requests can be pending at once.
     return this.queue.request(command, timeoutMs).then(
       (reply) => {
         this.#succeeded();
-        this.#settled();
-        return use(reply);
+        return finish(reply);
       },
       (error: unknown) => {
         const reply = this.#failed(error, command);
-        this.#settled();
         // Defer `use` until the breaker has seen all the failures of this event-loop iteration.
-        return Promise.resolve(reply).then(use);
+        return Promise.resolve(reply).then(finish);
       },
     );
   }
 
   /** Pipelines the commands and returns one result for each, as {@link request} does. */
   async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
-    if (this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
-    this.#inFlight++;
+    const isSkipped = this.isDisconnected && !commands.some(isWrite);
+    if (isSkipped || this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
+    const pending = this.#pending.begin();
     try {
       const replies = await this.queue.requestAll(commands, timeoutMs);
       this.#succeeded();
@@ -131,7 +150,17 @@ export class ProtectedConnection {
     } catch (error) {
       return commands.map((command) => this.#failed(error, command));
     } finally {
-      this.#settled();
+      pending.end();
+    }
+  }
+
+  /** Runs an operation of several steps, for which {@link close} waits. */
+  async track<T>(operation: () => Promise<T>): Promise<T> {
+    const pending = this.#pending.begin();
+    try {
+      return await operation();
+    } finally {
+      pending.end();
     }
   }
 
@@ -141,12 +170,13 @@ export class ProtectedConnection {
    * Redis stores late.
    */
   async flush(): Promise<void> {
-    if (this.#isFlushing || !this.isAvailable) return;
+    if (this.#isFlushing || !this.#isWritable) return;
     this.#isFlushing = true;
     await new Promise((resolve) => setImmediate(resolve));
-    const result = this.isAvailable ? await this.#replayer.replay() : undefined;
+    const result = this.#isWritable ? await this.#replayer.replay() : undefined;
     // Do not repeat refused deletes for each further write that is refused.
-    if (result === 'refused') await sleep(this.#options.breaker.retryMs, undefined, { ref: false });
+    if (result === 'refused')
+      await new Promise((resolve) => setTimeout(resolve, this.#options.breaker.retryMs).unref());
     this.#isFlushing = false;
     if (result === 'failed') this.#dispatch('failure');
     this.#schedule();
@@ -157,38 +187,75 @@ export class ProtectedConnection {
     if (this.isAvailable) this.#listener.error(asStoreError(error, operation));
   }
 
-  /** Stops accepting commands, and waits until those in flight get a reply or time out. */
+  /**
+   * Waits for the operations that have started, and replays the journal a last time. If further writes arrive meanwhile,
+   * the connection closes after them, in the background.
+   */
   async close(): Promise<void> {
-    this.#isDisconnected = true;
+    this.#phase = 'closing';
+    const started = this.#pending;
+    const later = (this.#pending = new PendingOperations());
+    await started.untilIdle();
+    if (this.#options.journal.size > 0 || this.#lossDetector.hasUncheckedDeletes) await this.#replayNow();
+    if (later.wasUsed) return void setImmediate(() => void this.close());
+    this.#phase = 'closed';
     this.#attempt++;
     clearTimeout(this.#timer);
     for (const unfollow of this.#unfollow) unfollow();
+    this.#lossDetector.close();
     this.queue.close();
-    if (this.#inFlight === 0) return;
-    await new Promise<void>((resolve) => {
-      this.#onIdle = resolve;
-    });
+    await this.#listener.closed();
+  }
+
+  get #isWritable(): boolean {
+    return this.isAvailable && !this.queue.areWritesHeld;
+  }
+
+  /** Makes one attempt, without the breaker's retry delay. */
+  async #replayNow(): Promise<void> {
+    this.#dispatch('late');
+    await this.#recovery;
+    // The reply follows a hold, and any replay that is in flight.
+    await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
+    if (this.#isWritable && (await this.#replayer.replay()) === 'done') await this.#replayer.clearRanges();
   }
 
   #follow(resolver: Resolver): readonly (() => void)[] {
     const follower: Follower = {
-      hold: () => this.#dispatch('hold'),
+      prepare: () => this.#waitForFailover(),
+      hold: (reason) => {
+        if (reason !== 'minority') this.#waitForFailover();
+        const servesReads = reason === 'few-replicas';
+        this.#dispatch(servesReads ? 'release' : 'hold');
+        this.queue.holdWrites(servesReads);
+      },
       move: () => {
         this.queue.masterChanged();
         this.#dispatch('move');
+        this.queue.holdWrites(false);
       },
-      release: () => this.#dispatch('release'),
+      release: () => {
+        this.#dispatch('release');
+        this.queue.holdWrites(false);
+        if (this.isAvailable) this.queue.resumeTimeouts();
+        void this.flush();
+      },
     };
     return [
       resolver.follow(follower),
-      resolver.on('switch', ({ from, lossless = false }) => {
-        if (from) this.#wasLossless = lossless && this.#wasLossless !== false;
+      resolver.on('switch', ({ from, lossless }) => {
+        if (from && lossless === true) this.#lossDetector.moveWasLossless();
       }),
     ];
   }
 
+  /** After a crash or hang the breaker is already open, and operations keep failing fast. */
+  #waitForFailover(): void {
+    if (this.isAvailable) this.queue.suspendTimeouts(maxFailoverWaitMs);
+  }
+
   #isBypassed(timeoutMs: number): boolean {
-    return this.#isDisconnected || (!this.isAvailable && this.queue.hasNoReplyFor(timeoutMs));
+    return !this.isAvailable && this.queue.hasNoReplyFor(timeoutMs);
   }
 
   #bypass(): typeof failed {
@@ -197,8 +264,9 @@ export class ProtectedConnection {
   }
 
   #succeeded(): void {
-    this.#lastReplyAt = performance.now();
-    this.#dispatch('success', this.#lastReplyAt);
+    const now = performance.now();
+    this.#lossDetector.replied(now);
+    this.#dispatch('success', now);
   }
 
   #failed(error: unknown, command: readonly string[]): typeof failed {
@@ -207,13 +275,9 @@ export class ProtectedConnection {
     return failed;
   }
 
-  #settled(): void {
-    if (--this.#inFlight === 0) this.#onIdle?.();
-  }
-
   #recordFailure(error: unknown, [command = '']: readonly string[]): void {
     this.report(error, command);
-    if (isPermanentServerError(error)) return;
+    if (isPermanentServerError(error) || (error instanceof NotSentError && this.queue.areWritesHeld)) return;
     const { resolver } = this.#options;
     const master = resolver?.topology.master;
     if (this.isAvailable && master) resolver.suspect(master, error);
@@ -221,18 +285,15 @@ export class ProtectedConnection {
   }
 
   #dispatch(input: BreakerInput, now: number = performance.now()): void {
-    if (this.#isDisconnected) return;
-    if (input === 'lost' || input === 'move') this.#mayHaveNewMaster = true;
+    if (this.isClosed) return;
+    if (input === 'lost' || input === 'move') this.#lossDetector.masterMayHaveChanged();
     const before = this.#breaker;
     this.#breaker = step(before, input, now, this.#options.breaker);
     if (this.#breaker === before) return;
     this.#schedule();
     if (this.#breaker.state !== before.state) this.#listener.state(this.#breaker.state);
-    if (this.#breaker.state === 'recovering') void this.#recover();
-    if (this.isAvailable) {
-      this.#mayHaveNewMaster = false;
-      this.#wasLossless = undefined;
-    }
+    if (this.#breaker.state === 'recovering') this.#recovery = this.#recover();
+    if (input === 'recovered' && !this.queue.areWritesHeld) this.queue.resumeTimeouts();
     this.queue.hold(!this.isAvailable);
   }
 
@@ -241,17 +302,16 @@ export class ProtectedConnection {
     // The resolver notifies its followers one by one, so the client may not have left the old master yet.
     await new Promise((resolve) => setImmediate(resolve));
     if (attempt !== this.#attempt) return;
-    const { journal } = this.#options;
-    if (this.#mayHaveNewMaster)
-      journal.requeueRecentDeletes(
-        this.#lastReplyAt,
-        this.#wasLossless === true ? 'lossless' : 'maybe-lossy',
-      );
-    const result = await this.#replayer.replay({ probe: true });
+    const result = (await this.#lossDetector.requeueLostDeletes()) ? await this.#replayOrDefer() : 'failed';
     // A newer attempt may have closed the breaker. If this older attempt failed, its keys are back in the
     // journal, so schedule a flush.
     if (attempt !== this.#attempt) return this.#schedule();
     this.#dispatch(result === 'failed' ? 'unrecovered' : 'recovered');
+  }
+
+  /** While writes are held, the resolver has verified the master, and the journal's keys stay misses. */
+  async #replayOrDefer(): Promise<ReplayResult> {
+    return this.queue.areWritesHeld ? 'refused' : await this.#replayer.replay({ probe: true });
   }
 
   /** Handles the retry timer. It sets the timer again, because a timer can fire slightly before `retryAt`. */
@@ -264,7 +324,7 @@ export class ProtectedConnection {
   #schedule(): void {
     clearTimeout(this.#timer);
     const breaker = this.#breaker;
-    if (this.#isDisconnected) return;
+    if (this.isClosed) return;
     if (breaker.state === 'open' && breaker.retryAt < Infinity) {
       const delayMs = Math.max(1, Math.ceil(breaker.retryAt - performance.now()));
       this.#timer = setTimeout(() => this.#tick(), delayMs).unref();

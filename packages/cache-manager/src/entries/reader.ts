@@ -1,5 +1,5 @@
 import { isReply } from '../breaker/protected-connection.ts';
-import type { PendingRead } from '../memory.ts';
+import type { Memory, PendingRead } from '../memory.ts';
 import { lengthOf } from '../redis/request.ts';
 import { maxKeysPerCommand, scan } from '../redis/scan.ts';
 import { inBatches, type EntriesOptions } from './common.ts';
@@ -54,7 +54,9 @@ export class EntryReader {
     if (journal.isInvalid(name)) return false;
     if (!connection.isAvailable && this.#isInMemory(name)) return true;
     const reply = await connection.request(['EXISTS', name], readTimeoutMs);
-    return isReply(reply) ? Number(reply) > 0 : !connection.isAvailable && this.#isInMemory(name);
+    return isReply(reply)
+      ? Number(reply) > 0 && !journal.isInvalid(name)
+      : !connection.isAvailable && this.#isInMemory(name);
   }
 
   async *list(prefix: string): AsyncGenerator<[string, string], void> {
@@ -138,10 +140,11 @@ export class EntryReader {
   #acceptReply(name: string, reply: unknown, pendingRead: PendingRead | undefined): string | undefined {
     const { journal, memory } = this.#options;
     const value = asString(reply);
-    if (pendingRead && !isReply(reply)) memory?.cancelRead(pendingRead);
-    else if (pendingRead) memory?.completeRead(pendingRead, value, performance.now());
     // A delete of this key may have failed while the read was in flight.
-    return journal.isInvalid(name) ? undefined : value;
+    const isValid = isReply(reply) && !journal.isInvalid(name);
+    if (pendingRead && isValid) memory?.completeRead(pendingRead, value, performance.now());
+    else if (pendingRead) memory?.cancelRead(pendingRead);
+    return isValid ? value : undefined;
   }
 
   #serve(name: string, value: string | undefined): string | undefined {
@@ -150,19 +153,22 @@ export class EntryReader {
     return served;
   }
 
+  get #memory(): Memory | undefined {
+    return this.#options.connection.isDisconnected ? undefined : this.#options.memory;
+  }
+
   #fromMemory(name: string): string | undefined {
-    return this.#options.memory?.fresh(name, performance.now()) ?? this.#stale(name);
+    return this.#memory?.fresh(name, performance.now()) ?? this.#stale(name);
   }
 
   #isInMemory(name: string): boolean {
-    const value = this.#options.memory?.stale(name, performance.now());
+    const value = this.#memory?.stale(name, performance.now());
     return value !== undefined && !hasExpired(value);
   }
 
   #stale(name: string): string | undefined {
-    const { connection, memory } = this.#options;
-    if (connection.isAvailable) return undefined;
-    const value = memory?.stale(name, performance.now());
+    if (this.#options.connection.isAvailable) return undefined;
+    const value = this.#memory?.stale(name, performance.now());
     if (value !== undefined) this.counts.stale++;
     return value;
   }

@@ -1,4 +1,5 @@
 import { isReply } from '../breaker/protected-connection.ts';
+import { isTagState } from '../layout/cacheable-tags.ts';
 import { clear, maxKeysPerCommand } from '../redis/scan.ts';
 import { inBatches, type EntriesOptions } from './common.ts';
 
@@ -37,14 +38,14 @@ export class EntryWriter {
     const now = performance.now();
     for (const { name, value } of writes) memory?.written(name, value, now);
     const { mark } = journal;
-    return await inBatches(writes, maxKeysPerCommand, (batch) =>
-      connection
-        .requestAll(
-          batch.map((write) => this.#toSet(write)),
-          writeTimeoutMs,
-        )
-        .then((results) => batch.map((write, at) => this.#recordWrite(write, mark, results[at]))),
-    );
+    const writeBatch = async (batch: readonly Write[]): Promise<boolean[]> => {
+      const replies = await connection.requestAll(
+        batch.map((write) => this.#toSet(write)),
+        writeTimeoutMs,
+      );
+      return batch.map((write, at) => this.#recordWrite(write, mark, replies[at]));
+    };
+    return await connection.track(() => inBatches(writes, maxKeysPerCommand, writeBatch));
   }
 
   /** Resolves with `true` if the key existed. */
@@ -69,8 +70,15 @@ export class EntryWriter {
   }
 
   async clear(prefix: string): Promise<void> {
-    const { journal, memory, connection, clearTimeoutMs } = this.#options;
+    const { memory, connection } = this.#options;
     memory?.clear();
+    await connection.track(() => this.#clear(prefix));
+    // A read during the scan can return a value that the scan deletes later.
+    memory?.clear();
+  }
+
+  async #clear(prefix: string): Promise<void> {
+    const { journal, connection, clearTimeoutMs } = this.#options;
     if (!connection.isAvailable) return journal.clearFailed(prefix);
     const { mark } = journal;
     try {
@@ -92,31 +100,38 @@ export class EntryWriter {
    * Records the result of a write, and returns whether the value was stored. `mark` is `journal.mark` at the
    * write's start.
    */
-  #recordWrite({ name, prefix }: Write, mark: number, reply: unknown): boolean {
+  #recordWrite({ name, prefix, value }: Write, mark: number, reply: unknown): boolean {
     const { journal, connection, memory } = this.#options;
     if (isReply(reply)) {
       journal.written(name, mark);
       return true;
     }
-    journal.invalidate(name, prefix);
+    if (!isTagState(name)) journal.invalidate(name, prefix);
     void connection.flush();
     // Memory serves a value that Redis lacks only during an outage.
     if (connection.isAvailable) memory?.deleted(name);
+    else memory?.keepOnly(name, value);
     return false;
   }
 
   async #unlink(names: readonly string[], prefix: string): Promise<number> {
     const { connection, writeTimeoutMs } = this.#options;
-    return this.#recordUnlink(names, prefix, await connection.request(['UNLINK', ...names], writeTimeoutMs));
+    return await connection.requestFor(['UNLINK', ...names], writeTimeoutMs, (reply) =>
+      this.#recordUnlink(names, prefix, reply),
+    );
   }
 
   #recordUnlink(names: readonly string[], prefix: string, reply: unknown): number {
-    const { journal, connection } = this.#options;
+    const { journal, connection, memory } = this.#options;
     if (isReply(reply)) {
       journal.deleted(names, performance.now());
       return Number(reply);
     }
-    for (const name of names) journal.invalidate(name, prefix);
+    for (const name of names) {
+      journal.invalidate(name, prefix);
+      // A read may have returned the value while the delete was pending.
+      memory?.deleted(name);
+    }
     void connection.flush();
     return 0;
   }

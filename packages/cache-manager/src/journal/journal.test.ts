@@ -57,32 +57,31 @@ describe('Journal', () => {
     expect([journal.isInvalid('n::a'), journal.isInvalid('m::a')]).toEqual([true, true]);
   });
 
-  it('repeats recent deletes after a lossy failover, including rewritten keys', () => {
+  it('repeats the recent deletes that are not proven, including rewritten keys', () => {
     const journal = new Journal(settings);
-    journal.deleted(['n::old'], 0);
-    journal.deleted(['n::a'], 1500);
-    journal.written('n::a', journal.mark);
-    journal.requeueRecentDeletes(1500, 'maybe-lossy');
-    expect(replay(journal)).toEqual(['n::a']);
-  });
-
-  it('skips rewritten keys after a lossless failover', () => {
-    const journal = new Journal(settings);
-    journal.deleted(['n::a', 'n::b'], 0);
+    journal.deleted(['n::proven'], 0);
     journal.cleared({ prefix: 'm::' }, 0, 0);
+    const proven = journal.lastDelete.number;
+    journal.deleted(['n::a'], 0);
     journal.cleared({ prefix: 'o::' }, 0, 0);
-    for (const key of ['n::a', 'm::x']) journal.written(key, journal.mark);
-    journal.requeueRecentDeletes(0, 'lossless');
-    expect([prefixes(journal), replay(journal)]).toEqual([['o::'], ['n::b']]);
+    journal.written('n::a', journal.mark);
+    journal.requeueRecentDeletes(0, proven);
+    expect([prefixes(journal), replay(journal)]).toEqual([['o::'], ['n::a']]);
   });
 
-  it('repeats the delete of a key that was rewritten and deleted again', () => {
+  it('repeats a pending delete that a write has replaced', () => {
     const journal = new Journal(settings);
-    journal.deleted(['n::a'], 0);
+    journal.invalidate('n::a', 'n::');
     journal.written('n::a', journal.mark);
-    journal.deleted(['n::a'], 1);
-    journal.requeueRecentDeletes(1, 'lossless');
+    journal.requeueRecentDeletes(0, 0);
     expect(replay(journal)).toEqual(['n::a']);
+  });
+
+  it('never matches the state of a tag with its filter', () => {
+    const journal = new Journal(settings);
+    const counter = 'n::--cacheable--tags--:default:tag:a';
+    for (const key of [counter, 'n::a', 'n::b', 'n::c']) journal.invalidate(key, 'n::');
+    expect([journal.isInvalid(counter), journal.isInvalid('n::a')]).toEqual([false, true]);
   });
 
   it.each([
@@ -92,7 +91,7 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a'], 0);
     journal.cleared({ prefix: 'm::' }, 0, 0);
-    journal.requeueRecentDeletes(lastAnswerAt, 'maybe-lossy');
+    journal.requeueRecentDeletes(lastAnswerAt, 0);
     expect(prefixes(journal).length).toBe(expected.length);
     expect(replay(journal)).toEqual(expected);
   });
@@ -101,14 +100,14 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     journal.invalidate('n::a', 'n::');
     replay(journal, 10);
-    journal.requeueRecentDeletes(10, 'maybe-lossy');
+    journal.requeueRecentDeletes(10, 0);
     expect(replay(journal)).toEqual(['n::a']);
   });
 
   it('repeats a clear, and invalidates its namespace until then', () => {
     const journal = new Journal(settings);
     journal.cleared({ prefix: 'n::' }, 0, 0);
-    journal.requeueRecentDeletes(0, 'maybe-lossy');
+    journal.requeueRecentDeletes(0, 0);
     expect([prefixes(journal), journal.isInvalid('n::a'), journal.isInvalid('nn::a')]).toEqual([
       ['n::'],
       true,
@@ -133,7 +132,7 @@ describe('Journal', () => {
     for (const range of journal.ranges()) journal.cleared(range, 0, journal.mark);
     expect(journal.size).toBe(0);
     for (const key of 'efgh') journal.invalidate(`n::${key}`, 'n::');
-    journal.requeueRecentDeletes(0, 'maybe-lossy');
+    journal.requeueRecentDeletes(0, 0);
     expect(['n::a', 'n::e', 'n::z'].map((key) => journal.isInvalid(key))).toEqual([true, true, false]);
   });
 
@@ -149,16 +148,16 @@ describe('Journal', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a'], 0);
     journal.written('n::a', journal.mark);
-    journal.requeueRecentDeletes(0, 'lossless');
+    journal.requeueRecentDeletes(0, Infinity);
     expect(replay(journal)).toEqual([]);
-    journal.requeueRecentDeletes(10, 'maybe-lossy');
+    journal.requeueRecentDeletes(10, 0);
     expect(replay(journal)).toEqual(['n::a']);
   });
 
   it('remembers at most maxKeys successful deletes', () => {
     const journal = new Journal(settings);
     journal.deleted(['n::a', 'n::b', 'n::c', 'n::d', 'n::e'], 0);
-    journal.requeueRecentDeletes(0, 'maybe-lossy');
+    journal.requeueRecentDeletes(0, 0);
     expect(replay(journal)).toEqual(['n::c', 'n::d', 'n::e']);
   });
 

@@ -1,5 +1,6 @@
+import { isTagState } from '../layout/cacheable-tags.ts';
 import { KeyFilter } from './key-filter.ts';
-import { RecentDeletes } from './recent-deletes.ts';
+import { RecentDeletes, type Delete } from './recent-deletes.ts';
 
 export interface JournalSettings {
   /** The maximum number of stale keys, and of recent deletes, to remember by name. */
@@ -26,7 +27,9 @@ export class Journal {
   readonly #replaying = new Set<string>();
   readonly #recentDeletes: RecentDeletes;
   readonly #recentClears: RecentDeletes;
-  readonly #recentFilters = new Map<string, { readonly filter: KeyFilter; readonly at: number }>();
+  #recentFilters: (StaleRange & Delete)[] = [];
+  #lastDelete: Delete = { at: -Infinity, number: 0 };
+  #onDelete: () => void = () => {};
   #failures = 0;
 
   constructor(settings: JournalSettings) {
@@ -50,6 +53,25 @@ export class Journal {
 
   get hasKeys(): boolean {
     return this.#keys.size > 0;
+  }
+
+  get windowMs(): number {
+    return this.#settings.windowMs;
+  }
+
+  /** The latest successful delete. */
+  get lastDelete(): Delete {
+    return this.#lastDelete;
+  }
+
+  /** Sets the function that is called after each successful delete. */
+  onDelete(listener: () => void): void {
+    this.#onDelete = listener;
+  }
+
+  /** Whether something happened at most `windowMs` before the master's last reply. */
+  isRecent({ at }: { readonly at: number }, lastReplyAt: number): boolean {
+    return at >= lastReplyAt - this.#settings.windowMs;
   }
 
   /** Whether the value of `key` in Redis may be stale. */
@@ -76,40 +98,38 @@ export class Journal {
 
   /** Records the success of a write that started at `mark`. */
   written(key: string, mark: number): void {
-    if (this.hasKeys && (this.#keys.get(key) ?? 0) <= mark) this.#keys.delete(key);
-    this.#recentDeletes.written(key);
-    this.#recentClears.writtenWithin(key);
+    if (!this.hasKeys || (this.#keys.get(key) ?? Infinity) > mark) return;
+    // The write has replaced a pending delete. If a failover loses the write, the delete is needed again.
+    this.deleted([key], performance.now());
   }
 
   deleted(keys: readonly string[], now: number): void {
+    const entry = this.#nextDelete(now);
     for (const key of keys) {
       this.#keys.delete(key);
-      this.#recentDeletes.add(key, now);
+      this.#recentDeletes.add(key, entry);
     }
   }
 
   /** Records that a range was deleted by a scan that started at `mark`. */
   cleared({ prefix, filter }: StaleRange, now: number, mark: number): void {
     if ((this.#ranges.get(prefix)?.failure ?? 0) <= mark) this.#ranges.delete(prefix);
-    if (filter) this.#recentFilters.set(prefix, { filter, at: now });
-    else this.#recentClears.add(prefix, now);
+    const entry = this.#nextDelete(now);
+    if (!filter) return this.#recentClears.add(prefix, entry);
+    this.#recentFilters = this.#recentFilters.filter((scan) => this.isRecent(scan, now));
+    this.#recentFilters.push({ prefix, filter, ...entry });
   }
 
   /**
-   * After a failover, queues recent deletes again, because the new master may have missed them. A delete is
-   * recent if it succeeded at most `windowMs` before `lastReplyAt`. After a `'lossless'` failover the new
-   * master has all acknowledged writes, so keys that were written again after their deletion are skipped. They stay
-   * recorded, because the next failover may promote a replica that has neither change.
+   * Queues the recent deletes again that a new master may lack: those after the number `proven`. The others stay
+   * recorded, because the next failover may promote a replica that does not have them.
    */
-  requeueRecentDeletes(lastReplyAt: number, failover: 'lossless' | 'maybe-lossy'): void {
-    const from = lastReplyAt - this.#settings.windowMs;
-    const which = failover === 'lossless' ? 'not-rewritten' : 'all';
-    for (const key of this.#recentDeletes.takeSince(from, which)) this.#keys.set(key, ++this.#failures);
-    for (const prefix of this.#recentClears.takeSince(from, which)) this.#addRange({ prefix });
-    if (failover === 'lossless') return;
-    for (const [prefix, { filter, at }] of this.#recentFilters)
-      if (at >= from) this.#addRange({ prefix, filter });
-    this.#recentFilters.clear();
+  requeueRecentDeletes(lastReplyAt: number, proven: number): void {
+    const mayBeLost = (entry: Delete): boolean => entry.number > proven && this.isRecent(entry, lastReplyAt);
+    for (const key of this.#recentDeletes.take(mayBeLost)) this.#keys.set(key, ++this.#failures);
+    for (const prefix of this.#recentClears.take(mayBeLost)) this.#addRange({ prefix });
+    for (const range of this.#recentFilters.filter(mayBeLost)) this.#addRange(range);
+    this.#recentFilters = this.#recentFilters.filter((scan) => !mayBeLost(scan));
   }
 
   /** Takes up to `count` keys to delete. They stay invalid until {@link settle} is called. */
@@ -126,9 +146,10 @@ export class Journal {
 
   /** Records whether keys from {@link take} were deleted. */
   settle(keys: readonly string[], outcome: 'done' | 'failed', now: number): void {
+    const entry = outcome === 'done' && keys.length > 0 && this.#nextDelete(now);
     for (const key of keys) {
       this.#replaying.delete(key);
-      if (outcome === 'done') this.#recentDeletes.add(key, now);
+      if (entry) this.#recentDeletes.add(key, entry);
       else this.#keys.set(key, ++this.#failures);
     }
   }
@@ -145,6 +166,12 @@ export class Journal {
     return [...this.#ranges.values()];
   }
 
+  #nextDelete(at: number): Delete {
+    this.#lastDelete = { at, number: this.#lastDelete.number + 1 };
+    this.#onDelete();
+    return this.#lastDelete;
+  }
+
   #takeWithin(prefix: string): string[] {
     const keys = [...this.#keys.keys()].filter((key) => key.startsWith(prefix));
     for (const key of keys) this.#keys.delete(key);
@@ -159,6 +186,7 @@ export class Journal {
   }
 }
 
-function isInRange(key: string, { prefix, filter }: StaleRange): boolean {
-  return key.startsWith(prefix) && (filter?.matches(key) ?? true);
+/** A filter also matches a few keys that were never added. That must not cost the state of a tag. */
+export function isInRange(key: string, { prefix, filter }: StaleRange): boolean {
+  return key.startsWith(prefix) && (!filter || (filter.matches(key) && !isTagState(key)));
 }

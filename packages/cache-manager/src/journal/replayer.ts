@@ -1,7 +1,7 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import type { Journal } from './journal.ts';
 import type { RequestQueue } from '../redis/request-queue.ts';
-import { isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
+import { isForbidden, isFromWorkingMaster } from '../redis/server-errors.ts';
 import { clear, maxKeysPerCommand, type ScanOptions } from '../redis/scan.ts';
 
 /**
@@ -22,7 +22,7 @@ export type ReplayResult = 'done' | 'refused' | 'failed';
 /** Deletes the journal's keys from Redis. */
 export class Replayer {
   readonly #options: ReplayerOptions;
-  #clearing = false;
+  #clearing: Promise<void> | undefined;
   #count = 0;
 
   constructor(options: ReplayerOptions) {
@@ -44,10 +44,15 @@ export class Replayer {
     const batches: string[][] = options.probe === true && !journal.hasKeys ? [[]] : [];
     while (journal.hasKeys) batches.push(journal.take(maxKeysPerCommand));
     const results = await Promise.all(batches.map((keys) => this.#unlink(keys)));
-    if (results.includes('failed')) return 'failed';
-    if (results.includes('refused')) return 'refused';
-    void this.#clearAll();
-    return 'done';
+    const result = worstOf(results);
+    if (result === 'done') void this.clearRanges();
+    return result;
+  }
+
+  /** Deletes the journal's ranges, or waits for the scan that is already running. */
+  clearRanges(): Promise<void> {
+    this.#clearing ??= this.#clearAll().finally(() => (this.#clearing = undefined));
+    return this.#clearing;
   }
 
   async #unlink(keys: readonly string[]): Promise<ReplayResult> {
@@ -58,7 +63,10 @@ export class Replayer {
       this.#count += keys.length;
       return 'done';
     } catch (error) {
-      if (isPermanentServerError(error)) {
+      if (isForbidden(error)) {
+        // One forbidden key fails the whole command.
+        if (keys.length > 1 && /^NOPERM .*\bkeys?\b/.test(error.message))
+          return worstOf(await Promise.all(keys.map((key) => this.#unlink([key]))));
         this.#discard(keys, error);
         return 'done';
       }
@@ -76,8 +84,6 @@ export class Replayer {
   }
 
   async #clearAll(): Promise<void> {
-    if (this.#clearing) return;
-    this.#clearing = true;
     const { journal } = this.#options;
     try {
       const { mark } = journal;
@@ -88,8 +94,10 @@ export class Replayer {
       }
     } catch {
       // The range stays in the journal, so the next replay retries it.
-    } finally {
-      this.#clearing = false;
     }
   }
+}
+
+function worstOf(results: readonly ReplayResult[]): ReplayResult {
+  return results.includes('failed') ? 'failed' : results.includes('refused') ? 'refused' : 'done';
 }

@@ -170,6 +170,27 @@ describe('RequestQueue', () => {
     expect([urgent.value, long.value, client.sent]).toEqual([1, 'OK', ['UNLINK b', 'SET a']]);
   });
 
+  it('lets reads of other keys pass the writes that are held', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    queue.holdWrites(true);
+    const commands = ['SET a b', 'GET a', 'GET b', 'UNLINK c d', 'MGET b d', 'SCAN 0', 'EXISTS e'];
+    for (const command of commands) outcomeOf(queue.request(command.split(' '), 500));
+    expect(client.sent.splice(0)).toEqual(['GET b', 'EXISTS e']);
+    queue.holdWrites(false);
+    expect(client.sent).toEqual(['SET a b', 'GET a', 'UNLINK c d', 'MGET b d', 'SCAN 0']);
+  });
+
+  it('never sends a held write that has timed out', async () => {
+    const client = new Client();
+    const { queue } = queueFor(client);
+    queue.holdWrites(true);
+    const write = outcomeOf(queue.request(['SET', 'a'], 500));
+    await advance(525);
+    queue.holdWrites(false);
+    expect([write.value, client.sent]).toEqual(['not sent', []]);
+  });
+
   it('resends in-flight commands in order after a reconnect', async () => {
     const client = new Client();
     const { queue, events } = queueFor(client);

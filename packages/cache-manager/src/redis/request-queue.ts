@@ -1,5 +1,6 @@
 import { isSwitchmasterError } from '@switchmaster/core';
 import type { Connection } from './client.ts';
+import { HeldWrites } from './held-writes.ts';
 import {
   isSingle,
   isWrite,
@@ -39,6 +40,7 @@ export class RequestQueue {
   readonly #inFlight = new SwapRemoveSet<Request>();
   #urgent: Request[] = [];
   #waiting: Request[] = [];
+  #heldWrites: HeldWrites | undefined;
   #burst: Burst = { startedAt: 0, since: 0 };
   #lastReplyAt = 0;
   #load: ConnectionLoad = { inFlight: 0 };
@@ -72,6 +74,10 @@ export class RequestQueue {
     return this.#hasConnected;
   }
 
+  get areWritesHeld(): boolean {
+    return this.#heldWrites !== undefined;
+  }
+
   /** An opaque token that is replaced whenever the master may have changed. Compare it by identity. */
   get generation(): object {
     return this.#load;
@@ -103,7 +109,27 @@ export class RequestQueue {
     if (!isHeld) this.#drain();
   }
 
-  /** Marks the writes in flight as unconfirmed: their replies may come from the old master, so they are sent again. */
+  /** Pauses or resumes writes, and lets reads of other keys pass. */
+  holdWrites(areHeld: boolean): void {
+    if (areHeld === this.areWritesHeld) return;
+    for (const request of this.#heldWrites?.requests ?? []) this.#enqueue(request);
+    this.#heldWrites = areHeld ? new HeldWrites() : undefined;
+    this.#drain();
+  }
+
+  /** Lets no request time out until {@link resumeTimeouts}, but for at most `maxMs`. */
+  suspendTimeouts(maxMs: number): void {
+    this.#clock.pause(maxMs);
+  }
+
+  resumeTimeouts(): void {
+    this.#clock.resume();
+  }
+
+  /**
+   * The commands in flight are sent again. A write may have run on the old master, and a read on a new master that lacks a
+   * delete.
+   */
   masterChanged(): void {
     this.#load = { inFlight: 0 };
   }
@@ -117,6 +143,7 @@ export class RequestQueue {
   /** Unsubscribes from the client. Commands in flight still get their replies. */
   close(): void {
     this.#closed = true;
+    this.#clock.resume();
     this.#unlisten();
   }
 
@@ -146,7 +173,7 @@ export class RequestQueue {
       };
       if (!isUrgent && !this.#canSend() && this.hasNoReplyFor(timeoutMs))
         return reject(timeoutError(request));
-      (isUrgent ? this.#urgent : this.#waiting).push(request);
+      this.#enqueue(request);
       this.#drain();
     });
   }
@@ -157,7 +184,8 @@ export class RequestQueue {
       if (this.#urgent.length > 0) this.#sendQueued(connection, this.#urgent);
       if (this.#waiting.length > 0 && this.#canSend()) this.#sendQueued(connection, this.#waiting);
     } else if (connection) this.#lost();
-    this.#clock.setWaiting(this.#inFlight.items.length + this.#urgent.length + this.#waiting.length > 0);
+    const queued = this.#urgent.length + this.#waiting.length + (this.#heldWrites?.requests.length ?? 0);
+    this.#clock.setWaiting(this.#inFlight.items.length + queued > 0);
   }
 
   /** If replies are overdue, a command sent now might get stuck in the client's write buffer. */
@@ -170,7 +198,8 @@ export class RequestQueue {
   #sendQueued(connection: Connection, queue: Request[]): void {
     // Requests that are resent were appended after newer ones.
     if (queue.length > 1) queue.sort((one, other) => one.id - other.id);
-    for (const request of queue.splice(0)) this.#send(connection, request);
+    for (const request of queue.splice(0))
+      if (!this.#heldWrites?.add(request)) this.#send(connection, request);
   }
 
   #send(connection: Connection, request: Request): void {
@@ -207,8 +236,8 @@ export class RequestQueue {
     load.inFlight--;
     if (isSingle(request.command)) this.#recordReply(request.burst, request.command, reply);
     if (request.isSettled) this.#listener.late();
-    else if (load !== this.#load && isWrite(request) && !this.#closed) {
-      request.firstReply ??= reply;
+    else if (load !== this.#load && !this.#closed) {
+      if (isSingle(request.command) && isWrite(request.command)) request.firstReply ??= reply;
       this.#requeue(request);
     } else this.#finish(request).resolve(isSingle(request.command) ? (request.firstReply ?? reply) : reply);
     this.#drain();
@@ -232,6 +261,10 @@ export class RequestQueue {
 
   #requeue(request: Request): void {
     this.#inFlight.delete(request);
+    this.#enqueue(request);
+  }
+
+  #enqueue(request: Request): void {
     (request.isUrgent ? this.#urgent : this.#waiting).push(request);
   }
 
@@ -244,12 +277,14 @@ export class RequestQueue {
   /** Rejects the requests that have timed out. */
   #expire(): void {
     const isDue = ({ burst, timeoutMs }: Request): boolean => this.#clock.ms - burst.since >= timeoutMs;
-    const due = [this.#inFlight.items, this.#urgent, this.#waiting].flatMap((requests) =>
-      requests.filter(isDue),
+    const held = this.#heldWrites;
+    const due = [this.#inFlight.items, this.#urgent, this.#waiting, held?.requests ?? []].flatMap(
+      (requests) => requests.filter(isDue),
     );
     if (due.length === 0) return;
     this.#urgent = this.#urgent.filter((request) => !isDue(request));
     this.#waiting = this.#waiting.filter((request) => !isDue(request));
+    if (held) held.requests = held.requests.filter((request) => !isDue(request));
     for (const request of due) this.#finish(request).reject(timeoutError(request));
     this.#drain();
   }

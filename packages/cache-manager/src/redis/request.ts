@@ -56,19 +56,18 @@ export function isSingle(command: Request['command']): command is Command {
   return typeof command[0] === 'string';
 }
 
-export function isWrite(request: Request): boolean {
-  const name = nameOf(request);
+export function commandsOf({ command }: Request): readonly Command[] {
+  return isSingle(command) ? [command] : command;
+}
+
+export function isWrite([name]: Command): boolean {
   return name === 'SET' || name === 'UNLINK';
 }
 
 export function timeoutError(request: Request): SwitchmasterError {
   const { timeoutMs, wasSent } = request;
-  const name = nameOf(request);
+  const name = commandsOf(request)[0]?.[0];
   return wasSent
     ? new SwitchmasterError('TIMED_OUT', `Redis did not reply to ${name} within ${timeoutMs} ms`)
     : new NotSentError('TIMED_OUT', `${name} could not be sent within ${timeoutMs} ms`);
-}
-
-function nameOf({ command }: Request): string | undefined {
-  return (isSingle(command) ? command : command[0])?.[0];
 }

@@ -1,4 +1,4 @@
-import type { StaleRange } from '../journal/journal.ts';
+import { isInRange, type StaleRange } from '../journal/journal.ts';
 import { patternOf } from '../layout/keys.ts';
 import type { Layout } from '../layout/layout.ts';
 import type { RequestQueue } from './request-queue.ts';
@@ -32,13 +32,13 @@ export async function* scan(
 }
 
 /** Deletes the cache's keys in a range, in batches. Starts over if the master changed in the meantime. */
-export async function clear({ prefix, filter }: StaleRange, options: ScanOptions): Promise<void> {
+export async function clear(range: StaleRange, options: ScanOptions): Promise<void> {
   const { queue, timeoutMs } = options;
   let generation: object;
   do {
     ({ generation } = queue);
-    for await (const page of scan(prefix, options)) {
-      const keys = filter ? page.filter((key) => filter.matches(key)) : page;
+    for await (const page of scan(range.prefix, options)) {
+      const keys = page.filter((key) => isInRange(key, range));
       if (keys.length > 0) await queue.request(['UNLINK', ...keys], timeoutMs);
     }
   } while (generation !== queue.generation);

@@ -1,6 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { expect, it } from 'vitest';
-import { asStoreError, isPermanentServerError } from './server-errors.ts';
+import { asStoreError, isForbidden, isPermanentServerError } from './server-errors.ts';
 
 it.each([
   ['WRONGTYPE Operation against a key holding the wrong kind of value', true],
@@ -9,12 +9,23 @@ it.each([
   ['ERR value is not an integer or out of range', true],
   ["READONLY You can't write against a read only replica.", false],
   ['LOADING Redis is loading the dataset in memory', false],
+  ['BUSY Redis is busy running a script', false],
   ['MISCONF Redis is configured to save RDB snapshots', false],
   ['Connection is closed.', false],
   ['connect ECONNREFUSED 127.0.0.1:6379', false],
   ['Socket closed unexpectedly', false],
 ])('%s: permanent is %s', (message, expected) => {
   expect(isPermanentServerError(new Error(message))).toBe(expected);
+});
+
+it.each([
+  ['NOPERM this user has no permissions', true],
+  ["ERR unknown command 'UNLINK'", true],
+  ['NOAUTH Authentication required.', false],
+  ['OOM command not allowed', false],
+  ['ERR max number of clients reached', false],
+])('%s: forbidden is %s', (message, expected) => {
+  expect(isForbidden(new Error(message))).toBe(expected);
 });
 
 it('does not mistake other errors for error replies', () => {

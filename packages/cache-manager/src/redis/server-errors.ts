@@ -3,7 +3,7 @@ import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 /** A Redis error reply starts with an uppercase code. */
 const serverError = /^[A-Z]{2,} /;
 /** Error replies of a server that is temporarily unavailable. They count as failures for the circuit breaker. */
-const unavailable = /^(?:READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED) /;
+const unavailable = /^(?:READONLY|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|UNBLOCKED) /;
 /** Error replies of a master that serves reads, but for now refuses all writes, including deletes. */
 const writesRefused = /^(?:NOREPLICAS|MISCONF) /;
 
@@ -20,6 +20,11 @@ export function isFromWorkingMaster(error: unknown): error is Error {
 /** Whether a healthy server rejected the command, so that retrying or failing over would not help. */
 export function isPermanentServerError(error: unknown): boolean {
   return isFromWorkingMaster(error) && !writesRefused.test(error.message);
+}
+
+/** Whether the user may not run the command, or the server does not have it. Any other error can pass. */
+export function isForbidden(error: unknown): error is Error {
+  return isServerError(error) && /^(?:NOPERM |ERR unknown command)/.test(error.message);
 }
 
 /** The code of an error reply that needs an operator's attention, such as `OOM` or `MISCONF`. */

@@ -34,6 +34,16 @@ describe('WaitClock', () => {
     expect(timer.ms).toBe(25);
   });
 
+  it('stops during a pause, which a second call does not extend', async () => {
+    const timer = new WaitClock(250, () => {});
+    timer.setWaiting(true);
+    timer.pause(1010);
+    await vi.advanceTimersByTimeAsync(500);
+    timer.pause(1010);
+    await vi.advanceTimersByTimeAsync(600);
+    expect(timer.ms).toBe(100);
+  });
+
   it('leaves no timer behind', async () => {
     const timer = new WaitClock(250, () => {});
     timer.setWaiting(true);

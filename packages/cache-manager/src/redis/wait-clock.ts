@@ -9,6 +9,7 @@ export class WaitClock {
   readonly #onTick: () => void;
   #timer: NodeJS.Timeout | undefined;
   #isWaiting = false;
+  #pause: NodeJS.Timeout | undefined;
   #ms = 0;
 
   /** `onTick` is called on every tick while a request is waiting. */
@@ -30,12 +31,23 @@ export class WaitClock {
     else this.#timer = setInterval(() => this.#tick(), this.#tickMs);
   }
 
+  /** Stops the clock until {@link resume}, but for at most `maxMs`. A second call does not extend the pause. */
+  pause(maxMs: number): void {
+    this.#pause ??= setTimeout(() => this.resume(), maxMs).unref();
+  }
+
+  resume(): void {
+    clearTimeout(this.#pause);
+    this.#pause = undefined;
+  }
+
   #tick(): void {
     if (!this.#isWaiting) {
       clearInterval(this.#timer);
       this.#timer = undefined;
       return;
     }
+    if (this.#pause) return;
     this.#ms += this.#tickMs;
     // Node.js runs timers before it polls sockets, so let it read pending replies first.
     setImmediate(this.#onTick);
