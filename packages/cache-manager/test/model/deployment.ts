@@ -1,0 +1,165 @@
+import type { Follower, HoldReason, Resolver, SwitchEvent } from '@switchmaster/core';
+import type { Random } from '../../../testing/src/random.ts';
+import { Client } from './client.ts';
+import type { Refusal, Server } from './server.ts';
+
+export interface Fault {
+  readonly name: string;
+  readonly isPlanned: boolean;
+  /**
+   * What a store can know about its earlier deletes: that all are safe, that all are safe if it may run `INFO`, or nothing.
+   * With `'offsets'`, those of the last `lostMs` are not safe.
+   */
+  readonly proof: 'resolver' | 'offsets' | 'none';
+  readonly lostMs: number;
+  readonly run: () => Promise<void>;
+}
+
+type SwitchListener = (event: Partial<SwitchEvent>) => void;
+
+export function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/** Injects faults into a server, its clients and their resolver. */
+export class Deployment {
+  readonly resolver: Resolver;
+  readonly #server: Server;
+  readonly #random: Random;
+  readonly #clients: Client[] = [];
+  readonly #followers = new Set<Follower>();
+  readonly #switchListeners = new Set<SwitchListener>();
+  #hold: HoldReason | undefined;
+  #blocked: 'nothing' | 'writes' | 'everything' = 'nothing';
+  #isDown = false;
+
+  constructor(server: Server, random: Random) {
+    this.#server = server;
+    this.#random = random;
+    this.resolver = {
+      [Symbol.for('switchmaster.resolver')]: true,
+      topology: {},
+      diagnose: () => undefined,
+      follow: (follower: Follower) => {
+        this.#followers.add(follower);
+        queueMicrotask(() => this.#hold && follower.hold(this.#hold));
+        return () => this.#followers.delete(follower);
+      },
+      on: (_: 'switch', listener: SwitchListener) => {
+        this.#switchListeners.add(listener);
+        return () => this.#switchListeners.delete(listener);
+      },
+    } as unknown as Resolver;
+  }
+
+  connect(process: number): Client {
+    const blocks = ([name]: readonly string[]): boolean =>
+      this.#blocked === 'everything' || (this.#blocked === 'writes' && (name === 'SET' || name === 'UNLINK'));
+    const client = new Client({ blocks, run: (args) => this.#server.run(args, process) }, this.#random);
+    client.isReady = !this.#isDown;
+    this.#clients.push(client);
+    return client;
+  }
+
+  randomFault(): Fault {
+    const { pick, below } = this.#random;
+    const lostMs = pick([0, below(30), below(400)]);
+    const ms = pick([below(100), below(1000), below(4000)]);
+    const refusal = pick<Refusal>(['BUSY', 'LOADING', 'OOM', 'NOREPLICAS']);
+    const planned = { isPlanned: true, lostMs: 0 };
+    const unplanned = { isPlanned: false, lostMs, proof: 'offsets' } as const;
+    return pick<Fault>([
+      { ...planned, name: 'failover', proof: 'resolver', run: () => this.#failOver(true) },
+      { ...planned, name: 'switchover', proof: 'offsets', run: () => this.#failOver(false) },
+      { ...unplanned, name: 'crash', run: () => this.#crash(ms, lostMs) },
+      { ...unplanned, name: 'hang', run: () => this.#hang(ms, lostMs) },
+      { ...unplanned, name: 'restart', proof: 'none', run: () => this.#restart(ms, lostMs) },
+      { ...unplanned, name: 'reconnect', lostMs: 0, run: () => this.#whileDown(() => sleep(ms)) },
+      { ...unplanned, name: refusal, lostMs: 0, proof: 'resolver', run: () => this.#refuse(refusal, ms) },
+      { ...unplanned, name: 'stall', lostMs: 0, proof: 'resolver', run: () => this.#stall(ms) },
+    ]);
+  }
+
+  /** A switchover pauses writes first, and the resolver has no proof that it is lossless. */
+  async #failOver(isProven: boolean): Promise<void> {
+    const { below, pick } = this.#random;
+    if (!isProven) this.#block('writes');
+    for (const follower of this.#followers) follower.prepare?.(100);
+    await sleep(100 + below(300));
+    this.#holdFor('failover', 'everything');
+    await sleep(pick([50, below(1500)]));
+    this.#server.replace(Infinity);
+    this.#move(isProven);
+    if (below(2) === 0) return;
+    this.#holdFor('few-replicas', 'writes');
+    await sleep(below(1500));
+    this.#hold = undefined;
+    this.#block('nothing');
+    for (const follower of this.#followers) follower.release('confirmed');
+  }
+
+  async #crash(ms: number, lostMs: number): Promise<void> {
+    const replicatedUntil = performance.now() - lostMs;
+    await this.#whileDown(() => this.#promoteAfter(ms, replicatedUntil));
+  }
+
+  /** The commands in flight are sent again to the new master. */
+  async #hang(ms: number, lostMs: number): Promise<void> {
+    this.#block('everything');
+    await this.#promoteAfter(ms, performance.now() - lostMs);
+  }
+
+  async #restart(ms: number, lostMs: number): Promise<void> {
+    this.#server.replace(performance.now() - lostMs, false);
+    await this.#whileDown(() => sleep(ms));
+  }
+
+  async #refuse(refusal: Refusal, ms: number): Promise<void> {
+    this.#server.refusal = refusal;
+    await sleep(ms);
+    this.#server.refusal = undefined;
+  }
+
+  async #stall(ms: number): Promise<void> {
+    this.#block('everything');
+    await sleep(ms);
+    this.#block('nothing');
+  }
+
+  async #promoteAfter(ms: number, replicatedUntil: number): Promise<void> {
+    await sleep(ms);
+    this.#holdFor('failover', 'everything');
+    await sleep(50);
+    this.#server.replace(replicatedUntil);
+    this.#move(false);
+  }
+
+  async #whileDown(outage: () => Promise<void>): Promise<void> {
+    this.#isDown = true;
+    for (const client of this.#clients) client.drop();
+    await outage();
+    this.#isDown = false;
+    await Promise.all(
+      this.#clients.map((client) => sleep(this.#random.below(200)).then(() => client.reconnect())),
+    );
+  }
+
+  #holdFor(reason: HoldReason, blocked: 'writes' | 'everything'): void {
+    this.#hold = reason;
+    this.#block(blocked);
+    for (const follower of this.#followers) follower.hold(reason);
+  }
+
+  #move(lossless: boolean): void {
+    const address = { host: 'master', port: 6379 };
+    this.#hold = undefined;
+    this.#block('nothing');
+    for (const follower of this.#followers) follower.move(address, 'promotion');
+    for (const listener of this.#switchListeners) listener({ from: address, lossless });
+  }
+
+  #block(blocked: 'nothing' | 'writes' | 'everything'): void {
+    this.#blocked = blocked;
+    for (const client of this.#clients) client.resume();
+  }
+}

@@ -1,0 +1,118 @@
+import { settings, type Outages } from './outages.ts';
+
+export interface Process {
+  readonly id: number;
+  readonly hasMemory: boolean;
+  disconnectedAt?: number;
+}
+
+/** A call of the store. `end` is `Infinity` until it has returned. */
+export interface Call {
+  readonly type: 'get' | 'set' | 'delete' | 'clear';
+  readonly process: Process;
+  readonly key: string | undefined;
+  readonly start: number;
+  end: number;
+  /** The value that was written or read. */
+  value?: string | undefined;
+  hasFailed?: boolean;
+  /** When the server last ran this `set()`. */
+  storedAt?: number;
+  isLost?: boolean;
+}
+
+/** The longest time that a disconnected store takes for its last attempt. */
+const closingMs = 1500;
+
+/** Checks calls against the promises of the README. Each method returns the violation, if there is one. */
+export class Rules {
+  readonly #outages: Outages;
+  readonly #changes: Call[] = [];
+  readonly #writes = new Map<string | undefined, Call>();
+
+  constructor(outages: Outages) {
+    this.#outages = outages;
+  }
+
+  addChange(call: Call): void {
+    this.#changes.push(call);
+    if (call.type === 'set') this.#writes.set(call.value, call);
+  }
+
+  writeOf(value: string | undefined): Call {
+    const write = this.#writes.get(value);
+    if (!write) throw new Error(`Nobody has written ${value}.`);
+    return write;
+  }
+
+  /** After an invalidation has returned, its process never reads the old value. Once Redis is available, no process does. */
+  checkHit(read: Call): string | undefined {
+    const write = this.writeOf(read.value);
+    const invalidation = this.#changesOf(read.key).find(
+      (change) => replaces(change, write) && this.#isVisible(change, read),
+    );
+    return invalidation && `${show(read)} returned an old value after ${show(invalidation)}`;
+  }
+
+  /** An entry is deleted only by an invalidation after its write, or by one that is pending or may have been lost. */
+  checkDelete(key: string, value: string, process: number): string | undefined {
+    const now = performance.now();
+    const [outage] = this.#outages.between(now, now);
+    const from = Math.min(this.writeOf(value).storedAt ?? 0, outage?.repeatsFrom ?? Infinity);
+    if (this.#hasInvalidated(process, key, from)) return undefined;
+    return `process ${process} deleted ${key} = ${value}, which it had not invalidated`;
+  }
+
+  /** A planned failover causes no misses and no failed writes. Call this for a miss of an entry that the server kept. */
+  checkFailure(call: Call): string | undefined {
+    const outages = this.#outages.between(call.start, call.end);
+    if (outages.some(({ isPlanned }) => !isPlanned)) return undefined;
+    const from = Math.min(call.start, ...outages.map(({ repeatsFrom }) => repeatsFrom));
+    const { process, key, type } = call;
+    const mayMiss = process.disconnectedAt !== undefined || this.#hasInvalidated(process.id, key, from);
+    return type === 'get' && mayMiss ? undefined : `${show(call)} failed although Redis was available`;
+  }
+
+  #changesOf(key: string | undefined): Call[] {
+    return this.#changes.filter((change) => change.type === 'clear' || change.key === key);
+  }
+
+  #hasInvalidated(process: number, key: string | undefined, from: number): boolean {
+    return this.#changesOf(key).some(
+      (change) =>
+        change.process.id === process &&
+        change.end >= from &&
+        (change.type !== 'set' || change.hasFailed === true),
+    );
+  }
+
+  #isVisible(change: Call, read: Call): boolean {
+    if (change.process === read.process) return change.end < read.start;
+    const from = read.start - (read.process.hasMemory ? settings.memory.ttlMs + 10 : 0);
+    return (
+      change.end < from && this.#outages.between(from, read.end).length === 0 && !this.#isAbandoned(change)
+    );
+  }
+
+  /** A disconnected store cannot retry until an outage ends. */
+  #isAbandoned({ process: { disconnectedAt }, start, end }: Call): boolean {
+    if (disconnectedAt === undefined) return false;
+    const outages = this.#outages.between(
+      Math.max(disconnectedAt, start),
+      Math.max(disconnectedAt, end) + closingMs,
+    );
+    return outages.some(({ isPlanned }) => !isPlanned);
+  }
+}
+
+/** A successful `set()` is not repeated if it is lost, and the timed-out write of another process can run late. */
+function replaces(change: Call, write: Call): boolean {
+  if (change.isLost === true && change.hasFailed !== true) return false;
+  const writtenAt = change.process === write.process ? write.end : Math.max(write.end, write.storedAt ?? 0);
+  return writtenAt < change.start;
+}
+
+export function show({ process, type, key = '', value, start, end, hasFailed }: Call): string {
+  const result = [value, hasFailed === true && 'failed'].filter(Boolean).join(' ');
+  return `[${start}–${end} ms] process ${process.id}: ${type}(${key}) ${result}`.trim();
+}

@@ -1,0 +1,108 @@
+export type Refusal = 'BUSY' | 'LOADING' | 'OOM' | 'NOREPLICAS';
+
+export interface ServerListener {
+  stored(value: string): void;
+  deleting(key: string, value: string, process: number): void;
+  /** A failover has lost the write of this value. */
+  lost(value: string): void;
+}
+
+interface Change {
+  readonly at: number;
+  readonly key: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+}
+
+const refusedCommands: Readonly<Record<Refusal, RegExp>> = {
+  BUSY: /./,
+  LOADING: /^(?!INFO)/,
+  OOM: /^SET$/,
+  NOREPLICAS: /^(?:SET|UNLINK)$/,
+};
+
+/** The number of keys that one `SCAN` visits. It is small, so that other commands run during a `clear()`. */
+const pageSize = 5;
+
+/** Whichever node is the master. Its replication offset is the number of changes. */
+export class Server {
+  readonly data: Map<string, string> = new Map();
+  refusal: Refusal | undefined;
+  readonly #keys: readonly string[];
+  readonly #allowsInfo: boolean;
+  readonly #listener: ServerListener;
+  readonly #changes: Change[] = [];
+  #id = 1;
+  #previous = { id: 0, offset: -2 };
+
+  constructor(keys: readonly string[], allowsInfo: boolean, listener: ServerListener) {
+    this.#keys = keys;
+    this.#allowsInfo = allowsInfo;
+    this.#listener = listener;
+  }
+
+  /** Replaces the master with a node that lacks the changes after `replicatedUntil`. */
+  replace(replicatedUntil: number, knowsHistory = true): void {
+    while ((this.#changes.at(-1)?.at ?? -Infinity) > replicatedUntil) {
+      const { key, before, after } = this.#changes.pop() as Change;
+      this.#put(key, before);
+      if (after !== undefined) this.#listener.lost(after);
+    }
+    this.#previous = knowsHistory ? { id: this.#id, offset: this.#changes.length } : { id: 0, offset: -2 };
+    this.#id++;
+  }
+
+  run([name = '', ...args]: readonly string[], process: number): unknown {
+    if (name === 'INFO' && !this.#allowsInfo)
+      return new Error("NOPERM no permissions to run the 'info' command");
+    if (this.refusal && refusedCommands[this.refusal].test(name)) return new Error(`${this.refusal} not now`);
+    const [first = '', second = ''] = args;
+    if (name === 'GET') return this.data.get(first) ?? null;
+    if (name === 'SET') return this.#set(first, second);
+    if (name === 'UNLINK') return args.filter((key) => this.#unlink(key, process)).length;
+    if (name === 'SCAN') return this.#scan(Number(first));
+    if (name === 'INFO') return this.#info();
+    if (name === 'PING') return 'PONG';
+    throw new Error(`The model has no command ${name}.`);
+  }
+
+  #set(key: string, value: string): string {
+    this.#change(key, value);
+    this.#listener.stored(value);
+    return 'OK';
+  }
+
+  #unlink(key: string, process: number): boolean {
+    const value = this.data.get(key);
+    if (value === undefined) return false;
+    this.#listener.deleting(key, value, process);
+    this.#change(key, undefined);
+    return true;
+  }
+
+  #scan(cursor: number): [string, string[]] {
+    const next = cursor + pageSize;
+    const found = this.#keys.slice(cursor, next).filter((key) => this.data.has(key));
+    return [String(next < this.#keys.length ? next : 0), found];
+  }
+
+  #info(): string {
+    return [
+      'role:master',
+      `master_replid:${this.#id}`,
+      `master_replid2:${this.#previous.id}`,
+      `master_repl_offset:${this.#changes.length}`,
+      `second_repl_offset:${this.#previous.offset + 1}`,
+    ].join('\r\n');
+  }
+
+  #change(key: string, after: string | undefined): void {
+    this.#changes.push({ at: performance.now(), key, before: this.data.get(key), after });
+    this.#put(key, after);
+  }
+
+  #put(key: string, value: string | undefined): void {
+    if (value === undefined) this.data.delete(key);
+    else this.data.set(key, value);
+  }
+}
