@@ -15,16 +15,21 @@ concurrency:
 jobs:
   # The same checks as before a merge. The other jobs repeat the tests on other versions.
   check:
+    name: check (${{ matrix.group }})
     runs-on: ubuntu-latest
     # `.ci/run` installs servers and a browser from Debian.
     container: { image: 'node:20-bookworm', options: --init }
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [static, tests, faults, packaging]
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.group }}
 
   test:
     name: test (Node ${{ matrix.node }})
