@@ -35,10 +35,11 @@ if (takeFlag('--browser')) {
   });
 } else {
   const isAll = takeFlag('--all');
-  const level = isAll ? { SWITCHMASTER_TESTS: 'all' } : {};
   const isLong = takeFlag('--long');
   const isNamed = args.some((argument) => !argument.startsWith('-'));
-  if (!isAll && !isLong && !isNamed) args.push('--mode=short');
+  const isShort = !isAll && !isLong && !isNamed;
+  if (isShort) args.push('--mode=short');
+  const level = isAll || isShort ? { SWITCHMASTER_TESTS: isAll ? 'all' : 'short' } : {};
   if (!args.some((argument) => argument.startsWith('--reporter'))) args.unshift('--reporter=default');
   await runNode([...vitest, '--reporter=./test/retry-reporter.ts', ...args], { ...local, ...level });
 }

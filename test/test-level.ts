@@ -1,5 +1,8 @@
 const level = process.env['SWITCHMASTER_TESTS'];
 
+/** Whether this is a plain `pnpm test`, which skips the slow files and runs only the brief conformance suites. */
+export const isShortRun: boolean = level === 'short';
+
 /** Whether every outage runs with every client and fault (`SWITCHMASTER_TESTS=outages`). This takes many minutes. */
 export const runsAllOutages: boolean = level === 'outages';
 

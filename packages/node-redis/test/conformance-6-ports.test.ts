@@ -1,4 +1,4 @@
-import { isFullRun } from '@switchmaster/test-support/test-level';
+import { isFullRun, isShortRun } from '@switchmaster/test-support/test-level';
 import { adapterConformance } from '@switchmaster/testing/conformance';
 import * as library from 'redis';
 import { describe, it } from 'vitest';
@@ -9,7 +9,7 @@ adapterConformance(
   { ...harness('node-redis 6, ports', library), rotations: rotations(library) },
   {
     ...options,
-    scenarios: isFullRun ? 'all' : 'client',
+    scenarios: isShortRun ? 'brief' : isFullRun ? 'all' : 'client',
     cluster: { addressing: 'ports' },
   },
 );
