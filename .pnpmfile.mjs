@@ -1,4 +1,4 @@
-// What `pnpm pack` and `pnpm publish` change in the manifest of a package.
+// Adjusts a package's manifest for `pnpm pack` and `pnpm publish`.
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -17,7 +17,7 @@ function beforePacking(manifest, folder) {
 }
 
 /**
- * Our packages need each other in the same version. In the repository the range is open, because Changesets makes a major
+ * Our packages must have matching versions. In the repository the range is open, because Changesets makes a major
  * release whenever a peer leaves its range, which before 1.0 would be every minor release.
  */
 function peersOf({ peerDependencies, version }) {
@@ -26,7 +26,7 @@ function peersOf({ peerDependencies, version }) {
   return { peerDependencies: Object.fromEntries(Object.entries(peerDependencies).map(rangeOf)) };
 }
 
-/** The public address of the project is set once: `repository`, `homepage`, `bugs` and `author` of the root. */
+/** Copies `repository`, `homepage`, `bugs` and `author` from the root package.json. */
 function addressOf(folder) {
   const { author, homepage, bugs, repository } = root;
   if (!repository) return {};
@@ -38,7 +38,7 @@ function addressOf(folder) {
   };
 }
 
-/** Packages read each other's sources inside this repository only. */
+/** The source condition works only inside this repository. */
 function withoutSources(exports) {
   return JSON.parse(
     JSON.stringify(exports, (key, value) => (key === '@switchmaster/source' ? undefined : value)),

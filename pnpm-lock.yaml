@@ -44,7 +44,7 @@ overrides:
 
 packageExtensionsChecksum: sha256-EjNMO4DfekU3M8hK8gWEGmz/Rpthv2bYAq93hzGxCeM=
 
-pnpmfileChecksum: sha256-z4l50RwsblLeupDmRT/06cYWXEYiwifQc8tKMjVJe7A=
+pnpmfileChecksum: sha256-4Uoabc7Ol1iDTvytYV5PL2FY7i45T+WIawbxNjCmt5g=
 
 importers:
 

@@ -3,14 +3,14 @@ packages:
   - apps/*
   - test
 
-# `pnpm test` on a fresh clone installs by itself first.
+# `pnpm test` on a fresh clone installs the dependencies first.
 verifyDepsBeforeRun: install
 
-# What is installed runs no script of its own. The root's `prepare` (npm) and `prepack` (pnpm) are for those who install from git.
+# Dependencies run no install scripts. The root's `prepare` (npm) and `prepack` (pnpm) serve installations from git.
 ignoreScripts: true
 
-# Versions that more than one package names. What a published package needs stands in its package.json, as git installs that.
-# Where a newer major is left out, here or there, it asks for Node 22.
+# Versions that several packages use. Published packages list their runtime dependencies directly, because an installation
+# from git cannot read the catalog. Newer major versions are omitted where they require Node.js 22.
 catalog:
   '@keyv/redis': ^5.1.6
   commander: ^14.0.3
@@ -27,7 +27,7 @@ packageExtensions:
     dependencies:
       keyv: ^6.2.0
 
-# The newest versions of these ask for Node 22; the ones named run on Node 20 too.
+# The newest versions of these require Node.js 22. These versions also run on Node.js 20.
 overrides:
   '@keyv/redis@6>keyv:peer': '-'
   ast-kit@^3: 3.0.0-beta.1
@@ -35,8 +35,8 @@ overrides:
   '@babel/helper-validator-identifier@^8': 8.0.0-rc.3
   '@babel/parser@^8': 8.0.0-rc.3
   '@babel/types@^8': 8.0.0-rc.3
-  # tsdown asks TypeScript 5 or 6 for declarations; here oxc writes them.
+  # tsdown needs TypeScript 5 or 6 only to generate declarations, which oxc does here.
   tsdown>typescript:peer: ^7.0.0
   rolldown-plugin-dts>typescript:peer: ^7.0.0
-  # The last SDK that runs on Node 20 does not know the newest API yet, which is made to fit older ones.
+  # The last SDK for Node.js 20 does not list the newest API, which is backward compatible.
   '@opentelemetry/api:peer': ^1.9.0

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { defineConfig, type UserConfig } from 'tsdown';
 
-// Builds what `npm install git+https://…` installs: all packages as one, `@switchmaster/ioredis` as `./ioredis`.
+// Builds the single package for `npm install git+https://…`. It exports `@switchmaster/ioredis` as `./ioredis`, and so on.
 
 type Exports = Record<string, string | { '@switchmaster/source'?: string }>;
 
