@@ -9,10 +9,11 @@ import type {
   Totals,
 } from '../src/page/messages.ts';
 import { expect, test } from 'vitest';
-import { applyMessage, createModel, latestFailover, limits } from '../client/model.ts';
+import { applyMessage, createModel, latestFailover, limits, type Model } from '../client/model.ts';
 import { type Mark, placeLabels } from '../client/label-layout.ts';
+import { overloadOf } from '../client/overload.ts';
 import { holds, throughput, within } from '../client/plot-data.ts';
-import { describeVerdict } from '../client/verdict-text.ts';
+import { describeVerdict, type VerdictText } from '../client/verdict-text.ts';
 
 const [a, b] = ['127.0.0.1:1', '127.0.0.1:2'];
 const none: Totals = { acknowledged: 0, failed: 0, hung: 0, lost: 0, unverified: 0, longestGapMs: 0 };
@@ -35,6 +36,23 @@ test('the verdict is final once the cluster has settled and all earlier writes a
     tone: 'bad',
     headline: 'Planned failover: 1 of 1 switchmaster lanes lost writes. The new master is :2.',
   });
+});
+
+test('an overloaded machine is reported instead of a healthy cluster, and beside a result', () => {
+  const textOf = (model: Model): VerdictText => describeVerdict(model.verdict, overloadOf(model));
+  const calm = createModel({ ...snapshot(), topology: { ...topology(a, true), configEpoch: 0 } });
+  const stalled = applyMessage(calm, { ...samples(1000, {}), intervalMs: 900 });
+  expect(textOf(applyMessage(calm, samples(1000, {}))).headline).toContain('healthy');
+  expect(textOf(stalled).headline).toContain('overloaded');
+  expect(textOf(applyMessage(stalled, samples(40_000, {}))).headline).toContain('healthy');
+
+  const failedOver = applyMessage(calm, { type: 'topology', topology: topology(b, true) });
+  expect(textOf(failedOver).details[0]).toContain('no fault was injected');
+
+  const faulted = applyMessage(failedOver, report('begun'));
+  expect(overloadOf(faulted)).toBeUndefined();
+  const late = { ...samples(faulted.at + 1000, {}), intervalMs: 900 };
+  expect(textOf(applyMessage(faulted, late)).details[0]).toContain('overloaded');
 });
 
 test('the verdict compares each baseline with the switchmaster lane of the same library, never with a sum', () => {

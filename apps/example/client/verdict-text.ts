@@ -12,7 +12,18 @@ export interface VerdictText {
   readonly details: readonly string[];
 }
 
-export function describeVerdict(verdict: Verdict): VerdictText {
+/** @param overload Why the machine is too overloaded for a fair result, if it is. */
+export function describeVerdict(verdict: Verdict, overload?: string): VerdictText {
+  const text = describeState(verdict);
+  if (overload === undefined) return text;
+  const notice = 'This machine is too overloaded for a fair result.';
+  const advice = `${overload} Stop other programs, or lower the rates.`;
+  return verdict.state === 'idle'
+    ? { tone: 'bad', headline: notice, details: [advice] }
+    : { ...text, details: [`${notice} ${advice}`, ...text.details] };
+}
+
+function describeState(verdict: Verdict): VerdictText {
   switch (verdict.state) {
     case 'idle':
       return {

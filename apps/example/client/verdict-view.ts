@@ -2,6 +2,7 @@ import type { Phase, PhaseMessage } from '../src/page/messages.ts';
 import { html } from './dom.ts';
 import { formatDuration, shortAddress } from './format.ts';
 import { latestFailover, type Model } from './model.ts';
+import { overloadOf } from './overload.ts';
 import { describeVerdict } from './verdict-text.ts';
 
 const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved', 'announced', 'demoted'];
@@ -9,11 +10,18 @@ const order: readonly Phase[] = ['down', 'elected', 'hold', 'promoted', 'moved',
 /** Shows the result of the last fault, and the time of each failover phase after that fault. */
 export function verdictView(host: HTMLElement, steps: HTMLElement): { render(model: Model): void } {
   let shown: Model | undefined;
+  let shownOverload: string | undefined;
 
   return {
     render(model) {
-      if (shown?.verdict !== model.verdict) {
-        const { tone, headline, details } = describeVerdict(model.verdict);
+      const overload = overloadOf(model);
+      // A stall after the result is final does not affect that result.
+      if (
+        shown?.verdict !== model.verdict ||
+        (overload !== shownOverload && model.verdict.state !== 'final')
+      ) {
+        shownOverload = overload;
+        const { tone, headline, details } = describeVerdict(model.verdict, overload);
         host.dataset['state'] = model.verdict.state;
         host.dataset['tone'] = tone;
         host.replaceChildren(

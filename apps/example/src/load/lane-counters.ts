@@ -1,9 +1,9 @@
 import type { Totals } from '../page/messages.ts';
+import { LongestGap } from './longest-gap.ts';
 
 export type CounterName = 'acknowledged' | 'failed' | 'lost' | 'hits' | 'misses';
 
 interface Counts extends Record<CounterName, number> {
-  longestGapMs: number;
   lastFailure?: string;
 }
 
@@ -23,9 +23,10 @@ export class LaneCounters {
   readonly #total = zeroCounts();
   #sinceFault = zeroCounts();
   #faultAt = 0;
-  #acknowledgedAtMs = 0;
-  /** Unix time of the last write that passed verification, or of the lane's start if that is later. */
-  #survivedAt = 0;
+  /** Between acknowledgements, by `performance.now()`. Known at once, but includes writes that are lost later. */
+  readonly #acknowledgedGap = new LongestGap();
+  /** Between writes that passed verification, by the Unix times of the write log. The downtime is the longer of the two. */
+  readonly #verifiedGap = new LongestGap();
 
   count(counter: CounterName): void {
     for (const counts of this.#both) counts[counter] += 1;
@@ -34,7 +35,7 @@ export class LaneCounters {
   acknowledge(): void {
     this.count('acknowledged');
     this.updateGap();
-    this.#acknowledgedAtMs = performance.now();
+    this.#acknowledgedGap.restartAt(performance.now());
   }
 
   fail(error: unknown): void {
@@ -52,38 +53,41 @@ export class LaneCounters {
       this.#total.lost += 1;
       if (at > this.#faultAt - replicationMs) this.#sinceFault.lost += 1;
     }
-    for (const counts of at > this.#faultAt ? this.#both : [this.#total])
-      counts.longestGapMs = Math.max(counts.longestGapMs, at - this.#survivedAt);
-    if (!isLost) this.#survivedAt = Math.max(this.#survivedAt, at);
+    this.#verifiedGap.extendTo(at, at > this.#faultAt);
+    if (!isLost) this.#verifiedGap.restartAt(at);
   }
 
   /** Starts a new `sinceFault` period. */
   recordFault(): void {
     this.#faultAt = Date.now();
     this.#sinceFault = zeroCounts();
+    this.#acknowledgedGap.sinceFaultMs = this.#verifiedGap.sinceFaultMs = 0;
   }
 
   /** The time during which the lane was disabled is not a gap. */
   recordStart(): void {
-    this.#survivedAt = Date.now();
-    this.#acknowledgedAtMs = performance.now();
+    this.#verifiedGap.restartAt(Date.now());
+    this.#acknowledgedGap.restartAt(performance.now());
   }
 
   updateGap(): void {
-    const gapMs = performance.now() - this.#acknowledgedAtMs;
-    for (const counts of this.#both) counts.longestGapMs = Math.max(counts.longestGapMs, gapMs);
+    this.#acknowledgedGap.extendTo(performance.now());
   }
 
   /** The counts, combined with the current numbers of hung and unverified operations. */
   totals({ hung, unverified }: Pick<Totals, 'hung' | 'unverified'>, kind: 'writes' | 'cache'): LaneTotals {
-    const toTotals = ({ hits, misses, ...counts }: Counts): Totals => ({
+    const toTotals = ({ hits, misses, ...counts }: Counts, period: 'totalMs' | 'sinceFaultMs'): Totals => ({
       ...counts,
+      longestGapMs: Math.max(this.#acknowledgedGap[period], this.#verifiedGap[period]),
       hung,
       // Writes are verified oldest first, so any further unverified writes are from before the fault.
       unverified: Math.min(unverified, counts.acknowledged),
       ...(kind === 'cache' ? { cache: { hits, misses } } : {}),
     });
-    return { totals: toTotals(this.#total), sinceFault: toTotals(this.#sinceFault) };
+    return {
+      totals: toTotals(this.#total, 'totalMs'),
+      sinceFault: toTotals(this.#sinceFault, 'sinceFaultMs'),
+    };
   }
 
   get #both(): readonly Counts[] {
@@ -92,5 +96,5 @@ export class LaneCounters {
 }
 
 function zeroCounts(): Counts {
-  return { acknowledged: 0, failed: 0, lost: 0, hits: 0, misses: 0, longestGapMs: 0 };
+  return { acknowledged: 0, failed: 0, lost: 0, hits: 0, misses: 0 };
 }
