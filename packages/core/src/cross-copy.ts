@@ -17,7 +17,9 @@ export const clientCredentialsBrand: unique symbol = Symbol.for('switchmaster.cl
 export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access');
 /** The resolver method that returns the earliest time at which a failover in progress can promote a replica. */
 export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
-// `topology/` imports nothing from here, so `checkedWritesBrand` is in `topology/lossless.ts`.
+/** The resolver method that tells whether reads may be sent in spite of a hold. Older copies lack it. */
+export const allowsReadsBrand: unique symbol = Symbol.for('switchmaster.allows-reads');
+// `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/lossless.ts`.
 
 export function hasBrand(value: unknown, brand: symbol): boolean {
   return typeof value === 'object' && value !== null && brand in value;
@@ -49,6 +51,10 @@ export function safeUntilOf(
     'a write can be lost if the process stalls in a planned failover',
   );
   return Infinity;
+}
+
+export function allowsReads(resolver: object & { [allowsReadsBrand]?: () => boolean }): boolean {
+  return resolver[allowsReadsBrand]?.() ?? false;
 }
 
 /** The longest time until a sentinel set notices a dead sentinel. It has had two names, and a set provides both. */

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { NodeAddress } from '../address.ts';
 import { after, every } from '../clock.ts';
+import { allowsReads } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { ReplicaSelector } from '../nodes/replica-selector.ts';
 import type { ConnectRole } from '../nodes/dial-context.ts';
@@ -29,6 +30,8 @@ export interface FollowingConnectionOptions {
   readonly prefer?: ReplicaSelector | undefined;
   /** See {@link ConnectOptions.anonymous}. */
   readonly anonymous?: boolean | undefined;
+  /** See {@link ConnectOptions.readOnly}. */
+  readonly readOnly?: boolean | undefined;
 }
 
 /** How often a reader checks for a better node, in addition to every topology change. */
@@ -57,6 +60,7 @@ export class FollowingConnection {
   readonly #attempt: ConnectOptions['attempt'];
   readonly #owner: ConnectionOwner;
   readonly #anonymous: boolean | undefined;
+  readonly #readOnly: boolean | undefined;
   readonly #follower: ConnectionFollower;
   readonly #replicas: PreferredReplicas;
   /** Dropped after the dial to save memory, because a process may have many connections. */
@@ -72,6 +76,7 @@ export class FollowingConnection {
     this.#attempt = failFast ? { timeoutMs, onWaiting: (reason) => owner.onWaiting?.(reason) } : undefined;
     this.#owner = owner;
     this.#anonymous = options.anonymous;
+    this.#readOnly = options.readOnly;
     this.#follower = new ConnectionFollower(owner);
     this.#replicas = new PreferredReplicas(resolver, prefer);
     this.#unfollow = this.#follow();
@@ -145,7 +150,12 @@ export class FollowingConnection {
   async #connect(attempt?: ConnectOptions['attempt']): Promise<Socket> {
     const { signal } = (this.#dialing ??= new AbortController());
     signal.throwIfAborted();
-    const options = { role: this.#role, prefer: this.#replicas.prefer, anonymous: this.#anonymous };
+    const options = {
+      role: this.#role,
+      prefer: this.#replicas.prefer,
+      anonymous: this.#anonymous,
+      readOnly: this.#readOnly,
+    };
     const onRetry = (error: SwitchmasterError): void => this.#owner.onRetry?.(error);
     return await this.#resolver.connect({ ...options, signal, attempt, onRetry });
   }
@@ -175,7 +185,7 @@ export class FollowingConnection {
 
   /** A hold or a move can happen between the resolver's result and this continuation. */
   #isCurrent(socket: Socket): boolean {
-    if (this.isHeld || socket.destroyed) return false;
+    if (socket.destroyed || (this.isHeld && !(this.#readOnly && allowsReads(this.#resolver)))) return false;
     return this.#role === 'replica' || this.#isMaster(addressOf(socket));
   }
 

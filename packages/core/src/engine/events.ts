@@ -89,6 +89,8 @@ export interface Facts extends ReplyCheckFacts {
   polledThrough(): number;
   /** Whether traffic is held for a promotion. */
   awaitsPromotion(): boolean;
+  /** Whether traffic is held only because the master rejects writes. */
+  allowsReads(): boolean;
   isPromotionExpected(): boolean;
   readonly msSinceLastPoll: () => number;
   /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */

@@ -73,6 +73,7 @@ export function leavePlain(e: Engine, { plain, reader }: Connection): void {
 }
 
 function allowsPlain(e: Engine, connection: Connection): boolean {
+  if (connection.traffic !== 'flowing') return false;
   if (e.sent - e.answered >= maxCommands || e.facts.isPromotionExpected()) return false;
   if (connection.plain.length > 0) return true;
   const { session, reads, options, input, unconfirmedWrites } = e;

@@ -23,10 +23,10 @@ export interface DialContext {
   noMasterError(): SwitchmasterError | undefined;
   /** Calls `check` after each topology update, until it returns a value. */
   wait<T>(check: () => T | undefined, signal: AbortSignal): Promise<T>;
-  /** The master, if it is verified and traffic is not held. Throws on a fatal configuration error. */
-  writableMaster(): NodeAddress | undefined;
-  /** Whether this node is the verified master and traffic is not held. */
-  isWritable(address: NodeAddress): boolean;
+  /** The master, if it is verified and no hold applies to this client. Throws on a fatal configuration error. */
+  usableMaster(): NodeAddress | undefined;
+  /** Whether this node is that master. */
+  isUsable(address: NodeAddress): boolean;
   /** See `busy.ts`. */
   busyMaster(): NodeAddress | undefined;
   readCandidates(): ReadCandidates;
@@ -81,9 +81,9 @@ export async function dialMaster(
   const result = await dialAndCheckRole(context, address, signal);
   if (!result.connection && isBusy(result.error))
     return (await dialBusyMaster(context, address, signal)) ?? result;
-  if (result.connection && !context.isWritable(address)) context.recordRole(address, result.role);
+  if (result.connection && !context.isUsable(address)) context.recordRole(address, result.role);
   if (result.connection && result.role.kind === 'master') {
-    if (context.isWritable(address)) return result;
+    if (context.isUsable(address)) return result;
     result.connection.destroy();
     return {};
   }
@@ -100,7 +100,7 @@ async function dialBusyMaster(
 ): Promise<DialSuccess | undefined> {
   const result = await dialAndCheckRole(context, address, signal, queryBusyRole);
   const busy = context.busyMaster();
-  const isCurrent = context.isWritable(address) || (busy !== undefined && sameAddress(busy, address));
+  const isCurrent = context.isUsable(address) || (busy !== undefined && sameAddress(busy, address));
   if (result.connection && result.role.kind === 'master' && isCurrent) return result;
   result.connection?.destroy();
   if (!signal.aborted) context.suspect(address);

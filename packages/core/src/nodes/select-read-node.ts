@@ -31,7 +31,7 @@ export async function selectReadNode(
   if (preferred?.connection ?? preferred?.error) return preferred;
   const replica = await findReplica(context, [...shuffled(healthy), ...others], signal);
   if (replica.connection && context.fitnessOf(replica) === 'fit') return replica;
-  const master = context.writableMaster();
+  const master = context.usableMaster();
   const result = master ? await dialMaster(context, master, signal) : replica;
   if (!result.connection) return replica;
   if (result !== replica) replica.connection?.destroy();
@@ -71,7 +71,7 @@ async function waitForSync(
   const endpoint = context.endpoint(result.address);
   const until = now() + syncWait.forMs;
   let { role } = result;
-  while (context.fitnessOf({ ...result, role }) === 'unlinked' && context.writableMaster() && now() < until) {
+  while (context.fitnessOf({ ...result, role }) === 'unlinked' && context.usableMaster() && now() < until) {
     await sleep(syncWait.eachMs, signal);
     try {
       role = await queryRole(result.connection, endpoint);

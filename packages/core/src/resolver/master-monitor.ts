@@ -10,6 +10,7 @@ import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type SwitchEvent } from '../topology/events.ts';
 import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
+import { readOnlyMaster } from '../topology/few-replicas.ts';
 import type { FollowerCall } from '../topology/follower.ts';
 import { fitnessOf, type Fitness } from '../topology/replica-fitness.ts';
 import { safeUntil } from '../topology/safe-until.ts';
@@ -161,6 +162,10 @@ export class MasterMonitor {
     const diagnosis = this.diagnose();
     if (isFatal(this.#topology, diagnosis)) throw diagnosis;
     return undefined;
+  }
+
+  readOnlyMaster(): NodeAddress | undefined {
+    return readOnlyMaster(this.#topology);
   }
 
   busyMaster(): NodeAddress | undefined {

@@ -1,8 +1,14 @@
 import type { Socket } from 'node:net';
-import type { NodeAddress } from '../address.ts';
+import { sameAddress, type NodeAddress } from '../address.ts';
 import { now } from '../clock.ts';
 import { createCloseController, linkSignals, Waiters } from '../waiters.ts';
-import { nodeOptionsBrand, hasBrand, resolverBrand, safeUntilBrand } from '../cross-copy.ts';
+import {
+  allowsReadsBrand,
+  nodeOptionsBrand,
+  hasBrand,
+  resolverBrand,
+  safeUntilBrand,
+} from '../cross-copy.ts';
 import { Emitter } from '../emitter.ts';
 import { asSwitchmasterError, isSwitchmasterError, SwitchmasterError } from '../errors.ts';
 import type { ResolverEvents } from '../topology/events.ts';
@@ -142,6 +148,7 @@ class MasterResolver implements Resolver {
     attempt,
     anonymous,
     onRetry,
+    readOnly = false,
     waitForName = false,
   }: ConnectOptions = {}): Promise<Socket> {
     const request = {
@@ -154,7 +161,7 @@ class MasterResolver implements Resolver {
     if (waitForName) await this.master({ signal, waitForName });
     const { credentials } = this.#options.node;
     if (attempt && credentials instanceof ProviderCredentials) await this.#prefetch(credentials, signal);
-    return connect(this.#dialContext(), request, signal);
+    return connect(this.#dialContext(readOnly), request, signal);
   }
 
   async [nodeOptionsBrand](): Promise<NodeConnectionOptions> {
@@ -172,6 +179,10 @@ class MasterResolver implements Resolver {
   [safeUntilBrand](readAt: number = now()): number {
     // A shared monitor goes on, but its holds no longer reach this resolver's clients.
     return this.#lastSafeUntil ?? this.#monitor.checkReply(readAt);
+  }
+
+  [allowsReadsBrand](): boolean {
+    return !this.#isClosed && this.#monitor.readOnlyMaster() !== undefined;
   }
 
   follow(follower: Follower): () => void {
@@ -214,19 +225,24 @@ class MasterResolver implements Resolver {
   }
 
   /** Created for each `connect()` call. Keeping these closures would cost memory in every client's resolver. */
-  #dialContext(): DialContext {
+  #dialContext(readOnly: boolean): DialContext {
+    const forReads = (): NodeAddress | undefined => (readOnly ? this.#monitor.readOnlyMaster() : undefined);
+    const usableMaster = (): NodeAddress | undefined => this.#writableMaster() ?? forReads();
     return {
       closing: this.#closing.signal,
       master: (signal) =>
         this.#waiters.wait(
-          () => this.#writableMaster() ?? this.#monitor.busyMaster(),
+          () => usableMaster() ?? this.#monitor.busyMaster(),
           signal,
           () => this.#diagnose(),
         ),
       busyMaster: () => this.#monitor.busyMaster(),
-      isWritable: (address) => !this.#isClosed && this.#monitor.isWritable(address),
-      writableMaster: () => this.#writableMaster(),
-      nodeToTry: () => this.#monitor.nodeToTry(),
+      isUsable: (address) => {
+        const master = forReads();
+        return !this.#isClosed && (master ? sameAddress(master, address) : this.#monitor.isWritable(address));
+      },
+      usableMaster,
+      nodeToTry: () => this.#monitor.nodeToTry() ?? forReads(),
       noMasterError: () => this.#monitor.noMasterError(),
       wait: (check, signal) => this.#waiters.wait(check, signal, () => this.#diagnose()),
       readCandidates: () => this.#monitor.readCandidates(),

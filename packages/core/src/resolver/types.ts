@@ -33,6 +33,11 @@ export interface ConnectOptions extends MasterOptions {
   readonly attempt?: Attempt | undefined;
   /** Returns a socket on which no password was sent. The role is then checked on a second connection. Default `false`. */
   readonly anonymous?: boolean | undefined;
+  /**
+   * Also connects during a `few-replicas` hold, in which the master answers reads. Keep writes queued until the
+   * release. Default `false`.
+   */
+  readonly readOnly?: boolean | undefined;
   /** Receives the error of each attempt that is retried. */
   readonly onRetry?: ((error: SwitchmasterError) => void) | undefined;
 }

@@ -123,7 +123,7 @@ export class ServerSocket implements ConnectionOwner {
     this.#phase = 'dialing';
     this.#following = new FollowingConnection(
       resolver,
-      { role, prefer: options.prefer, failFast, timeoutMs, anonymous },
+      { role, prefer: options.prefer, failFast, timeoutMs, anonymous, readOnly: true },
       this,
     );
     const socket = await this.#following.open();

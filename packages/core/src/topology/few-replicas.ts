@@ -1,4 +1,4 @@
-import { addressKey } from '../address.ts';
+import { addressKey, type NodeAddress } from '../address.ts';
 import { readCandidates } from './replicas.ts';
 import type { Topology } from './topology.ts';
 
@@ -20,6 +20,11 @@ export function refusesWrites(t: Topology, now: number): boolean {
   const { refusedAt } = masterChange;
   const needsReplica = role.replicas === 0 && (role.wantsReplicas === true || refusedAt !== undefined);
   return (needsReplica || (refusedAt !== undefined && role.at < refusedAt)) && isReplicaExpected(t);
+}
+
+/** The master, if traffic is held only because it rejects writes. */
+export function readOnlyMaster({ master, verified, hold }: Topology): NodeAddress | undefined {
+  return verified && hold?.reason === 'few-replicas' && !hold.awaitsPromotion ? master : undefined;
 }
 
 function isReplicaExpected(t: Topology): boolean {

@@ -37,6 +37,7 @@ export class TestDriver {
   now = 1000;
   safeUntil: number = Infinity;
   isPromotionExpected = false;
+  allowsReads = false;
   isCongested = false;
   isAlone = false;
   /** Whether the resolver learns that the master lacks replicas when it checks a suspected server. */
@@ -178,6 +179,7 @@ export class TestDriver {
       knownThrough: () => polledThrough() + 50,
       checkReply: () => this.safeUntil,
       awaitsPromotion: () => this.safeUntil !== Infinity,
+      allowsReads: () => this.allowsReads,
       isPromotionExpected: () => this.isPromotionExpected,
       msSinceLastPoll: () => this.now - polledThrough(),
       mayWrite: () => !this.isCongested,

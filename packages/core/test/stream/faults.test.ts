@@ -135,6 +135,18 @@ test('a transaction aborts if one of its commands times out while it is being re
   expect(await all('EXEC', 'EXISTS first')).toEqual([expect.stringMatching(/^-EXECABORT/), ':0']);
 });
 
+test('reads go through while a new master rejects writes', async () => {
+  const { cluster, replica, connect } = await setUp({ nodeConfig: { 'min-replicas-to-write': '1' } });
+  const [reader, writer] = [connect(), connect()];
+  await Promise.all([reader.send('PING'), writer.send('PING')]);
+  await Promise.all([once(reader.stream, 'move'), cluster.failover()]);
+  const written = writer.all('SET a 1', 'GET a');
+  expect(await reader.send('GET a')).toBe('$-1');
+  expect(reader.resolver.topology.lacksReplicas).toBe(true);
+  await replica.command('CONFIG', 'SET', 'min-replicas-to-write', '0');
+  expect(await written).toEqual(['+OK', '$1|1']);
+});
+
 test('a stream closes if its resolver is closed during a hold', async () => {
   const { cluster, master, connect } = await setUp();
   const { stream, send, resolver } = connect();

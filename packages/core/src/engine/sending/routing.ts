@@ -18,3 +18,9 @@ export function goesToReplica(e: Engine, { command, masterOnly, retry }: Request
 export function isIndependent({ command: { kind, effect, isBlocking } }: Request): boolean {
   return kind === 'data' && effect !== 'write' && !isBlocking;
 }
+
+/** Whether the request may be sent while the master rejects writes. A transaction is not begun, because it may write. */
+export function passesWriteHold({ command: { kind, effect }, retry }: Request): boolean {
+  if (retry?.reply || kind === 'client') return true;
+  return (effect === 'read' || effect === 'none') && kind !== 'multi' && kind !== 'wait';
+}

@@ -3,7 +3,7 @@ import type { Request } from '../protocol/request.ts';
 import { isSentAlone } from '../recovery/resend-limits.ts';
 import { replicaConnection, type Engine, type Reads } from '../state.ts';
 import { sendCommands } from './commands.ts';
-import { goesToReplica, isIndependent } from './routing.ts';
+import { goesToReplica, isIndependent, passesWriteHold } from './routing.ts';
 
 /** The offsets around a batch cannot tell which of its commands a new master has, so batches are kept small. */
 const maxBatch = { commands: 1000, bytes: 1024 * 1024 } as const;
@@ -21,7 +21,7 @@ export function sendQueued(e: Engine): void {
 
 /** Sends all requests regardless of flow control, before the connection is half-closed. */
 export function sendAll(e: Engine, connection: Connection): void {
-  while (acceptsCommands(connection) && sendBatch(e, connection, maxBatch.commands, undefined));
+  while (acceptsCommands(e, connection) && sendBatch(e, connection, maxBatch.commands, undefined));
 }
 
 function sendToMaster(e: Engine): boolean {
@@ -31,7 +31,7 @@ function sendToMaster(e: Engine): boolean {
   if (connection.lastDurable?.confirmation.status === 'pending' && !isIdle(connection)) return false;
   const replica = replicaConnection(e);
   if (!replica || isDrained(replica)) return sendBatch(e, connection, capacityOf(e, connection), undefined);
-  return acceptsCommands(replica) && sendBatch(e, connection, capacityOf(e, connection), isIndependent);
+  return acceptsCommands(e, replica) && sendBatch(e, connection, capacityOf(e, connection), isIndependent);
 }
 
 function sendToReplica(e: Engine, { state, barrier }: Reads): boolean {
@@ -41,12 +41,13 @@ function sendToReplica(e: Engine, { state, barrier }: Reads): boolean {
   );
 }
 
-function acceptsCommands({ status, traffic, isAbandoned, reader }: Connection): boolean {
-  return status === 'open' && traffic === 'flowing' && !isAbandoned && reader.predict().mode !== 'quit';
+function acceptsCommands(e: Engine, { dial, status, traffic, isAbandoned, reader }: Connection): boolean {
+  const isFlowing = traffic === 'flowing' || (traffic === 'held' && dial.role === 'master' && e.facts.allowsReads());
+  return status === 'open' && isFlowing && !isAbandoned && reader.predict().mode !== 'quit';
 }
 
 function capacityOf(e: Engine, connection: Connection): number {
-  if (!acceptsCommands(connection) || !e.facts.mayWrite(connection)) return 0;
+  if (!acceptsCommands(e, connection) || !e.facts.mayWrite(connection)) return 0;
   const { reader, flow } = connection;
   // Replies cannot be counted in this mode.
   if (reader.predict().mode === 'passthrough') return maxBatch.commands;
@@ -66,6 +67,7 @@ function sendBatch(
   for (let bytes = 0; requests.length < capacity && bytes < maxBatch.bytes;) {
     const request = e.requests.peek();
     if (!request || accepts?.(request) === false) break;
+    if (connection.traffic === 'held' && !passesWriteHold(request)) break;
     const isAlone = isSentAlone(request);
     if (isAlone && (requests.length > 0 || !isIdle(connection))) break;
     e.requests.shift();
