@@ -17,23 +17,23 @@ test.each([
   ['SET a 1, CLIENT CACHING YES', 'SET a 1, WAIT, CLIENT CACHING YES'],
   ['SET a 1, QUIT', 'SET a 1, WAIT, QUIT'],
   ['SET a 1, SUBSCRIBE a', 'SET a 1, WAIT, SUBSCRIBE a'],
-  ['SET a 1, BLPOP a 0', `SET a 1, WAIT, BLPOP a 0, ${noOp}, WAIT`],
+  ['SET a 1, BLPOP a 0', 'SET a 1, WAIT, BLPOP a 0, WAIT'],
 ])('%s is sent as %s', (commands, sent) => {
   expect(new Pipeline({ durable }).send(commands.split(', '))).toEqual(
-    sent.replaceAll('WAIT', 'WAIT 2 500').split(', '),
+    sent.replaceAll('WAIT', `${noOp}, WAIT 2 500`).split(', '),
   );
 });
 
 test.each<[commands: string, received: string, passed: RegExp]>([
   ['SET a 1, GET a', '+OK|$1|1', /^$/],
-  ['SET a 1, GET a', '+OK|$1|1|:2', /^\+OK\r\n\$1\r\n1\r\n$/],
+  ['SET a 1, GET a', '+OK|$1|1|:0|:2', /^\+OK\r\n\$1\r\n1\r\n$/],
   [
     'SET a 1, GET a',
-    '+OK|$1|1|:1',
+    '+OK|$1|1|:0|:1',
     /^-IN_DOUBT .* 1 of 2 replicas confirmed it within 500 ms\.\r\n\$1\r\n1\r\n$/,
   ],
-  ['SET a 1', '+OK|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
-  ['INCR a', '-ERR not an integer|:0', /^-ERR not an integer\r\n$/],
+  ['SET a 1', '+OK|:0|-NOPERM no', /^-IN_DOUBT .* WAIT failed: NOPERM/],
+  ['INCR a', '-ERR not an integer|:0|:0', /^-ERR not an integer\r\n$/],
   ['BLPOP a 1', '*2|$1|a|$1|x|:0|:1', /^-IN_DOUBT .* 1 of 2 replicas/],
   ['BLPOP a 1', '*-1|:0|:0', /^\*-1\r\n$/],
   [
@@ -79,7 +79,7 @@ test('a write after a refused MULTI is durable', () => {
   const pipeline = new Pipeline({ durable });
   pipeline.send(['MULTI', 'BLPOP a 0']);
   pipeline.receive(resp('-NOPERM no'));
-  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', 'WAIT 2 500']);
+  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', noOp, 'WAIT 2 500']);
 });
 
 test.each([
@@ -88,7 +88,7 @@ test.each([
 ])("`replicas: 'all'` with %s promotable replicas waits for %i", (promotableReplicas, count) => {
   const pipeline = new Pipeline({ durable: { replicas: 'all', timeoutMs: 5 } });
   pipeline.topology = promotableReplicas === undefined ? {} : { promotableReplicas };
-  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', `WAIT ${count} 5`]);
+  expect(pipeline.send(['SET a 1'])).toEqual(['SET a 1', noOp, `WAIT ${count} 5`]);
 });
 
 test.each([
@@ -103,7 +103,7 @@ test.each([
     const pipeline = new Pipeline({ durable, previous: previous.engine });
     expect(pipeline.send(['SADD a 1'])).toEqual(['SADD a 1', noOp, 'WAIT 2 500']);
     expect(pipeline.receive(resp(`:0|${reply}|:2`))).toMatch(passed);
-    expect(pipeline.send(['SADD a 2'])).toEqual(['SADD a 2', 'WAIT 2 500']);
+    expect(pipeline.send(['SADD a 2']).includes(noOp)).toBe(reply === ':0');
   },
 );
 

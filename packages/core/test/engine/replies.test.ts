@@ -139,9 +139,10 @@ test('the server is asked once about a command that the table lacks', () => {
     'COMMAND INFO test.new',
     'TEST.NEW a',
     'TEST.NEW b',
+    'PUBLISH __switchmaster__:wait ',
     'WAIT 1 5',
   ]);
-  expect(pipeline.receive(resp('*1|$-1|:1|:2|:1'))).toBe(resp(':1|:2'));
+  expect(pipeline.receive(resp('*1|$-1|:1|:2|:0|:1'))).toBe(resp(':1|:2'));
 });
 
 test('a command that the server has described as a read needs no WAIT', () => {

@@ -51,7 +51,7 @@ export function addDurableWaits(draft: Draft, durable: ParsedDurable): void {
   for (const [index, exchange] of exchanges.entries()) {
     const { kind, isBlocking } = exchange.sent.command;
     const isOutside = !exchange.session.transaction;
-    if (isOutside && (index === lastOutside || isBlocking || !canPrecedeWait(exchange))) confirm();
+    if (isOutside && (index === lastOutside || isBlocking || !canPrecedeWait(exchange.sent))) confirm();
     draft.exchanges.push(exchange);
     if (isClientWrite(exchange) && (isOutside || kind === 'exec')) writes.push(exchange);
   }
@@ -62,7 +62,7 @@ function isClientWrite({ sent, onReply }: Exchange): boolean {
   return sent.command.effect === 'write' && !onReply;
 }
 
-function canPrecedeWait({ sent: { command } }: Exchange): boolean {
+export function canPrecedeWait({ command }: Request): boolean {
   return !['quit', 'subscription', 'monitor', 'reset', 'client', 'invalid'].includes(command.kind);
 }
 
@@ -93,18 +93,16 @@ function addWait(
   });
 }
 
-/** `optional`: the application may be retrying a write that was in doubt. */
+/** `optional`: the application may be retrying a write that was in doubt on any other connection. */
 function needForNoOp(
   { engine, connection: { notes } }: Draft,
   writes: readonly Exchange[],
 ): 'required' | 'optional' | 'none' {
   if (writes.some(({ sent }) => sent.command.isBlocking)) return 'required';
-  if (notes.has('wait covers earlier writes')) return 'none';
   const mayHaveRun =
     engine.inherited === 'writes in doubt' || writes.some(({ request }) => request.retry?.attempts);
   if (mayHaveRun) return 'required';
-  const followsAnother = engine.lastReady?.hasMoved === true || engine.inherited !== 'nothing';
-  return followsAnother && !notes.has('denied publish') ? 'optional' : 'none';
+  return notes.has('denied publish') ? 'none' : 'optional';
 }
 
 /** Unlike `addInternal()`, this does not affect the prediction, which is already past this position. */

@@ -288,7 +288,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       connected
     set isVerbose
     client: INCR a
-      to A: INCR a, WAIT 1 9
+      to A: INCR a, PUBLISH __switchmaster__:wait , WAIT 1 9
     A: :1
     reset A
       suspect A

@@ -243,12 +243,12 @@ test.each<[title: string, options: TestOptions, history: string]>([
     open A
       connected
     client: SET a 1
-      to A: SET a 1, WAIT 1 9
+      to A: SET a 1, PUBLISH, WAIT 1 9
     client: SET b 1
     client: SET c 1
     A: +OK
-    A: :1
-      to A: SET b 1, SET c 1, WAIT 1 9
+    A: :0|:1
+      to A: SET b 1, SET c 1, PUBLISH, WAIT 1 9
       to client: +OK`,
   ],
   [

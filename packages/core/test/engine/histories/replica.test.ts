@@ -259,7 +259,7 @@ test.each([1, 2, 3, 4])(
     open A
     client: SET a 1
     client: GET a
-    A: +OK|:1`;
+    A: +OK|:0|:1`;
     const { actual } = runHistory(history, { recentWrites, durable: { replicas: 1, timeoutMs: 500 } });
     expect(actual).toMatch(/A: \+OK[^]*(?:to A: GET a|dial a replica)/);
   },
