@@ -19,6 +19,8 @@ export const nodeOptionsBrand: unique symbol = Symbol.for('switchmaster.access')
 export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until');
 /** The resolver method that tells whether reads may be sent in spite of a hold. Older copies lack it. */
 export const allowsReadsBrand: unique symbol = Symbol.for('switchmaster.allows-reads');
+/** The resolver method that returns until when replicas must confirm each write. Older copies lack it. */
+export const confirmUntilBrand: unique symbol = Symbol.for('switchmaster.confirm-until');
 // `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/lossless.ts`.
 
 export function hasBrand(value: unknown, brand: symbol): boolean {
@@ -51,6 +53,10 @@ export function safeUntilOf(
     'a write can be lost if the process stalls in a planned failover',
   );
   return Infinity;
+}
+
+export function confirmUntilOf(resolver: object & { [confirmUntilBrand]?: () => number }): number {
+  return resolver[confirmUntilBrand]?.() ?? -Infinity;
 }
 
 export function allowsReads(resolver: object & { [allowsReadsBrand]?: () => boolean }): boolean {

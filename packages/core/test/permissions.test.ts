@@ -37,9 +37,9 @@ const needed = {
 /** These have an equivalent fallback command. Before Redis 7.0, a new user can also read all channels by default. */
 const replaceable = { sentinel: ['+ping', 'resetchannels'], node: ['+role'] } as const;
 
-/** The permissions that only improve the guarantees. */
+/** The permissions that only improve the resolver's guarantees. Only streams send `WAIT`. */
 const optional = (kind: 'sentinel' | 'node'): readonly string[] =>
-  aclRulesOf(kind).filter((rule) => [...needed[kind], ...replaceable[kind]].every((one) => one !== rule));
+  aclRulesOf(kind).filter((rule) => [...needed[kind], ...replaceable[kind], '+wait'].every((one) => one !== rule));
 
 describe('the documented least-privilege users', () => {
   let cluster: Cluster;

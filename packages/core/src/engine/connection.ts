@@ -45,6 +45,16 @@ export interface PlainBatch {
   answered: number;
 }
 
+/** The state of `confirming.ts`. */
+export interface Confirming {
+  /** Whether replies to writes wait for the replicas. It keeps its last value when the connection ends. */
+  isActive: boolean;
+  /** The engine's `WAIT`. After an error, it is not repeated in this failover. */
+  wait: 'none' | 'pending' | 'failed';
+  /** The replicas have the commands before this sequence number. */
+  through: number;
+}
+
 /** One connection to one server, from the dial until the engine closes it. */
 export interface Connection {
   readonly dial: Dial;
@@ -70,6 +80,7 @@ export interface Connection {
   finalOffset: History | undefined;
   /** The last error that was reported to the resolver. */
   lastSuspicion: Exchange | undefined;
+  readonly confirming: Confirming;
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
   /** What has happened on this connection, and what the engine therefore need not send again. */
@@ -77,7 +88,7 @@ export interface Connection {
 }
 
 export type Note =
-  | `denied ${'info' | 'publish' | 'xrevrange'}`
+  | `denied ${'info' | 'publish' | 'wait' | 'xrevrange'}`
   | `looked up ${string}`
   | `loaded ${string}`
   | 'flushed scripts'
@@ -105,6 +116,7 @@ export function createConnection(dial: Dial): Connection {
     progressAt: -Infinity,
     finalOffset: undefined,
     lastSuspicion: undefined,
+    confirming: { isActive: false, wait: 'none', through: 0 },
     lastDurable: undefined,
     notes: new Set(),
   };

@@ -89,6 +89,8 @@ export interface Facts extends ReplyCheckFacts {
   polledThrough(): number;
   /** Whether traffic is held for a promotion. */
   awaitsPromotion(): boolean;
+  /** Until this time, a replica of this master is about to be promoted. `-Infinity` without a failover. */
+  confirmUntil(): number;
   /** Whether traffic is held only because the master rejects writes. */
   allowsReads(): boolean;
   isPromotionExpected(): boolean;

@@ -48,7 +48,8 @@ export function receivePlain(e: Engine, connection: Connection, bytes: Buffer): 
   const first = plain.peek();
   const replies = first ? countReplies(bytes) : 0;
   if (!first || replies === 0 || replies > e.sent - e.answered) return false;
-  if ((first.hasWrite || plain.length > 1) && !checkReply(e, connection, e.now)) return false;
+  const mayHaveWrite = first.hasWrite || plain.length > 1;
+  if (mayHaveWrite && (e.now < e.facts.confirmUntil() || !checkReply(e, connection, e.now))) return false;
   for (let left = replies, next = plain.peek(); next && left > 0; next = plain.peek()) {
     const answered = Math.min(left, next.commands - next.answered);
     left -= answered;
@@ -74,7 +75,8 @@ export function leavePlain(e: Engine, { plain, reader }: Connection): void {
 
 function allowsPlain(e: Engine, connection: Connection): boolean {
   if (connection.traffic !== 'flowing') return false;
-  if (e.sent - e.answered >= maxCommands || e.facts.isPromotionExpected()) return false;
+  if (e.sent - e.answered >= maxCommands || e.facts.isPromotionExpected() || e.now < e.facts.confirmUntil())
+    return false;
   if (connection.plain.length > 0) return true;
   const { session, reads, options, input, unconfirmedWrites } = e;
   if (reads || options.durable || input !== 'open' || unconfirmedWrites.isLatestLost) return false;

@@ -9,7 +9,7 @@ import { pollTargets } from '../topology/poll-targets.ts';
 import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type SwitchEvent } from '../topology/events.ts';
-import { isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
+import { confirmUntil, isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
 import { readOnlyMaster } from '../topology/few-replicas.ts';
 import type { FollowerCall } from '../topology/follower.ts';
 import { fitnessOf, type Fitness } from '../topology/replica-fitness.ts';
@@ -116,6 +116,10 @@ export class MasterMonitor {
     const until = safeUntil(this.#topology);
     this.#acknowledgements.record(Math.min(readAt, until));
     return until;
+  }
+
+  confirmUntil(): number {
+    return confirmUntil(this.#topology);
   }
 
   /** Adds a subscriber, which receives the current master in a microtask. Returns a function that removes it. */

@@ -4,6 +4,7 @@ import { now } from '../clock.ts';
 import { createCloseController, linkSignals, Waiters } from '../waiters.ts';
 import {
   allowsReadsBrand,
+  confirmUntilBrand,
   nodeOptionsBrand,
   hasBrand,
   resolverBrand,
@@ -179,6 +180,10 @@ class MasterResolver implements Resolver {
   [safeUntilBrand](readAt: number = now()): number {
     // A shared monitor goes on, but its holds no longer reach this resolver's clients.
     return this.#lastSafeUntil ?? this.#monitor.checkReply(readAt);
+  }
+
+  [confirmUntilBrand](): number {
+    return this.#isClosed ? -Infinity : this.#monitor.confirmUntil();
   }
 
   [allowsReadsBrand](): boolean {

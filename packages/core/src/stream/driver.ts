@@ -5,7 +5,7 @@ import type { Connection } from '../engine/connection.ts';
 import { createEngine, handle } from '../engine/engine.ts';
 import type { ClientEffect, Effect, Event, ServerEffect } from '../engine/events.ts';
 import { scriptsOf } from '../engine/session/scripts.ts';
-import { replicaConnection, type Engine, type EngineOptions } from '../engine/state.ts';
+import { replicaConnection, servingConnection, type Engine, type EngineOptions } from '../engine/state.ts';
 import { Queue } from '../queue.ts';
 import { applyDueHolds } from '../event-loop/due-holds.ts';
 import { advancePollClock } from '../event-loop/poll-clock.ts';
@@ -182,8 +182,7 @@ export class Driver implements SocketOwner {
 
   /** A connection that is being replaced is never paused: the engine would conclude that its server had stopped replying. */
   #applyBackpressure(): void {
-    const { state } = this.engine;
-    const main = state.kind === 'ready' || state.kind === 'held' ? state.connection : undefined;
+    const main = servingConnection(this.engine);
     const replica = replicaConnection(this.engine);
     for (const [connection, { socket }] of this.#sockets) {
       if (this.#isPaused && (connection === main || connection === replica)) socket?.pause();

@@ -1,6 +1,6 @@
 import { now } from '../clock.ts';
 import { replyCheckFacts } from '../connection/reply-gate.ts';
-import { allowsReads, safeUntilOf } from '../cross-copy.ts';
+import { allowsReads, confirmUntilOf, safeUntilOf } from '../cross-copy.ts';
 import type { Facts, Moves } from '../engine/events.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
@@ -38,6 +38,7 @@ function createFacts(resolver: Resolver): ResolverFacts {
     isPromotionExpected,
     msSinceLastPoll,
     awaitsPromotion: () => safeUntilOf(resolver, -Infinity) !== Infinity,
+    confirmUntil: () => confirmUntilOf(resolver),
     allowsReads: () => allowsReads(resolver),
     moves: () => moves,
     isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
-import { isPromotionPending, finishWithinMs } from './pending-promotion.ts';
-import { defaults } from '../../test/histories/history.ts';
+import { confirmUntil, isPromotionPending, finishWithinMs } from './pending-promotion.ts';
+import {
+  defaults,
+  promoted,
+  publishes,
+  runHistory,
+  settled,
+  type History,
+} from '../../test/histories/history.ts';
 import { parseNotice } from './notices.ts';
 import { emptyTopology } from './topology.ts';
 
@@ -19,4 +26,17 @@ test.each<[channel: string, payload: string, finishWithinMs: number | undefined,
     undefined,
   );
   expect(isPromotionPending(observation)).toBe(isPending);
+});
+
+const begun: History = [...settled, [100, publishes('s1', { kind: 'begun' })]];
+
+test.each<[title: string, history: History, until: number]>([
+  ['without a failover', settled, -Infinity],
+  ['after the first event', begun, 600],
+  ['during the hold', promoted.slice(0, -1), Infinity],
+  ['after the move', promoted, -Infinity],
+  ['after an abort', [...begun, [110, publishes('s1', { kind: 'aborted' })]], -Infinity],
+  ['on a provisional master', [...promoted, [200, publishes('s2', { kind: 'begun' })]], -Infinity],
+])('%s, writes are confirmed until the right time', (_, history, until) => {
+  expect(confirmUntil(runHistory(history).end)).toBe(until);
 });

@@ -1,3 +1,4 @@
+import { activeFailover } from './selectors.ts';
 import type { Observation, Topology } from './topology.ts';
 
 /**
@@ -10,6 +11,18 @@ export function finishWithinMs({ hold, settings }: Topology, observation: Observ
   if (observation.notice.kind === 'begun') return 40;
   // Clients start to queue commands about 10 ms before the promotion.
   return observation.notice.kind === 'failover' && observation.notice.stage === 'selected' ? 10 : undefined;
+}
+
+/** A failover that has not led to a hold by then is delayed, or its end was missed. */
+const maxConfirmMs = 500;
+
+/** Until this time, replicas must confirm each write, because one of them is about to be promoted. */
+export function confirmUntil(t: Topology): number {
+  if (t.hold?.awaitsPromotion) return Infinity;
+  const since = activeFailover(t)?.since ?? t.failoverStart?.at;
+  // A provisional master has no replicas yet.
+  const applies = since !== undefined && !t.provisional && t.settings.holdTimeoutMs !== undefined;
+  return applies ? since + maxConfirmMs : -Infinity;
 }
 
 /** Whether the observation shows a failover whose promotion has not happened yet. */

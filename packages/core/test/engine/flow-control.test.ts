@@ -46,6 +46,15 @@ test('a large batch is sent between queries for the offset', () => {
   expect([199, 200].map((count) => new Pipeline().send(sets(count)).length)).toEqual([199, 202]);
 });
 
+test.each<[line: string, count: number, queries: number]>([
+  ['SET a 1', 1000, 6],
+  ['EVAL return 0', 999, 6],
+  ['EVAL return 0', 1000, 1001],
+])('a pipeline of %s, %i times, has %i queries for the offset', (line, count, queries) => {
+  const sent = new Pipeline().send(Array.from({ length: count }, () => line));
+  expect(sent.filter((one) => one.startsWith('INFO'))).toHaveLength(queries);
+});
+
 test('a command that loses its connection again and again is rejected in the end', () => {
   const pipeline = new Pipeline({ reconnect: true, inFlight: 'resend' });
   pipeline.send(['INCR a']);

@@ -33,6 +33,12 @@ const steps: Record<string, Step> = {
     driver.safeUntil = driver.now + Number(ms);
     driver.dispatch({ type: 'hold', connection: driver.connection(name) });
   },
+  /** `begin 2`: the first event of a failover, with two promotable replicas. */
+  begin(driver, replicas = '1') {
+    driver.confirmUntil = driver.now + 500;
+    driver.topology = { promotableReplicas: Number(replicas) };
+  },
+  abort: (driver) => void (driver.confirmUntil = -Infinity),
   /** Like `hold`, but no connection is held yet. */
   promotion: (driver, ms) => void (driver.safeUntil = driver.now + Number(ms)),
   release(driver, name = '') {

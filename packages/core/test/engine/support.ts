@@ -38,6 +38,7 @@ export class TestDriver {
   safeUntil: number = Infinity;
   isPromotionExpected = false;
   allowsReads = false;
+  confirmUntil: number = -Infinity;
   isCongested = false;
   isAlone = false;
   /** Whether the resolver learns that the master lacks replicas when it checks a suspected server. */
@@ -135,6 +136,7 @@ export class TestDriver {
       wasMasterDown,
     };
     this.safeUntil = Infinity;
+    this.confirmUntil = -Infinity;
   }
 
   pass(ms: number): void {
@@ -179,6 +181,7 @@ export class TestDriver {
       knownThrough: () => polledThrough() + 50,
       checkReply: () => this.safeUntil,
       awaitsPromotion: () => this.safeUntil !== Infinity,
+      confirmUntil: () => this.confirmUntil,
       allowsReads: () => this.allowsReads,
       isPromotionExpected: () => this.isPromotionExpected,
       msSinceLastPoll: () => this.now - polledThrough(),

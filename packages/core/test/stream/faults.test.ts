@@ -135,6 +135,21 @@ test('a transaction aborts if one of its commands times out while it is being re
   expect(await all('EXEC', 'EXISTS first')).toEqual([expect.stringMatching(/^-EXECABORT/), ':0']);
 });
 
+test('a write that follows the first event is not lost if the replica is behind', async () => {
+  const { cluster, replica, connect } = await setUp();
+  const { send, resolver } = connect();
+  // The first write also replicates a SELECT, which a paused replica would apply.
+  await send('SET b 1');
+  await eventually(async () => expect(await replica.command('GET', 'b')).toBe('1'));
+  await replica.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  let reply: Promise<string> | undefined;
+  resolver.follow({ prepare: () => void (reply ??= send('INCR a')), hold() {}, move() {}, release() {} });
+  await cluster.failover();
+  await eventually(() => expect(resolver.topology.master?.port).toBe(replica.port));
+  await replica.command('CLIENT', 'UNPAUSE');
+  expect([await reply, await replica.command('GET', 'a')]).toEqual([':1', '1']);
+});
+
 test('reads go through while a new master rejects writes', async () => {
   const { cluster, replica, connect } = await setUp({ nodeConfig: { 'min-replicas-to-write': '1' } });
   const [reader, writer] = [connect(), connect()];

@@ -1,3 +1,4 @@
+import { isOnAllReplicas, isUnconfirmed, requestConfirmation } from '../confirming.ts';
 import type { Connection } from '../connection.ts';
 import { appliedRequest, errorOf, type Exchange, type Reply } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
@@ -34,6 +35,7 @@ export function deliverReplies(e: Engine): void {
     messages.shift();
     deliver(e, reply);
     if (exchange) e.answered++;
+    if (exchange && isOnAllReplicas(connection, exchange)) e.unconfirmedWrites.replicated();
   }
 }
 
@@ -84,7 +86,10 @@ function checkWrite(e: Engine, connection: Connection, { exchange, readAt }: Rep
   if (!exchange)
     return connection.reader.confirmed.mode !== 'passthrough' || checkReply(e, connection, readAt);
   if (!mayHaveWritten(exchange) && !repeatsLateWrite(exchange)) return true;
-  return checkReply(e, connection, readAt) && exchange.durable?.confirmation.status !== 'pending';
+  if (!checkReply(e, connection, readAt) || exchange.durable?.confirmation.status === 'pending') return false;
+  if (!isUnconfirmed(connection, exchange)) return true;
+  requestConfirmation(e, connection);
+  return false;
 }
 
 function forwardPartial(e: Engine, reply: Reply): void {

@@ -22,6 +22,8 @@ export class ReplyReader {
   /** The messages for the client that have not been delivered. The last one may be incomplete. */
   readonly messages: Queue<Reply> = new Queue();
   inFlightBytes = 0;
+  /** How many of them are blocking commands of the client. */
+  blockingInFlight = 0;
   /** How many exchanges have been answered. */
   answered = 0;
   /** The state after the last complete reply. */
@@ -56,6 +58,7 @@ export class ReplyReader {
       if (exchange.session.mode === 'passthrough') return;
       this.inFlight.push(exchange);
       this.inFlightBytes += exchange.sent.size;
+      if (blocksClient(exchange)) this.blockingInFlight++;
     }
   }
 
@@ -119,6 +122,7 @@ export class ReplyReader {
     if (!exchange) return;
     this.inFlight.shift();
     this.inFlightBytes -= exchange.sent.size;
+    if (blocksClient(exchange)) this.blockingInFlight--;
     this.answered++;
     exchange.result = resultOf(exchange, reply);
     this.confirmed = nextSession(this.confirmed, appliedRequest(exchange), exchange.result);
@@ -130,10 +134,14 @@ export class ReplyReader {
   #forwardUnparsed(bytes: Buffer, readAt: number): undefined {
     this.confirmed = { ...this.confirmed, mode: 'passthrough' };
     this.inFlight.takeAll();
-    this.inFlightBytes = 0;
+    this.inFlightBytes = this.blockingInFlight = 0;
     this.messages.push(Reply.of(bytes, readAt));
     return undefined;
   }
+}
+
+function blocksClient({ sent, onReply }: Exchange): boolean {
+  return sent.command.isBlocking && !onReply;
 }
 
 /** The commands behind an unmatched one are not recorded, so no reply can take that prediction back. */

@@ -29,7 +29,7 @@ export type Outcome = 'not-run' | 'too-late' | 'may-have-run' | 'has-run';
 export type Action = 'deliver' | 'resend' | 'reject';
 
 export interface Evidence {
-  /** Whether no replica can have been promoted before the reply was read. */
+  /** Whether no replica can have been promoted before the reply was read, and it does not wait for their confirmation. */
   isSafe(exchange: Exchange): boolean;
   /** Whether the reply is an error such as `READONLY`, after which the command may succeed elsewhere. */
   isRefused(exchange: Exchange): boolean;

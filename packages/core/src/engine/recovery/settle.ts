@@ -1,3 +1,4 @@
+import { isUnconfirmed } from '../confirming.ts';
 import { isDrained, type Connection } from '../connection.ts';
 import { closeConnection } from '../effects.ts';
 import type { Exchange } from '../exchange.ts';
@@ -124,7 +125,11 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
   const sourceOf = (exchange: Exchange): Connection | undefined =>
     fromReplica.has(exchange) ? replica : main;
   return {
-    isSafe: ({ reply }) => main !== undefined && reply !== undefined && checkReply(e, main, reply.readAt),
+    isSafe: (exchange) =>
+      main !== undefined &&
+      exchange.reply !== undefined &&
+      !isUnconfirmed(main, exchange) &&
+      checkReply(e, main, exchange.reply.readAt),
     isRefused(exchange) {
       const connection = sourceOf(exchange);
       return connection !== undefined && willResend(e, connection, exchange);

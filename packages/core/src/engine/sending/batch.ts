@@ -39,7 +39,7 @@ export function addInternal(draft: Draft, command: Args | Request, onReply: (tex
 }
 
 /** Whether the engine's own commands can run here without changing the meaning of the client's. */
-export function acceptsInternal({ session }: Draft): boolean {
+export function acceptsInternal({ session }: Pick<Draft, 'session'>): boolean {
   const { transaction, caching, mode } = session;
   return !transaction && !caching && mode !== 'passthrough' && mode !== 'quit' && !isResp2Subscriber(session);
 }

@@ -14,11 +14,10 @@ import {
   writeBatch,
   type Draft,
 } from './batch.ts';
+import { endsRange, offsetRanges } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
 import { addClientWait, addDurableWaits } from './waits.ts';
 
-/** While a promotion is expected, offsets are queried after this many commands, and after each script or transaction. */
-const commandsPerOffset = 16;
 /** Bounds the memory for a client that sends ever new command names. */
 const maxNotes = 200;
 
@@ -27,20 +26,21 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   const draft = beginBatch(e, connection);
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
-  const isUrgent = writes && e.facts.isPromotionExpected();
-  const recordsOffsets = isUrgent || (writes && connection.flow.needsOffsets(requests.length, e.now));
-  if (recordsOffsets) connection.flow.queriedOffsets(e.now);
-  let offsets = recordsOffsets ? probe(draft, undefined) : undefined;
-  for (let at = 0; at < requests.length; at++) {
+  const isUrgent = e.facts.isPromotionExpected() || e.now < e.facts.confirmUntil();
+  const ranges = writes ? offsetRanges(connection.flow, requests, isUrgent, e.now) : undefined;
+  if (ranges) connection.flow.queriedOffsets(e.now);
+  let offsets = ranges && probe(draft, undefined);
+  for (let at = 0, rangeStart = 0; at < requests.length; at++) {
     const request = requests[at] as Request;
     const { kind } = request.command;
     if (kind === 'multi') loadScriptsOf(draft, untilExec(requests, at + 1));
     const exchange = addCommand(draft, request);
     exchange.offsets = offsets;
     if (draft.session.mode !== 'passthrough') exchange.sequence = e.sent++;
-    const endsRange =
-      isUrgent && (kind === 'script' || kind === 'exec' || (at + 1) % commandsPerOffset === 0);
-    if (recordsOffsets && (endsRange || at === requests.length - 1)) offsets = probe(draft, offsets);
+    if (!ranges || !(at === requests.length - 1 || endsRange(ranges, request, at + 1 - rangeStart))) continue;
+    const next = probe(draft, offsets);
+    if (next !== offsets) rangeStart = at + 1;
+    offsets = next;
   }
   if (writes) connection.notes.add('has written');
   if (writes && e.options.durable) addDurableWaits(draft, e.options.durable);

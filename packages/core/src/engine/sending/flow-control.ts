@@ -8,7 +8,7 @@ const maxInFlightBytes = { strict: 16 * 1024 * 1024, usual: 64 * 1024 * 1024 } a
 const overheadBytes = 256;
 
 /** From this batch size on, the cost of two extra `INFO` commands is negligible. */
-const largeBatch = 200;
+export const largeBatch = 200;
 
 /** If a reply takes this long while the process is busy, it may stall again. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
@@ -23,6 +23,10 @@ export class FlowControl {
   readonly #latency = new LatencyTracker();
   #stalledAt = -Infinity;
   #recordedAt = -Infinity;
+
+  get inFlight(): number {
+    return this.#window.inFlight;
+  }
 
   /** The longest recent round trip, without the time that the process itself was busy. */
   slowestMs(now: number): number {

@@ -1,3 +1,4 @@
+import { confirmableCount, wantsConfirmation } from '../confirming.ts';
 import { isDrained, isIdle, type Connection } from '../connection.ts';
 import type { Request } from '../protocol/request.ts';
 import { isSentAlone } from '../recovery/resend-limits.ts';
@@ -29,6 +30,7 @@ function sendToMaster(e: Engine): boolean {
   const { connection } = e.state;
   // Later commands would block behind the WAIT anyway, so they stay queued and share the next one.
   if (connection.lastDurable?.confirmation.status === 'pending' && !isIdle(connection)) return false;
+  if (connection.confirming.wait === 'pending') return false;
   const replica = replicaConnection(e);
   if (!replica || isDrained(replica)) return sendBatch(e, connection, capacityOf(e, connection), undefined);
   return acceptsCommands(e, replica) && sendBatch(e, connection, capacityOf(e, connection), isIndependent);
@@ -42,7 +44,8 @@ function sendToReplica(e: Engine, { state, barrier }: Reads): boolean {
 }
 
 function acceptsCommands(e: Engine, { dial, status, traffic, isAbandoned, reader }: Connection): boolean {
-  const isFlowing = traffic === 'flowing' || (traffic === 'held' && dial.role === 'master' && e.facts.allowsReads());
+  const isFlowing =
+    traffic === 'flowing' || (traffic === 'held' && dial.role === 'master' && e.facts.allowsReads());
   return status === 'open' && isFlowing && !isAbandoned && reader.predict().mode !== 'quit';
 }
 
@@ -75,6 +78,8 @@ function sendBatch(
     bytes += request.size;
     if (isAlone || request.command.kind === 'quit') break;
   }
+  if (wantsConfirmation(e, connection))
+    e.requests.requeue(requests.splice(confirmableCount(connection, requests)));
   if (requests.length === 0) return false;
   sendCommands(e, connection, requests);
   if (e.reads && connection.dial.role === 'master') orderReadsAfter(e, e.reads, requests);

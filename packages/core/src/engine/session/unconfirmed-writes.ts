@@ -25,6 +25,12 @@ export class UnconfirmedWrites {
     this.#hasUnconfirmed = true;
   }
 
+  /** Records that every replica that could be promoted has the writes so far. */
+  replicated(): void {
+    this.acknowledgedAt = undefined;
+    this.#hasUnconfirmed = false;
+  }
+
   /** Records the reply to a `WAIT` or `WAITAOF`. It confirms the writes only if it has the requested counts, and a replica. */
   waited(wait: Request, reply: Buffer): void {
     const counts = [...reply.toString('latin1').matchAll(/:(\d+)/g)].map(([, count]) => Number(count));

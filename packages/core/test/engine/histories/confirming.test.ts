@@ -1,0 +1,205 @@
+import { expect, test } from 'vitest';
+import { runHistory } from '../history.ts';
+import type { TestOptions } from '../support.ts';
+
+const connected = `
+    open A
+      connected`;
+
+/** A write from the offset 10 to 20, whose reply waits for two replicas. */
+const waiting = `${connected}
+    begin 2
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    A: info(10)|:1|info(20)
+      to A: INFO, WAIT 2 250
+    A: info(20)`;
+
+const moved = `move A
+      dial
+    open B
+      to B: INFO`;
+
+test.each<[title: string, options: TestOptions, history: string]>([
+  [
+    'after the first event, a reply waits for all promotable replicas, and so do later commands',
+    {},
+    `${waiting}
+    client: GET a
+    A: :1
+      to A: INFO, WAIT 2 250
+    A: info(20)|:2
+      to A: GET a
+      to client: :1
+    A: $1|1
+      to client: $1|1`,
+  ],
+  [
+    'so does the reply to a write that was sent before the event',
+    {},
+    `${connected}
+    client: INCR a
+      to A: INCR a
+    begin
+    A: :1
+      to A: INFO, WAIT 1 250
+    A: info(20)
+    ${moved}
+    B: promoted(20)
+      close A
+      to client: :1
+      moved`,
+  ],
+  [
+    'the move does not wait for WAIT, and a write that the new master has is acknowledged',
+    {},
+    `${waiting}
+    ${moved}
+    B: promoted(20)
+      close A
+      to client: :1
+      moved`,
+  ],
+  [
+    'one that it lacks is resent',
+    {},
+    `${waiting}
+    ${moved}
+    B: promoted(10)
+      close A
+      moved
+      to B: INCR a`,
+  ],
+  [
+    'without proof, it is in doubt',
+    {},
+    `${waiting}
+    ${moved}
+    B: -NOPERM no
+      close A
+      to client: -IN_DOUBT
+      moved`,
+  ],
+  [
+    'the offset before a WAIT does not vouch for later writes',
+    {},
+    `${waiting}
+    abort
+    A: :2
+      to client: :1
+    client: INCR a, BLPOP b 0
+      to A: INCR a, BLPOP b 0
+    hold A 0
+    pass 1
+    A: :2
+    move A down
+      dial
+    pass 25
+    open B
+      to B: INFO
+    B: promoted(20)
+      close A
+      to client: -IN_DOUBT|-IN_DOUBT
+      moved`,
+  ],
+  [
+    'an aborted failover releases the reply',
+    {},
+    `${waiting}
+    abort
+    A: :1
+      to client: :1
+    client: INCR a
+      to A: INCR a`,
+  ],
+  [
+    'after an error, WAIT is not repeated, and the reply waits for the end of the failover',
+    {},
+    `${waiting}
+    A: -BUSY running a script
+    pass 499
+    pass 1
+      to client: :1`,
+  ],
+  [
+    'without the permission for WAIT, the reply check alone decides',
+    {},
+    `${waiting}
+    A: -NOPERM no
+      to client: :1
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    A: info(20)|:2|info(30)
+      to client: :2`,
+  ],
+  [
+    'and without the one for INFO',
+    {},
+    `${connected}
+    begin
+    client: INCR a
+      to A: INFO, INCR a, INFO
+    A: -NOPERM no|:1|-NOPERM no
+      to client: :1`,
+  ],
+  [
+    'a blocking command is sent only when the write before it is confirmed, and its own reply is confirmed too',
+    {},
+    `${connected}
+    begin
+    client: INCR a, BLPOP b 0
+      to A: INFO, INCR a, INFO
+    A: info(10)|:1|info(20)
+      to A: INFO, WAIT 1 250
+    A: info(20)|:1
+      to A: INFO, BLPOP b 0, INFO
+      to client: :1
+    A: info(20)|*2|$1|b|$1|x|info(30)
+      to A: INFO, WAIT 1 250`,
+  ],
+  [
+    'nor does an open transaction follow an unconfirmed write',
+    {},
+    `${connected}
+    begin
+    client: MULTI, INCR a, EXEC, MULTI, INCR b
+      to A: INFO, MULTI, INCR a, EXEC, INFO`,
+  ],
+  [
+    'a write before a blocking command from before the event is not held back',
+    {},
+    `${connected}
+    client: INCR a, BLPOP b 0
+      to A: INCR a, BLPOP b 0
+    begin
+    A: :1
+      to client: :1`,
+  ],
+  [
+    'a strict stream whose last write is confirmed stays open after a lossy failover',
+    { inFlight: 'close' },
+    `${waiting}
+    A: :2
+      to client: :1
+    move A lossy
+      dial
+      close A
+    open B
+      moved`,
+  ],
+  [
+    'unless that write changed nothing, because WAIT then proves nothing',
+    { inFlight: 'close' },
+    `${waiting.replaceAll('info(10)', 'info(20)')}
+    A: :2
+      to client: :1
+    move A lossy
+      dial
+      close A
+    open B
+      closed`,
+  ],
+])('%s', (_, options, history) => {
+  const { actual, expected } = runHistory(history, options);
+  expect(actual).toBe(expected);
+});
