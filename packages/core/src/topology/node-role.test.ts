@@ -34,9 +34,30 @@ describe('parseRole', () => {
     ['an empty host', ['slave', '', 6379, 'connect', -1], -1],
     ['no port', ['slave', '10.0.0.1'], 0],
     ['port 0', ['slave', '10.0.0.1', 0, 'connect', -1], -1],
-    ['a port that is a string', ['slave', '10.0.0.1', '6379', 'connect', -1], -1],
+    ['a port that is not a number', ['slave', '10.0.0.1', 'port', 'connect', -1], -1],
   ])('reads a replica with %s as having no master', (_, reply, offset) => {
     expect(parseRole(reply)).toEqual({ kind: 'replica', of: undefined, linkUp: false, offset });
+  });
+
+  const address = { host: '10.0.0.1', port: 6379 };
+  const activeReplica = ['active-replica', '10.0.0.1', 6379, 'connected', 7];
+  it.each<[string, Reply, object]>([
+    [
+      'a Dragonfly master',
+      ['master', [['10.0.0.1', '6379', 'online']]],
+      { kind: 'master', online: [address] },
+    ],
+    [
+      'a Dragonfly replica',
+      ['slave', '10.0.0.1', '6379', 'online'],
+      { of: address, linkUp: true, offset: 0 },
+    ],
+    ['an older one', ['replica', '10.0.0.1', '6379', 'stable_sync'], { of: address, linkUp: true }],
+    ['its INFO', 'role:replica\r\nmaster_link_status:up\r\n', { kind: 'replica', linkUp: true }],
+    ['a KeyDB active replica', activeReplica, { kind: 'master', offset: 7 }],
+    ['one with several masters', [activeReplica, activeReplica], { kind: 'master', offset: 7 }],
+  ])('reads %s', (_, reply, role) => {
+    expect(parseRole(reply)).toMatchObject(role);
   });
 
   it.each<[string, Reply]>([

@@ -43,21 +43,36 @@ export type NodeRole =
  */
 export type RoleDetail = 'role' | 'nothing';
 
-/** Parses the reply to `ROLE` or `INFO replication`. Returns `undefined` for a sentinel. */
+/** Dragonfly says `replica`. */
+const replicaRoles: ReadonlySet<unknown> = new Set(['slave', 'replica']);
+/** Dragonfly says `online` or `stable_sync`. */
+const linkUpStates: ReadonlySet<unknown> = new Set(['connected', 'online', 'stable_sync']);
+
+/** Parses the reply to `ROLE` or `INFO replication`. Returns `undefined` for a sentinel or an unknown role. */
 export function parseRole(reply: Reply): NodeRole | undefined {
   if (typeof reply === 'string' && reply.includes('role:')) return parseReplicationInfo(reply);
   const [kind, ...rest] = asArray(reply);
-  if (kind === 'master')
-    return masterRole(toNumber(rest[0]), Array.isArray(rest[1]) ? rest[1].map(addressInRow) : []);
-  if (kind !== 'slave') return undefined;
-  const [host, port, link, offset] = rest;
-  const of = typeof host === 'string' && typeof port === 'number' ? toAddress(host, `${port}`) : undefined;
-  return { kind: 'replica', of, linkUp: link === 'connected', offset: toNumber(offset) };
+  // KeyDB with several masters replies with one array for each.
+  if (Array.isArray(kind)) return parseRole(kind);
+  // An active replica of KeyDB accepts writes.
+  if (kind === 'active-replica') return masterRole(toNumber(rest[3]), []);
+  // Dragonfly leaves out the offset.
+  const replicas = rest.find((field) => Array.isArray(field)) ?? [];
+  if (kind === 'master') return masterRole(toNumber(rest[0]), replicas.map(addressInRow));
+  if (!replicaRoles.has(kind)) return undefined;
+  const [, , link, offset] = rest;
+  return {
+    kind: 'replica',
+    of: addressInRow(rest),
+    linkUp: linkUpStates.has(link),
+    offset: toNumber(offset),
+  };
 }
 
 function addressInRow(row: Reply): NodeAddress | undefined {
   const [host, port] = Array.isArray(row) ? row : [];
-  return typeof host === 'string' && typeof port === 'string' ? toAddress(host, port) : undefined;
+  const isPort = typeof port === 'string' || typeof port === 'number';
+  return typeof host === 'string' && isPort ? toAddress(host, `${port}`) : undefined;
 }
 
 function masterRole(offset: number, replicas: readonly (NodeAddress | undefined)[]): NodeRole {
@@ -69,14 +84,14 @@ function masterRole(offset: number, replicas: readonly (NodeAddress | undefined)
 export function parseHello(reply: Reply | undefined): NodeRole | undefined {
   const fields = reply === undefined ? new Map<string, string>() : asMap(reply);
   if (fields.get('mode') === 'sentinel') return undefined;
-  if (fields.get('role') === 'replica')
+  if (replicaRoles.has(fields.get('role')))
     return { kind: 'replica', of: undefined, linkUp: true, offset: 0, detail: 'role' };
   return { kind: 'master', offset: 0, detail: fields.has('role') ? 'role' : 'nothing' };
 }
 
 function parseReplicationInfo(info: string): NodeRole {
   const fields = parseInfo(info);
-  if (fields.get('role') !== 'slave') {
+  if (!replicaRoles.has(fields.get('role'))) {
     const replicas = [...fields].filter(
       ([field, value]) => /^slave\d+$/.test(field) && /state=online/.test(value),
     );
