@@ -1,10 +1,12 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { deadline, nextTick, now } from '../clock.ts';
+import { enqueueLookup } from './lookup-queue.ts';
 
 /*
  * `dns.lookup()` occupies a thread of libuv's pool and cannot be cancelled. Starting one per connection attempt would
- * block the application's own lookups during a DNS outage, so attempts share one lookup per host name.
+ * block the application's own lookups during a DNS outage, so attempts share one lookup per host name, and
+ * `lookup-queue.ts` limits how many names are looked up at a time.
  */
 
 /** How long one connection attempt waits for DNS, in addition to `connectTimeoutMs`. */
@@ -58,9 +60,20 @@ export function lookupHost(
   };
   lookup.waiters.add(waiter);
   lookups.set(key, lookup);
-  const { late } = lookup;
-  if (late) nextTick(() => finish(late.result));
-  else if (isNew) start(host, options, custom ?? dns.lookup, (result) => nextTick(() => finish(result)));
+  const finishSoon = (result: Result): void => nextTick(() => finish(result));
+  const startInTurn = (done: (hasFailed?: boolean) => void): void => {
+    if (lookup.waiters.size === 0) {
+      lookups.delete(key);
+      return done();
+    }
+    start(host, options, dns.lookup, (result) => {
+      finishSoon(result);
+      done('error' in result);
+    });
+  };
+  if (lookup.late) finishSoon(lookup.late.result);
+  else if (isNew && custom) start(host, options, custom, finishSoon);
+  else if (isNew) enqueueLookup({ host, start: startInTurn });
   return stopWaiting;
 }
 
