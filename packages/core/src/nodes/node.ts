@@ -10,7 +10,12 @@ import { ReplyError } from '../wire/resp/reply.ts';
 import { markBusy } from './busy.ts';
 
 /** Connects to a Redis node and authenticates. Aborting `signal` closes the connection, also later. */
-export async function openNode(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
+export function openNode(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
+  const open = (): Promise<Connection> => openAuthenticated(endpoint, signal);
+  return endpoint.select?.(open) ?? open();
+}
+
+async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
   const connection = await Connection.open(endpoint, signal);
   try {
     await connection.authenticate();
@@ -25,13 +30,26 @@ export async function openNode(endpoint: Endpoint, signal: AbortSignal): Promise
 export interface NodeEndpoint extends Endpoint {
   /** Throws if the role comes from the wrong server. */
   readonly verify?: (role: NodeRole) => void;
+  /** Calls `open` until it reaches the right node, if the address can lead to several. */
+  readonly select?: ((open: () => Promise<Connection>) => Promise<Connection>) | undefined;
 }
 
 /** The server process of each connection whose node has finished loading its data. */
 const instances = new WeakMap<Connection, Instance>();
 
+const peekedRoles = new WeakMap<Connection, NodeRole>();
+
+/** Queries the role for `select`. The {@link queryRole} that follows `openNode()` reuses the reply. */
+export async function peekRole(connection: Connection, endpoint: Endpoint): Promise<NodeRole> {
+  const role = await queryRole(connection, endpoint);
+  peekedRoles.set(connection, role);
+  return role;
+}
+
 /** Queries a node's role. On a new connection, it also reads the run ID and checks that the node is not loading. */
 export async function queryRole(connection: Connection, endpoint: NodeEndpoint): Promise<NodeRole> {
+  const peeked = peekedRoles.get(connection);
+  if (peeked && peekedRoles.delete(connection)) return peeked;
   try {
     const { fallbacks, verify } = endpoint;
     const known = instances.get(connection);
@@ -40,7 +58,7 @@ export async function queryRole(connection: Connection, endpoint: NodeEndpoint):
     if (reply instanceof ReplyError) throw reply;
     const role = reply === undefined ? await queryRoleByHello(connection, endpoint) : parseRole(reply);
     if (pong instanceof ReplyError && pong.code === 'LOADING') throw loadingError(endpoint);
-    if (role === undefined) throw notANodeError(endpoint);
+    if (role === undefined) throw notANodeError(endpoint, Array.isArray(reply) && reply[0] !== 'sentinel');
     const instance = known ?? parseInstance(typeof info === 'string' ? info : '', connection.peer, now());
     instances.set(connection, instance);
     if (verify === undefined) return role;
@@ -67,8 +85,11 @@ function loadingError(endpoint: Endpoint): SwitchmasterError {
   return markTransient(new SwitchmasterError('MASTER_UNREACHABLE', message));
 }
 
-function notANodeError(endpoint: Endpoint): SwitchmasterError {
-  const message = toSentence(`${describeEndpoint(endpoint)} is a sentinel, not a Redis node`);
+function notANodeError(endpoint: Endpoint, isUnknown = false): SwitchmasterError {
+  const problem = isUnknown
+    ? 'replies to ROLE with neither master nor replica'
+    : 'is a sentinel, not a Redis node';
+  const message = toSentence(`${describeEndpoint(endpoint)} ${problem}`);
   return new SwitchmasterError('ROLE_MISMATCH', message);
 }
 

@@ -5,12 +5,13 @@ import { createCloseController } from '../waiters.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelView } from '../topology/consensus.ts';
 import type { Observation } from '../topology/topology.ts';
-import { queryRole, openNode } from '../nodes/node.ts';
+import { queryRole, openNode, type NodeEndpoint } from '../nodes/node.ts';
 import type { ParsedSetOptions, SourceListener } from '../sentinels/types.ts';
 import { backoff, type Backoff } from '../wire/backoff.ts';
 import type { Connection } from '../wire/connection.ts';
 import { endpointAt, type Endpoint } from '../wire/dial.ts';
 import type { Reply } from '../wire/resp/reply.ts';
+import { MasterSearch } from './master-search.ts';
 import { selectMaster, listReplicas, claimsMaster, noMasterError, type NodeReport } from './node-reports.ts';
 import { closesOnRole, isDisconnect, PingOnlyFallbacks } from './ping-only.ts';
 import { resolveHost } from './resolve-host.ts';
@@ -41,6 +42,10 @@ export class NodeSet {
   readonly #hostNames = new Map<string, string>();
   /** The addresses of servers that close the connection at an unknown command. */
   readonly #pingOnly = new Set<string>();
+  /** By address key. */
+  readonly #searches = new Map<string, MasterSearch>();
+  /** Whether a node has reported the role `master` in the last poll, or in the one that is running. */
+  #hasMaster = false;
   #lastObservations: readonly Observation[] = [];
   #master: NodeAddress | undefined;
   #epoch = 0;
@@ -85,8 +90,19 @@ export class NodeSet {
     return Promise.resolve();
   }
 
+  /** Makes connections to the master's address reach the master, and not another node behind that address. */
+  adaptEndpoint(base: Endpoint): NodeEndpoint {
+    const endpoint = this.#directEndpoint(base);
+    const key = addressKey(endpoint.address);
+    const search = this.#searches.get(key) ?? new MasterSearch();
+    this.#searches.set(key, search);
+    const isWanted = (): boolean =>
+      !this.#hasMaster || (this.#master !== undefined && addressKey(this.#master) === key);
+    return { ...endpoint, select: (open) => search.run(endpoint, open, isWanted) };
+  }
+
   /** Adds the TLS server name, which is lost when a host name is resolved to IP addresses, and limits the queries. */
-  adaptEndpoint(endpoint: Endpoint): Endpoint {
+  #directEndpoint(endpoint: Endpoint): Endpoint {
     const servername = this.#hostNames.get(addressKey(endpoint.address));
     const tls = endpoint.tls && servername ? { servername, ...endpoint.tls } : endpoint.tls;
     const fallbacks = new PingOnlyFallbacks(endpoint.fallbacks, () =>
@@ -117,7 +133,10 @@ export class NodeSet {
   }
 
   #update(reports: readonly NodeReport[], askedAt: number): void {
-    const master = selectMaster(reports, this.#master);
+    this.#hasMaster = reports.some(({ role }) => role.kind === 'master');
+    // The address at which a replica knows its master may be unreachable from outside the load balancer.
+    const isBalanced = reports.some(({ address }) => this.#searches.get(addressKey(address))?.coversMaster);
+    const master = this.#hasMaster || !isBalanced ? selectMaster(reports, this.#master) : undefined;
     if (master && !(this.#master && sameAddress(master, this.#master))) {
       this.#master = master;
       this.#epoch += 1;
@@ -159,7 +178,9 @@ export class NodeSet {
     );
     const onReport = (report: NodeReport): void => {
       reports.push(report);
-      if (report.role.kind === 'master') onMasterFound();
+      if (report.role.kind !== 'master') return;
+      this.#hasMaster = true;
+      onMasterFound();
     };
     const all = this.#options.addresses.map(async (node) => {
       const addresses = (await this.#resolveHost(node, onReport)).filter(
@@ -196,7 +217,7 @@ export class NodeSet {
       // After an outage, another kind of server may have the address.
       const wasPingOnly = this.#pingOnly.delete(addressKey(address));
       const isSuspect = connection !== undefined && !wasPingOnly && isDisconnect(error);
-      if (!isSuspect || !(await closesOnRole(endpoint, this.#closing.signal)))
+      if (!isSuspect || !(await closesOnRole({ ...endpoint, select: undefined }, this.#closing.signal)))
         return { kind: 'unreachable', error: error as Error };
       this.#pingOnly.add(addressKey(address));
       return await this.#queryRole(address);

@@ -1,10 +1,9 @@
-import { openNode } from '../nodes/node.ts';
+import { openNode, type NodeEndpoint } from '../nodes/node.ts';
 import type { Connection } from '../wire/connection.ts';
-import type { Endpoint } from '../wire/dial.ts';
 import { CommandFallbacks } from '../auth/permissions.ts';
 
 /** Whether a server answers `PING`, but closes the connection at a command that it does not know, as twemproxy does. */
-export async function closesOnRole(endpoint: Endpoint, signal: AbortSignal): Promise<boolean> {
+export async function closesOnRole(endpoint: NodeEndpoint, signal: AbortSignal): Promise<boolean> {
   const afterPing = async (check: (connection: Connection) => Promise<boolean>): Promise<boolean> => {
     const connection = await openNode(endpoint, signal);
     try {

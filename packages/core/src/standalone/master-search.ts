@@ -1,0 +1,77 @@
+import { isTransient, type SwitchmasterError } from '../errors.ts';
+import { peekRole } from '../nodes/node.ts';
+import type { Connection } from '../wire/connection.ts';
+import type { Endpoint } from '../wire/dial.ts';
+import { parseInfo } from '../wire/resp/fields.ts';
+
+/** With random balancing over three nodes, one search in 400,000 misses the master. */
+const maxConnections = 32;
+/** For an address that has only ever led to one node. */
+const maxConnectionsToOneNode = 10;
+
+/**
+ * Reaches the master through one address, which may be a load balancer that sends each connection to another node, as
+ * a Kubernetes Service does. There, a replica's reply says nothing about the master, so the search connects again.
+ * Nodes are told apart by run ID.
+ */
+export class MasterSearch {
+  /** Whether one search has reached several nodes. */
+  #isBalanced = false;
+  /** Whether the last search failed. Until a master replies, each further one opens only one connection. */
+  #hasFailed = false;
+  #hasFoundMaster = false;
+  /** The current master behind a load balancer. It is kept if another node reports the role `master` too. */
+  #masterRunId: string | undefined;
+
+  /** Whether the address balances over a group that includes the master, so that it will lead to the next one too. */
+  get coversMaster(): boolean {
+    return this.#isBalanced && this.#hasFoundMaster;
+  }
+
+  /** Returns a connection to the master or, if there is none or `isWanted()` turns false, to any node. */
+  async run(
+    endpoint: Endpoint,
+    open: () => Promise<Connection>,
+    isWanted: () => boolean,
+  ): Promise<Connection> {
+    const runIds = new Set<string>();
+    for (let count = 1; ; count++) {
+      const connection = await open();
+      const role = await roleOf(connection, endpoint);
+      if (role === undefined || (role === 'loading' && !this.#isBalanced)) return connection;
+      const needsRunId = this.#isBalanced || count > 1 || (role !== 'master' && isWanted());
+      const runId = needsRunId ? await runIdOf(connection) : undefined;
+      if (runId !== undefined && runIds.add(runId).size > 1) this.#isBalanced = true;
+      const isLast = count >= (runId && !this.#isBalanced ? maxConnectionsToOneNode : maxConnections);
+      if (isLast || (role !== 'master' && runId === this.#masterRunId)) this.#masterRunId = undefined;
+      if (role === 'master' && this.#accept(runId)) return connection;
+      this.#hasFailed ||= isLast;
+      if (this.#hasFailed || !isWanted()) return connection;
+      connection.destroy();
+    }
+  }
+
+  #accept(runId: string | undefined): boolean {
+    if (this.#isBalanced && runId !== (this.#masterRunId ??= runId)) return false;
+    this.#hasFailed = false;
+    this.#hasFoundMaster = true;
+    return true;
+  }
+}
+
+/** After any other error, the caller's own query reports it. */
+function roleOf(
+  connection: Connection,
+  endpoint: Endpoint,
+): Promise<'master' | 'replica' | 'loading' | undefined> {
+  return peekRole(connection, endpoint).then(
+    ({ kind }) => kind,
+    (error: unknown) =>
+      !connection.isClosed && isTransient(error as SwitchmasterError) ? 'loading' : undefined,
+  );
+}
+
+async function runIdOf(connection: Connection): Promise<string | undefined> {
+  const info = await connection.request('INFO', 'server').catch(() => undefined);
+  return typeof info === 'string' ? parseInfo(info).get('run_id') : undefined;
+}
