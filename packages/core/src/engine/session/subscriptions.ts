@@ -1,19 +1,18 @@
 import type { Args } from '../protocol/request.ts';
+import { hasName, namesIn, noNames, withName, type NameSet } from './name-set.ts';
 
 /** The channels, patterns and shard channels of a connection. */
 export interface Subscriptions {
   readonly size: number;
   /** The total length of all names. */
   readonly bytes: number;
-  /** The names, split by their type and a hash, so that a change copies only a few of them. */
-  readonly buckets: ReadonlyMap<number, ReadonlySet<string>>;
+  /** In the order of {@link types}. */
+  readonly names: readonly NameSet[];
 }
 
-export const noSubscriptions: Subscriptions = { size: 0, bytes: 0, buckets: new Map() };
-
 const types = ['SUBSCRIBE', 'PSUBSCRIBE', 'SSUBSCRIBE'];
-const bucketsPerType = 128;
-const hashedLength = 64;
+
+export const noSubscriptions: Subscriptions = { size: 0, bytes: 0, names: types.map(() => noNames) };
 
 /** Applies a command such as `SUBSCRIBE` or `PUNSUBSCRIBE`. */
 export function withSubscription(
@@ -22,35 +21,31 @@ export function withSubscription(
 ): Subscriptions {
   const type = typeOf(command);
   const subscribes = !/un/i.test(command);
-  const copies = new Map<number, Set<string>>();
   let { size, bytes } = subscriptions;
-  for (const name of names.length > 0 || subscribes ? names : namesOf(subscriptions, type)) {
-    const key = bucketOf(type, name);
-    const bucket = copies.get(key) ?? new Set(subscriptions.buckets.get(key));
-    copies.set(key, bucket);
-    if (bucket.has(name) === subscribes) continue;
-    bucket[subscribes ? 'add' : 'delete'](name);
+  let set = setOf(subscriptions, type);
+  for (const name of names.length > 0 || subscribes ? names : namesIn(set)) {
+    const before = set;
+    set = withName(set, name, subscribes);
+    if (set === before) continue;
     size += subscribes ? 1 : -1;
     bytes += subscribes ? name.length : -name.length;
   }
-  return size === 0
-    ? noSubscriptions
-    : { size, bytes, buckets: new Map([...subscriptions.buckets, ...copies]) };
+  return size === 0 ? noSubscriptions : { size, bytes, names: subscriptions.names.with(type, set) };
 }
 
 /** How many confirmations a command gets: one per name, and at least one. */
 export function confirmationsOf(subscriptions: Subscriptions, [command = '', ...names]: Args): number {
-  return Math.max(1, names.length || namesOf(subscriptions, typeOf(command)).length);
+  return Math.max(1, names.length || namesIn(setOf(subscriptions, typeOf(command))).length);
 }
 
-export function hasChannel({ buckets }: Subscriptions, name: string): boolean {
-  return buckets.get(bucketOf(0, name))?.has(name) === true;
+export function hasChannel(subscriptions: Subscriptions, name: string): boolean {
+  return hasName(setOf(subscriptions, 0), name);
 }
 
 /** The commands that restore the subscriptions on a new connection. */
 export function subscriptionCommands(subscriptions: Subscriptions): Args[] {
   return types
-    .map((command, type) => [command, ...namesOf(subscriptions, type)])
+    .map((command, type) => [command, ...namesIn(setOf(subscriptions, type))])
     .filter(({ length }) => length > 1);
 }
 
@@ -58,15 +53,6 @@ function typeOf(command: string): number {
   return types.indexOf(command.toUpperCase().replace('UN', ''));
 }
 
-function namesOf({ buckets }: Subscriptions, type: number): string[] {
-  return [...buckets].flatMap(([key, names]) =>
-    Math.floor(key / bucketsPerType) === type ? [...names] : [],
-  );
-}
-
-function bucketOf(type: number, name: string): number {
-  let hash = 0;
-  for (let at = Math.max(0, name.length - hashedLength); at < name.length; at++)
-    hash = (hash * 31 + name.charCodeAt(at)) % bucketsPerType;
-  return type * bucketsPerType + hash;
+function setOf({ names }: Subscriptions, type: number): NameSet {
+  return names[type] ?? noNames;
 }
