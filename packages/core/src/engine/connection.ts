@@ -1,13 +1,13 @@
 import type { NodeAddress } from '../address.ts';
 import { ReplyCheck } from '../connection/reply-check.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
-import { Queue } from '../queue.ts';
 import type { History } from '../topology/replication.ts';
 import type { Credentials } from '../auth/credentials.ts';
-import type { Batch, Exchange } from './exchange.ts';
+import type { Exchange } from './exchange.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
 import { FlowControl } from './sending/flow-control.ts';
 import { createSession } from './session/session.ts';
+import { createShortPath, type ShortPath } from './short-path/state.ts';
 
 /** How to open a connection. */
 export interface Dial {
@@ -36,15 +36,6 @@ export interface Peer {
   readonly isAuthenticated: boolean;
 }
 
-/** Commands on the short path, as the client wrote them. */
-export interface PlainBatch {
-  readonly batch: Batch;
-  readonly source: Buffer;
-  readonly commands: number;
-  readonly hasWrite: boolean;
-  answered: number;
-}
-
 /** The state of `confirming.ts`. */
 export interface Confirming {
   /** Whether replies to writes wait for the replicas. It keeps its last value when the connection ends. */
@@ -69,8 +60,7 @@ export interface Connection {
   peer: Peer | undefined;
   credentials: Credentials | undefined;
   readonly reader: ReplyReader;
-  /** What is in flight on the short path. While there is any, the reader has nothing. */
-  readonly plain: Queue<PlainBatch>;
+  readonly shortPath: ShortPath;
   readonly flow: FlowControl;
   readonly replyCheck: ReplyCheck;
   lastReadAt: number;
@@ -109,7 +99,7 @@ export function createConnection(dial: Dial): Connection {
     peer: undefined,
     credentials: undefined,
     reader: new ReplyReader(blank),
-    plain: new Queue(),
+    shortPath: createShortPath(),
     flow: new FlowControl(),
     replyCheck: new ReplyCheck(),
     lastReadAt: -Infinity,

@@ -97,6 +97,8 @@ export interface Facts extends ReplyCheckFacts {
   readonly msSinceLastPoll: () => number;
   /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */
   mayWrite(connection: Connection): boolean;
+  /** Counts a batch that gets offsets because of a stall. Returns `false` if this process has sent too many of those. */
+  takeOffsetQuota(now: number): boolean;
   moves(): Moves;
   /** Whether Sentinel may be closing the client connections of replicas, as it does in a failover. */
   isReconfiguring(): boolean;

@@ -7,11 +7,16 @@ import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-l
 import { polledThrough } from '../event-loop/poll-clock.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { keepsCheckedWrites, keptThrough } from '../topology/lossless.ts';
+import { RateLimiter } from '../wire/rate-limiter.ts';
 
 type ResolverFacts = Omit<Facts, 'mayWrite'>;
 
 /** After a failover, the old master is reconfigured last, usually within 20 s. */
 const reconfigurationMs = 30_000;
+
+/** Offsets after a stall add load when the process is already struggling, so all streams of a master share a limit. */
+const batchesWithOffsetsPerSecond = 50;
+const offsetQuotas = new Map<string, RateLimiter>();
 
 const byResolver = new WeakMap<Resolver, ResolverFacts>();
 
@@ -25,6 +30,8 @@ export function factsOf(resolver: Resolver): ResolverFacts {
 function createFacts(resolver: Resolver): ResolverFacts {
   let moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false };
   let movedAt = -Infinity;
+  const quota = offsetQuotas.get(resolver.name) ?? new RateLimiter(batchesWithOffsetsPerSecond);
+  offsetQuotas.set(resolver.name, quota);
   resolver.on('switch', (event) => {
     if (!event.from) return;
     moves = { ...moves, total: moves.total + 1, wasMasterDown: event.phases.downAt !== undefined };
@@ -40,6 +47,7 @@ function createFacts(resolver: Resolver): ResolverFacts {
     awaitsPromotion: () => safeUntilOf(resolver, -Infinity) !== Infinity,
     confirmUntil: () => confirmUntilOf(resolver),
     allowsReads: () => allowsReads(resolver),
+    takeOffsetQuota: (at) => quota.take(at),
     moves: () => moves,
     isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,
     topology: () => resolver.topology,

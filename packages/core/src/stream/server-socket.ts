@@ -154,11 +154,12 @@ export class ServerSocket implements ConnectionOwner {
 
   #receive(bytes: Buffer): void {
     const connection = this.#connection;
-    const { reader, plain } = connection;
-    const isFirstRead = reader.isBetweenMessages && this.#lastChunkBytes < fullChunkBytes;
+    const { reader, shortPath } = connection;
+    const isFirstRead =
+      reader.isBetweenMessages && !shortPath.partialReply && this.#lastChunkBytes < fullChunkBytes;
     const batch =
       isFirstRead && !receivesPushes(reader.confirmed)
-        ? (plain.peek() ?? reader.inFlight.peek())?.batch
+        ? (shortPath.runs.peek() ?? reader.inFlight.peek())?.batch
         : undefined;
     this.#lastChunkBytes = bytes.length;
     // This reply shows that the event loop has polled for I/O since the batch was written.

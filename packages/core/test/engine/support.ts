@@ -38,6 +38,7 @@ export class TestDriver {
   safeUntil: number = Infinity;
   isPromotionExpected = false;
   allowsReads = false;
+  hasOffsetQuota = true;
   confirmUntil: number = -Infinity;
   isCongested = false;
   isAlone = false;
@@ -186,6 +187,7 @@ export class TestDriver {
       isPromotionExpected: () => this.isPromotionExpected,
       msSinceLastPoll: () => this.now - polledThrough(),
       mayWrite: () => !this.isCongested,
+      takeOffsetQuota: () => this.hasOffsetQuota,
       moves: () => this.moves,
       isReconfiguring: () => this.moves.total > 0,
       topology: () => this.topology,

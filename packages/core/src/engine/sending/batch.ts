@@ -16,7 +16,7 @@ export interface Draft {
   session: Session;
 }
 
-const infoReplication = createRequest(['INFO', 'replication']);
+export const infoReplication: Request = createRequest(['INFO', 'replication']);
 /** Matches only on a master. A demoted server would report the offset of the new master. */
 const masterOffset = /role:master\r\n[^]*master_replid:(\w+)[^]*master_repl_offset:(\d+)/;
 
@@ -46,14 +46,20 @@ export function acceptsInternal({ session }: Pick<Draft, 'session'>): boolean {
 
 /** Adds a query for the replication offset, and returns whether that was possible. */
 export function addProbe(draft: Draft, onOffset: (history: History | undefined) => void): boolean {
-  const { notes } = draft.connection;
-  if (notes.has('denied info') || !acceptsInternal(draft) || draft.engine.facts.isAlone()) return false;
-  addInternal(draft, infoReplication, (text) => {
-    if (isDenied(text)) notes.add('denied info');
-    const [, id, offset] = masterOffset.exec(text) ?? [];
-    onOffset(id === undefined ? undefined : { id, offset: Number(offset) });
-  });
+  if (!canProbe(draft.engine, draft.connection) || !acceptsInternal(draft)) return false;
+  addInternal(draft, infoReplication, (text) => onOffset(readOffset(draft.connection, text)));
   return true;
+}
+
+export function canProbe(e: Engine, { notes }: Connection): boolean {
+  return !notes.has('denied info') && !e.facts.isAlone();
+}
+
+/** Reads the reply to {@link infoReplication}, and notes a missing permission. */
+export function readOffset({ notes }: Connection, reply: string): History | undefined {
+  if (isDenied(reply)) notes.add('denied info');
+  const [, id, offset] = masterOffset.exec(reply) ?? [];
+  return id === undefined ? undefined : { id, offset: Number(offset) };
 }
 
 export function isDenied(reply: string): boolean {

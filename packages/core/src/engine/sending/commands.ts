@@ -14,7 +14,7 @@ import {
   writeBatch,
   type Draft,
 } from './batch.ts';
-import { endsRange, offsetRanges } from './offset-ranges.ts';
+import { endsRange, planOffsets } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
 import { addClientWait, addDurableWaits } from './waits.ts';
 
@@ -26,9 +26,7 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   const draft = beginBatch(e, connection);
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
-  const isUrgent = e.facts.isPromotionExpected() || e.now < e.facts.confirmUntil();
-  const ranges = writes ? offsetRanges(connection.flow, requests, isUrgent, e.now) : undefined;
-  if (ranges) connection.flow.queriedOffsets(e.now);
+  const ranges = writes ? planOffsets(e, connection, requests) : undefined;
   let offsets = ranges && probe(draft, undefined);
   for (let at = 0, rangeStart = 0; at < requests.length; at++) {
     const request = requests[at] as Request;

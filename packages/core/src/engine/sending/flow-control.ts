@@ -7,9 +7,6 @@ const maxInFlightBytes = { strict: 16 * 1024 * 1024, usual: 64 * 1024 * 1024 } a
 /** The memory of a command in flight, apart from its bytes. */
 const overheadBytes = 256;
 
-/** From this batch size on, the cost of two extra `INFO` commands is negligible. */
-export const largeBatch = 200;
-
 /** If a reply takes this long while the process is busy, it may stall again. Offsets are then recorded for `stallMemoryMs`. */
 const stallMs = 50;
 const stallMemoryMs = 10_000;
@@ -44,12 +41,9 @@ export class FlowControl {
     return isPromotionExpected ? window.capacity : Infinity;
   }
 
-  /** Whether to query replication offsets around a batch, in case its replies are read after a promotion. */
-  needsOffsets(commands: number, at: number): boolean {
-    return (
-      commands >= largeBatch ||
-      (at - this.#stalledAt < stallMemoryMs && at - this.#recordedAt >= recordIntervalMs)
-    );
+  /** Whether the replies to a batch may be read after a promotion, because the process stalls again. */
+  needsOffsetsAfterStall(at: number): boolean {
+    return at - this.#stalledAt < stallMemoryMs && at - this.#recordedAt >= recordIntervalMs;
   }
 
   queriedOffsets(at: number): void {

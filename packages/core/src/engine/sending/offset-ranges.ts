@@ -1,6 +1,7 @@
 import type { CommandKind } from '../../commands/table.ts';
+import type { Connection } from '../connection.ts';
 import type { Request } from '../protocol/request.ts';
-import { largeBatch, type FlowControl } from './flow-control.ts';
+import type { Engine } from '../state.ts';
 
 /*
  * Queries for the replication offset divide a batch into ranges. After a move, only the writes of the range in which the
@@ -13,24 +14,31 @@ export interface OffsetRanges {
   readonly kinds: readonly CommandKind[];
 }
 
+/** With this many commands, the cost of a query is negligible. */
+const largeBatch = 200;
+
 const inFailover: OffsetRanges = { commands: 16, kinds: ['script', 'exec'] };
 const perScript: OffsetRanges = { commands: largeBatch, kinds: ['script'] };
 const usual: OffsetRanges = { commands: largeBatch, kinds: [] };
 
 /** Behind this many commands, a script may run only after a promotion of which nothing is known yet. */
-export const longPipeline = 1000;
+const longPipeline = 1000;
 
-/** How to divide a batch that has a write. `undefined` if it needs no offsets. */
-export function offsetRanges(
-  flow: FlowControl,
+/** Decides how to divide a batch that has a write, and records that. Returns `undefined` if it gets no offsets. */
+export function planOffsets(
+  e: Engine,
+  { flow }: Connection,
   requests: readonly Request[],
-  isPromotionExpected: boolean,
-  now: number,
 ): OffsetRanges | undefined {
-  if (isPromotionExpected) return inFailover;
+  const { facts, now } = e;
   const isLong = flow.inFlight + requests.length >= longPipeline;
-  if (isLong && requests.some(({ command }) => command.kind === 'script')) return perScript;
-  return flow.needsOffsets(requests.length, now) ? usual : undefined;
+  let ranges: OffsetRanges | undefined;
+  if (facts.isPromotionExpected() || now < facts.confirmUntil()) ranges = inFailover;
+  else if (isLong && requests.some(({ command }) => command.kind === 'script')) ranges = perScript;
+  else if (requests.length >= largeBatch || (flow.needsOffsetsAfterStall(now) && facts.takeOffsetQuota(now)))
+    ranges = usual;
+  if (ranges) flow.queriedOffsets(now);
+  return ranges;
 }
 
 /** `length` counts the commands of the current range, including `request`. */

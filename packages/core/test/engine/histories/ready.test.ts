@@ -192,6 +192,22 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1`,
   ],
   [
+    'no offsets are queried after a stall once the process has used up its quota',
+    {},
+    `
+    open A
+      connected
+    set hasOffsetQuota false
+    client: GET a
+      to A: GET a
+    stall 51
+    A: $-1
+      to client: $-1
+    poll
+    client: SET a 1
+      to A: SET a 1`,
+  ],
+  [
     'offsets are queried after a stall, but not for every batch',
     {},
     `

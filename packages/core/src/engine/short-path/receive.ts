@@ -1,0 +1,68 @@
+import { MessageCounter } from '../../wire/resp/message-counter.ts';
+import type { Connection } from '../connection.ts';
+import { flushOutput } from '../effects.ts';
+import { checkReply } from '../receiving/check-reply.ts';
+import type { Engine } from '../state.ts';
+
+const errorMarker = 0x2d;
+
+/** Between two calls, this is always at the end of a message. */
+let counter = new MessageCounter();
+
+/**
+ * Delivers the complete replies of a chunk, if there is one, none is an error, and they pass the reply check. Returns
+ * whether it did.
+ */
+export function receiveOnShortPath(e: Engine, connection: Connection, chunk: Buffer): boolean {
+  const { shortPath, reader, flow } = connection;
+  const first = shortPath.runs.peek();
+  if (!first) return false;
+  const bytes = shortPath.partialReply ? Buffer.concat([shortPath.partialReply, chunk]) : chunk;
+  const ends = endsOfReplies(bytes);
+  const end = ends.at(-1);
+  if (end === undefined || ends.length + (end < bytes.length ? 1 : 0) > flow.inFlight) return false;
+  const mayHaveWrite = first.hasWrite || shortPath.runs.length > 1;
+  if (mayHaveWrite && (e.now < e.facts.confirmUntil() || !checkReply(e, connection, e.now))) return false;
+  answerRuns(e, connection, bytes, ends);
+  shortPath.partialReply = end < bytes.length ? bytes.subarray(end) : undefined;
+  reader.answered += ends.length;
+  connection.lastReadAt = connection.progressAt = e.now;
+  flow.received(reader.answered, e.now, first.batch.sentAt, e.facts.msSinceLastPoll);
+  flushOutput(e);
+  return true;
+}
+
+/** The offset after each complete reply. Empty if one of the messages is an error or a push. */
+function endsOfReplies(bytes: Buffer): number[] {
+  const ends: number[] = [];
+  const before = counter.total;
+  for (let at = 0; at < bytes.length;) {
+    if (bytes[at] === errorMarker) return [];
+    at = counter.readOne(bytes, at);
+    if (counter.isBetween) ends.push(at);
+  }
+  const hasPush = counter.total - before < ends.length;
+  if (!counter.isBetween) counter = new MessageCounter();
+  return hasPush ? [] : ends;
+}
+
+function answerRuns(e: Engine, { shortPath }: Connection, bytes: Buffer, ends: readonly number[]): void {
+  let taken = 0;
+  let from = 0;
+  for (let run = shortPath.runs.peek(); run && taken < ends.length; run = shortPath.runs.peek()) {
+    const count = Math.min(ends.length - taken, run.commands - run.answered);
+    taken += count;
+    const to = ends[taken - 1] ?? from;
+    if (run.onReply) run.onReply(bytes.toString('latin1', from, to));
+    else {
+      e.output.add(bytes, from, to);
+      e.answered += count;
+    }
+    from = to;
+    if (run.hasWrite) e.unconfirmedWrites.acknowledged(e.now);
+    run.answered += count;
+    if (run.answered < run.commands) return;
+    shortPath.runs.shift();
+    shortPath.bytes -= run.source.length;
+  }
+}

@@ -1,0 +1,117 @@
+import { ByteRanges } from '../byte-ranges.ts';
+import { isDrained, type Connection } from '../connection.ts';
+import type { Batch, Offsets } from '../exchange.ts';
+import { parseRequest, type Request } from '../protocol/request.ts';
+import { canProbe, infoReplication, readOffset } from '../sending/batch.ts';
+import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
+import { calledScript } from '../session/script-use.ts';
+import { receivesPushes } from '../session/session.ts';
+import type { Engine } from '../state.ts';
+import type { Run } from './state.ts';
+
+const maxBatchBytes = 1024 * 1024;
+
+/** Sends the client's input on the short path, and returns whether that was possible. */
+export function sendOnShortPath(e: Engine, connection: Connection): boolean {
+  const source = e.requests.onlyChunk;
+  if (!source || source.length > maxBatchBytes || !isAvailable(e, connection)) return false;
+  const server = connection.peer?.server ?? '';
+  const requests = parseIfSimple(e, server, source);
+  if (!requests || !e.facts.mayWrite(connection)) return false;
+  const { length: commands } = requests;
+  const batch = { server, sentAt: e.now, yielded: undefined };
+  const hasWrite = requests.some(isWrite);
+  const ranges = hasWrite && canProbe(e, connection) ? planOffsets(e, connection, requests) : undefined;
+  const whole = { batch, source, commands, hasWrite, offsets: undefined, onReply: undefined, answered: 0 };
+  const runs = ranges ? withProbes(connection, batch, requests, ranges) : [whole];
+  e.requests.dropOnlyChunk();
+  e.sent += commands;
+  if (hasWrite) connection.notes.add('has written');
+  for (const run of runs) add(connection, run);
+  e.effects.push({ type: 'write', connection, chunks: ranges ? join(runs) : [source], batch, commands });
+  return true;
+}
+
+function isAvailable(e: Engine, connection: Connection): boolean {
+  const { session, reads, options, input, unconfirmedWrites, facts } = e;
+  const { shortPath, traffic, flow, reader } = connection;
+  if (traffic !== 'flowing' || facts.isPromotionExpected() || e.now < facts.confirmUntil()) return false;
+  if (shortPath.runs.length > 0) return flow.capacity(shortPath.bytes, session.isStrict, false) > 0;
+  if (reads || options.durable || input !== 'open' || unconfirmedWrites.isLatestLost) return false;
+  const isPlain = !session.transaction && !session.caching && !receivesPushes(reader.confirmed);
+  return isPlain && isDrained(connection) && reader.isBetweenMessages;
+}
+
+/** The commands in `source`, if all of them are complete and may take the short path. */
+function parseIfSimple(e: Engine, server: string, source: Buffer): Request[] | undefined {
+  const requests: Request[] = [];
+  let isInTransaction = false;
+  for (let at = 0; at < source.length;) {
+    const request = parseRequest(source, at);
+    if (!request || !('command' in request)) return undefined;
+    const { kind, isKnown, isBlocking } = request.command;
+    if (kind === (isInTransaction ? 'exec' : 'multi') && e.session.watch === 'none')
+      isInTransaction = !isInTransaction;
+    else if (kind === 'script' ? !useScript(e, server, request) : kind !== 'data' || !isKnown || isBlocking)
+      return undefined;
+    requests.push(request);
+    at = request.to;
+  }
+  return isInTransaction ? undefined : requests;
+}
+
+/** Returns whether the request calls a script that the server has. If so, that script is evicted last. */
+function useScript({ scripts }: Engine, server: string, request: Request): boolean {
+  const script = calledScript(scripts, request);
+  if (!script || !scripts.isOn(server, script)) return false;
+  scripts.markOn(server, script);
+  return true;
+}
+
+function withProbes(
+  connection: Connection,
+  batch: Batch,
+  requests: readonly Request[],
+  ranges: OffsetRanges,
+): Run[] {
+  const runs: Run[] = [];
+  const addProbe = (ended: Offsets | undefined): Offsets => {
+    const next: Offsets = { before: undefined, after: undefined };
+    const onReply = (text: string): void => {
+      next.before = readOffset(connection, text);
+      if (ended) ended.after = next.before;
+    };
+    const { source } = infoReplication;
+    runs.push({ batch, source, commands: 1, hasWrite: false, offsets: undefined, onReply, answered: 0 });
+    return next;
+  };
+  let offsets = addProbe(undefined);
+  let [from, commands, isInTransaction] = [0, 0, false];
+  for (const request of requests) {
+    const { kind } = request.command;
+    if (kind === 'multi' || kind === 'exec') isInTransaction = kind === 'multi';
+    const isLast = request.to === request.source.length;
+    if (!(endsRange(ranges, request, ++commands) || isLast) || isInTransaction) continue;
+    const source = request.source.subarray(from, request.to);
+    runs.push({ batch, source, commands, hasWrite: true, offsets, onReply: undefined, answered: 0 });
+    offsets = addProbe(offsets);
+    [from, commands] = [request.to, 0];
+  }
+  return runs;
+}
+
+function add({ shortPath, flow }: Connection, run: Run): void {
+  shortPath.runs.push(run);
+  shortPath.bytes += run.source.length;
+  flow.sent(run.commands, run.batch.sentAt, undefined);
+}
+
+function join(runs: readonly Run[]): Buffer[] {
+  const output = new ByteRanges();
+  for (const { source } of runs) output.add(source);
+  return output.take();
+}
+
+function isWrite({ command }: Request): boolean {
+  return command.effect === 'write';
+}
