@@ -356,6 +356,9 @@ importers:
         specifier: ^6.0.3
         version: 6.0.3
     devDependencies:
+      '@switchmaster/test-support':
+        specifier: workspace:^
+        version: link:../../test
       '@switchmaster/testing':
         specifier: workspace:^
         version: link:../../packages/testing

@@ -19,7 +19,7 @@ export function parseExamples(readme: string): Example[] {
 }
 
 /**
- * Replaces the placeholders `['s1:26379', …]` and `[{ host: 's1', port: 26379 }, …]` with the addresses of real
+ * Replaces the placeholders `['s1:26379', …]`, `['127.0.0.1:26379']` and `[{ host: 's1', port: 26379 }, …]` with the addresses of real
  * sentinels.
  */
 export function withSentinels(
@@ -27,7 +27,7 @@ export function withSentinels(
   sentinels: readonly { readonly host: string; readonly port: number }[],
 ): string {
   return code.replaceAll(
-    /\[\s*(?:'s1:26379'|\{ host: 's1', port: 26379 \})[^\]]*\]/g,
+    /\[\s*(?:'(?:s1|127\.0\.0\.1):26379'|\{ host: 's1', port: 26379 \})[^\]]*\]/g,
     JSON.stringify(sentinels),
   );
 }

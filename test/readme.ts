@@ -2,7 +2,7 @@
  * Runs the examples of a README against a real deployment, so that they stay correct.
  *
  * - Each `ts` code block is a complete module that exits by itself.
- * - `['s1:26379', 's2:26379', 's3:26379']` is replaced with the addresses of the test's sentinels.
+ * - `['s1:26379', 's2:26379', 's3:26379']` or `['127.0.0.1:26379']` is replaced with the addresses of the test's sentinels.
  * - `console.log(…); // text` means that the example must print `text`.
  */
 import { execFile } from 'node:child_process';

@@ -37,7 +37,6 @@ export const slowTests: readonly string[] = [
   'packages/cli/test/watch.test.ts',
   'packages/core/test/readme.test.ts',
   'packages/ioredis/test/register.test.ts',
-  'packages/ioredis/test/tls.test.ts',
   'packages/nestjs/test/bullmq.test.ts',
   'packages/nestjs/test/microservices.test.ts',
   'packages/nestjs/test/readme.test.ts',

@@ -1,4 +1,5 @@
 # Three pods, each with a Redis node and a sentinel. `kubectl apply -f redis.yaml`
+# It has the settings of docs/production.md, except for TLS and passwords: add those before you use it in production.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -29,6 +30,7 @@ data:
     sentinel announce-ip $(hostname).redis
     sentinel monitor mymaster $(sh /start/master.sh) 6379 2
     sentinel down-after-milliseconds mymaster 5000
+    sentinel failover-timeout mymaster 30000
     END
     exec redis-server /data/sentinel.conf --sentinel
   # The preStop hook of both containers. It fails over if this pod is the master, and waits for the end. The sentinel of

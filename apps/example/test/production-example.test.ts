@@ -1,58 +1,139 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import type { Server } from 'node:http';
+import { execFile } from 'node:child_process';
+import type { Server as HttpServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 // Loaded here, so that compiling it does not count toward the test's timeout.
 import '@switchmaster/ioredis';
+import { bundleProgram } from '@switchmaster/test-support/bundle';
 import { parseExamples, runExample, typeErrors, type Example } from '@switchmaster/test-support/readme';
-import { eventually, selfSignedCertificate, startCluster } from '@switchmaster/testing';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expectLossless, retryIfRejected } from '@switchmaster/test-support/rejected-writes';
+import { eventually, until } from '@switchmaster/testing';
+import type { Redis } from 'ioredis';
+import { expect, test, vi } from 'vitest';
+import {
+  blocksOf,
+  type DocumentedServers,
+  readPage,
+  type Server,
+  startDocumentedServers,
+  untilReplicated,
+} from './documented-servers.ts';
 
-const page = await readFile(new URL('../../../docs/production.md', import.meta.url), 'utf8');
+const page = await readPage('production');
 const [example] = parseExamples(page) as [Example];
 const from = import.meta.url;
+const cli = await bundleProgram('packages/cli/src/bin.ts');
 
 test('the production example compiles', async () => expect(await typeErrors([example], { from })).toBe(''));
 
-test('the production example serves through a failover with TLS and passwords, and shuts down', async () => {
-  const tls = selfSignedCertificate();
-  await using cluster = await startCluster({
-    replicas: 1,
-    tls,
-    nodePassword: 'one',
-    sentinelPassword: 'two',
-  });
-  const folder = await mkdtemp(join(tmpdir(), 'switchmaster-production-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  await writeFile(join(folder, 'ca.crt'), tls.ca);
-  const environment = { REDIS_PASSWORD: 'one', SENTINEL_PASSWORD: 'two', HOST: '127.0.0.1', PORT: '0' };
-  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
-  const info = vi.spyOn(console, 'info').mockReturnValue();
+test('the documented servers pass the doctor, and the example serves through a planned failover and a crash', async () => {
+  const servers = await startDocumentedServers();
+  await expectNoFindings(servers);
+  await using service = await startService(servers);
+  expect([await service.get('/live'), await service.get('/ready')]).toEqual(['OK', 'PONG']);
 
+  await retryIfRejected(async () => {
+    const old = await masterOf(servers);
+    await requestDuring(service, servers, async () => {
+      const failOver = (): unknown => servers.sentinels[0]?.command('SENTINEL', 'FAILOVER', 'mymaster');
+      await eventually(failOver, { timeoutMs: 30_000, intervalMs: 200 });
+      await untilReplicated(await masterOf(servers, old), 1);
+    });
+  });
+
+  const master = await masterOf(servers);
+  await untilReplicated(master, 2);
+  await expectNoFindings(servers);
+  master.process.kill('SIGKILL');
+  // A request that is written to the dead connection is in doubt, and is rejected.
+  await until(() => service.redis.status !== 'ready');
+  await requestDuring(service, servers, () => masterOf(servers, master));
+  const last = await masterOf(servers);
+  expect(console.info).toHaveBeenLastCalledWith(`The master is localhost:${last.port}`);
+
+  await service[Symbol.asyncDispose]();
+  await eventually(async () => expect(await last.command('CLIENT', 'LIST')).not.toMatch(/user=app/));
+}, 240_000);
+
+interface Service extends AsyncDisposable {
+  readonly redis: Redis;
+  get(path: string): Promise<string>;
+}
+
+async function startService({ sentinels, localize }: DocumentedServers): Promise<Service> {
+  const [REDIS_PASSWORD, SENTINEL_PASSWORD] = page.match(/(?<=^user app on >)\S+/gm) ?? [];
+  for (const [name, value] of Object.entries({
+    REDIS_PASSWORD,
+    SENTINEL_PASSWORD,
+    HOST: '127.0.0.1',
+    PORT: '0',
+  }))
+    vi.stubEnv(name, value);
+  for (const method of ['info', 'warn'] as const) vi.spyOn(console, method).mockReturnValue();
   const { exports } = await runExample(
-    { ...example, code: example.code.replace('/etc/redis/tls', folder) },
+    { ...example, code: localize(example.code) },
     {
-      ...{ from, sentinels: cluster.sentinels },
+      from,
+      sentinels: sentinels.map(({ host, port }) => ({ host, port })),
       without: "process.once('SIGTERM', () => void shutDown());",
-      append: 'export { server, shutDown };',
+      append: 'export { redis, server, shutDown };',
     },
   );
-  const { server, shutDown } = exports as { server: Server; shutDown: () => Promise<void> };
+  const { redis, server, shutDown } = exports as {
+    redis: Redis;
+    server: HttpServer;
+    shutDown: () => Promise<void>;
+  };
   const { port } = server.address() as AddressInfo;
-  const get = async (path: string): Promise<string> =>
-    await (await fetch(`http://127.0.0.1:${port}${path}`)).text();
-  try {
-    expect([await get('/live'), await get('/ready'), await get('/')]).toEqual(['OK', 'PONG', '1']);
-    const old = await cluster.master();
-    await cluster.failover();
-    const master = await cluster.masterAfter(old);
-    expect(await get('/')).toBe('2');
-    expect(await master.command('GET', 'visits')).toBe('2');
-    expect(info).toHaveBeenLastCalledWith(`The master is ${master.address}`);
-  } finally {
-    await shutDown();
-  }
-  const master = await cluster.master();
-  await eventually(async () => expect(await master.command('CLIENT', 'LIST')).not.toMatch(/cmd=incr/));
-});
+  let stopped: Promise<void> | undefined;
+  return {
+    redis,
+    get: async (path) => await (await fetch(`http://127.0.0.1:${port}${path}`)).text(),
+    [Symbol.asyncDispose]: () => (stopped ??= shutDown()),
+  };
+}
+
+/** Sends requests until `fault` ends, and expects each to be counted exactly once. */
+async function requestDuring(
+  service: Service,
+  servers: DocumentedServers,
+  fault: () => Promise<unknown>,
+): Promise<void> {
+  const requests = [service.get('/')];
+  const timer = setInterval(() => requests.push(service.get('/')), 50);
+  await fault().finally(() => clearInterval(timer));
+  const counts = (await Promise.all([...requests, service.get('/')])).map(Number);
+  const served = counts.filter((count) => !Number.isNaN(count));
+  // After a lost write, the counter returns a number for the second time.
+  expectLossless({ lost: served.length - new Set(served).size, failed: counts.length - served.length });
+  const visits = await (await masterOf(servers)).command('GET', 'visits');
+  expect(Number(visits)).toBe(Math.min(...served) + served.length - 1);
+}
+
+/** The master that all sentinels report. */
+async function masterOf({ nodes, sentinels }: DocumentedServers, except?: Server): Promise<Server> {
+  const agreed = async (): Promise<Server | undefined> => {
+    const replies = await Promise.all(
+      sentinels.map((sentinel) => sentinel.command('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')),
+    );
+    const ports = replies.map((reply) => Number((reply as string[])[1]));
+    return nodes.find((node) => node !== except && ports.every((port) => port === node.port));
+  };
+  return await until(agreed, { timeoutMs: 90_000, intervalMs: 500 });
+}
+
+/** Runs the documented command. Only the single host of the test may be reported. */
+async function expectNoFindings({ sentinels, localize }: DocumentedServers): Promise<void> {
+  const [command = ''] = blocksOf(page, 'sh');
+  const script = localize(command).replace(
+    'switchmaster doctor',
+    `"${process.execPath}" "${cli}" doctor -p ${sentinels[0]?.port} --ignore single-host --json`,
+  );
+  const check = async (): Promise<void> => {
+    const output = await new Promise<string>((resolve) => {
+      execFile('sh', ['-c', script], (_, stdout, stderr) => resolve(stdout || stderr));
+    });
+    expect(JSON.parse(output)).toMatchObject({ writable: true, findings: [] });
+  };
+  // The sentinels take up to ten seconds to notice a change of a node.
+  await eventually(check, { timeoutMs: 40_000, intervalMs: 2000 });
+}

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { readDoc } from './docs.ts';
 import { installedBy, withInstallLines } from './install-lines.ts';
-import { currentRelease, markdownFiles } from './pages.ts';
+import { currentRelease, documentFiles } from './pages.ts';
 
 const published = { published: true, version: '1.2.3' };
 const unpublished = { published: false, version: '0.0.0' };
@@ -29,7 +30,28 @@ test('removes the "not published yet" note once the packages are published', () 
   ]);
 });
 
+test.each(['guard', 'proxy'])(
+  'the image of the %s installs from npm once the packages are published',
+  (name) => {
+    const file = readDoc(`docs/${name}/Containerfile`);
+    const released = withInstallLines(file, published);
+    expect(released).toMatch(/^FROM .*\nRUN npm install --global switchmaster$/m);
+    expect(withInstallLines(released, unpublished)).toBe(file);
+  },
+);
+
+test('after the release, no page for users depends on the removed instructions', () => {
+  const leftovers = documentFiles()
+    .filter((path) => !/CONTRIBUTING|CHANGELOG|\/released\//.test(path))
+    .flatMap((path) => {
+      const page = withInstallLines(readFileSync(path, 'utf8'), published);
+      const lacksVariable = /\$SWITCHMASTER\b/.test(page) && !page.includes('`$SWITCHMASTER` is');
+      return lacksVariable || /tarball|\.tgz|pack:all|the clone|the braces/.test(page) ? [path] : [];
+    });
+  expect(leftovers).toEqual([]);
+});
+
 test('the install commands in the docs are up to date (run `pnpm install-lines`)', () => {
   const isCurrent = (page: string): boolean => withInstallLines(page, currentRelease()) === page;
-  expect(markdownFiles().filter((path) => !isCurrent(readFileSync(path, 'utf8')))).toEqual([]);
+  expect(documentFiles().filter((path) => !isCurrent(readFileSync(path, 'utf8')))).toEqual([]);
 });

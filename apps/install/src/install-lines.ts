@@ -3,16 +3,29 @@ const tarball = /\$SWITCHMASTER\/tarballs\/switchmaster(?:-(\{[\w,-]+\}|[a-z-]+?
 const command = /^npm install.*(?: @switchmaster\/| switchmaster$| \$SWITCHMASTER\/tarballs).*$/gm;
 const unpublishedNote = /<!-- unpublished -->[^]*?<!-- \/unpublished -->\n+/g;
 
+/** The parts of a Containerfile that differ before and after the first release. */
+const containerParts: readonly (readonly [tarballs: string, registry: string])[] = [
+  ['# In a clone, after "npx pnpm@12 pack:all":\n', '# To build and run the image:\n'],
+  ['/Containerfile tarballs\n', '/Containerfile .\n'],
+  [
+    'COPY switchmaster-[0-9]*.tgz /opt/\nRUN npm install --global /opt/switchmaster-*.tgz\n',
+    'RUN npm install --global switchmaster\n',
+  ],
+];
+
 export interface Release {
   readonly published: boolean;
   readonly version: string;
 }
 
 /**
- * Rewrites a page's install commands to use tarballs before the first release, and the npm registry after it.
+ * Rewrites the install commands of a page or a Containerfile to use tarballs before the first release, and the npm registry after it.
  */
 export function withInstallLines(page: string, { published, version }: Release): string {
-  return (published ? page.replaceAll(unpublishedNote, '') : page).replaceAll(command, (line) => {
+  let text = published ? page.replaceAll(unpublishedNote, '') : page;
+  for (const [tarballs, registry] of containerParts)
+    text = published ? text.replace(tarballs, registry) : text.replace(registry, tarballs);
+  return text.replaceAll(command, (line) => {
     const args = installedBy(line);
     return `npm install ${published ? args.join(' ') : fromTarballs(args, version)}`;
   });

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { root, version } from './docs.ts';
 import type { Release } from './install-lines.ts';
 
-/** The paths of all Markdown files. Git still lists the changesets that `changeset version` has just deleted. */
-export function markdownFiles(): string[] {
-  const listed = execFileSync('git', ['ls-files', '*.md'], { cwd: root, encoding: 'utf8' })
+/** The paths of all Markdown files and Containerfiles. Git still lists the changesets that `changeset version` has just deleted. */
+export function documentFiles(): string[] {
+  const listed = execFileSync('git', ['ls-files', '*.md', '*/Containerfile'], { cwd: root, encoding: 'utf8' })
     .trim()
     .split('\n');
   return listed.map((page) => join(root, page)).filter((path) => existsSync(path));

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { type Example, parseExamples, runExample } from '@switchmaster/test-support/readme';
 import { connectRedis, eventually, serverBinary, until } from '@switchmaster/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
@@ -28,7 +29,7 @@ test.skipIf(!compose)('Docker Compose accepts the file', () => {
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
 });
 
-test('the servers of the Compose file form a deployment that fails over', async () => {
+test('the servers of the Compose file run the first example of the README, and fail over', async () => {
   const documented = ['6381', '6382', '6383', '26379', '26380', '26381'];
   const ports = await freePorts(documented.length);
   const [masterPort, , , sentinelPort = 0] = ports;
@@ -51,6 +52,11 @@ test('the servers of the Compose file form a deployment that fails over', async 
   const query = (subcommand: string): Promise<unknown> =>
     sentinel.command('SENTINEL', subcommand, 'mymaster');
   await eventually(async () => expect(await query('CKQUORUM')).toMatch(/^OK 3/));
+  const readme = await readFile(join(import.meta.dirname, '../../../README.md'), 'utf8');
+  const [example] = parseExamples(readme) as [Example];
+  expect(example.code).toContain("sentinels: ['127.0.0.1:26379']");
+  const sentinels = [{ host: '127.0.0.1', port: sentinelPort }];
+  expect((await runExample(example, { from: import.meta.url, sentinels })).output).toEqual(['OK']);
   // If the sentinels start first, they discover the replicas at their next INFO, ten seconds later.
   await eventually(async () => expect(await query('REPLICAS')).toHaveLength(2), { timeoutMs: 30_000 });
   await eventually(async () => expect(await query('FAILOVER')).toBe('OK'), { timeoutMs: 30_000 });

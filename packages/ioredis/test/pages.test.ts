@@ -1,13 +1,16 @@
 import { readFile } from 'node:fs/promises';
-import { parseExamples, runExample } from '@switchmaster/test-support/readme';
+import { parseExamples, runExample, type Example } from '@switchmaster/test-support/readme';
 import {
+  eventually,
   startCluster,
   startFakeNode,
   startFakeSentinel,
+  until,
   type Address,
   type Cluster,
 } from '@switchmaster/testing';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Redis } from 'ioredis';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 
 let cluster: Cluster;
 beforeAll(async () => {
@@ -32,6 +35,30 @@ async function missingOutput(page: string, sentinels: readonly Address[]): Promi
 
 test.each(['bullmq', 'clients', 'migrate', 'durable'])('the examples of %s.md run', async (page) => {
   expect(await missingOutput(await read(page), cluster.sentinels)).toEqual([]);
+});
+
+test('the rate limiter of clients.md limits requests, and lets them pass in a hang and after a crash', async () => {
+  vi.spyOn(console, 'warn').mockReturnValue();
+  await using own = await startCluster({ replicas: 0, sentinels: 1 });
+  const example = parseExamples(await read('clients')).find(({ heading }) =>
+    heading.includes('rate limiter'),
+  );
+  const { exports } = await runExample(example as Example, {
+    from: import.meta.url,
+    sentinels: own.sentinels,
+    without: 'redis.disconnect();',
+    append: 'export { isAllowed, redis };',
+  });
+  const { isAllowed, redis } = exports as { isAllowed: (user: string) => Promise<boolean>; redis: Redis };
+  onTestFinished(() => redis.disconnect());
+  const master = await own.master();
+  await master.command('SET', 'rate:ada', 100);
+  await eventually(async () => expect(await isAllowed('ada')).toBe(false));
+  await own.freeze(master);
+  expect(await isAllowed('ada')).toBe(true);
+  await own.kill(master);
+  await until(() => redis.status !== 'ready');
+  expect(await isAllowed('ada')).toBe(true);
 });
 
 test("the example of the proxy's README runs, on a free port", async () => {

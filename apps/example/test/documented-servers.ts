@@ -1,0 +1,102 @@
+// Starts the servers of docs/production.md on localhost, with the certificates of docs/tls.md.
+
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Address, connectRedis, eventually, type Reply, serverBinary } from '@switchmaster/testing';
+import { expect, onTestFinished } from 'vitest';
+
+export interface Server extends Address {
+  readonly process: ChildProcess;
+  /** Runs a command as the default user. */
+  command(...args: readonly (string | number)[]): Promise<Reply>;
+}
+
+export interface DocumentedServers {
+  readonly nodes: readonly Server[];
+  readonly sentinels: readonly Server[];
+  /** Replaces the hosts and paths of the pages with those of these servers. */
+  readonly localize: (text: string) => string;
+}
+
+export function readPage(name: string): Promise<string> {
+  return readFile(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8');
+}
+
+/** The code blocks of a page that have this language. */
+export function blocksOf(page: string, language: string): string[] {
+  const blocks = [...page.matchAll(/^```(\w*)\n([^]*?)^```$/gm)];
+  return blocks.flatMap(([, found, code = '']) => (found === language ? [code] : []));
+}
+
+/** The servers run until the test ends. */
+export async function startDocumentedServers(): Promise<DocumentedServers> {
+  const folder = await mkdtemp(join(tmpdir(), 'switchmaster-production-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const ports = await freePorts(6);
+  const localize = (text: string): string =>
+    text
+      .replaceAll('s1 6379', `s1 ${ports[0]}`)
+      .replaceAll(/\bs[123]\b(?!:26379)/g, 'localhost')
+      .replace('bind * -::*', 'bind 127.0.0.1 -::1')
+      .replaceAll('/etc/redis/tls', folder);
+  const [certificates = ''] = blocksOf(await readPage('tls'), 'sh');
+  execFileSync('sh', ['-ec', localize(certificates)], { cwd: folder, stdio: 'pipe' });
+  const ca = await readFile(join(folder, 'ca.crt'), 'utf8');
+  const [common = '', replica = '', sentinel = ''] = blocksOf(await readPage('production'), '').map(localize);
+
+  const start = async (config: string, port = 0, flags: readonly string[] = []): Promise<Server> => {
+    const cwd = join(folder, String(port));
+    await mkdir(cwd);
+    await writeFile(join(cwd, 'server.conf'), common + config.replace(/^tls-port .*/m, `tls-port ${port}`));
+    const login = { host: 'localhost', port, ca, password: /^requirepass (.*)/m.exec(config)?.[1] };
+    const command: Server['command'] = async (...args) => {
+      using client = await connectRedis(login);
+      return await client.command(...args);
+    };
+    return { host: login.host, port, command, process: spawnServer(cwd, flags) };
+  };
+  const configs = [replica.replace(/^replicaof .*/m, ''), replica, replica];
+  const nodes = await Promise.all(configs.map((config, i) => start(config, ports[i])));
+  // A sentinel that starts before the replicas discovers them only ten seconds later.
+  await untilReplicated(nodes[0] as Server, 2);
+  const sentinels = await Promise.all(ports.slice(3).map((port) => start(sentinel, port, ['--sentinel'])));
+  for (const one of sentinels)
+    await eventually(async () =>
+      expect(await one.command('SENTINEL', 'CKQUORUM', 'mymaster')).toMatch(/^OK 3/),
+    );
+  return { nodes, sentinels, localize };
+}
+
+/** Waits until this many replicas have the data that `master` has now. */
+export async function untilReplicated(master: Server, replicas: number): Promise<void> {
+  const role = async (): Promise<[string, number, string[][]]> =>
+    (await master.command('ROLE')) as [string, number, string[][]];
+  const [, offset] = await eventually(role);
+  const check = async (): Promise<void> => {
+    const [, , listed] = await role();
+    expect(listed.filter(([, , own]) => Number(own) >= offset)).toHaveLength(replicas);
+  };
+  await eventually(check, { timeoutMs: 60_000, intervalMs: 200 });
+}
+
+function spawnServer(cwd: string, flags: readonly string[]): ChildProcess {
+  const server = spawn(serverBinary(), ['server.conf', ...flags], { cwd, stdio: 'ignore' });
+  const exited = once(server, 'exit');
+  onTestFinished(async () => {
+    server.kill('SIGKILL');
+    await exited;
+  });
+  return server;
+}
+
+async function freePorts(count: number): Promise<number[]> {
+  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
+  await Promise.all(servers.map((server) => once(server, 'listening')));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => once(server.close(), 'close')));
+  return ports;
+}
