@@ -27,16 +27,20 @@ export class ClientSockets {
     socket.on('close', this.#forget);
   }
 
+  to(address: NodeAddress): Socket[] {
+    return [...this.#open].filter((socket) => {
+      const peer = addressOf(socket);
+      return peer !== undefined && sameAddress(peer, address);
+    });
+  }
+
   /**
    * Destroys the sockets to a node that receive no data within `idleMs`, so that their clients reconnect. Called when
    * the resolver's own connection to the node was silently dropped.
    */
   destroyIdle(address: NodeAddress, idleMs: number): void {
     const key = addressKey(address);
-    const candidates = [...this.#open].flatMap((socket) => {
-      const peer = addressOf(socket);
-      return peer && sameAddress(peer, address) ? [{ socket, bytesRead: socket.bytesRead }] : [];
-    });
+    const candidates = this.to(address).map((socket) => ({ socket, bytesRead: socket.bytesRead }));
     this.#idleChecks.get(key)?.();
     const cancel = after(idleMs, () => {
       this.#idleChecks.delete(key);
@@ -49,10 +53,7 @@ export class ClientSockets {
 
   /** Destroys all sockets to an address that now belongs to a different server. */
   destroyAll(address: NodeAddress): void {
-    for (const socket of [...this.#open]) {
-      const peer = addressOf(socket);
-      if (peer && sameAddress(peer, address)) socket.destroy(addressReusedError(address));
-    }
+    for (const socket of this.to(address)) socket.destroy(addressReusedError(address));
   }
 
   /** Cancels the checks. The sockets stay open, because the clients own them. */

@@ -7,7 +7,7 @@ import type { NodeRole } from '../topology/node-role.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { isBusy } from './busy.ts';
-import { queryRole, queryBusyRole, openNode } from './node.ts';
+import { queryRole, queryBusyRole, openNodeForQuery } from './node.ts';
 
 /** The kind of node to connect to. */
 export type ConnectRole = 'master' | 'replica';
@@ -32,6 +32,8 @@ export interface DialContext {
   readCandidates(): ReadCandidates;
   fitnessOf(node: Pick<DialSuccess, 'address' | 'role'>): Fitness;
   endpoint(address: NodeAddress): Endpoint;
+  /** See `spare-connections.ts`. */
+  takeSpare(address: NodeAddress, signal: AbortSignal): Promise<DialSuccess | undefined>;
   /** Registers a socket that is handed to a client. */
   trackSocket(socket: Socket, role: ConnectRole): void;
   suspect(address: NodeAddress): void;
@@ -64,7 +66,7 @@ export async function dialAndCheckRole(
   const endpoint = context.endpoint(address);
   let connection: Connection | undefined;
   try {
-    connection = await openNode(endpoint, signal);
+    connection = await openNodeForQuery(endpoint, signal);
     return { connection, address, role: await query(connection, endpoint) };
   } catch (error) {
     connection?.destroy();
@@ -78,7 +80,8 @@ export async function dialMaster(
   address: NodeAddress,
   signal: AbortSignal,
 ): Promise<DialSuccess | DialFailure> {
-  const result = await dialAndCheckRole(context, address, signal);
+  const result =
+    (await context.takeSpare(address, signal)) ?? (await dialAndCheckRole(context, address, signal));
   if (!result.connection && isBusy(result.error))
     return (await dialBusyMaster(context, address, signal)) ?? result;
   if (result.connection && !context.isUsable(address)) context.recordRole(address, result.role);

@@ -8,7 +8,7 @@ import type { Unreachable } from '../topology/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
 import { checkRoleOrDeadSocket } from './dead-connection.ts';
-import { openNode } from './node.ts';
+import { openNodeForQuery } from './node.ts';
 
 /**
  * Why clients' sockets to a node may be stale.
@@ -109,7 +109,7 @@ export class NodeMonitor {
   async #queryRole(): Promise<NodeRole | Unreachable> {
     const existing = this.#connection;
     try {
-      this.#connection ??= this.#pollOnClose(await openNode(this.#endpoint, this.#closing.signal));
+      this.#connection ??= this.#pollOnClose(await openNodeForQuery(this.#endpoint, this.#closing.signal));
       const connection = this.#connection;
       const replication = this.#queryReplication(connection);
       const { role, isDead } = await checkRoleOrDeadSocket(connection, this.#endpoint, this.#closing.signal);

@@ -26,6 +26,13 @@ async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promi
   }
 }
 
+/** Like {@link openNode}, for a caller that queries the role at once. That query fails if the credentials are rejected. */
+export async function openNodeForQuery(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
+  const connection = await Connection.open(endpoint, signal);
+  connection.startAuthentication();
+  return connection;
+}
+
 /** An endpoint whose server can be checked against what the sentinels report. */
 export interface NodeEndpoint extends Endpoint {
   /** Throws if the role comes from the wrong server. */

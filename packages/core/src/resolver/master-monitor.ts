@@ -3,6 +3,7 @@ import { microtask, now } from '../clock.ts';
 import { unreachableAfterMsOf } from '../cross-copy.ts';
 import { asSwitchmasterError, type SwitchmasterError } from '../errors.ts';
 import { Guard } from '../guard/guard.ts';
+import { imminentMaster } from '../topology/candidate-connections.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
 import { step } from '../topology/decisions.ts';
 import { pollTargets } from '../topology/poll-targets.ts';
@@ -80,7 +81,11 @@ export class MasterMonitor {
     const { name } = options;
     this.#options = options;
     this.#source = source;
-    const settings = { ...options.settings, minorityAfterMs: unreachableAfterMsOf(source) };
+    const settings = {
+      ...options.settings,
+      minorityAfterMs: unreachableAfterMsOf(source),
+      usesTls: options.node.tls !== undefined,
+    };
     this.#topology = emptyTopology(settings, now());
     this.#snapshot = snapshot(name, this.#topology);
     this.#nodeMonitors = new NodeMonitors(
@@ -250,6 +255,8 @@ export class MasterMonitor {
     if (topology.settings.holdTimeoutMs !== undefined && isPromotionPending(observation)) expectPromotion();
     const withinMs = finishWithinMs(topology, observation);
     if (withinMs !== undefined) this.#subscribers.forEach((subscriber) => subscriber.prepare(withinMs));
+    const [from, to] = [topology.master, imminentMaster(before, topology, at)];
+    if (from && to) this.#subscribers.forEach((subscriber) => subscriber.expectMove(from, to));
     this.#guard?.observe(topology, observation);
     this.#subscribers.forEach((subscriber) => subscriber.onUpdate());
   }

@@ -20,6 +20,7 @@ import type { Replica } from '../topology/sentinel-messages.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import { connect } from '../nodes/connect.ts';
 import { ClientSockets } from '../nodes/client-sockets.ts';
+import { SpareConnections } from '../nodes/spare-connections.ts';
 import type { DialContext } from '../nodes/dial-context.ts';
 import { currentCredentials } from '../auth/credentials.ts';
 import { ProviderCredentials } from '../auth/provider-credentials.ts';
@@ -79,6 +80,7 @@ class MasterResolver implements Resolver {
   readonly #waiters = new Waiters();
   readonly #reportedStartupErrors = new Set<SwitchmasterError['code']>();
   readonly #sockets = new ClientSockets();
+  #spares: SpareConnections | undefined;
   readonly #monitor: MasterMonitor;
   readonly #cleanups: (() => void)[];
   readonly #closing = createCloseController();
@@ -102,6 +104,7 @@ class MasterResolver implements Resolver {
       this.#monitor.join({
         notifyFollowers: (call) => this.#notifyFollowers(call),
         prepare: (finishWithinMs) => this.#followers.prepare(finishWithinMs),
+        expectMove: (from, to) => this.#openSpares(to, this.#sockets.to(from).length),
         emit: (name, event) => this.#emitter.emit(name, event),
         onNodeUnreachable: (error) => this.#reportStartupError(error),
         onStaleSockets: (address, reason) =>
@@ -217,6 +220,7 @@ class MasterResolver implements Resolver {
     this.#closing.abort(this.#closedError());
     this.#followers.clear();
     this.#sockets.close();
+    this.#spares?.close();
     this.#lastTopology = Object.freeze({ ...this.#monitor.snapshot, phase: 'closed' });
     for (const cleanup of this.#cleanups) cleanup();
     this.#waiters.rejectAll(this.#closedError());
@@ -253,6 +257,7 @@ class MasterResolver implements Resolver {
       readCandidates: () => this.#monitor.readCandidates(),
       fitnessOf: ({ address, role }) => this.#monitor.fitnessOf(address, role),
       endpoint: (address) => this.#monitor.endpoint(address, this.#options),
+      takeSpare: async (address, signal) => await this.#spares?.take(address, signal),
       trackSocket: (socket, role) => {
         this.#sockets.add(socket);
         if (role === 'replica') this.#monitor.readers.add(socket);
@@ -262,6 +267,10 @@ class MasterResolver implements Resolver {
       recordRole: (address, role) => this.#recordRole(address, role),
       diagnose: () => this.#diagnose(),
     };
+  }
+
+  #openSpares(address: NodeAddress, count: number): void {
+    if (count > 0) (this.#spares ??= new SpareConnections()).open(this.#dialContext(false), address, count);
   }
 
   /** A client's connect timeout does not include the time that its credentials provider takes. */

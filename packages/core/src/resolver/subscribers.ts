@@ -12,6 +12,8 @@ export interface Subscriber {
   notifyFollowers(call: FollowerCall): void;
   /** See {@link Follower.prepare}. */
   prepare(finishWithinMs: number): void;
+  /** Clients are about to move between these nodes. */
+  expectMove(from: NodeAddress, to: NodeAddress): void;
   emit<Name extends keyof ResolverEvents>(name: Name, event: ResolverEvents[Name]): void;
   /** A node's role check failed. */
   onNodeUnreachable(error: Error): void;

@@ -5,6 +5,7 @@ import {
   announcementTimeoutMs,
   activeFailover,
   leaderReportsNoFailover,
+  isPromoted,
   isReachable,
   mayBeDemotedAgain,
   minoritySince,
@@ -16,6 +17,7 @@ import {
   hasFreshMasterRole,
   successorOf,
 } from './selectors.ts';
+import { candidatePollDueAt } from './candidate-connections.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { discoveryDueAt, mayDiscover } from './discovery.ts';
 import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
@@ -69,15 +71,10 @@ const undoProvisional: Rule = (t, now, emit) => {
 const followPromotion: Rule = (t, now, emit) => {
   const failover = activeFailover(t);
   if (t.settings.switchOn === 'announcement' || !failover || failover.leaderLost) return t;
-  const role = t.roles.get(addressKey(failover.candidate));
-  if (failover.promotingSince === undefined || role === undefined || role.at < failover.promotingSince)
-    return t;
+  if (!isPromoted(t, failover) || !hasFreshMasterRole(t, failover.candidate, now)) return t;
   // If the node's role cannot be queried, only the announcement counts.
-  if (
-    !hasFreshMasterRole(t, failover.candidate, now) ||
-    (role.kind === 'master' && role.detail === 'nothing')
-  )
-    return t;
+  const role = t.roles.get(addressKey(failover.candidate));
+  if (role?.kind === 'master' && role.detail === 'nothing') return t;
   // With holds disabled, waiting would send writes to the old master until the announcement.
   if (t.settings.holdTimeoutMs !== undefined && mayBeDemotedAgain(t, failover)) return t;
   if (now < needsOtherSentinelUntil(t)) return t;
@@ -267,6 +264,7 @@ export function nextTimeout(t: Topology, now: number): number {
     t.provisional ? provisionalSince(t, t.provisional) + announcementTimeoutMs : Infinity,
     t.failover ? t.failover.since + announcementTimeoutMs : Infinity,
     t.failover ? promotionDueAt(t, t.failover) : Infinity,
+    t.failover ? candidatePollDueAt(t, t.failover) : Infinity,
     t.failoverStart ? t.failoverStart.at + selectionTimeoutMs : Infinity,
     earliestMoveAt(t),
     needsOtherSentinelUntil(t),

@@ -9,7 +9,7 @@ describe('parseRole', () => {
     ['with a very large offset', ['master', 9_007_199_254_740_993n, []], 9_007_199_254_740_992, 0],
     ['without an offset', ['master'], 0, 0],
   ])('reads a master %s', (_, reply, offset, replicas) => {
-    const online = replicas > 0 ? [{ host: '10.0.0.2', port: 6379 }] : [];
+    const online = replicas > 0 ? [{ host: '10.0.0.2', port: 6379, offset: 3129242 }] : [];
     expect(parseRole(reply)).toEqual({ kind: 'master', offset, replicas, online });
   });
 
@@ -86,7 +86,12 @@ describe('if ROLE is denied', () => {
     const joining = 'ip=10.0.0.3,port=6379,state=wait_bgsave,offset=0,lag=0';
     expect(
       parseRole(info('role:master', `slave0:${online}`, `slave1:${joining}`, 'master_repl_offset:70')),
-    ).toEqual({ kind: 'master', offset: 70, replicas: 1, online: [{ host: '10.0.0.2', port: 6379 }] });
+    ).toEqual({
+      kind: 'master',
+      offset: 70,
+      replicas: 1,
+      online: [{ host: '10.0.0.2', port: 6379, offset: 70 }],
+    });
     const link = [
       'master_host:10.0.0.1',
       'master_port:6379',

@@ -14,6 +14,11 @@ export interface Instance {
   readonly startedBy: number;
 }
 
+/** A replica in its master's list, with the last offset that it has acknowledged. */
+export interface OnlineReplica extends NodeAddress {
+  readonly offset?: number;
+}
+
 /** The role that a node reports. A replica that has caught up has the same `offset` as its master. */
 export type NodeRole =
   | ({
@@ -21,8 +26,7 @@ export type NodeRole =
       readonly offset: number;
       /** The number of connected replicas. */
       readonly replicas?: number;
-      /** Their addresses. */
-      readonly online?: readonly NodeAddress[];
+      readonly online?: readonly OnlineReplica[];
       readonly detail?: RoleDetail;
       readonly instance?: Instance;
     } & Replication)
@@ -58,7 +62,7 @@ export function parseRole(reply: Reply): NodeRole | undefined {
   if (kind === 'active-replica') return masterRole(toNumber(rest[3]), []);
   // Dragonfly leaves out the offset.
   const replicas = rest.find((field) => Array.isArray(field)) ?? [];
-  if (kind === 'master') return masterRole(toNumber(rest[0]), replicas.map(addressInRow));
+  if (kind === 'master') return masterRole(toNumber(rest[0]), replicas.map(replicaInRow));
   if (!replicaRoles.has(kind)) return undefined;
   const [, , link, offset] = rest;
   return {
@@ -75,7 +79,12 @@ function addressInRow(row: Reply): NodeAddress | undefined {
   return typeof host === 'string' && isPort ? toAddress(host, `${port}`) : undefined;
 }
 
-function masterRole(offset: number, replicas: readonly (NodeAddress | undefined)[]): NodeRole {
+function replicaInRow(row: Reply): OnlineReplica | undefined {
+  const address = addressInRow(row);
+  return address && { ...address, offset: toNumber(asArray(row)[2]) };
+}
+
+function masterRole(offset: number, replicas: readonly (OnlineReplica | undefined)[]): NodeRole {
   const online = replicas.slice(0, maxRows).filter((address) => address !== undefined);
   return { kind: 'master', offset, replicas: replicas.length, online };
 }
@@ -95,10 +104,10 @@ function parseReplicationInfo(info: string): NodeRole {
     const replicas = [...fields].filter(
       ([field, value]) => /^slave\d+$/.test(field) && /state=online/.test(value),
     );
-    const addresses = replicas.map(([, value]) =>
-      toAddress(/\bip=([^,]*)/.exec(value)?.[1], /\bport=(\d+)/.exec(value)?.[1]),
+    const rows = replicas.map(([, value]) =>
+      [/\bip=([^,]*)/, /\bport=(\d+)/, /\boffset=(\d+)/].map((field) => field.exec(value)?.[1] ?? null),
     );
-    return masterRole(toNumber(fields.get('master_repl_offset')), addresses);
+    return masterRole(toNumber(fields.get('master_repl_offset')), rows.map(replicaInRow));
   }
   return {
     kind: 'replica',

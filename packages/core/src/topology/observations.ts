@@ -2,6 +2,7 @@ import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
 import type { Restriction } from '../auth/permissions.ts';
 import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
+import { hasAcknowledgedSync } from './candidate-connections.ts';
 import { trackLastWrite } from './last-write.ts';
 import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
@@ -235,7 +236,17 @@ function recordRole(
     emit({ type: 'fault' });
   }
   if (role.kind === 'unreachable') return beginOutage({ ...t, verified }, now);
-  return recordMasterInstance({ ...(verified ? endOutage(t) : t), verified }, address, role, now, emit);
+  const checked = verified ? recordAcknowledgedSync(endOutage(t), now, emit) : t;
+  return recordMasterInstance({ ...checked, verified }, address, role, now, emit);
+}
+
+function recordAcknowledgedSync(t: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { failover } = t;
+  if (failover === undefined || failover.inSyncAt !== undefined || !hasAcknowledgedSync(t, failover))
+    return t;
+  // `mayBeDemotedAgain()` needs fresh reports from the other sentinels.
+  emit({ type: 'ask', sentinel: undefined });
+  return { ...t, failover: { ...failover, inSyncAt: now } };
 }
 
 function isSameRole(a: NodeRole | Unreachable, b: NodeRole | Unreachable): boolean {

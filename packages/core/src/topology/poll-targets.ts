@@ -1,4 +1,5 @@
 import { sameAddress, type NodeAddress } from '../address.ts';
+import { candidatePollDueAt } from './candidate-connections.ts';
 import { reportedMasters } from './consensus.ts';
 import { maxPolledReplicas, watchedReplicas } from './discovery.ts';
 import {
@@ -7,14 +8,16 @@ import {
   activeFailover,
   needsFastPolling,
   isMaster,
+  isPromoted,
   isPromotionSent,
+  lacksNodeInfo,
   undoTarget,
   successorOf,
 } from './selectors.ts';
 import type { PollRate } from './poll-interval.ts';
 import type { NodeInfo } from './queries.ts';
 import { replicasOf } from './replicas.ts';
-import type { Topology } from './topology.ts';
+import type { Failover, Topology } from './topology.ts';
 
 export interface PollTarget {
   readonly address: NodeAddress;
@@ -30,22 +33,16 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
       list.push({ address: { host: address.host, port: address.port }, rate, info });
   };
   const failover = activeFailover(t);
-  if (failover) add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
+  if (failover && now >= candidatePollDueAt(t, failover))
+    add(failover.candidate, needsFastPolling(t, failover, now) ? 'fast' : 'medium');
   add(announced(t, now)?.address, t.master ? 'fast' : 'medium');
   // Poll the first reported master early, so that its role is known when the other sentinels have replied.
   if (t.master === undefined) add(reportedMasters(t.sentinels)[0]?.address, 'medium');
   add(undoTarget(t)?.address, 'medium');
   add(successorOf(t), 'medium');
-  const isIdle = t.verified && !failover && !t.lacksReplicas;
-  // The master's offset during the hold shows later whether writes were lost.
-  const isHeldForFailover = t.verified && t.hold?.reason === 'failover';
-  if (isIdle) add(t.master, 'idle', 'none');
+  if (t.verified && !failover && !t.lacksReplicas) add(t.master, 'idle', 'none');
   else
-    add(
-      t.master,
-      isHeldForFailover ? 'fast' : 'medium',
-      failover && isPromotionSent(failover) ? 'writes' : 'offsets',
-    );
+    add(t.master, masterRate(t, failover, now), failover && isPromotionSent(failover) ? 'writes' : 'offsets');
   // Poll the old master soon, to find out whether it has more data than the new one.
   if (t.masterChange && t.masterChange.loss === undefined) add(t.masterChange.from, 'medium', 'writes');
   for (const { address } of t.formerMasters) add(address, 'idle', 'writes');
@@ -58,12 +55,17 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   return list;
 }
 
+function masterRate(t: Topology, failover: Failover | undefined, now: number): PollRate {
+  if (!t.verified || (failover && isPromoted(t, failover))) return 'medium';
+  // The master's offset during the hold shows later whether writes were lost.
+  if (t.hold?.reason === 'failover') return 'fast';
+  const awaitsSync = failover && failover.inSyncAt === undefined && now < candidatePollDueAt(t, failover);
+  return awaitsSync ? 'fast' : 'medium';
+}
+
 function needsAllReplicas(t: Topology): boolean {
   // A reader on the master moves to the first replica that is fit.
   if (t.readers.some((address) => isMaster(t, address))) return true;
   // Without `INFO`, the candidate's offset has to be read before its promotion, which leaves little time to connect.
-  const lacksInfo = t.restrictions.some(
-    ({ server, command }) => server === 'node' && command.startsWith('INFO'),
-  );
-  return lacksInfo && t.failoverStart !== undefined;
+  return lacksNodeInfo(t) && t.failoverStart !== undefined;
 }

@@ -15,7 +15,7 @@ export function isMaster(t: Topology, address: NodeAddress): boolean {
 }
 
 /** The maximum age of a `ROLE` reply that a move can be based on. */
-const freshRoleMs = 250;
+export const freshRoleMs = 250;
 
 /**
  * The failover in progress, unless a newer one has superseded it. That is the case if its leader has a lower config
@@ -59,8 +59,15 @@ export function promotionDueAt(t: Topology, failover: Failover): number {
   return selectedAt + (report.askedAt >= since ? report.tickMs : minTickMs);
 }
 
+/** Whether the candidate has reported the role `master` since it can have been promoted. */
+export function isPromoted(t: Topology, { candidate, promotingSince = Infinity }: Failover): boolean {
+  const role = t.roles.get(addressKey(candidate));
+  return role?.kind === 'master' && role.at >= promotingSince;
+}
+
 /** Whether the candidate may be promoted, or catch up with the master, at any moment. */
 export function needsFastPolling(t: Topology, failover: Failover, now: number): boolean {
+  if (isPromoted(t, failover)) return false;
   // Without `INFO`, only the candidate's last offset before the promotion shows what it has.
   if (t.verified && t.hold?.reason === 'failover' && t.offsets.id === undefined) return true;
   return now >= promotionDueAt(t, failover) || (t.verified && failover.inSyncAt === undefined);
@@ -207,6 +214,10 @@ export function isDemoted(t: Topology): boolean {
 /** Whether `SUBSCRIBE` is denied, so that the sentinels have to be polled. */
 export function lacksPubSub({ restrictions }: Topology): boolean {
   return restrictions.some(({ command }) => command === eventsCommand);
+}
+
+export function lacksNodeInfo({ restrictions }: Topology): boolean {
+  return restrictions.some(({ server, command }) => server === 'node' && command.startsWith('INFO'));
 }
 
 /** Requires a report and not only a connection: after a partition, the sentinel may report a different master. */

@@ -16,6 +16,8 @@ export interface Settings {
   readonly onMinority: 'continue' | 'hold';
   readonly discoveryTimeoutMs: number;
   readonly minorityAfterMs: number;
+  /** Whether connections to nodes use TLS. */
+  readonly usesTls?: boolean;
   /** There are no sentinels, so the nodes' own roles decide. */
   readonly standalone?: true;
 }

@@ -39,6 +39,8 @@ export class Connection {
   readonly #signal: AbortSignal;
   readonly #pending: PendingReply[] = [];
   readonly #pushes: RateLimiter = new RateLimiter(maxPushesPerSecond);
+  /** The `AUTH` that {@link startAuthentication} has sent, until it succeeds. */
+  #authentication: Promise<void> | undefined;
   #hasReceivedData = false;
   #closedBy: Error | undefined;
   #onClose: (error: Error) => void = () => {};
@@ -92,7 +94,10 @@ export class Connection {
 
   /** Sends several commands in one write. Error replies are returned, not thrown. */
   requestAll(commands: readonly Command[]): Promise<Reply[]> {
-    return this.#send(commands, commands.length, false);
+    const replies = this.#send(commands, commands.length, false);
+    if (this.#authentication === undefined) return replies;
+    replies.catch(() => {});
+    return this.#authentication.then(() => replies);
   }
 
   /** Subscribes to channels. Resolves when all are confirmed, or with the error reply if the server denies it. */
@@ -111,13 +116,23 @@ export class Connection {
     return replies.find((reply) => reply instanceof ReplyError);
   }
 
+  /** Like {@link authenticate}, but saves a round trip: the next requests follow at once, and fail with its error. */
+  startAuthentication(): void {
+    if (!this.hasPassword) return;
+    this.#authentication = this.authenticate();
+    this.#authentication.then(
+      () => (this.#authentication = undefined),
+      () => {},
+    );
+  }
+
   /** Sends `AUTH` if there is a password. A server that requires no password is not an error. */
   async authenticate(): Promise<void> {
     const { username, password, isShared } = this.#credentials;
     if (password === undefined) return;
     const user = username === undefined ? [] : [username];
     const command = ['AUTH', ...user, password];
-    const [reply] = await this.requestAll([command]);
+    const [reply] = await this.#send([command], 1, false);
     if (!(reply instanceof ReplyError)) return this.#accepted(this.#credentials);
     if (isShared && isNoPasswordSet(reply)) return;
     // The reply to the next command shows whether the sentinel needs other credentials.
@@ -166,7 +181,7 @@ export class Connection {
     if (!isShared || username === undefined || !isSentinelUser(this.#credentials)) return false;
     // Servers before Redis 6 have no users.
     if (/wrong number of arguments/i.test(refusal.message)) return true;
-    const [user] = await this.requestAll([['ACL', 'GETUSER', username]]).catch(() => []);
+    const [user] = await this.#send([['ACL', 'GETUSER', username]], 1, false).catch(() => []);
     return user === null;
   }
 

@@ -6,6 +6,7 @@ import { markTransient, SwitchmasterError, toSentence } from '../errors.ts';
 import { lookupHost, LookupTimeoutError } from './lookup.ts';
 import { CommandFallbacks } from '../auth/permissions.ts';
 import { sharedReadBuffer } from './read-buffer.ts';
+import { secureContextOf } from './secure-context.ts';
 import type { CredentialsSource } from '../auth/credentials.ts';
 
 /** The validated connection options for either the sentinels or the nodes. */
@@ -128,7 +129,13 @@ function open(endpoint: Endpoint, { host, port }: NodeAddress, lookup: LookupFun
   const { address, tls } = endpoint;
   const target = { host, port, family: endpoint.family, ...sharedReadBuffer(() => socket) };
   const socket: Socket = tls
-    ? connectTls({ ...target, ...serverName(host, address.host), ...tls, lookup })
+    ? connectTls({
+        ...target,
+        ...serverName(host, address.host),
+        ...tls,
+        secureContext: secureContextOf(tls),
+        lookup,
+      })
     : connectTcp({ ...target, lookup });
   return socket;
 }

@@ -15,6 +15,7 @@ export interface History {
   /** Seeds the network delays and the sentinels' random choices. */
   readonly seed: number;
   readonly sharesHosts: boolean;
+  readonly usesTls: boolean;
 }
 
 export const settings: fc.Arbitrary<History['settings']> = fc.record({
@@ -34,6 +35,7 @@ export const histories: fc.Arbitrary<History> = fc.record({
   faults,
   seed: fc.noShrink(fc.integer()),
   sharesHosts: fc.boolean(),
+  usesTls: fc.boolean(),
 });
 
 /** How long the sentinels and a resolver may take to agree once there are no more faults. */
@@ -60,7 +62,7 @@ export async function runHistory(
   const { pingIntervalMs, commandTimeoutMs } = linkTimings;
   const minorityAfterMs = pingIntervalMs + commandTimeoutMs;
   const fixed = { discoveryTimeoutMs: 300, holdLeadMs: 10, minorityAfterMs };
-  const all: Settings = { ...fixed, ...history.settings };
+  const all: Settings = { ...fixed, ...history.settings, usesTls: history.usesTls };
   const resolver = new ModelResolver(world, all, history.resp3, subject, checker);
   const clients = clientsOf(world, resolver, checker);
   try {

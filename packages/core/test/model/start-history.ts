@@ -19,6 +19,7 @@ export interface StartHistory {
   readonly startMs: number;
   readonly obstacle: (typeof obstacles)[number];
   readonly seed: number;
+  readonly usesTls: boolean;
 }
 
 export const startHistories: fc.Arbitrary<StartHistory> = fc.record({
@@ -34,6 +35,7 @@ export const startHistories: fc.Arbitrary<StartHistory> = fc.record({
   startMs: fc.noBias(fc.oneof(fc.integer({ min: -400, max: 400 }), fc.nat(1500), fc.nat(5000))),
   obstacle: fc.constantFrom(...obstacles),
   seed: fc.noShrink(fc.integer()),
+  usesTls: fc.boolean(),
 });
 
 export const fixedSettings = {
@@ -80,7 +82,7 @@ function run(world: Deployment, history: StartHistory, subject: Subject): void {
   clock.advance(failoverAtMs + history.startMs);
 
   const checker = new InvariantChecker(world.trace);
-  const settings = { ...fixedSettings, switchOn: history.switchOn };
+  const settings = { ...fixedSettings, switchOn: history.switchOn, usesTls: history.usesTls };
   const resolver = new ModelResolver(world, settings, history.resp3, subject, checker);
   if (history.obstacle === 'reconnect')
     clock.after(world.random.between(0, 700), () => resolver.links[0]?.break());
