@@ -16,8 +16,8 @@ import { servingConnection, type Engine } from './state.ts';
 const waitTimeoutMs = 250;
 
 /** Without the offsets, each write that is unconfirmed at the move would be in doubt. */
-export function wantsConfirmation(e: Engine, { dial, notes }: Connection): boolean {
-  const isExpected = e.now < e.facts.confirmUntil() && dial.role === 'master';
+export function wantsConfirmation(e: Engine, { dial, status, notes }: Connection): boolean {
+  const isExpected = e.now < e.facts.confirmUntil() && dial.role === 'master' && status === 'open';
   return isExpected && !notes.has('denied wait') && !notes.has('denied info');
 }
 

@@ -176,6 +176,19 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: :1`,
   ],
   [
+    'nor is one on a half-closed connection',
+    {},
+    `${connected}
+    client: BLPOP b 0, INCR a
+      to A: BLPOP b 0, INCR a
+    end
+      half-close A
+    begin
+    A: *2|$1|b|$1|x|:1
+      to client: *2|$1|b|$1|x|:1
+      closed`,
+  ],
+  [
     'a strict stream whose last write is confirmed stays open after a lossy failover',
     { inFlight: 'close' },
     `${waiting}
