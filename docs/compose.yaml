@@ -5,7 +5,7 @@
 #   docker compose -f docs/compose.yaml kill redis-1 # a crash
 #
 # All servers share one network namespace. The addresses that they announce (127.0.0.1) therefore work both among
-# them and on the host.
+# them and on the host. A test runs the server commands of this file, but not under Docker.
 name: switchmaster
 
 x-node: &node

@@ -12,7 +12,7 @@ import { foreignId, foreignMaster } from './foreign-deployment.ts';
 import type { ClientProcess } from './client-process.ts';
 import type { Trace } from './trace.ts';
 
-/** The properties that must hold at all times; see `docs/model.md`. */
+/** The properties that must hold at all times; see `README.md`. */
 export const invariants = [
   'one master',
   'no move without ROLE',

@@ -21,7 +21,7 @@ export interface Search {
   readonly shrink?: boolean;
 }
 
-/** The default kinds; see `docs/model.md`. */
+/** The default kinds; see `README.md`. */
 export const kinds = ['sentinel', 'fuzz', 'start', 'eviction'] as const;
 /** The guard's histories take longer, so they run only on request. */
 export const allKinds: readonly ['sentinel', 'fuzz', 'start', 'eviction', 'guard'] = [...kinds, 'guard'];

@@ -65,7 +65,7 @@ async function runInParts(kind: Kind): Promise<boolean> {
 function createCommand(): Command {
   return new Command('model')
     .usage('[options]')
-    .description('Runs simulated failovers on all CPU cores. See docs/model.md.')
+    .description('Runs simulated failovers on all CPU cores. See packages/core/test/model/README.md.')
     .option('--runs <number>', 'number of histories of each kind', wholeNumber(1), 100_000)
     .option('--seed <number>', 'random seed', wholeNumber(0), 1)
     .addOption(new Option('--kind <kind>', 'run only this kind').choices(allKinds))
