@@ -71,10 +71,20 @@ describe('the proxy', () => {
   it('rejects clients beyond maxClients', async () => {
     await using proxy = await startProxy(cluster, { maxClients: 1 });
     const [client] = await connectAll(proxy, 1);
-    expect(await exchange(connect(portOf(proxy.address)), '')).toBe(
-      '-ERR switchmaster: max number of clients reached\r\n',
-    );
+    expect(await exchange(connect(portOf(proxy.address)), '')).toBe('-ERR max number of clients reached\r\n');
     client?.close();
+  });
+
+  it.each([
+    ['an argument', '*2\r\n$4\r\nECHO\r\n$600000000\r\n', 'Protocol error: invalid bulk length'],
+    [
+      'a command',
+      '*100000000\r\n$4\r\nMSET\r\n$500000000\r\n',
+      'switchmaster: The command is larger than 1 GiB.',
+    ],
+  ])('refuses %s that is too large when its length is announced', async (_, start, error) => {
+    await using proxy = await startProxy(cluster);
+    expect(await exchange(connect(portOf(proxy.address)), start)).toBe(`-ERR ${error}\r\n`);
   });
 });
 

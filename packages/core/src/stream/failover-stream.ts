@@ -103,6 +103,10 @@ class EngineStream extends SocketLike implements FailoverStream {
     return this.#driver.engine.requests.bytes + this.#writes.length;
   }
 
+  get announcedBytes(): number {
+    return this.#driver.engine.requests.announcedBytes;
+  }
+
   get unreadBytes(): number {
     const { engine } = this.#driver;
     return (

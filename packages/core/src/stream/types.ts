@@ -49,6 +49,8 @@ export interface FailoverStream extends Duplex, SocketMembers {
   readonly neverSent: number;
   /** The size of the commands that no server has received. */
   readonly queuedBytes: number;
+  /** The size that the next command announces in its length prefixes, while it is incomplete. Otherwise 0. */
+  readonly announcedBytes: number;
   /** The size of the replies that were received from a server, but not read from the stream. */
   readonly unreadBytes: number;
   /** The connection error, if the stream closed because its server connection was lost. */

@@ -114,7 +114,7 @@ export class ClientConnection {
       isHeld || isNotReading ? stats.heldBytes : isUploading ? stats.heldBytes - this.#heldBytes : 0;
     // A client within its share of the limit is not refused because of other clients.
     const exceedsShare = this.#heldBytes > settings.maxHeldBytes / settings.maxClients;
-    if (isUploading && this.#heldBytes > maxCommandBytes) this.#refuse('The command is larger than 1 GiB.');
+    if (this.#stream.announcedBytes > maxCommandBytes) this.#refuse('The command is larger than 1 GiB.');
     else if (counted > settings.maxHeldBytes && exceedsShare)
       this.#refuse(`More than ${settings.maxHeldBytes} bytes are waiting for a server (maxHeldBytes).`);
     else if (isFull && !isNotReading) this.#socket.pause();
@@ -154,7 +154,7 @@ export class ClientConnection {
   #refuse(reason: string): void {
     if (!this.#socket.writable) return;
     this.#context.stats.refused++;
-    closeClient(this.#socket, reason);
+    closeClient(this.#socket, `switchmaster: ${reason}`);
     this.#stream.destroy();
     this.#countHeldBytes();
   }
@@ -166,7 +166,7 @@ export class ClientConnection {
  */
 export function closeClient(socket: Socket, error?: string): void {
   if (!socket.writable) return;
-  socket.end(error === undefined ? '' : `-ERR switchmaster: ${error.replaceAll(/\s+/g, ' ')}\r\n`);
+  socket.end(error === undefined ? '' : `-ERR ${error.replaceAll(/\s+/g, ' ')}\r\n`);
   socket.resume();
   const linger = (): void => {
     const timer = setTimeout(() => socket.destroy(), lingerMs);

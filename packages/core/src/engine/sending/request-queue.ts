@@ -33,6 +33,11 @@ export class RequestQueue {
     return { commands: this.#parsed.length, bytes: this.bytes - this.#unparsedBytes };
   }
 
+  /** The size that the next command has at least, while it is incomplete. Otherwise 0. */
+  get announcedBytes(): number {
+    return this.peek() ? 0 : (this.#partial?.declaredSize ?? 0);
+  }
+
   /** The whole content of the queue, if that is one chunk that has not been parsed. */
   get onlyChunk(): Buffer | undefined {
     const chunk = this.#chunks.peek();
