@@ -27,6 +27,34 @@ const memory = { maxmemory: 1_000_000, maxmemory_policy: 'noeviction' };
 export const brokenSnapshots: readonly [string, Partial<Snapshot>, readonly string[]][] = [
   ['a healthy deployment', {}, []],
   [
+    'one sentinel marks every replica as down',
+    sentinels({ 2: { replicas: [down('10.0.0.2'), down('10.0.0.3')] } }),
+    ['problem no-eligible-replica', 'warning false-alarm'],
+  ],
+  [
+    'one replica is down, and the other has priority 0',
+    {
+      ...nodes({
+        '10.0.0.1': { replicas: aNode('10.0.0.1').replicas.slice(1) },
+        '10.0.0.2': { failure: unreachable },
+        '10.0.0.3': {
+          info: info('10.0.0.3', { slave_priority: 0 }),
+          config: config({ 'replica-priority': 0 }),
+        },
+      }),
+      sentinels: [1, 2, 3].map((number) =>
+        aSentinel(number, { replicas: [down('10.0.0.2'), replicaRow('10.0.0.3', { 'slave-priority': 0 })] }),
+      ),
+    },
+    ['problem no-eligible-replica', 'warning node-down', 'note replica-priority'],
+  ],
+  ['one sentinel knows no replica', sentinels({ 2: { replicas: [] } }), ['problem no-eligible-replica']],
+  [
+    'the only eligible replica is not announced',
+    sentinels({ 2: { master: masterRow({ 'num-slaves': 2 }), replicas: [down('10.0.0.2')] } }),
+    ['warning false-alarm'],
+  ],
+  [
     'a node has no config file',
     nodes({ '10.0.0.2': { info: info('10.0.0.2', { config_file: '' }) } }),
     ['warning no-config-file'],

@@ -5,6 +5,7 @@ import { nodeDown } from './node-down.ts';
 import { falseAlarm } from './false-alarm.ts';
 import { refusesWrites } from './refuses-writes.ts';
 import { noReplica } from './no-replica.ts';
+import { noEligibleReplica } from './no-eligible-replica.ts';
 import { replicaLink } from './replica-link.ts';
 import { replicaPriority } from './replica-priority.ts';
 import { ckquorum } from './ckquorum.ts';
@@ -53,6 +54,7 @@ export const rules: readonly Rule[] = [
   noReplica,
   replicaLink,
   replicaPriority,
+  noEligibleReplica,
   ckquorum,
   quorum,
   tilt,
