@@ -22,6 +22,7 @@ export const slowTests: readonly string[] = [
   'packages/cli/test/advice/recovery.test.ts',
   'packages/cli/test/completion.test.ts',
   'packages/cli/test/doctor-faults.test.ts',
+  'packages/cli/test/doctor-secured.test.ts',
   'packages/cli/test/doctor-tls.test.ts',
   'packages/cli/test/drill.test.ts',
   'packages/cli/test/guard.test.ts',

@@ -10,6 +10,7 @@ import { discoverMasterNames, pointsToSentinel } from './connection/names.ts';
 import type { ConnectionOptions, UnnamedConnectionOptions } from './connection/options.ts';
 import { PasswordReader } from './connection/password-reader.ts';
 import { mergeSettings, type Kind, type Settings } from './connection/settings.ts';
+import { recordTlsFiles } from './connection/tls-files.ts';
 import { asSentinelUrl, asSingleUrl, hasLogin, isPlainUrl, masterNameInUrl } from './connection/url.ts';
 import type { Context } from './context.ts';
 import type { TimedOutServers } from './deployment.ts';
@@ -113,7 +114,7 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
   const explicit = [
     dropOverridden(overrides, file, note),
     dropOverridden(flags, variables, note),
-    { settings: flags, nameOf: flagOf },
+    { settings: flags, nameOf: (path: SettingPath) => flagOf(path, command) },
   ];
   const redisVariables = { ...variables, settings: settingsFromRedisVariables(context.env) };
   const sources = [
@@ -152,6 +153,7 @@ async function serverOptions(
   const password = settings.password ?? (hasLogin(url) ? undefined : auth);
   const originOf = (path: SettingPath): string => origins.of(path) ?? path;
   const tls = asUsage(() => parseSetting.tls(settings, (key) => originOf(`${kind}.${key}`)));
+  if (tls) recordTlsFiles(tls, settings);
   return {
     username,
     password:

@@ -228,18 +228,7 @@ async function noMasterError(
   const connected = sentinels.find(({ connection }) => connection);
   if (!connected)
     return sentinels.find(({ error }) => error)?.error ?? new Error('No sentinel is configured.');
-  if (rejection && /unknown command/i.test(rejection.reply.message)) {
-    const hint = "Use a sentinel's port (26379 by default).";
-    const message = `${formatAddress(rejection.address)} is a data node, not a sentinel. ${hint}`;
-    return new SwitchmasterError('PROTOCOL_ERROR', message);
-  }
-  if (rejection) {
-    const hint = 'Check `sentinel.username` and `sentinel.password`.';
-    return new SwitchmasterError(
-      'AUTH_REFUSED',
-      `Sentinel ${formatAddress(rejection.address)} rejected the connection: ${rejection.reply.code}. ${hint}`,
-    );
-  }
+  if (rejection) return rejectionError(rejection);
   const rows = await connected.connection?.request('SENTINEL', 'MASTERS').catch(() => null);
   const others = toRows(rows ?? null).map((row) => `'${row.get('name')}'`);
   const known =
@@ -248,6 +237,18 @@ async function noMasterError(
       : 'Check the "sentinel monitor" line in sentinel.conf.';
   const message = `No responding sentinel monitors a master named '${name}'. ${known}`;
   return new SwitchmasterError('NAME_UNKNOWN', message);
+}
+
+/** The error for a server that has rejected a `SENTINEL` command. */
+export function rejectionError({ address, reply }: Rejection): SwitchmasterError {
+  if (/unknown command/i.test(reply.message)) {
+    const hint = "Use a sentinel's port (26379 by default).";
+    const message = `${formatAddress(address)} is a data node, not a sentinel. ${hint}`;
+    return new SwitchmasterError('PROTOCOL_ERROR', message);
+  }
+  const hint = 'Check `sentinel.username` and `sentinel.password`.';
+  const message = `Sentinel ${formatAddress(address)} rejected the connection: ${reply.code}. ${hint}`;
+  return new SwitchmasterError('AUTH_REFUSED', message);
 }
 
 function unique(addresses: readonly NodeAddress[]): NodeAddress[] {

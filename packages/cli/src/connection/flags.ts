@@ -6,6 +6,14 @@ import { asSentinelUrl } from './url.ts';
 
 export const defaultTimeoutMs = 2000;
 
+/** The flags of redis-cli that apply to both kinds of server, unless a flag for one kind is set. */
+const sharedFlags = new Map([
+  ['tls', 'tls'],
+  ['ca', 'cacert'],
+  ['cert', 'cert'],
+  ['key', 'key'],
+]);
+
 /** Adds the flags for the addresses, credentials and TLS settings of a deployment. */
 export function addConnectionFlags(command: Command): void {
   const add = (flags: string, description: string): void =>
@@ -21,6 +29,10 @@ export function addConnectionFlags(command: Command): void {
     '-a, --pass <password>',
     'password for sentinels and nodes; visible to other users, so prefer REDISCLI_AUTH or a file',
   );
+  add('--tls', 'use TLS for sentinels and nodes');
+  add('--cacert <file>', 'CA certificates for both (implies TLS)');
+  add('--cert <file>', 'client certificate for both');
+  add('--key <file>', 'private key of that certificate');
   add('-u, --url <url>', 'sentinels and master name, as in redis+sentinel://s1,s2/mymaster');
   for (const kind of kinds) {
     add(`--${kind}-username <name>`, `ACL user for the ${kind}s`);
@@ -91,12 +103,22 @@ function serverFromFlags(command: Command, kind: Kind): ServerSettings {
     const name = key.replace(prefix, '');
     return [name.charAt(0).toLowerCase() + name.slice(1), value];
   });
-  return Object.fromEntries(renamed) as ServerSettings;
+  const shared = [...sharedFlags].map(([key, flag]): [string, unknown] => [
+    key,
+    command.getOptionValue(flag),
+  ]);
+  return Object.fromEntries([
+    ...shared.filter(([, value]) => value !== undefined),
+    ...renamed,
+  ]) as ServerSettings;
 }
 
 /** The flag for a setting: `--node-password-file` for `node.passwordFile`. */
-export function flagOf(path: SettingPath): string {
+export function flagOf(path: SettingPath, command: Command): string {
   if (path === 'sentinels') return '--sentinel';
   if (path === 'auth') return '--pass';
+  const shared = sharedFlags.get(path.split('.')[1] ?? '');
+  const own = path.replace(/\.(.)/, (_, letter: string) => letter.toUpperCase());
+  if (shared && command.getOptionValue(own) === undefined) return `--${shared}`;
   return `--${path.replace('.', '-').replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }

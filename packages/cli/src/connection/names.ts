@@ -5,7 +5,7 @@ import {
   type ServerKind,
   type Servers,
 } from '@switchmaster/core';
-import { recordTimeout, type TimedOutServers } from '../deployment.ts';
+import { recordTimeout, rejectionError, type TimedOutServers } from '../deployment.ts';
 import { toRows, toStrings } from '../replies.ts';
 import type { UnnamedConnectionOptions } from './options.ts';
 
@@ -20,7 +20,7 @@ export async function discoverMasterNames(
     servers.sentinels.map((sentinel) =>
       queryMasterNames(servers, 'sentinel', sentinel, signal).catch((error: unknown) => {
         recordTimeout(timedOut, sentinel, error);
-        throw error;
+        throw error instanceof ReplyError ? rejectionError({ address: sentinel, reply: error }) : error;
       }),
     ),
   );

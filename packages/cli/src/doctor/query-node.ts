@@ -67,8 +67,11 @@ export async function queryNode(member: Member): Promise<NodeSnapshot> {
 function roleOf(role: Reply, info: Row): Pick<NodeSnapshot, 'role' | 'replicates'> {
   const [kind = info.get('role'), host = info.get('master_host'), port = info.get('master_port')] =
     toStrings(role);
-  if (kind === 'master') return { role: 'master', replicates: undefined };
-  return { role: kind === 'slave' ? 'replica' : undefined, replicates: toAddress(host, port) };
+  if (kind === 'master' || kind === 'active-replica') return { role: 'master', replicates: undefined };
+  return {
+    role: kind === 'slave' || kind === 'replica' ? 'replica' : undefined,
+    replicates: toAddress(host, port),
+  };
 }
 
 /**
@@ -88,7 +91,7 @@ function hasPassword(reply: Reply): boolean | undefined {
 }
 
 /** Whether the default user needs no password. `undefined` if `ACL GETUSER` is denied, or before Redis 6. */
-function allowsAnonymous(reply: Reply): boolean | undefined {
+export function allowsAnonymous(reply: Reply): boolean | undefined {
   if (reply === null || reply instanceof ReplyError || !Array.isArray(reply)) return undefined;
   const flags = toStrings(reply[reply.indexOf('flags') + 1] ?? null);
   return flags.includes('nopass') && flags.includes('on');

@@ -1,6 +1,7 @@
 import { ReplyError, type Reply } from '@switchmaster/core';
-import type { Member } from '../deployment.ts';
+import { query, type Member } from '../deployment.ts';
 import { parseInfo, toAddress, toRow, toRows, toStrings } from '../replies.ts';
+import { allowsAnonymous } from './query-node.ts';
 import { certificateOf, QueryRunner } from './query-runner.ts';
 import { missingPermissionsAtSentinel } from './missing-permissions.ts';
 import type { SentinelSnapshot } from './snapshot.ts';
@@ -19,6 +20,11 @@ export async function querySentinel(member: Member, name: string): Promise<Senti
     ['CLIENT', 'LIST'],
   ]);
   const missingPermissions = await missingPermissionsAtSentinel(queries, clients ?? null);
+  // No rule needs this, so a denial is not reported.
+  const defaultUser =
+    member.connection && !queries.failure
+      ? await query(member.connection, 'ACL', 'GETUSER', 'default').catch(() => null)
+      : null;
   const [host, port] = toStrings(address ?? null);
   return {
     kind: 'sentinel',
@@ -27,6 +33,7 @@ export async function querySentinel(member: Member, name: string): Promise<Senti
     deniedCommands: queries.deniedCommands,
     certificate: certificateOf(member),
     missingPermissions,
+    allowsAnonymous: allowsAnonymous(defaultUser),
     info: parseInfo(info ?? null),
     id: typeof id === 'string' ? id : undefined,
     announced: undefined,

@@ -1,9 +1,10 @@
-import { addressKey, formatAddress, type NodeAddress, type ServerKind } from '@switchmaster/core';
+import { formatAddress, type NodeAddress, type ServerKind } from '@switchmaster/core';
 import type { ConnectionOptions } from '../connection-options.ts';
 import type { Context } from '../context.ts';
 import { quote } from '../quote.ts';
 import { type Command, groupSteps, nodePassword, type Step } from './advice.ts';
-import { nodesRequireAuth, sentinelNodePassword } from './monitoring.ts';
+import { sentinelNodePassword } from './monitoring.ts';
+import { accessTo } from './server-access.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The information needed to print redis-cli commands that use the same addresses and credentials as the CLI itself. */
@@ -35,8 +36,9 @@ function stepLines({ at, commands }: Step, context: ShellContext): string[] {
   const sleep = afterMs === undefined ? [] : [`sleep ${Math.ceil(afterMs / 1000)}`];
   const dialled = at.map(context.options.mapAddress);
   const [first] = at;
+  const logins = new Set(at.map((one) => JSON.stringify(accessTo(one, context.options, context.snapshot))));
   // Older versions of redis-cli do not accept an IPv6 address in a URL.
-  if (!first || at.length === 1 || dialled.some(({ host }) => host.includes(':'))) {
+  if (!first || at.length === 1 || logins.size > 1 || dialled.some(({ host }) => host.includes(':'))) {
     const lines = at.flatMap((address) => {
       const { host, port } = context.options.mapAddress(address);
       const target = `-h ${quote(host, 'shell')} -p ${port}`;
@@ -51,39 +53,37 @@ function stepLines({ at, commands }: Step, context: ShellContext): string[] {
 }
 
 function cliLine(at: NodeAddress, target: string, { args }: Command, context: ShellContext): string {
-  const { username, tls } = context.options[kindAt(at, context)];
   const login = loginVariables(at, context).filter((name) => name !== 'REDISCLI_AUTH');
-  const flags = [...(username ? ['--user', username] : []), ...(tls ? ['--tls'] : [])];
-  const shellArgs = [...flags, ...args].map((arg) =>
+  const shellArgs = [...accessFlags(at, context), ...args].map((arg) =>
     arg === nodePassword ? `"$${authPassVariable(context)}"` : quote(String(arg), 'shell'),
   );
   return [...login.map((name) => `REDISCLI_AUTH="$${name}"`), 'redis-cli', target, ...shellArgs].join(' ');
 }
 
-function kindAt(at: NodeAddress, { snapshot }: ShellContext): ServerKind {
-  return snapshot.sentinels.some(({ address }) => addressKey(address) === addressKey(at))
-    ? 'sentinel'
-    : 'node';
+function accessFlags(at: NodeAddress, { options, snapshot, env }: ShellContext): string[] {
+  const { username, tls } = accessTo(at, options, snapshot);
+  const user = username ? ['--user', username] : [];
+  if (!tls) return user;
+  const { ca = env['NODE_EXTRA_CA_CERTS'], cert, key, servername } = tls;
+  const flags = Object.entries({ '--cacert': ca, '--cert': cert, '--key': key, '--sni': servername });
+  return [...user, '--tls', ...flags.flatMap(([flag, value]) => (value ? [flag, value] : []))];
 }
 
-/** The variable with the password for a server, if it needs one. A password in `--url` is not in the options. */
+/** The variable with the password for a server, if it needs one. */
 function loginVariables(at: NodeAddress, context: ShellContext): string[] {
-  const { options, snapshot } = context;
-  const kind = kindAt(at, context);
-  const isInUrl = kind === 'node' && options.sentinels.includes('@') && nodesRequireAuth(snapshot);
-  return options[kind].password || isInUrl ? [passwordVariable(kind, context)] : [];
+  const { kind, password } = accessTo(at, context.options, context.snapshot);
+  return password ? [passwordVariable(kind, password, context)] : [];
 }
 
 /** The sentinels may log in to the nodes as another user than this command does. */
 function authPassVariable(context: ShellContext): string {
-  const isKnown = sentinelNodePassword(context.snapshot, context.options) !== undefined;
-  return isKnown ? passwordVariable('node', context) : 'SENTINEL_AUTH_PASS';
+  const password = sentinelNodePassword(context.snapshot, context.options);
+  return password === undefined ? 'SENTINEL_AUTH_PASS' : passwordVariable('node', password, context);
 }
 
 /** Prefers the variable that the password came from. */
-function passwordVariable(kind: ServerKind, { options, env }: ShellContext): string {
-  const { password } = options[kind];
+function passwordVariable(kind: ServerKind, password: string, { env }: ShellContext): string {
   const own = `SWITCHMASTER_${kind.toUpperCase()}_PASSWORD`;
   const names = ['REDISCLI_AUTH', own, kind === 'node' ? 'REDIS_PASSWORD' : 'REDIS_SENTINEL_PASSWORD'];
-  return names.find((name) => password !== undefined && env[name] === password) ?? own;
+  return names.find((name) => env[name] === password) ?? own;
 }

@@ -41,6 +41,8 @@ interface ServerSnapshot extends Addressed {
   readonly deniedCommands: readonly string[];
   readonly certificate: Certificate | undefined;
   readonly missingPermissions: readonly MissingPermission[];
+  /** Whether the default user needs no password. */
+  readonly allowsAnonymous?: boolean | undefined;
 }
 
 export interface SentinelSnapshot extends ServerSnapshot {
@@ -71,8 +73,6 @@ export interface NodeSnapshot extends ServerSnapshot {
   readonly config: Row;
   /** Whether `masterauth` is set. */
   readonly hasMasterAuth: boolean | undefined;
-  /** Whether the default user needs no password. */
-  readonly allowsAnonymous: boolean | undefined;
   /** Commands that sentinels need but that `rename-command` hides. */
   readonly renamed: readonly string[];
   /** The ACL users of connected sentinels. */

@@ -137,7 +137,7 @@ export class Feed implements AsyncDisposable {
     try {
       using node = await this.#servers.connect('node', address, { signal: this.#closing.signal });
       const [role, host, port] = toStrings(await node.request('ROLE'));
-      if (role === 'master') return role;
+      if (role === 'master' || role === 'active-replica') return 'master';
       return toAddress(host, port) ? 'replica' : 'unknown';
     } catch {
       return 'unknown';
