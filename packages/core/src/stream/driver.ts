@@ -67,6 +67,11 @@ export class Driver implements SocketOwner {
     return [...this.#sockets.values()].flatMap(({ socket }) => socket ?? []);
   }
 
+  /** Whether the engine has asked for something that has not been done yet. */
+  get hasEffects(): boolean {
+    return this.#effects.length > 0;
+  }
+
   socketOf(connection: Connection): Socket | undefined {
     return this.#sockets.get(connection)?.socket;
   }

@@ -13,10 +13,11 @@ import type { Credentials } from '../auth/credentials.ts';
 import { pushChunk } from '../wire/push-chunk.ts';
 import { Driver } from './driver.ts';
 import { parseStreamOptions, type AdapterStreamOptions } from './options.ts';
-import { SocketLike } from './socket-like.ts';
+import { SocketLike, unfinished } from './socket-like.ts';
 import type { FailoverStream } from './types.ts';
 import { warnOfWait } from './wait-warning.ts';
 import { WriteBuffer } from './write-buffer.ts';
+import { WriteCallbacks, type Callback, type WriteProgress } from './write-callbacks.ts';
 
 /**
  * Opens a stream that behaves like a connection to one Redis server, and stays open through a failover. It holds commands
@@ -38,18 +39,16 @@ const highWaterMark = 65_536;
 /** A stream that has no other way to report a missing master prints a warning after this time. */
 const warnAfterMs = 3000;
 
-type Callback = (error?: Error | null) => void;
-
 class EngineStream extends SocketLike implements FailoverStream {
   lostBy: Error | undefined;
   readonly #driver: Driver;
   readonly #writes: WriteBuffer;
+  readonly #callbacks = new WriteCallbacks(() => this.#progress);
   readonly #cancelWarning: (() => void) | undefined;
   #prefersMaster = false;
   #needsDrain = false;
   #wasHeld: boolean | undefined;
   #auth: Args | undefined;
-  #onSent: Callback | undefined;
 
   constructor(resolver: Resolver, options: AdapterStreamOptions) {
     super({ autoDestroy: false });
@@ -96,7 +95,8 @@ class EngineStream extends SocketLike implements FailoverStream {
   }
 
   get hasLostWrites(): boolean {
-    return this.#driver.engine.unconfirmedWrites.isLatestLost;
+    const { unconfirmedWrites, requests } = this.#driver.engine;
+    return unconfirmedWrites.hasLost(requests.toArray());
   }
 
   get queuedBytes(): number {
@@ -129,6 +129,14 @@ class EngineStream extends SocketLike implements FailoverStream {
     return requests.bytes >= highWaterMark && requests.peek() !== undefined;
   }
 
+  /** An incomplete command counts as sent, because its writer may wait for the callback before it writes the rest. */
+  get #progress(): WriteProgress | undefined {
+    const { engine, sockets, hasEffects } = this.#driver;
+    if (hasEffects) return undefined;
+    const dequeued = engine.requests.peek() ? this.bytesWritten - engine.requests.bytes : Infinity;
+    return { dequeued, sockets, isClosed: engine.state.kind === 'closed' };
+  }
+
   /** Bypasses the buffering in `Writable`, which would dominate the cost of a short command. */
   override write(
     chunk: string | Uint8Array,
@@ -139,11 +147,11 @@ class EngineStream extends SocketLike implements FailoverStream {
     if (!isValid || this.writableEnded || this.destroyed)
       return super.write(chunk, encoding as BufferEncoding, callback);
     const done = typeof encoding === 'function' ? encoding : callback;
+    if (done) this.#callbacks.add(done);
     if (typeof chunk === 'string')
       this.#writes.add(typeof encoding === 'string' ? Buffer.from(chunk, encoding) : chunk);
     // The caller may reuse its buffer after the callback, but the bytes are kept for a resend.
     else this.#writes.add(done ? Buffer.from(chunk) : chunk);
-    if (done) nextTick(done);
     return !this.writableNeedDrain;
   }
 
@@ -174,14 +182,16 @@ class EngineStream extends SocketLike implements FailoverStream {
   }
 
   override _final(callback: Callback): void {
+    // If commands are dropped, the stream closes without `finish`.
+    this.#callbacks.add((error) => (error ? this.emit(unfinished) : callback()));
     this.#flush();
-    this.#onSent = callback;
     this.#driver.dispatch({ type: 'end' });
   }
 
   override _destroy(error: Error | null, callback: Callback): void {
     this.stopTimeout();
     this.#cancelWarning?.();
+    this.#enqueue();
     this.#driver.dispatch({ type: 'destroy' });
     callback(error);
   }
@@ -189,11 +199,12 @@ class EngineStream extends SocketLike implements FailoverStream {
   #flush(): void {
     this.#enqueue();
     this.#driver.flush();
+    this.#callbacks.check();
     if (this.#needsDrain) nextTick(() => this.#emitStateChanges());
   }
 
   #enqueue(): void {
-    if (this.#writes.length === 0) return;
+    if (this.#writes.length === 0) return this.#callbacks.enqueued(this.bytesWritten);
     const { engine } = this.#driver;
     const before = engine.requests.bytes;
     enqueue(
@@ -203,6 +214,7 @@ class EngineStream extends SocketLike implements FailoverStream {
       engine.options.blockingGraceMs === undefined ? 0 : now(),
     );
     this.bytesWritten += engine.requests.bytes - before;
+    this.#callbacks.enqueued(this.bytesWritten);
     this.markActive();
   }
 
@@ -266,17 +278,8 @@ class EngineStream extends SocketLike implements FailoverStream {
       this.#needsDrain = false;
       this.emit('drain');
     }
-    if (this.#onSent) this.#finishIfSent();
+    this.#callbacks.check();
     this.#driver.options.onReceived?.();
-  }
-
-  /** As on a socket, `finish` means that the stream can be destroyed without dropping what was written. */
-  #finishIfSent(): void {
-    const { requests, state } = this.#driver.engine;
-    if (requests.peek() && state.kind !== 'closed') return;
-    const callback = this.#onSent;
-    this.#onSent = undefined;
-    callback?.();
   }
 
   /** Like a socket, the stream emits `error` for a reset, and only `end` for an orderly close. */

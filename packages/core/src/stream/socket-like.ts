@@ -6,6 +6,9 @@ import { after, now } from '../clock.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { StreamAddress } from './types.ts';
 
+/** Emitted instead of `finish` if some of what was written could not be sent. */
+export const unfinished: unique symbol = Symbol('unfinished');
+
 /** The members of `net.Socket`, for a stream whose sockets change. */
 export abstract class SocketLike extends Duplex {
   address: StreamAddress | undefined;
@@ -81,7 +84,7 @@ export abstract class SocketLike extends Duplex {
   destroySoon(): void {
     if (this.writable) this.end();
     if (this.writableFinished) this.destroy();
-    else this.once('finish', () => this.destroy());
+    else for (const event of ['finish', unfinished]) this.once(event, () => this.destroy());
   }
 
   resetAndDestroy(): this {

@@ -27,7 +27,7 @@ type SocketMembers = Pick<
  * - `auth` (credentials): the server accepted the client's `AUTH` or `HELLO … AUTH`.
  *
  * After `end()`, queued commands wait up to 500 ms for a server, unless one of them is a blocking write, such
- * as `BLPOP`.
+ * as `BLPOP`. `finish` and the callback of `write()` mean that the complete commands have left the process.
  */
 export interface FailoverStream extends Duplex, SocketMembers {
   /** Whether new commands would wait for a server. */

@@ -106,6 +106,41 @@ describe.each(kinds)('%s', (_, create) => {
     },
   );
 
+  test.each<[string, number, (socket: Socket, command: string) => unknown]>([
+    ['destroySoon()', 20_000_000, (socket, command) => (socket.write(command), socket.destroySoon())],
+    [
+      'the callback of a large write()',
+      20_000_000,
+      (socket, command) => socket.write(command, () => socket.destroy()),
+    ],
+    [
+      'the callback of the first write()',
+      1,
+      (socket, command) => socket.write(command, () => socket.destroy()),
+    ],
+  ])('drops nothing if it is closed by %s', async (_way, size, writeAndClose) => {
+    await master.command('DEL', 'large');
+    const socket = open().resume();
+    if (size > 1) await once(socket, 'connect');
+    writeAndClose(socket, `*3\r\n$3\r\nSET\r\n$5\r\nlarge\r\n$${size}\r\n${'x'.repeat(size)}\r\n`);
+    await once(socket, 'close');
+    await eventually(async () => expect(await master.command('STRLEN', 'large')).toBe(size));
+  });
+
+  test('calls back for each part of a command', async () => {
+    const socket = open();
+    for (const part of ['*1\r\n', '$4\r\nPI', 'NG\r\n'])
+      await new Promise((resolve) => socket.write(part, resolve));
+    expect(String(await once(socket, 'data'))).toBe('+PONG\r\n');
+  });
+
+  test('calls back with an error if it is destroyed before it connects', async () => {
+    const socket = open();
+    const result = new Promise((resolve) => socket.write('PING\r\n', resolve));
+    socket.destroy();
+    expect(await result).toBeInstanceOf(Error);
+  });
+
   test('emits `drain` without waiting for a reply', async () => {
     const socket = open();
     await once(socket, 'connect');
@@ -184,4 +219,13 @@ test("a client does not get the resolver's password from a server on which RESET
       '+OK',
     ]);
   }
+});
+
+test('a stream whose commands find no server after end() closes without `finish`', async () => {
+  await using unreachable = createResolver({ name: 'mymaster', sentinels: [await deadAddress()] });
+  const stream = createFailoverStream(unreachable);
+  stream.write('SET key value\r\n');
+  stream.destroySoon();
+  await once(stream, 'close');
+  expect(stream.writableFinished).toBe(false);
 });
