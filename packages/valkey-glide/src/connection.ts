@@ -39,6 +39,8 @@ export class Connection {
   readonly #listener: PrivateListener;
   readonly #closing = new AbortController();
   #streams: FailoverStream[] = [];
+  /** The stream that closed last, from which the next one inherits. */
+  #closedStream: FailoverStream | undefined;
   #starting: Promise<void> | undefined;
   #retry: NodeJS.Timeout | undefined;
 
@@ -139,11 +141,17 @@ export class Connection {
   }
 
   #createStream(options: AdapterStreamOptions): FailoverStream {
-    const stream = createFailoverStream(this.resolver, { ...options, database: 0 });
+    const stream = createFailoverStream(this.resolver, {
+      ...options,
+      database: 0,
+      previous: this.#closedStream,
+    });
+    this.#closedStream = undefined;
     this.#streams.push(stream);
     this.#lease.acquire(stream);
     stream.on('close', () => {
       this.#streams = this.#streams.filter((other) => other !== stream);
+      this.#closedStream = stream;
       this.#lease.release(stream);
     });
     // Without its resolver, the client will never have a connection again.
