@@ -8,7 +8,8 @@ import {
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas, ResolverLease } from '@switchmaster/core/adapter';
 import type { Redis, RedisOptions } from 'ioredis';
-import { FailoverConnector, graceMs, type ResolverSource } from './connector.ts';
+import { FailoverConnector } from './connector/connector.ts';
+import { graceMs, type ResolverSource } from './connector/source.ts';
 import { onClientCreated } from './constructor-hook.ts';
 import { SharedCredentials } from './credentials.ts';
 import { defaultOptionsOf, type Client } from './internals.ts';

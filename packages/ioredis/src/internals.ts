@@ -104,10 +104,35 @@ export function offlineCommands(client: Client): readonly QueuedCommand[] {
   return (Reflect.get(client, 'offlineQueue') as { toArray(): QueuedCommand[] }).toArray();
 }
 
+/** Removes the commands that match from those that were in flight when the connection closed, and returns them. */
+export function takeInFlight(
+  { prevCommandQueue: queue }: Client,
+  matches: (command: Command) => boolean,
+): Command[] {
+  const taken: Command[] = [];
+  for (const item of queue?.toArray() ?? []) {
+    queue?.shift();
+    if (matches(item.command)) taken.push(item.command);
+    else (queue as unknown as QueuedCommand[]).push(item);
+  }
+  return taken;
+}
+
 /** Queues commands for the next connection, ahead of those that are already waiting. */
 export function queueFirst(client: Client, items: readonly QueuedCommand[]): void {
   const queue = Reflect.get(client, 'offlineQueue') as { unshift(item: QueuedCommand): void };
   for (const item of items.toReversed()) queue.unshift(item);
+}
+
+/** Makes `send` queue its command. ioredis decides by `status` alone, and queues everything while it is `connecting`. */
+export function sendToOfflineQueue<Result>(client: Client, send: () => Result): Result {
+  const { status } = client;
+  client.status = 'connecting';
+  try {
+    return send();
+  } finally {
+    client.status = status;
+  }
 }
 
 /** Rejects all queued commands, as ioredis does when a server refuses the password. */

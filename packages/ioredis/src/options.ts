@@ -1,7 +1,7 @@
 import { SwitchmasterError, type AdapterStreamOptions } from '@switchmaster/core';
 import { credentialsIn } from './credentials.ts';
 import { selectorOf } from './preferred-slaves.ts';
-import type { RetryHooks } from './retry-hooks.ts';
+import type { RetryHooks } from './connector/retry-hooks.ts';
 import type { SentinelOptions } from './sentinel-options.ts';
 
 /** The options of a client that the connector reads and sets. ioredis passes its own object, which users may change. */

@@ -1,14 +1,11 @@
+import type { EventEmitter } from 'node:events';
 import type { FailoverStream } from '@switchmaster/core';
 import { isCompatible, type Client, type Command } from './internals.ts';
-import {
-  afterHandshake,
-  heldSubscriptions,
-  monitorAtOnce,
-  reconnectToLastDatabase,
-  requireSelect,
-} from './reconnect/handshake.ts';
+import { monitorAtOnce } from './monitor.ts';
+import { keepSelected, reconnectToLastDatabase, requireSelect } from './reconnect/database.ts';
+import { afterHandshake, heldSubscriptions } from './reconnect/handshake.ts';
 import { recordSelect, selectBeforeAuth } from './reconnect/identity.ts';
-import { settleInFlight } from './reconnect/in-flight.ts';
+import { rejectInFlight, settleInFlight } from './reconnect/in-flight.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
 
 /** Finds a client by its options object, because ioredis passes only the options to a connector. */
@@ -28,13 +25,15 @@ export function clientWith(options: object): Client | undefined {
 export function patchClient<Instance extends Client>(client: Instance): Instance {
   if (clients.has(client.options) || !isCompatible(client)) return client;
   clients.set(client.options, client);
-  client.on('close', onClose);
   // All clients share these functions, which saves memory compared with closures.
-  return Object.assign(client, { connect, disconnect, duplicate, sendCommand });
+  return Object.assign(client, { connect, disconnect, duplicate, emit, sendCommand });
 }
 
-function onClose(this: Client): void {
-  settleInFlight(this);
+/** Not a listener, which `removeAllListeners()` would remove. */
+function emit(this: Client, event: string, ...args: unknown[]): boolean {
+  if (event === 'close') settleInFlight(this);
+  else if (event === 'end' && this.status === 'end') rejectInFlight(this);
+  return (original(this) as unknown as EventEmitter).emit.call(this, event, ...args);
 }
 
 function connect(this: Client, ...args: Parameters<Client['connect']>): Promise<void> {
@@ -63,6 +62,8 @@ function overridesAddress(override: object = {}): boolean {
 
 function sendCommand(this: Client, command: Command, pipeline?: unknown): unknown {
   attachRewriter(this, command);
+  // ioredis 5 records the database only if the name is in lowercase.
+  if (command.name.length === 6 && command.name.toLowerCase() === 'select') command.name = 'select';
   if (command.name === 'select') recordSelect(this, command);
   if (command.name === 'monitor') monitorAtOnce(this, command);
   if (command.name.length === 5 && command.name.toLowerCase() === 'reset') reportReset(this, command);
@@ -81,9 +82,14 @@ function reportReset(client: Client, command: Command): void {
 
 /** A separate function, so that commands on a ready connection do not allocate this closure. */
 function sendWhileConnecting(client: Client, command: Command, pipeline: unknown): unknown {
+  const { prevCondition } = client;
   selectBeforeAuth(client, command);
   requireSelect(client, command);
-  return afterHandshake(client, command, () => original(client).sendCommand.call(client, command, pipeline));
+  const result = afterHandshake(client, command, () =>
+    original(client).sendCommand.call(client, command, pipeline),
+  );
+  if (command.name === 'select') keepSelected(client, prevCondition);
+  return result;
 }
 
 function original(client: Client): Client {

@@ -7,7 +7,7 @@ import {
   type FakeSentinel,
 } from '@switchmaster/testing';
 import type { Redis, RedisOptions } from 'ioredis';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createRedis } from '../src/index.ts';
 import type { RedisClass } from '../src/internals.ts';
 import { patchClass } from '../src/register/patch-class.ts';
@@ -93,28 +93,26 @@ describe.each(libraries)('%s: a connection attempt ends as it does for a plain c
   });
 });
 
-describe.each(libraries)('%s: with a wrong master name', (_, client) => {
-  async function start(options: RedisOptions) {
-    const master = await startFakeNode();
-    const sentinel = await startFakeSentinel({ master });
-    onTestFinished(async () => void (await Promise.all([master.close(), sentinel.close()])));
-    return track(createRedis({ name: 'typo', sentinels: [sentinel] }, { ...(options as object), client }));
-  }
-
-  test('commands fail at once, and each attempt emits the error', async () => {
-    const redis = await start({ retryStrategy: () => 5, maxRetriesPerRequest: 1_000_000 });
-    await expect(redis.ping()).rejects.toMatchObject({ code: 'NAME_UNKNOWN' });
-    await eventually(() => expect(redis.errors[2]).toMatchObject({ code: 'NAME_UNKNOWN' }));
-  });
-
-  test('commands keep waiting with `maxRetriesPerRequest: null`', async () => {
-    const redis = await start({
-      retryStrategy: (times) => (times < 3 ? 5 : null),
-      maxRetriesPerRequest: null,
-    });
-    await expect(redis.ping()).rejects.toThrow('Connection is closed');
-    expect(redis.errors).toHaveLength(3);
-  });
+test('an unknown master name fails commands after a grace period, unless `maxRetriesPerRequest` is null', async () => {
+  await using master = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master });
+  const start = (name: string, options: RedisOptions) =>
+    libraries.map(([, client]) =>
+      track(createRedis({ name, sentinels: [sentinel] }, { ...(options as object), client })),
+    );
+  const late = start('late', { lazyConnect: true, retryStrategy: () => null });
+  const failing = start('typo', { retryStrategy: () => 5, maxRetriesPerRequest: 1_000_000 });
+  const waiting = start('typo', { retryStrategy: () => null, maxRetriesPerRequest: null });
+  const connected = Promise.all(late.map((redis) => redis.connect()));
+  const replies = Promise.all(waiting.map((redis) => redis.ping()));
+  const errors = Promise.all(failing.map((redis) => redis.ping().catch((error: unknown) => error)));
+  await eventually(() => late.every((redis) => redis.errors.length > 0));
+  sentinel.monitor('late', { master });
+  await connected;
+  expect(await errors).toMatchObject(libraries.map(() => ({ code: 'NAME_UNKNOWN' })));
+  await eventually(() => failing.every((redis) => redis.errors.length > 3));
+  sentinel.monitor('typo', { master });
+  expect(await replies).toEqual(libraries.map(() => 'PONG'));
 });
 
 test.each(libraries)(

@@ -4,7 +4,7 @@ import { clientsForLevel } from '@switchmaster/test-support/test-level';
 import { eventually, expectNoLeaks, snapshotHandles, Writer } from '@switchmaster/testing';
 import type { Redis } from 'ioredis';
 import { describe, expect, test } from 'vitest';
-import { FailoverConnector } from '../src/connector.ts';
+import { FailoverConnector } from '../src/connector/connector.ts';
 import { createRedis } from '../src/index.ts';
 import { libraries } from './harness.ts';
 import { startTestCluster, resolverOf, controlFailover, track } from './support.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { wrapRetryHooks, type RetryPolicy, type RetryHooks } from '../src/retry-hooks.ts';
+import { wrapRetryHooks, type RetryPolicy, type RetryHooks } from '../src/connector/retry-hooks.ts';
 
 /** Calls the user's hooks and records their results. */
 class RecordingPolicy implements RetryPolicy {

@@ -23,6 +23,33 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(await redis.client('GETNAME')).toBe('worker');
   });
 
+  test('a database from call() stays selected, and a write is in doubt without any listeners', async () => {
+    const { cluster, master, untilBlocked } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));
+    await redis.call('SELECT', 3);
+    const id = await redis.client('ID');
+    const write = redis
+      .removeAllListeners()
+      .blpop('nothing', 0)
+      .catch((error: unknown) => error);
+    await untilBlocked();
+    await master.command('CLIENT', 'KILL', 'ID', id);
+    expect(await write).toMatchObject({ code: 'IN_DOUBT' });
+    expect(await redis.client('INFO')).toContain(' db=3 ');
+  });
+
+  test('a read that ends its own connection is not resent forever', async () => {
+    const { cluster, master } = await startWithMaster();
+    await master.command('SETRANGE', 'large', 200_000, 'x');
+    await master.command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 100kb 0 0');
+    for (const autoResendUnfulfilledCommands of [true, false]) {
+      const options = { client, autoResendUnfulfilledCommands, retryStrategy: () => 1 };
+      const redis = track(createRedis(resolverOf(cluster), options));
+      await expect(redis.getrange('large', 0, -1)).rejects.toThrow('client-output-buffer-limit');
+      expect(await redis.ping()).toBe('PONG');
+    }
+  });
+
   test('the rest of a pipeline gets its own replies, without `autoResendUnfulfilledCommands`', async () => {
     const { cluster, master, untilBlocked } = await startWithMaster();
     const redis = track(createRedis(resolverOf(cluster), { client, autoResendUnfulfilledCommands: false }));

@@ -1,7 +1,8 @@
-import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
+import { isSwitchmasterError, SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import { classifyServerError } from '@switchmaster/core/adapter';
 import { commandInfo } from '@switchmaster/core/internal';
-import { queueFirst, type Client, type Command, type QueuedCommand } from '../internals.ts';
+import { queueFirst, takeInFlight, type Client, type Command, type QueuedCommand } from '../internals.ts';
+import { limitResends } from './resend-limit.ts';
 
 const possiblyRun = new WeakSet<Command>();
 
@@ -15,6 +16,7 @@ export function settleInFlight(client: Client): void {
   if (!queue) return;
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
+  limitResends(client);
   if (Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
@@ -28,7 +30,12 @@ export function settleInFlight(client: Client): void {
   else for (const { command } of kept) client.sendCommand(command);
 }
 
-/** If the resend of a write is refused, the error must not suggest that the write has had no effect. */
+/** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */
+export function rejectInFlight(client: Client): void {
+  for (const command of takeInFlight(client, () => true)) command.reject(new Error('Connection is closed.'));
+}
+
+/** If the resend of a write is refused or times out, the error must not suggest that the write has had no effect. */
 function markPossiblyRun(command: Command): void {
   if (possiblyRun.has(command)) return;
   possiblyRun.add(command);
@@ -37,7 +44,8 @@ function markPossiblyRun(command: Command): void {
   command.reject = (error) => {
     const isRefused =
       classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
-    reject(isRefused ? inDoubt(command, { cause: error }) : error);
+    const isFromStream = isSwitchmasterError(error) && error.code !== 'IN_DOUBT';
+    reject(isRefused || isFromStream ? inDoubt(command, { cause: error }) : error);
   };
 }
 

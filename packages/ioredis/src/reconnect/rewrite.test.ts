@@ -1,3 +1,4 @@
+import { BlockingOrder } from '@switchmaster/core/internal';
 import { describe, expect, test } from 'vitest';
 import type { Command } from '../internals.ts';
 import { attachRewriter, timeoutRewriter } from './rewrite.ts';
@@ -114,11 +115,31 @@ describe('a blocking command', () => {
   ])('%s is resent as %s after 1.5 s', (line, later) => {
     const [name = '', ...args] = line.split(' ');
     let now = 0;
-    const rewrite = timeoutRewriter({ name, args } as unknown as Command, () => now);
+    const rewrite = timeoutRewriter(
+      { name, args } as unknown as Command,
+      new BlockingOrder().add(),
+      () => now,
+    );
     rewrite({});
     expect([name, ...args].join(' ')).toBe(line);
     now = 1500;
     rewrite({});
     expect([name, ...args].join(' ')).toBe(later);
+  });
+
+  test.each([
+    [undefined, '5'],
+    [1000, '4.5'],
+  ])('behind a blocking command that ended at %s, BLPOP gets %s of 5 s after 1.5 s', (endedAt, timeout) => {
+    const order = new BlockingOrder();
+    const earlier = order.add();
+    const args = ['jobs', '5'];
+    let now = 0;
+    const rewrite = timeoutRewriter({ name: 'blpop', args } as unknown as Command, order.add(), () => now);
+    rewrite({});
+    if (endedAt) earlier.end(endedAt);
+    now = 1500;
+    rewrite({});
+    expect(Number(args[1])).toBe(Number(timeout));
   });
 });

@@ -1,10 +1,12 @@
 import { withRemainingTimeout } from '@switchmaster/core/adapter';
-import { commandInfo } from '@switchmaster/core/internal';
+import { BlockingOrder, commandInfo, type BlockingTimer } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
 import { isInTransaction, ping, transactionRewriter, type Rewriter } from './transactions.ts';
 
 /** ioredis passes a command to `sendCommand()` again when it takes the command from a queue. */
 const wasIssued: unique symbol = Symbol('switchmaster.wasIssued');
+
+const blockingOrders = new WeakMap<object, BlockingOrder>();
 
 /**
  * Adjusts a command when ioredis resends it after a crash. The new stream has no record of an open transaction, or of
@@ -16,10 +18,23 @@ export function attachRewriter(client: object, command: Command & { [wasIssued]?
   const { name, kind, isBlocking } = commandInfo(command.name);
   if (kind === 'data' && !isBlocking && !isInTransaction(client)) return;
   let rewrite = transactionRewriter(client, command, name);
-  if (isBlocking) rewrite ??= kind === 'wait' ? waitRewriter(command, name) : timeoutRewriter(command);
+  if (isBlocking) {
+    const timer = startTimer(client, command);
+    rewrite ??= kind === 'wait' ? waitRewriter(command, name) : timeoutRewriter(command, timer);
+  }
   if (!rewrite) return;
   const toWritable = command.toWritable.bind(command);
   command.toWritable = (connection) => rewrite(connection) ?? toWritable(connection);
+}
+
+function startTimer(client: object, command: Command): BlockingTimer {
+  const order = blockingOrders.get(client) ?? new BlockingOrder();
+  blockingOrders.set(client, order);
+  const timer = order.add();
+  const [resolve, reject] = [command.resolve.bind(command), command.reject.bind(command)];
+  command.resolve = (reply) => (timer.end(performance.now()), resolve(reply));
+  command.reject = (error) => (timer.end(performance.now()), reject(error));
+  return timer;
 }
 
 /** A `WAIT` that was pending reports no replicas, because the writes before it may have been lost with the connection. */
@@ -36,12 +51,18 @@ function waitRewriter(command: Command, name: string): Rewriter {
 }
 
 /** A blocking command is resent with its remaining timeout, so that it ends when its caller expects. */
-export function timeoutRewriter(command: Command, now: () => number = () => performance.now()): Rewriter {
+export function timeoutRewriter(
+  command: Command,
+  timer: BlockingTimer,
+  now: () => number = () => performance.now(),
+): Rewriter {
   const original = [command.name, ...(command.args as (string | Uint8Array)[])];
   let firstSentAt: number | undefined;
   return () => {
     const remaining =
-      firstSentAt === undefined ? undefined : withRemainingTimeout(original, now() - firstSentAt);
+      firstSentAt === undefined
+        ? undefined
+        : withRemainingTimeout(original, timer.elapsedMs(firstSentAt, now()));
     firstSentAt ??= now();
     if (remaining) command.args.splice(0, Infinity, ...remaining.slice(1));
     return undefined;

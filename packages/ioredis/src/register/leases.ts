@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ResolverLease } from '@switchmaster/core/adapter';
-import { graceMs, type ResolverSource } from '../connector.ts';
+import { graceMs, type ResolverSource } from '../connector/source.ts';
 import { SharedCredentials } from '../credentials.ts';
 import { resolverOptions, sentinelAddress, type SentinelOptions } from '../sentinel-options.ts';
 

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { renameOptionsInError } from '@switchmaster/core/adapter';
-import { FailoverConnector, type Emit } from '../connector.ts';
+import { FailoverConnector, type Emit } from '../connector/connector.ts';
 import { onClientCreated } from '../constructor-hook.ts';
 import type { ClientOptions } from '../options.ts';
 import { patchClient } from '../patch.ts';

@@ -1,0 +1,145 @@
+import { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import {
+  isSwitchmasterError,
+  type Credentials,
+  type FailoverStream,
+  type NodeAddress,
+} from '@switchmaster/core';
+import { parseReadReplicas, RecentWrites, type ResolverLease } from '@switchmaster/core/adapter';
+import { rejectQueued } from '../internals.ts';
+import { emitAfterMove, needsNewConnection } from '../move-events.ts';
+import { roleOf, streamOptionsOf, type ClientOptions } from '../options.ts';
+import { clientWith, resetEvent } from '../patch.ts';
+import { restoreIdentity } from '../reconnect/identity.ts';
+import { usesTls } from '../sentinel-options.ts';
+import { Attempt } from './attempt.ts';
+import { Authentication } from './authentication.ts';
+import { ConfigurationErrors, rejectionFor } from './configuration-errors.ts';
+import { Retries } from './retries.ts';
+import type { ResolverSource } from './source.ts';
+
+/** Emits an event on the client. An error without a listener is printed. */
+export type Emit = (event: 'error' | 'connect' | 'ready', error?: Error) => void;
+
+/**
+ * Implements the `Connector` option of ioredis. Each connection attempt returns a failover stream instead of a socket.
+ */
+export class FailoverConnector {
+  /** ioredis reports this error if it gets a destroyed stream. */
+  firstError: Error | undefined;
+  readonly #lease: ResolverLease;
+  readonly #options: ClientOptions;
+  readonly #recentWrites: RecentWrites | undefined;
+  readonly #retries: Retries;
+  readonly #authentication: Authentication;
+  readonly #configurationErrors: ConfigurationErrors;
+  /** Set while there is a stream, or one is being opened. */
+  #attempt: Attempt | undefined;
+  #lastStream: FailoverStream | undefined;
+
+  constructor({ lease, credentials }: ResolverSource, options: ClientOptions) {
+    const isMaster = roleOf(options.role) === 'master';
+    const readReplicas = options.switchmaster?.readReplicas;
+    this.#lease = lease;
+    this.#options = options;
+    this.#recentWrites = readReplicas
+      ? new RecentWrites(parseReadReplicas(readReplicas, 'master'))
+      : undefined;
+    this.#authentication = new Authentication(options, credentials);
+    this.#configurationErrors = new ConfigurationErrors(options);
+    this.#retries = new Retries(
+      options,
+      () => isMaster && reportAddress(options, lease.current?.topology.master),
+    );
+    reportAddress(options, lease.current?.topology.master ?? { host: lease.name, port: 0 });
+  }
+
+  /** Never rejects, because that would end the client. A destroyed stream makes ioredis retry. */
+  async connect(emit: Emit = () => {}): Promise<Duplex> {
+    const next = this.#retries.take();
+    if (next.kind === 'cancelled') return this.#fail(undefined);
+    // A client that has ended starts from its options again, without the user and the name of its last connection.
+    if (next.kind === 'first') this.#authentication.identity = this.#lastStream = undefined;
+    this.#authentication.onAttempt();
+    const attempt = (this.#attempt = new Attempt(this.#lease.acquire(this)));
+    const options = {
+      ...streamOptionsOf(this.#options),
+      previous: this.#lastStream,
+      recentWrites: this.#recentWrites,
+      onWaiting: (reason: Error) => this.onWaiting(reason, emit, attempt),
+    };
+    try {
+      const stream = await attempt.open(
+        next.kind === 'retry' ? next.delayMs : 0,
+        options,
+        usesTls(this.#options),
+      );
+      return this.#adopt(stream, attempt, emit);
+    } catch (cause) {
+      this.#ended(attempt);
+      const error = attempt.end === 'lost' ? (cause as Error) : undefined;
+      return this.#fail(error, error && rejectionFor(error, attempt));
+    } finally {
+      this.#configurationErrors.stopTimer();
+    }
+  }
+
+  /** Called while no sentinel reports a usable node. Emits the error, and the attempt continues, as with plain ioredis. */
+  protected onWaiting(reason: Error, emit: Emit, attempt: Attempt): void {
+    // The client may still be in its constructor, without listeners.
+    process.nextTick(() => this.#configurationErrors.onWaiting(reason, attempt) && emit('error', reason));
+  }
+
+  /** ioredis' ready check. The stream has verified the role already, and follows a demotion by itself. */
+  check(): boolean {
+    this.#attempt?.markReady();
+    return true;
+  }
+
+  disconnect(): void {
+    this.#retries.cancel();
+    this.#attempt?.disconnect(this.#options.disconnectTimeout ?? 0);
+  }
+
+  #adopt(stream: FailoverStream, attempt: Attempt, emit: Emit): FailoverStream {
+    const client = clientWith(this.#options);
+    const authentication = this.#authentication;
+    if (client && authentication.identity) restoreIdentity(client, authentication.identity);
+    if (this.#options.enableReadyCheck === false) attempt.markReady();
+    reportAddress(this.#options, stream.address);
+    stream.on('auth', (credentials: Credentials) => authentication.onAuth(credentials));
+    stream.on(resetEvent, () => (authentication.identity = undefined));
+    stream.on('move', (address: NodeAddress) => {
+      reportAddress(this.#options, address);
+      if (client?.status === 'ready' && needsNewConnection(client)) attempt.interrupt();
+      else emitAfterMove(client, emit);
+    });
+    return (this.#lastStream = stream.on('close', () => this.#ended(attempt)));
+  }
+
+  /** `rejection` is the error for the queued commands, if they should not wait for the next attempt. */
+  #fail(error: Error | undefined, rejection?: Error): Socket {
+    const client = clientWith(this.#options);
+    this.firstError = error;
+    this.#retries.isResolverClosed = isSwitchmasterError(error) && error.code === 'CLOSED';
+    if (client && rejection) rejectQueued(client, rejection);
+    return new Socket().destroy();
+  }
+
+  #ended(attempt: Attempt): void {
+    attempt.finish('lost');
+    if (this.#attempt !== attempt) return;
+    this.#attempt = undefined;
+    this.#retries.onEnded(attempt);
+    // Release now, because ioredis does not notify the connector when the client ends. A reconnect acquires the lease
+    // again within the grace period.
+    this.#authentication.onClose();
+    this.#lease.release(this);
+  }
+}
+
+/** ioredis' tracing channels report `host` and `port`. */
+function reportAddress(options: ClientOptions, address: NodeAddress | undefined): void {
+  Object.assign(options, address && { host: address.host, port: address.port });
+}

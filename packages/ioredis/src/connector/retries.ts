@@ -1,0 +1,72 @@
+import { restoreError } from '@switchmaster/core/adapter';
+import type { ClientOptions } from '../options.ts';
+import type { Attempt } from './attempt.ts';
+import { wrapRetryHooks, type RetryPolicy } from './retry-hooks.ts';
+
+/** What the next call of the connector's `connect()` is. A `cancelled` retry must fail, which ends the client. */
+export type NextAttempt =
+  | { readonly kind: 'first' }
+  | { readonly kind: 'retry'; readonly delayMs: number }
+  | { readonly kind: 'cancelled' };
+
+/** Adjusts the decisions of a client's `retryStrategy` and `reconnectOnError`. */
+export class Retries implements RetryPolicy {
+  /** A closed resolver never finds a master again, so the client ends. */
+  isResolverClosed = false;
+  readonly #options: ClientOptions;
+  readonly #onRetry: () => void;
+  #last: Attempt | undefined;
+  #next: NextAttempt = { kind: 'first' };
+
+  constructor(options: ClientOptions, onRetry: () => void) {
+    this.#options = options;
+    this.#onRetry = onRetry;
+    wrapRetryHooks(options, this);
+  }
+
+  /** To be called when ioredis connects. */
+  take(): NextAttempt {
+    const next = this.#next;
+    this.#next = { kind: 'first' };
+    this.#last = undefined;
+    return next;
+  }
+
+  onEnded(attempt: Attempt): void {
+    this.#last = attempt;
+  }
+
+  /** Cancels the retry that ioredis is about to make, if there is one. */
+  cancel(): void {
+    if (this.#next.kind === 'retry') this.#next = { kind: 'cancelled' };
+  }
+
+  /** ioredis' retry delay cannot be cancelled. This therefore returns 0, and the next attempt waits instead. */
+  nextDelay(userHook: () => number | void | null): number | void | null {
+    if (this.isResolverClosed) return null;
+    const last = this.#last;
+    const delayMs = last?.end === 'interrupted' ? this.#skipRetryLimitOnce() : userHook();
+    if (typeof delayMs !== 'number') return delayMs;
+    this.#onRetry();
+    this.#last = undefined;
+    this.#next = { kind: 'retry', delayMs: last?.wasStable ? 0 : delayMs };
+    return 0;
+  }
+
+  /** Called for every error reply. Converts switchmaster's own errors, which never cause a reconnect. */
+  reconnects(error: Error, userHook: () => boolean | 1 | 2): boolean | 1 | 2 {
+    return !restoreError(error) && userHook();
+  }
+
+  /**
+   * A planned failover must not reject the queued commands. ioredis checks `maxRetriesPerRequest` directly after it has
+   * called `retryStrategy`, and offers no hook there, so the option is disabled until the next microtask.
+   */
+  #skipRetryLimitOnce(): 0 {
+    const options = this.#options;
+    const { maxRetriesPerRequest } = options;
+    options.maxRetriesPerRequest = null;
+    void Promise.resolve().then(() => Object.assign(options, { maxRetriesPerRequest }));
+    return 0;
+  }
+}

@@ -1,0 +1,41 @@
+import { SwitchmasterError } from '@switchmaster/core';
+import { commandInfo } from '@switchmaster/core/internal';
+import { takeInFlight, type Client, type Command } from '../internals.ts';
+
+const maxResends = 16;
+
+/** A command that has been blocked for this long has not ended its connection. */
+const blockedMs = 1000;
+
+const lossesOf = new WeakMap<Command, { readonly count: number; readonly at: number }>();
+
+/** ioredis keeps the queue of a lost connection through failed attempts, and emits `close` for each. */
+const countedQueues = new WeakSet<object>();
+
+/**
+ * Rejects the commands that were in flight on too many lost connections. ioredis would resend them forever if one of them
+ * makes the server close the connection. The commands of a pipeline have the same count, so it is rejected as a whole.
+ */
+export function limitResends(client: Client): void {
+  const queue = client.prevCommandQueue;
+  if (!queue || countedQueues.has(queue)) return;
+  countedQueues.add(queue);
+  const now = performance.now();
+  const commands = queue.toArray().map(({ command }) => command);
+  const isBlocking = commands.some(({ name }) => commandInfo(name).isBlocking);
+  for (const command of commands) {
+    const last = lossesOf.get(command);
+    const count = !last || (isBlocking && now - last.at > blockedMs) ? 1 : last.count + 1;
+    lossesOf.set(command, { count, at: now });
+  }
+  for (const command of takeInFlight(client, (one) => (lossesOf.get(one)?.count ?? 0) > maxResends))
+    command.reject(tooManyLosses(command));
+}
+
+function tooManyLosses({ name }: Command): Error {
+  return new SwitchmasterError(
+    'IN_DOUBT',
+    `The connection was lost ${maxResends + 1} times before the reply to ${name.toUpperCase()}, which may have run. ` +
+      "Check whether a reply exceeds the server's client-output-buffer-limit.",
+  );
+}
