@@ -1,18 +1,9 @@
-import { EventEmitter } from 'node:events';
 import { execute } from '../internals.ts';
 import { invoke, type Client } from '../library.ts';
 import type { Backend } from './backend.ts';
+import { clientFor, forwardMissingMembers, type View } from './forwarding.ts';
 import { isSentinelOnlyOption } from './options.ts';
 import type { Extension, Sentinel } from './patch.ts';
-
-/**
- * A sentinel object, a leased client, or an object derived from either by a method such as
- * `withCommandOptions()`.
- */
-interface View {
-  readonly commandOptions: object | undefined;
-  withCommandOptions(options: object): View;
-}
 
 /** Adds all methods of an ordinary client to the result of our `createSentinel()` and to its leased clients. */
 export const clientMethods: Extension = {
@@ -49,7 +40,11 @@ function lifecycleMethods(backend: Backend): object {
 function idMethods(backend: Backend): object {
   function clientId(this: View): Promise<unknown> {
     backend.connections.isIdKnown = true;
-    return execute(this, false, (client) => invoke(viewOf(client, this), 'clientId', []) as Promise<unknown>);
+    return execute(
+      this,
+      false,
+      (client) => invoke(clientFor(this, client), 'clientId', []) as Promise<unknown>,
+    );
   }
   return {
     clientId,
@@ -83,24 +78,16 @@ function duplicateMethod(self: Sentinel, backend: Backend): (this: View, overrid
     const names = Object.keys(overrides);
     const isSentinel = names.some(isSentinelOnlyOption) || names.every((one) => sharedOptions.has(one));
     if (isSentinel) return duplicate.call(this, overrides);
-    return viewOf(backend.connections.master.client, this).duplicate(overrides);
+    return clientFor(this, backend.connections.master.client).duplicate(overrides);
   };
 }
 
 function addClientMethods(self: object, client: () => Client): void {
   Object.assign(self, commandMethods, { multi: multiMethod(client), MULTI: multiMethod(client) });
-  const names = missingMembers.get(self.constructor) ?? memberNames(client());
-  const missing = names.filter((name) => !(name in self));
-  missingMembers.set(self.constructor, missing);
-  for (const name of missing) Object.defineProperty(self, name, forwardMember(name, client));
+  forwardMissingMembers(self, client);
 }
 
-/**
- * Cached per class, because a client has more than a thousand members and every `use()` creates a new leased
- * client.
- */
-const missingMembers = new WeakMap<object, readonly string[]>();
-
+/** The methods in which a sentinel object differs from a client, or that it lacks and that return a view. */
 const commandMethods = {
   /**
    * In node-redis 5, the original method ignores `options`, and `withTypeMapping()` also affects the parent
@@ -131,7 +118,10 @@ const commandMethods = {
  */
 function multiMethod(client: () => Client): (this: View) => object {
   return function () {
-    const multi = viewOf(client(), this).multi() as Record<string, (...args: unknown[]) => Promise<unknown>>;
+    const multi = clientFor(this, client()).multi() as Record<
+      string,
+      (...args: unknown[]) => Promise<unknown>
+    >;
     const original = Object.getPrototypeOf(multi) as typeof multi;
     const whenReady = (name: string, args: unknown[]): Promise<unknown> =>
       execute(this, false, async () => await original[name]?.apply(multi, args));
@@ -145,36 +135,7 @@ function multiMethod(client: () => Client): (this: View) => object {
   };
 }
 
+/** A sentinel object takes `(isReadonly, args)` where a client takes `(args)`. */
 function withoutReadOnlyFlag(args: unknown[]): unknown[] {
   return Array.isArray(args[0]) ? args : args.slice(1);
-}
-
-/**
- * Whether a method is called immediately. All other methods are commands, which are queued in order during an
- * outage.
- */
-function isSynchronous(name: string): boolean {
-  const others = /^(?:createPool|duplicate|destroy|legacy|ref|unref|setDirtyWatch|getPubSubListeners)$/;
-  return name in EventEmitter.prototype || name.endsWith('Iterator') || others.test(name);
-}
-
-function forwardMember(name: string, client: () => Client): PropertyDescriptor {
-  if (typeof Reflect.get(client(), name) !== 'function')
-    return { configurable: true, get: () => Reflect.get(client(), name) as unknown };
-  function value(this: View, ...args: unknown[]): unknown {
-    const call = (target: Client): Promise<unknown> =>
-      invoke(viewOf(target, this), name, args) as Promise<unknown>;
-    return isSynchronous(name) ? call(client()) : execute(this, false, call);
-  }
-  return { configurable: true, writable: true, value };
-}
-
-function viewOf(client: Client, { commandOptions = {} }: View): Client {
-  return client.withCommandOptions(commandOptions);
-}
-
-function memberNames(object: object): readonly string[] {
-  if (object === Object.prototype) return [];
-  const own = Object.getOwnPropertyNames(object).filter((name) => !name.startsWith('_'));
-  return [...own, ...memberNames(Object.getPrototypeOf(object) as object)];
 }
