@@ -23,9 +23,11 @@ import { MessageCounter as RespMessageCounter } from './wire/resp/message-counte
 
 /* oxlint-disable typescript/no-deprecated -- The aliases refer to each other. */
 
-/** @deprecated Use `DurableWriteOptions`, where `replicas` can also be `'all'`. */
+/** @deprecated Use `DurableWriteOptions`, where `replicas` has an exact type. */
 export interface DurableOptions extends DurableWriteOptions {
-  readonly replicas?: number | undefined;
+  /** A number or `'all'`. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- Released programs both assign `'all'` and calculate with the value.
+  readonly replicas?: any;
 }
 /** @deprecated Use `NodesOrUrl`. */
 export type Whereabouts = NodesOrUrl;

@@ -24,8 +24,9 @@ export interface Proxy extends AsyncDisposable {
   readonly replicas: BoundAddress | undefined;
   /** The address of the health checks and metrics. */
   readonly status: BoundAddress | undefined;
-  /** Live counters and gauges. */
-  readonly stats?: Readonly<ProxyStats>;
+  /** Live counters and gauges. {@link CreatedProxy} has their exact type. */
+  // oxlint-disable-next-line typescript/no-explicit-any -- Released programs both read it, and omit it in mocks.
+  readonly stats?: any;
   /** @deprecated Use `stats`. */
   readonly figures: Readonly<ProxyStats>;
   /** Stops accepting clients, and closes each one as soon as it has its replies. */
