@@ -43,6 +43,7 @@ export const slowTests: readonly string[] = [
   'packages/nestjs/test/readme.test.ts',
   'packages/node-redis/test/consumers.test.ts',
   'packages/node-redis/test/register.test.ts',
+  'packages/proxy/test/several-processes.test.ts',
   'packages/proxy/test/third-party-clients.test.ts',
   'packages/telemetry/test/readme.test.ts',
 

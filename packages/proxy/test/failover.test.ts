@@ -41,3 +41,24 @@ it(
       for (const client of clients) client.close();
     }, tries),
 );
+
+it('a planned failover that loses a write closes only the client of that write', async () => {
+  await using cluster = await startCluster({ replicas: 1, sentinels: 1, downAfterMs: 30_000 });
+  const old = await cluster.settled();
+  const [replica] = await cluster.replicas();
+  await using proxy = await startProxy(cluster);
+  const [writer, reader, idle] = await connectAll(proxy, 3);
+  // With a wrong password, the replica cannot resume replication.
+  await replica?.command('CONFIG', 'SET', 'masterauth', 'wrong');
+  await old.command('CLIENT', 'KILL', 'TYPE', 'replica');
+  await writer?.command('SET', 'key', 'value');
+  await reader?.command('GET', 'other');
+  await cluster.failover();
+  const master = await cluster.masterAfter(old);
+  expect(await master.command('EXISTS', 'key')).toBe(0);
+  await eventually(() => expect(writer?.open).toBe(false));
+  for (const client of [reader, idle]) {
+    expect(await client?.command('CONFIG', 'GET', 'port')).toEqual(['port', `${master.port}`]);
+    client?.close();
+  }
+});
