@@ -54,6 +54,8 @@ const flags = new Command('explore')
     'try other schedules of these findings, instead of random programs',
     scenarios,
   )
+  .option('--planted-bugs', 'check that the judge catches each bug in planted-bugs.json')
+  .option('--plant <name>', 'run with one of those bugs')
   .configureHelp({ helpWidth: 100 })
   .parse()
   .opts<Flags>();

@@ -152,7 +152,7 @@ export class Run {
   readonly #write = (): void => {
     const group = this.#writes.length === 0 && this.#nextGroup;
     if (group) {
-      const calls = group.commands.map((command) => this.transcript.prepare(command, group.when));
+      const calls = group.commands.map((command) => this.transcript.prepare(command));
       this.#writes = this.#client.writesFor(calls);
       this.#sentGroups++;
       this.#pause = 'none';

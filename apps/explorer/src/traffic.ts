@@ -54,7 +54,8 @@ export class Traffic {
     this.#timer.refresh();
     if (this.#transcript.pending >= maxPending) return;
     const { line, tag } = this.#command;
-    const call = this.#transcript.prepare(commandOf(line, tag && `t${firstTag + this.#calls.length}`), '^');
+    const command = commandOf(line, tag && `t${firstTag + this.#calls.length}`);
+    const call = this.#transcript.prepare({ ...command, isRepeated: true });
     this.#calls.push(call);
     for (const write of this.#client.writesFor([call])) write();
   }

@@ -21,8 +21,6 @@ export interface Answer extends Moment {
 export interface Call {
   readonly command: Command;
   readonly args: Args;
-  /** See `Group.when`. */
-  readonly when: string;
   /** For `SSCAN`: the call whose cursor it continues. */
   readonly previousPage: Call | undefined;
   sentAt?: Moment;
@@ -49,14 +47,13 @@ export class Transcript {
     this.#world = world;
   }
 
-  prepare(command: Command, when: string): Call {
-    if (command.name !== 'SSCAN') return { command, args: command.args, when, previousPage: undefined };
+  prepare(command: Command): Call {
+    if (command.name !== 'SSCAN') return { command, args: command.args, previousPage: undefined };
     const last = this.calls.findLast((call) => pageOf(call) !== undefined);
     const cursor = (last && pageOf(last)?.cursor) ?? '0';
     return {
       command,
       args: command.args.with(2, cursor),
-      when,
       previousPage: cursor === '0' ? undefined : last,
     };
   }

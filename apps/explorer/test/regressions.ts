@@ -53,6 +53,19 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'AUTH alice secret;MULTI,EVALSHA @sha 1 log #,EXEC', 'crash'),
   // The read has seen a write that the new master lacks.
   scenario('stream', 'RPUSH log #,LRANGE log 0 -1,RPUSH log #', 'sudden'),
+  // A timeout must neither restart the pause before a dial, nor hide an earlier attempt.
+  scenario('stream', 'GET none^GET none', 'crash', { timeoutMs: 80 }),
+  scenario('node-redis', 'RPUSH log #', 'luckyCrash', { inFlight: 'resend', timeoutMs: 200 }),
+  // The server closes the connection instead of replying.
+  scenario('stream', 'GET huge,GET none', 'abort'),
+  // The application shuts down during a failover.
+  scenario('stream', 'RPUSH log #;RPUSH log #', 'planned', { shutdown: { kind: 'resolver', phase: 1 } }),
+  scenario('ioredis', 'GET none', 'drop', { inFlight: 'resend', shutdown: { kind: 'destroy', phase: 1 } }),
+  // Replicas confirm each write after the first event, if WAIT can still be sent.
+  scenario('stream', 'RPUSH log #;RPUSH log #', 'announcedLagging', { noAcks: true }),
+  scenario('stream', 'BLMOVE full taken LEFT RIGHT 1,RPUSH log #,end()', 'falseAlarm', {
+    order: 'replies first',
+  }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

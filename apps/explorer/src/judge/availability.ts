@@ -5,7 +5,7 @@ import { isList } from '../resp.ts';
 import { recoveryMs } from '../traffic.ts';
 import type { Call, Moment } from '../transcript.ts';
 import { transientRefusal, type Attempt } from '../world/facts.ts';
-import * as exempt from './exemptions.ts';
+import * as exempt from './exemptions/failures.ts';
 import { blame, hasSideEffect, ownErrorOf, serverErrorOf, type Outcome, type Rule } from './outcome.ts';
 
 /** How often a command may be written without any time passing. */
@@ -60,13 +60,20 @@ const closesForAReason: Rule = (outcome) => {
 function mayClose(outcome: Outcome, closed: Moment): boolean {
   const { scenario, facts, calls, closingSince } = outcome;
   const { inFlight, reconnect } = scenario.options;
-  if (Math.min(closingSince?.step ?? Infinity, facts.shutdownAt) <= closed.step) return true;
+  const mayStayUnanswered = (call: Call): boolean =>
+    call.answer !== undefined || exempt.closingClient(outcome, call) || exempt.blockedAtEnd(outcome, call);
+  if (closingSince && closingSince.step <= closed.step && calls.every(mayStayUnanswered)) return true;
+  if (outcome.wasDestroyed(closed.step) || exempt.closedResolver(outcome, closed.step)) return true;
   if (!reconnect && outcome.wasInterrupted('lost', closed.step)) return true;
   if (inFlight !== 'close') return false;
-  if (outcome.hasTimedOut(closed) || facts.lossyMoves.some((step) => step <= closed.step)) return true;
+  if (outcome.hasTimedOut(closed)) return true;
+  const hasWritten = calls.some((call) => hasSideEffect(call) && outcome.attemptsOf(call).length > 0);
+  if (hasWritten && facts.lossyMoves.some((step) => step <= closed.step)) return true;
   const last = calls.at(-1);
   if (last && exempt.immovableStream(outcome, last)) return facts.disturbedAt <= closed.step;
-  return calls.some((call) => hasSideEffect(call) && !call.answer && outcome.mayBeInDoubt(call));
+  const isInDoubt = (call: Call): boolean =>
+    (!call.answer || outcome.isInDoubt(call)) && outcome.mayBeInDoubt(call);
+  return calls.some((call) => hasSideEffect(call) && isInDoubt(call));
 }
 
 const failsForAReason: Rule = (outcome) => {
@@ -92,6 +99,7 @@ const mayFailInsteadOfResend = [
   exempt.watchedTransaction,
   exempt.durableReply,
   exempt.refusedResend,
+  exempt.abortedPipeline,
   exempt.readBeforeWrite,
   exempt.readAfterLoss,
 ];
@@ -101,7 +109,7 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   const { answer, sentAt } = call;
   if (!answer || !sentAt) return false;
   const applies = (exemption: exempt.Exemption): boolean => exemption(outcome, call);
-  if (scenario.options.shutdown?.kind !== 'close' && facts.shutdownAt <= answer.step) return true;
+  if (outcome.wasDestroyed(answer.step) || exempt.closedResolver(outcome, answer.step)) return true;
   if (mayFailAnywhere.some(applies)) return true;
   // A library's timeout also ends a command that blocks for longer.
   if (outcome.hasTimedOut(answer))
@@ -141,12 +149,9 @@ const hidesRefusals: Rule = (outcome) => {
 function refusalToHide(outcome: Outcome, call: Call, error: string): string | undefined {
   const code = transientRefusal.exec(error)?.[1];
   if (code && !outcome.facts.refusals.has(code)) return `${code} from a replica`;
+  if (code && !outcome.wasRefused(call) && !exempt.refusedReadyCheck(outcome, call))
+    return `${code} for another command`;
   if (exempt.immovableStream(outcome, call) || exempt.refusalInsideExec(outcome, call)) return undefined;
-  if (
-    outcome.facts.shutdownAt <= outcome.settledAt(call) &&
-    outcome.scenario.options.shutdown?.kind === 'resolver'
-  )
-    return undefined;
   const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
   if (former) return `${former} from a former master`;
   return code === 'NOREPLICAS' && call.answer?.lackedReplicas && !exempt.refusalBeforeWrite(outcome, call)

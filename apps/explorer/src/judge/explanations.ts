@@ -1,7 +1,14 @@
 import { commandOf, type Command } from '../programs/compile.ts';
 import { errorOf, isList } from '../resp.ts';
 import { hidden, type Call } from '../transcript.ts';
-import { refusedSelect } from './exemptions.ts';
+import { refusedReadyCheck } from './exemptions/failures.ts';
+import {
+  errorInResentExec,
+  overtakenWatch,
+  refusedSelect,
+  selectInHandshake,
+  undonePromotion,
+} from './exemptions/results.ts';
 import { ownErrorOf, serverErrorOf, type Outcome } from './outcome.ts';
 
 /** A command for the reference server. If there is a `call`, the two replies must be alike. */
@@ -44,38 +51,24 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   const { command, answer } = call;
   const unseen = [{ command }];
   const skipped = [command.name === 'EXEC' ? discard : invalid];
-  // Many commands of steady traffic can be in doubt at once, so the data decides which have run.
-  if (call.when === '^' && (!answer || errorOf(answer.reply)))
+  // Many repeated commands can be in doubt at once, so the data decides which have run.
+  if (command.isRepeated && (!answer || errorOf(answer.reply)))
     return [outcome.timesRun(call) > 0 ? unseen : []];
   if (!answer)
     return !hasEffect(command) ? [unseen] : isUnsent(outcome, call) ? [skipped] : [unseen, skipped];
   if (ownErrorOf(answer.reply)) return choicesAfterError(outcome, call, unseen, skipped);
   const isRetried = errorOf(call.result?.reply) && (outcome.mayBeResent(call) || outcome.isInDoubt(call));
-  const firstAttempt = isRetried || outcome.hasComeBack(call) || isInHandshake(outcome, call) ? [unseen] : [];
-  // ioredis gives queued commands the error of a refused ready check. The transaction has ended with its connection.
-  const discarded = command.name === 'DISCARD' && outcome.facts.disturbedAt <= answer.step ? [unseen] : [];
+  const firstAttempt =
+    isRetried || undonePromotion(outcome, call) || selectInHandshake(outcome, call) ? [unseen] : [];
+  // The transaction has ended with its connection.
+  const discarded = command.name === 'DISCARD' && refusedReadyCheck(outcome, call) ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
     return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
   if (answer.reply === hidden || refusedSelect(outcome, call)) return [unseen];
   const seen = [{ command, call }];
-  if (command.name === 'WATCH' && wasOvertaken(outcome, call)) return [seen, []];
-  if (outcome.mayBeResent(call) && isList(answer.reply) && answer.reply.some((one) => errorOf(one)))
-    return [seen, unseen];
+  if (overtakenWatch(outcome, call)) return [seen, []];
+  if (errorInResentExec(outcome, call)) return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
-}
-
-/** ioredis applies an unanswered `SELECT` when it reconnects, whatever the reply to its resend is. */
-function isInHandshake({ scenario, facts }: Outcome, { command, answer }: Call): boolean {
-  return (
-    scenario.client === 'ioredis' && command.name === 'SELECT' && facts.disturbedAt <= (answer?.step ?? 0)
-  );
-}
-
-/** Whether a call may have been resent on request after the first attempt of a later one, which then failed. */
-function wasOvertaken(outcome: Outcome, call: Call): boolean {
-  const hasFailed = ({ sentAt, answer }: Call): boolean =>
-    errorOf(answer?.reply) !== undefined && (sentAt?.step ?? Infinity) < (call.answer?.step ?? 0);
-  return outcome.mayHaveResent && outcome.calls.slice(outcome.calls.indexOf(call) + 1).some(hasFailed);
 }
 
 function choicesAfterError(outcome: Outcome, call: Call, unseen: Choice, skipped: Choice): Choice[] {
@@ -115,14 +108,16 @@ function isUnsent(outcome: Outcome, call: Call): boolean {
 }
 
 /** Whether the reply is one of the documented ways to say that a command was not run. */
-function mayBeCancelled(outcome: Outcome, { command: { name }, sentAt, answer }: Call): boolean {
+function mayBeCancelled(outcome: Outcome, call: Call): boolean {
+  const { sentAt, answer } = call;
+  const { name } = call.command;
   if (!answer || isList(answer.reply)) return false;
-  const { calls, facts } = outcome;
+  const { facts } = outcome;
   if (name === 'WAIT') return answer.reply === 0 && facts.losses.some((step) => step <= answer.step);
   if (name === 'BLMOVE') return !answer.reply && answer.now - (sentAt?.now ?? 0) > blockingTimeoutMs;
   if (name !== 'EXEC') return false;
   // A server may have refused a queued command whose reply the application did not see.
-  if (errorOf(answer.reply)) return facts.refusals.size > 0;
+  if (errorOf(answer.reply)) return outcome.wasRefused(call);
   const hasReconnected = facts.disturbedAt <= answer.step || outcome.hadTimeout(answer.step);
-  return hasReconnected && calls.some(({ command }) => command.name === 'WATCH');
+  return hasReconnected && outcome.before(call).some(({ command }) => command.name === 'WATCH');
 }

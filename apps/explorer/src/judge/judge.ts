@@ -3,7 +3,7 @@ import { errorOf } from '../resp.ts';
 import type { Transcript } from '../transcript.ts';
 import { availabilityRules } from './availability.ts';
 import { durabilityRules } from './durability.ts';
-import { refusedResubscribe } from './exemptions.ts';
+import { refusedResubscribe } from './exemptions/results.ts';
 import { explanations, type Step } from './explanations.ts';
 import { dataOf, type Outcome, type Verdict } from './outcome.ts';
 import type { Expectation, Reference } from './reference.ts';

@@ -119,6 +119,10 @@ export class Outcome {
     );
   }
 
+  wasDestroyed(step: number): boolean {
+    return this.scenario.options.shutdown?.kind === 'destroy' && this.facts.shutdownAt <= step;
+  }
+
   /** Whether a library had lost a connection, and not only moved, before it settled `call`. */
   hasReconnected(call: Call): boolean {
     return this.wasInterrupted('lost', this.settledAt(call));
@@ -144,13 +148,11 @@ export class Outcome {
     return tag === undefined ? 0 : this.ran.filter((one) => one === tag).length;
   }
 
-  /** Whether `call` got a promoted replica's reply, and its first attempt came back when that promotion was undone. */
-  hasComeBack(call: Call): boolean {
-    const { restoredEntries, losses } = this.facts;
-    if (restoredEntries.length === 0 || !losses.some((step) => step > (call.answer?.step ?? Infinity)))
-      return false;
-    const writes = [call, ...this.calls.filter((one) => this.endOfTransaction(one) === call)];
-    return writes.some(({ command }) => tagsIn(restoredEntries).includes(command.tag ?? ''));
+  /** Whether a server has refused `call`, or a command of its transaction, for the time being. */
+  wasRefused(call: Call): boolean {
+    return [call, ...this.transactionOf(call)].some((one) =>
+      this.attemptsOf(one).some(({ reply }) => transientRefusal.test(reply?.text ?? '')),
+    );
   }
 
   /** Whether `error` is a refusal for a reason that the reference server does not have. */
@@ -202,6 +204,7 @@ export class Outcome {
     return (
       first?.kind === 'replaced' &&
       readAt < first.step &&
+      link.node.state === 'up' &&
       link.node.log.length === world.master.inherited &&
       // These keep the server from answering INFO, or from answering in time.
       !/BLMOVE|WAIT|QUIT|end\(\)|SUBSCRIBE|MULTI/.test(scenario.program) &&

@@ -1,7 +1,7 @@
 // Nothing runs twice or in the wrong place, and nothing is skipped.
 
 import { endsConnection } from '../programs/compile.ts';
-import { isList } from '../resp.ts';
+import { errorOf, isList } from '../resp.ts';
 import { members } from '../servers/fixtures.ts';
 import { pageOf, type Call } from '../transcript.ts';
 import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
@@ -30,6 +30,14 @@ const errorsAreHonest: Rule = (outcome) =>
     () => 'a write ran, but its error is not IN_DOUBT',
   );
 
+const doubtsAreReal: Rule = (outcome) => {
+  const isNeedless = (call: Call): boolean =>
+    /^IN_DOUBT switchmaster: (?!The pipeline).* took effect is unknown/.test(
+      errorOf(call.answer?.reply) ?? '',
+    ) && [call, ...outcome.transactionOf(call)].every((one) => outcome.attemptsOf(one).length === 0);
+  return blame(outcome.calls.find(isNeedless), (name) => `${name} was never sent, but its error is IN_DOUBT`);
+};
+
 const readsKeepTheirPlace: Rule = (outcome) => {
   const { calls } = outcome;
   const seesLater = ({ result }: Call, at: number): boolean => {
@@ -47,11 +55,14 @@ const readsKeepTheirPlace: Rule = (outcome) => {
 };
 
 /** The proxy's clients assume that an open connection has lost nothing. */
-const closesAfterLoss: Rule = ({ scenario, transcript, calls, lost }) => {
+const closesAfterLoss: Rule = ({ scenario, transcript, calls, lost, ran }) => {
   if (scenario.options.inFlight !== 'close' || transcript.closed || endsConnection(scenario.program))
     return undefined;
   const isLost = ({ command, result }: Call): boolean =>
-    typeof result?.reply === 'number' && command.name !== 'PUBLISH' && lost.includes(command.tag ?? '');
+    typeof result?.reply === 'number' &&
+    command.name !== 'PUBLISH' &&
+    lost.includes(command.tag ?? '') &&
+    !ran.includes(command.tag ?? '');
   return blame(calls.find(isLost), () => 'the stream stayed open after a write was lost');
 };
 
@@ -86,6 +97,7 @@ export const safetyRules: readonly Rule[] = [
   writesRunOnce,
   writesGoToMasters,
   errorsAreHonest,
+  doubtsAreReal,
   readsKeepTheirPlace,
   closesAfterLoss,
   itemsAreAccountedFor,

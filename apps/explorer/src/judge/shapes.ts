@@ -1,7 +1,7 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
-import { refusedSelect } from './exemptions.ts';
+import { refusedSelect, undonePromotion } from './exemptions/results.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -37,7 +37,7 @@ export class Shapes {
     ];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some(
-        (call) => call.command.tag === tag && (outcome.isInDoubt(call) || outcome.hasComeBack(call)),
+        (call) => call.command.tag === tag && (outcome.isInDoubt(call) || undonePromotion(outcome, call)),
       ),
     );
     const failedResends = outcome.calls.flatMap((call) => {

@@ -8,6 +8,8 @@ export interface Command {
   readonly args: Args;
   /** The unique last argument of a write, by which the final data shows where and how often it ran. */
   readonly tag?: string | undefined;
+  /** Whether it is one of many equal commands: of a large pipeline, or of steady traffic. */
+  readonly isRepeated?: boolean;
 }
 
 /** Commands that are sent together. */
@@ -33,6 +35,13 @@ export function commandOf(line: string, tag?: string): Command {
   return { line, name: args[0] ?? '', args, tag };
 }
 
+/** From this many commands on, the engine queries replication offsets around a pipeline. */
+export const largePipeline = '200*GET none';
+const manyReads: readonly Command[] = Array.from({ length: 200 }, () => ({
+  ...commandOf('GET none'),
+  isRepeated: true,
+}));
+
 export function endsConnection(program: string): boolean {
   return /QUIT|end\(\)/.test(program);
 }
@@ -56,7 +65,9 @@ export function compile(scenario: Scenario): Group[] {
     commands: group
       .slice(1)
       .split(',')
-      .map((line) => commandOf(line, line.includes('#') ? `t${++count}` : undefined)),
+      .flatMap((line) =>
+        line === largePipeline ? manyReads : commandOf(line, line.includes('#') ? `t${++count}` : undefined),
+      ),
   }));
 }
 

@@ -1,4 +1,5 @@
 import type { Random } from '../random.ts';
+import { largePipeline } from './compile.ts';
 import type { ClientName, Flags } from './scenario.ts';
 
 type Pool = readonly string[];
@@ -70,7 +71,11 @@ function poolsFor(client: ClientName, { resp3, readReplicas }: Flags, random: Ra
     scans,
     ...(isRaw ? [pubSub, protocol, rawIdentity] : [identity]),
   ];
-  const chosen = [...optional.filter(() => random.chance(0.35)), ...(random.chance(0.08) ? [oversized] : [])];
+  const chosen = [
+    ...optional.filter(() => random.chance(0.35)),
+    ...(random.chance(0.06) ? [oversized] : []),
+    ...(random.chance(0.03) ? [[largePipeline]] : []),
+  ];
   return [writes, readReplicas ? reads : writes, reads, ...chosen];
 }
 
@@ -141,7 +146,7 @@ class ProgramBuilder {
   #allows(line: string): boolean {
     if (!this.#inTransaction) return !this.#breaksHandshake(line);
     return (
-      !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH|huge/.test(line) &&
+      !/SUBSCRIBE|SELECT|HELLO|AUTH|CLIENT|PUBLISH|huge|\*/.test(line) &&
       !this.#needsDeniedEval(line) &&
       (this.#client === 'stream' || !line.includes('WATCH'))
     );

@@ -2,7 +2,7 @@ import type { ClientFactory } from '../clients/client.ts';
 import { judge } from '../judge/judge.ts';
 import { Outcome, type Verdict } from '../judge/outcome.ts';
 import { Reference } from '../judge/reference.ts';
-import { compile } from '../programs/compile.ts';
+import { compile, largePipeline } from '../programs/compile.ts';
 import type { ClientName, Scenario, Schedule } from '../programs/scenario.ts';
 import { Random } from '../random.ts';
 import { Run, type NamedPhase, type Plan } from '../run.ts';
@@ -15,9 +15,6 @@ export interface Result {
   readonly schedule: Schedule;
   readonly verdict: Verdict | undefined;
 }
-
-/** Only resends and polling make a program longer, and their later steps add nothing. */
-const maxSweep = 60;
 
 /** A library is loaded only when it is needed, which takes a second or so. */
 const clients: Record<ClientName, () => Promise<{ create: ClientFactory }>> = {
@@ -54,13 +51,14 @@ export class Explorer {
     const [groups, phases] = [compile(scenario), phasesOf(scenario)];
     const random = new Random(scenario.program.length);
     const swept = scenario.options.shutdown?.phase ?? 0;
+    const { stride, maxStep } = sweepOf(scenario);
     const seen = new Set<string>();
     for (let round = 0; round < rounds; round++) {
       const earlier = Array.from({ length: swept }, () => randomGap(random));
       // The first schedule of a round shows how many steps there are.
-      for (let step = -1, last = -1; step <= last; step++) {
+      for (let step = -1, last = -1; step <= last; step += step < 0 ? 1 : stride) {
         const later = phases.slice(swept + 1).map(() => randomGap(random));
-        const gaps = [...earlier, step < 0 ? maxSweep : step, ...later];
+        const gaps = [...earlier, step < 0 ? maxStep : step, ...later];
         if (step >= 0 && seen.has(gaps.join())) continue;
         const result = await this.#check(scenario, create, { groups, phases, gaps });
         if (step < 0) last = result.schedule.gaps[swept] ?? -1;
@@ -93,6 +91,12 @@ export class Explorer {
     await poll();
     return { schedule: { ...scenario, gaps: run.gaps }, verdict: await judge(outcome, this.#reference) };
   }
+}
+
+/** The steps at which a fault starts. Only resends and polling come after the last, and long programs are sampled. */
+function sweepOf({ program }: Scenario): { stride: number; maxStep: number } {
+  if (program.includes(largePipeline)) return { stride: 17, maxStep: 450 };
+  return program.includes('huge') ? { stride: 3, maxStep: 30 } : { stride: 1, maxStep: 60 };
 }
 
 /** Most gaps are short, because the narrow windows are right after another phase. */

@@ -50,6 +50,8 @@ export class Facts {
   shutdownAt: number = Infinity;
   /** The entries that a failover lost although they were written before the promotion. */
   readonly lostEntries: Entry[] = [];
+  /** The entries that were lost in each failover whose first event had come in time. */
+  readonly announcedLosses: { readonly warnedAt: number; readonly entries: readonly Entry[] }[] = [];
   /** The entries that a promoted replica lacked, and that came back when its promotion was undone. */
   readonly restoredEntries: Entry[] = [];
   /** The codes of the transient refusals that a master has replied with. */

@@ -14,7 +14,8 @@ function together(...phases: readonly Phase[]): Phase {
   };
 }
 
-const hold: Phase = ({ resolver, stalledAt }) => resolver.hold('failover', stalledAt ?? clock.now);
+const warn: Phase = (world) => world.warn();
+const hold: Phase = (world) => world.hold();
 const release: Phase = ({ resolver }) => resolver.release();
 const promote: Phase = (world) => world.promote('all');
 const promoteLagging: Phase = (world) => world.promote('confirmed');
@@ -114,6 +115,10 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   switchover: [hold, demote, move(true)],
   killed: [hold, together(drop, promote), move(true)],
   lagging: [hold, promoteLagging, together(lose, move(false))],
+  announced: [warn, hold, promote, move(true)],
+  announcedLagging: [warn, hold, promoteLagging, together(lose, move(false))],
+  announcedAbort: [warn, hold, release],
+  falseAlarm: [warn],
   undone: [together(hold, promote, move(true)), undo],
   fewReplicas: [
     together(hold, promote, lackReplicas(true), move(true)),

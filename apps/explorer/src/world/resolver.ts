@@ -10,6 +10,7 @@ import {
   type Resolver,
   type TopologySnapshot,
 } from '@switchmaster/core';
+import { clock } from '../time.ts';
 import type { Connection } from './connection.ts';
 import type { Node } from './node.ts';
 
@@ -28,6 +29,9 @@ interface Dial {
 
 type Listener = (event: unknown) => void;
 
+/** How long after the first event of a failover a promotion is expected. */
+export const failoverWindowMs = 400;
+
 function closedError(): SwitchmasterError {
   return new SwitchmasterError('CLOSED', 'The resolver is closed.');
 }
@@ -39,6 +43,8 @@ export class ScriptedResolver {
   announced: Node;
   isHeld = false;
   lacksReplicas = false;
+  /** Until this time, a replica has to confirm each write. */
+  confirmUntil: number = -Infinity;
   /** How many connection attempts a crashed master has refused. */
   refusedDials = 0;
   readonly #open: (role: ConnectOptions['role']) => Connection;
@@ -46,6 +52,7 @@ export class ScriptedResolver {
   readonly #followers = new Set<Follower>();
   readonly #dials = new Set<Dial>();
   #safeUntil = Infinity;
+  #holdReason: HoldReason | undefined;
   #epoch = 0;
   #isSuspecting = false;
   /** Set when the resolver is closed. */
@@ -60,14 +67,27 @@ export class ScriptedResolver {
     return this as unknown as Resolver;
   }
 
+  get isClosed(): boolean {
+    return this.#lastTopology !== undefined;
+  }
+
   /** Whether a client still follows the master, or waits for a connection. */
   get isInUse(): boolean {
     return this.#followers.size > 0 || this.#dials.size > 0;
   }
 
+  /** The leader's first event of a failover has arrived. */
+  warn(): void {
+    if (this.isClosed) return;
+    this.confirmUntil = Math.max(this.confirmUntil, clock.now + failoverWindowMs);
+  }
+
   /** `safeUntil` is the earliest time of the promotion, if one is to come. */
   hold(reason: HoldReason, safeUntil: number = Infinity): void {
+    if (this.isClosed) return;
     this.#safeUntil = safeUntil;
+    if (safeUntil !== Infinity) this.confirmUntil = Infinity;
+    this.#holdReason = reason;
     if (this.isHeld) return;
     this.isHeld = true;
     for (const follower of this.#currentFollowers()) follower.hold(reason);
@@ -75,10 +95,13 @@ export class ScriptedResolver {
   }
 
   release(): void {
+    if (this.isClosed) return;
+    this.confirmUntil = -Infinity;
     if (this.isHeld) this.#endHold((follower) => follower.release('aborted'));
   }
 
   move(to: Node, { reason, phases, lossless }: Move): void {
+    if (this.isClosed) return;
     const from = this.announced.address;
     this.announced = to;
     this.#epoch++;
@@ -105,7 +128,8 @@ export class ScriptedResolver {
     if (this.#isSuspecting && this.lacksReplicas && !this.isHeld)
       actions.push(() => this.hold('few-replicas'));
     for (const { options, accept, refuse } of this.#dials) {
-      if (options.role === 'replica' || this.#isVerified) actions.push(accept);
+      const mayRead = options.readOnly === true && this.#allowsReads;
+      if (options.role === 'replica' || this.#isVerified || mayRead) actions.push(accept);
       else if (options.attempt && this.announced.state === 'crashed')
         actions.push(() => {
           this.refusedDials++;
@@ -138,10 +162,10 @@ export class ScriptedResolver {
   }
 
   follow(follower: Follower): () => void {
-    if (this.#lastTopology) throw closedError();
+    if (this.isClosed) throw closedError();
     let isActive = true;
     queueMicrotask(() => {
-      if (!isActive || this.#lastTopology) return;
+      if (!isActive || this.isClosed) return;
       this.#followers.add(follower);
       if (this.isHeld) follower.hold('failover');
     });
@@ -152,7 +176,7 @@ export class ScriptedResolver {
   }
 
   connect(options: ConnectOptions = {}): Promise<Connection> {
-    if (this.#lastTopology) return Promise.reject(closedError());
+    if (this.isClosed) return Promise.reject(closedError());
     return new Promise((resolve, reject) => {
       const dial: Dial = {
         options,
@@ -182,6 +206,10 @@ export class ScriptedResolver {
     return address;
   }
 
+  get #allowsReads(): boolean {
+    return this.#holdReason === 'few-replicas' && this.announced.state === 'up';
+  }
+
   get #isVerified(): boolean {
     return !this.isHeld && this.announced.state === 'up';
   }
@@ -189,6 +217,8 @@ export class ScriptedResolver {
   #endHold(notify: (follower: Follower) => void): void {
     this.isHeld = false;
     this.#safeUntil = Infinity;
+    this.confirmUntil = -Infinity;
+    this.#holdReason = undefined;
     for (const follower of this.#currentFollowers()) notify(follower);
     this.publish();
   }
@@ -203,6 +233,12 @@ export class ScriptedResolver {
       [Symbol.for('switchmaster.resolver')]: true,
       [Symbol.for('switchmaster.safe-until')](this: ScriptedResolver): number {
         return performance.timeOrigin + this.#safeUntil;
+      },
+      [Symbol.for('switchmaster.confirm-until')](this: ScriptedResolver): number {
+        return performance.timeOrigin + this.confirmUntil;
+      },
+      [Symbol.for('switchmaster.allows-reads')](this: ScriptedResolver): boolean {
+        return this.#allowsReads;
       },
     });
   }

@@ -27,7 +27,7 @@ export function translate(
   flags: Map<string, readonly Value[]>,
 ): Translation {
   const refusal = node.refusal && refusals[node.refusal];
-  const own = refusal && (flags.get(`${name}|${args[1]}`.toLowerCase()) ?? flags.get(name.toLowerCase()));
+  const own = refusal && flagsOf(name, args, flags);
   if (refusal && own && !own.includes(refusal.exempt)) return refuse(name, refusal.text);
   if (name === 'INFO') return { args, rewrite: (reply) => (/^[$=]/.test(reply) ? node.info : reply) };
   if (name === 'ROLE') return { args, rewrite: (reply) => (reply.startsWith('*') ? node.role : reply) };
@@ -35,6 +35,16 @@ export function translate(
     return { args: ['FCALL_RO', 'page', '0', args[2] ?? '', `${node.name.charCodeAt(0)}`] };
   const unitMs = timeoutUnitsMs[name];
   return unitMs ? { args: [...args.slice(0, -1), '0'], timeoutMs: Number(args.at(-1)) * unitMs } : { args };
+}
+
+/** A server rejects an unknown command or subcommand before it checks its own state. */
+function flagsOf(
+  name: string,
+  args: Args,
+  flags: Map<string, readonly Value[]>,
+): readonly Value[] | undefined {
+  const hasSubcommands = flags.has(`${name}|help`.toLowerCase());
+  return flags.get((hasSubcommands ? `${name}|${args[1]}` : name).toLowerCase());
 }
 
 /** The substitutes have the same effect on an open transaction as the refusal. */

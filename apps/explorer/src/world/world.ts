@@ -4,12 +4,18 @@ import { clock, settle } from '../time.ts';
 import { Connection } from './connection.ts';
 import { Facts } from './facts.ts';
 import { Node, type NodeOptions } from './node.ts';
-import { ScriptedResolver, type Move } from './resolver.ts';
+import { failoverWindowMs, ScriptedResolver, type Move } from './resolver.ts';
 
 export type Action = () => Promise<void> | void;
 
 /** How far the replica is behind with the option `slowReplica`. */
 export const replicaLagMs = 50;
+
+/** After the first event of a failover, the engine records replication offsets around its writes. */
+function expectPromotionUntil(time: number): void {
+  const lag: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.news'));
+  if (lag) Reflect.set(lag, 'alertUntil', time);
+}
 
 /** A deployment in which nothing happens by itself. */
 export class World {
@@ -30,6 +36,8 @@ export class World {
   stalledAt: number | undefined;
   /** How many nodes have been the master. */
   masters = 0;
+  /** The step of the leader's first event, if the promotion can still follow in time. */
+  #warnedAt: number | undefined;
 
   constructor(servers: Servers, options: Options, use: Use, print?: (line: string) => void) {
     clock.restart();
@@ -39,9 +47,7 @@ export class World {
     this.trace = print && ((text) => print(`${`${this.step}`.padStart(3)} ${text}`));
     this.master = this.#addMaster(use);
     this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
-    // After the first event of a failover, the engine records replication offsets around its writes.
-    const lag: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.news'));
-    if (lag) Reflect.set(lag, 'alertUntil', options.warned ? Infinity : -Infinity);
+    expectPromotionUntil(options.warned ? Infinity : -Infinity);
   }
 
   /** Whether the client has a socket, or waits for one. */
@@ -61,6 +67,7 @@ export class World {
     this.step++;
     const result = action();
     if (result) await result;
+    if (this.resolver.isClosed && !this.resolver.isHeld) this.#disconnectFormerMasters();
     await settle();
   }
 
@@ -91,6 +98,19 @@ export class World {
     };
   }
 
+  /** Lets the resolver receive the leader's first event. */
+  warn(): void {
+    if (!this.options.warned) expectPromotionUntil(clock.now + failoverWindowMs);
+    this.resolver.warn();
+    this.#warnedAt = this.step;
+  }
+
+  /** Lets the resolver hold traffic for a promotion. */
+  hold(): void {
+    if (this.resolver.confirmUntil <= clock.now + 1) this.#warnedAt = undefined;
+    this.resolver.hold('failover', this.stalledAt ?? clock.now);
+  }
+
   /** Promotes a replica that has all entries, or only the confirmed ones. The resolver does not know it yet. */
   promote(kept: 'all' | 'confirmed'): void {
     const from = this.master;
@@ -98,6 +118,9 @@ export class World {
       kept === 'all'
         ? from.log.length
         : from.log.findLastIndex(({ confirmedAt }) => confirmedAt < Infinity) + 1;
+    if (this.#warnedAt !== undefined && this.resolver.confirmUntil === Infinity)
+      this.facts.announcedLosses.push({ warnedAt: this.#warnedAt, entries: from.log.slice(offset) });
+    this.#warnedAt = undefined;
     this.replace(this.#addMaster(this.masters % 2 ? 'successor' : 'master', { from, offset }), offset);
   }
 
@@ -123,6 +146,15 @@ export class World {
   lose(): void {
     this.facts.losses.push(this.step);
     this.facts.disturbedAt = Math.min(this.facts.disturbedAt, this.step);
+  }
+
+  /** Without a resolver, a client learns of a failover only when its connection ends. */
+  #disconnectFormerMasters(): void {
+    const former = this.nodes.filter(
+      (node) => !node.isReplica && (node !== this.master || node.state === 'hung'),
+    );
+    if (former.some(({ connections }) => connections.some(({ destroyed }) => !destroyed))) this.lose();
+    for (const node of former) node.resetConnections();
   }
 
   get #canConfirm(): boolean {

@@ -1,9 +1,9 @@
-// The situations in which a rule does not apply. docs/explorer.md lists each by its name, with the reason.
+// When a command may fail, or a stream may close, against a rule. docs/explorer.md gives the reason for each.
 
-import { errorOf, isList } from '../resp.ts';
-import type { Call } from '../transcript.ts';
-import { transientRefusal, type Attempt } from '../world/facts.ts';
-import { hasSideEffect, serverErrorOf, type Outcome } from './outcome.ts';
+import { errorOf, isList } from '../../resp.ts';
+import type { Call } from '../../transcript.ts';
+import { transientRefusal, type Attempt } from '../../world/facts.ts';
+import { hasSideEffect, serverErrorOf, type Outcome } from '../outcome.ts';
 
 export type Exemption = (outcome: Outcome, call: Call) => boolean;
 
@@ -17,7 +17,8 @@ export const unconfirmedWrite: Exemption = (outcome, call) => {
   const [first] = outcome.attemptsOf(call);
   const hasFailed = ({ step, reply }: Attempt): boolean =>
     step >= (first?.step ?? Infinity) && (reply?.step ?? Infinity) <= outcome.settledAt(call);
-  return outcome.facts.answered(/^WAIT/, /^(-|:0)/).some(hasFailed);
+  const markers = outcome.facts.answered(/^PUBLISH$/, /^-/).filter(({ args }) => args[1] !== 'a');
+  return [...outcome.facts.answered(/^WAIT/, /^(-|:0)/), ...markers].some(hasFailed);
 };
 
 export const refusedMulti: Exemption = (outcome, call) => {
@@ -34,11 +35,25 @@ export const retryLimit: Exemption = ({ world }, { answer }) =>
   /MaxRetriesPerRequestError/.test(errorOf(answer?.reply) ?? '') && world.resolver.refusedDials >= maxRetries;
 
 export const closingClient: Exemption = (outcome, call) => {
-  const { closingSince, facts } = outcome;
-  const { answer } = call;
-  if (!answer || !closingSince || answer.step < Math.max(closingSince.step, facts.firstFaultAt)) return false;
-  return outcome.hasReconnected(call) || answer.now - closingSince.now >= closeTimeoutMs - 1;
+  const { closingSince, facts, transcript } = outcome;
+  const end = call.answer ?? transcript.closed;
+  if (!end || !closingSince || end.step < closingSince.step) return false;
+  const hasWaited = facts.firstFaultAt <= end.step && end.now - closingSince.now >= closeTimeoutMs - 1;
+  return hasWaited || outcome.wasInterrupted('lost', end.step) || outcome.mayBeInDoubt(call);
 };
+
+export const blockedAtEnd: Exemption = (outcome, call) =>
+  outcome.closingSince !== undefined &&
+  outcome.calls.some(
+    ({ command, answer }) =>
+      command.name === 'BLMOVE' && (answer?.step ?? Infinity) >= (call.answer?.step ?? Infinity),
+  );
+
+export function closedResolver({ scenario, facts }: Outcome, step: number): boolean {
+  const { shutdown, cold } = scenario.options;
+  const needsConnection = cold === true || Math.min(facts.firstFaultAt, facts.disturbedAt) <= step;
+  return shutdown?.kind === 'resolver' && facts.shutdownAt <= step && needsConnection;
+}
 
 export const interruptedTransaction: Exemption = (outcome, call) => {
   const [multi] = outcome.transactionOf(call);
@@ -61,6 +76,9 @@ export const readAfterLoss: Exemption = (outcome, call) => {
   return client === 'node-redis' && options.inFlight === 'reject' && outcome.hasReconnected(call);
 };
 
+export const abortedPipeline: Exemption = (outcome, call) =>
+  outcome.hasReconnected(call) && /AbortError: Command aborted/.test(errorOf(call.answer?.reply) ?? '');
+
 export const oversizedReply: Exemption = (_, { args }) => args[1] === 'huge';
 
 export const watchedTransaction: Exemption = (outcome, call) =>
@@ -71,10 +89,7 @@ export const durableReply: Exemption = (outcome, call) =>
   outcome.scenario.options.durable === true &&
   outcome.attemptsOf(call).some(({ readAt }) => readAt !== undefined);
 
-export const refusedResend: Exemption = (outcome, call) =>
-  [call, ...outcome.transactionOf(call)].some((one) =>
-    outcome.attemptsOf(one).some(({ reply }) => transientRefusal.test(reply?.text ?? '')),
-  );
+export const refusedResend: Exemption = (outcome, call) => outcome.wasRefused(call);
 
 export const immovableStream: Exemption = (outcome, call) =>
   outcome.scenario.options.inFlight === 'close' &&
@@ -92,20 +107,8 @@ export const refusalBeforeWrite: Exemption = (outcome, call) =>
         !transientRefusal.test(errorOf(result?.reply) ?? ''),
     );
 
-export const refusedSelect: Exemption = (outcome, call) => {
-  const { attempts } = outcome.facts;
-  const isInHandshake = (select: Attempt): boolean =>
-    attempts[attempts.indexOf(select) + 1]?.args[1] === 'SETINFO';
-  const refused = outcome.facts.answered(/^SELECT$/, /^-/).filter(isInHandshake);
-  return (
-    outcome.scenario.client === 'node-redis' &&
-    outcome.attemptsOf(call).some(({ link }) => refused.some((select) => select.link === link))
-  );
-};
-
-export function refusedResubscribe({ scenario, facts }: Outcome): boolean {
-  const refused = facts.answered(/^P?SUBSCRIBE$/, transientRefusal);
-  return (
-    scenario.client === 'ioredis' && refused.some(({ step }) => facts.losses.some((loss) => loss < step))
-  );
-}
+export const refusedReadyCheck: Exemption = (outcome, call) =>
+  outcome.scenario.client === 'ioredis' &&
+  outcome.facts
+    .answered(/^INFO$/, /^-BUSY/)
+    .some(({ args, readAt }) => args.length === 1 && readAt === call.answer?.step);

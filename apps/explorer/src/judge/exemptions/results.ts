@@ -1,0 +1,83 @@
+// When a reply or the data may differ from those of one server. docs/explorer.md gives the reason for each.
+
+import { errorOf, isList, type Value } from '../../resp.ts';
+import type { Call } from '../../transcript.ts';
+import { tagsIn, transientRefusal, type Attempt } from '../../world/facts.ts';
+import { ownErrorOf, type Outcome } from '../outcome.ts';
+import type { Exemption } from './failures.ts';
+
+export const refusedSelect: Exemption = (outcome, call) => {
+  const { attempts } = outcome.facts;
+  const isInHandshake = (select: Attempt): boolean =>
+    attempts[attempts.indexOf(select) + 1]?.args[1] === 'SETINFO';
+  const refused = outcome.facts.answered(/^SELECT$/, /^-/).filter(isInHandshake);
+  return (
+    outcome.scenario.client === 'node-redis' &&
+    outcome.attemptsOf(call).some(({ link }) => refused.some((select) => select.link === link))
+  );
+};
+
+export function refusedResubscribe({ scenario, facts }: Outcome): boolean {
+  const refused = facts.answered(/^P?SUBSCRIBE$/, transientRefusal);
+  return (
+    scenario.client === 'ioredis' && refused.some(({ step }) => facts.losses.some((loss) => loss < step))
+  );
+}
+
+export function deniedConfirmation({ facts }: Outcome): boolean {
+  return facts.answered(/^(INFO|WAIT)$/, /^-NOPERM/).length > 0;
+}
+
+export const selectInHandshake: Exemption = (outcome, call) =>
+  outcome.scenario.client === 'ioredis' && call.command.name === 'SELECT' && outcome.hasReconnected(call);
+
+export const overtakenWatch: Exemption = (outcome, call) => {
+  const hasFailed = (later: Call): boolean =>
+    errorOf(later.answer?.reply) !== undefined && outcome.mayBeResent(later);
+  return call.command.name === 'WATCH' && outcome.wasInFlight(call) && outcome.after(call).some(hasFailed);
+};
+
+export const errorInResentExec: Exemption = (outcome, call) => {
+  const reply = call.answer?.reply;
+  return isList(reply) && reply.some((one) => errorOf(one)) && outcome.mayBeResent(call);
+};
+
+export const undonePromotion: Exemption = (outcome, call) => {
+  const { restoredEntries, losses } = outcome.facts;
+  if (restoredEntries.length === 0 || !losses.some((step) => step > (call.answer?.step ?? Infinity)))
+    return false;
+  const writes = [call, ...outcome.calls.filter((one) => outcome.endOfTransaction(one) === call)];
+  return writes.some(({ command }) => tagsIn(restoredEntries).includes(command.tag ?? ''));
+};
+
+export function waitAfterNewWrite(
+  outcome: Outcome,
+  write: Call,
+  between: readonly Call[],
+  wait: Call,
+): boolean {
+  const { facts } = outcome;
+  const waitSentAt = wait.sentAt?.step ?? 0;
+  // A library may keep a command in its own queue until it has reconnected.
+  const writtenAt = (call: Call): number => outcome.attemptsOf(call)[0]?.step ?? call.sentAt?.step ?? 0;
+  const isLater = (call: Call, loss: number): boolean =>
+    call.command.name === 'WAIT' || writtenAt(call) > loss;
+  const endsCover = (call: Call, loss: number): boolean =>
+    /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
+    outcome.settledAt(call) > loss &&
+    (isLater(call, loss) || isFromServer(call.answer?.reply) || mayBeRefusedResend(outcome, call));
+  return (
+    (write.result?.step ?? 0) < waitSentAt &&
+    facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
+  );
+}
+
+/** A library reports the refusal of its resend as `IN_DOUBT`. */
+function mayBeRefusedResend(outcome: Outcome, call: Call): boolean {
+  return outcome.scenario.client !== 'stream' && outcome.mayBeResent(call) && outcome.wasRefused(call);
+}
+
+/** A pipeline of node-redis wraps a server's refusal in an error of its own. */
+function isFromServer(reply: Value | undefined): boolean {
+  return !ownErrorOf(reply) || transientRefusal.test(errorOf(reply) ?? '');
+}
