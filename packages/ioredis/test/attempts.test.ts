@@ -130,3 +130,21 @@ test.each(libraries)(
     expect(await written).toBe('OK');
   },
 );
+
+test.each(libraries)(
+  '%s: a command in flight is rejected if the client ends in the next handshake',
+  async (_, client) => {
+    await using master = await startFakeNode();
+    await using sentinel = await startFakeSentinel({ master });
+    const redis = track(
+      createRedis({ name: 'mymaster', sentinels: [sentinel] }, { client, disconnectTimeout: 0 }),
+    );
+    await redis.ping();
+    master.hang('get');
+    const read = redis.get('key');
+    await eventually(() => master.received.some(({ text }) => /^get key$/i.test(text)));
+    redis.once('connect', () => redis.disconnect());
+    master.dropConnections();
+    await expect(read).rejects.toThrow('Connection is closed');
+  },
+);

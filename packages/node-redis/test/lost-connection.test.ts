@@ -159,6 +159,21 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     expect(JSON.stringify(await master.command('SLOWLOG', 'GET', 10))).toContain('["BLPOP","others","60"]');
   });
 
+  test('`repeat` gives up on a read that ends its own connection', async () => {
+    await master.command('SETRANGE', 'large', 200_000, 'x');
+    await master.command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 100kb 0 0');
+    onTestFinished(
+      async () => void (await master.command('CONFIG', 'SET', 'client-output-buffer-limit', 'normal 0 0 0')),
+    );
+    const [client] = await connect({ repeat: true });
+    const lostAt: number[] = [];
+    client.on('error', () => lostAt.push(performance.now()));
+    expect(await outcomeOf(client.getRange('large', 0, -1))).toMatchObject({ code: 'MASTER_UNREACHABLE' });
+    const [beforeLast = 0, last = 0] = lostAt.slice(15);
+    expect([lostAt.length, last - beforeLast > 290]).toEqual([17, true]);
+    expect(await client.ping()).toBe('PONG');
+  });
+
   test('the client ends if its resolver is closed', async () => {
     const own = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
     const client = await createTestClient(library, own, { commandOptions: { timeout: undefined } }).connect();

@@ -98,6 +98,13 @@ test('a WAIT from the hold of a lossy failover confirms nothing', async () => {
   expect(await client.wait(1, 0)).toBe(1);
 });
 
+test('a held command is rejected if the resolver is closed', async () => {
+  const { client, resolver } = await startHold({ masterTimeoutMs: 600_000 });
+  const written = client.set('key', 'value').catch((error: unknown) => error);
+  await resolver.close();
+  expect(await written).toMatchObject({ code: 'CLOSED' });
+});
+
 test('with `readFrom`, reads continue while traffic is held', async () => {
   const { client } = await startHold({ readFrom: 'preferReplica', masterTimeoutMs: 5000 });
   expect(await client.get('key')).toBeNull();

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import { pushChunk } from '@switchmaster/core/adapter';
+import { SelectGate } from './select-gate.ts';
 
 /** Receives the state changes of a bridged socket on behalf of its client. */
 export interface BridgeListener {
@@ -32,6 +33,7 @@ export class SocketBridge {
   /** For a client of a pool, this is `undefined` until the client is first used. */
   listener: BridgeListener | undefined;
   state: 'connecting' | 'online' | 'closed' = 'connecting';
+  readonly #gate: SelectGate;
   #idleTimeoutMs = 0;
   #hasWritten = false;
   #hasReplied = false;
@@ -56,6 +58,7 @@ export class SocketBridge {
   constructor(socket: Socket, stream: FailoverStream, awaitsHandshake: boolean) {
     this.socket = socket;
     this.stream = stream;
+    this.#gate = new SelectGate(stream);
     // Disable node-redis' connect timeout: the stream has its own, whose error explains why there is no
     // connection.
     socket.setTimeout(0);
@@ -67,6 +70,7 @@ export class SocketBridge {
     stream.on('data', (chunk: Buffer) => {
       this.#hasReplied = true;
       pushChunk(socket, chunk);
+      this.#gate.onReplies();
     });
     stream.on('move', () => this.listener?.onMove());
     for (const event of ['hold', 'release']) stream.on(event, () => this.setIdleTimeout());
@@ -114,7 +118,7 @@ export class SocketBridge {
     else if (chunk === exec || chunk === discard) this.#isInTransaction = false;
     if (this.state === 'closed' || this.#deferredError) return;
     this.#hasWritten = true;
-    this.stream.write(chunk);
+    this.#gate.write(chunk);
   }
 
   endBatch(): void {
@@ -126,7 +130,7 @@ export class SocketBridge {
   /** Called when the socket has been destroyed. */
   close(error: Error | null): void {
     const { stream } = this;
-    const neverSent = this.#hasWritten ? stream.neverSent : Infinity;
+    const neverSent = this.#hasWritten ? stream.neverSent + this.#gate.heldCommands : Infinity;
     if (error && this.state === 'online')
       this.socket.prependOnceListener('error', () => this.listener?.onLoss(error, neverSent));
     this.state = 'closed';

@@ -29,3 +29,42 @@ test.each(libraries)('%s: a WAIT from the hold of a lossy failover confirms noth
   expect(await Promise.all(calls)).toEqual(['OK', 0, [0]]);
   expect(await client.wait(1, 0)).toBe(1);
 });
+
+test.each(libraries)('%s: no command runs in database 0 if only SELECT is refused', async (_, library) => {
+  await using master = await startFakeNode();
+  await using sentinel = await startFakeSentinel({ master });
+  master.reply('select', '-BUSY Redis is busy running a script.\r\n');
+  const client = createTestClient(
+    library,
+    { name: 'mymaster', sentinels: [sentinel] },
+    { RESP: 2, database: 1 },
+  );
+  onTestFinished(() => client.destroy());
+  const connected = client.on('error', () => {}).connect();
+  await expect(client.set('refused', 'value')).rejects.toThrow('BUSY');
+  master.reply('select', '+OK\r\n');
+  await connected;
+  await client.set('later', 'value');
+  expect([...master.data.keys()]).toEqual(['later']);
+});
+
+test.each(libraries)(
+  '%s: a write behind an unanswered SELECT runs on the next connection',
+  async (_, library) => {
+    await using master = await startFakeNode();
+    await using sentinel = await startFakeSentinel({ master });
+    master.reply('select', '+OK\r\n');
+    master.hang('select');
+    const client = createTestClient(
+      library,
+      { name: 'mymaster', sentinels: [sentinel] },
+      { RESP: 2, database: 1 },
+    );
+    onTestFinished(() => client.destroy());
+    const calls = Promise.all([client.on('error', () => {}).connect(), client.set('key', 'value')]);
+    await eventually(() => master.received.some(({ text }) => text === 'SELECT 1'));
+    master.dropConnections();
+    master.resume();
+    expect(await calls).toEqual([client, 'OK']);
+  },
+);
