@@ -5,7 +5,10 @@ import { UsageError } from '../../errors.ts';
 /** The sentinel addresses, for clients that use their own Sentinel support. */
 export function sentinelsOf(deployment: ConnectionOptions): NodeAddress[] {
   const { sentinels } = deployment;
-  if (typeof sentinels === 'string' && !/^redis\+sentinel:\/\/[^@]*$/.test(sentinels)) {
+  if (
+    typeof sentinels === 'string' &&
+    !/^redis\+sentinel:\/\/(?!.*(@|sentinel_?password=))/i.test(sentinels)
+  ) {
     throw new UsageError(
       '--url: this client cannot take TLS or sentinel credentials from a URL; pass them as separate flags',
     );
