@@ -15,7 +15,7 @@ export function expandJsonAddresses(text: string, option: string): string {
 
 function parseArray(text: string): unknown[] {
   try {
-    return JSON.parse(text) as unknown[];
+    return JSON.parse(text.trim()) as unknown[];
   } catch {
     return [];
   }
