@@ -17,7 +17,8 @@ export interface QueuedLookup {
 }
 
 const queryAfterMs = 100;
-const queryTimeoutMs = 5000;
+/** A short timeout moves on to the next name server soon. It doubles with each try. */
+const queryOptions = { timeout: 500, tries: 4 } as const;
 const replyCodes: ReadonlySet<unknown> = new Set(['ENOTFOUND', 'ENODATA']);
 
 /** With the function that cancels the direct query. */
@@ -53,7 +54,7 @@ function whenDnsReplies(host: string, onReply: () => void): () => void {
   let resolver: dns.Resolver | undefined;
   const cancelTimer = after(queryAfterMs, () => {
     try {
-      resolver = new dns.Resolver({ timeout: queryTimeoutMs, tries: 1 });
+      resolver = new dns.Resolver(queryOptions);
       resolver.resolve4(host, (error) => {
         resolver = undefined;
         if (!error || replyCodes.has(error.code)) onReply();
