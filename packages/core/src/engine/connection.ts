@@ -64,6 +64,7 @@ export interface Connection {
   readonly flow: FlowControl;
   readonly replyCheck: ReplyCheck;
   lastReadAt: number;
+  closedAt: number | undefined;
   /** Like `lastReadAt`, but messages do not count while a command is blocked, because they can arrive indefinitely. */
   progressAt: number;
   /** The replication offset after the client's last command. */
@@ -103,6 +104,7 @@ export function createConnection(dial: Dial): Connection {
     flow: new FlowControl(),
     replyCheck: new ReplyCheck(),
     lastReadAt: -Infinity,
+    closedAt: undefined,
     progressAt: -Infinity,
     finalOffset: undefined,
     lastSuspicion: undefined,

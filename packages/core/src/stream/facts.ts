@@ -28,13 +28,18 @@ export function factsOf(resolver: Resolver): ResolverFacts {
 }
 
 function createFacts(resolver: Resolver): ResolverFacts {
-  let moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false };
+  let moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false, wasHandover: false };
   let movedAt = -Infinity;
   const quota = offsetQuotas.get(resolver.name) ?? new RateLimiter(batchesWithOffsetsPerSecond);
   offsetQuotas.set(resolver.name, quota);
   resolver.on('switch', (event) => {
     if (!event.from) return;
-    moves = { ...moves, total: moves.total + 1, wasMasterDown: event.phases.downAt !== undefined };
+    moves = {
+      ...moves,
+      total: moves.total + 1,
+      wasMasterDown: event.phases.downAt !== undefined,
+      wasHandover: keptThrough(event) === Infinity,
+    };
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
     movedAt = event.phases.movedAt ?? -Infinity;

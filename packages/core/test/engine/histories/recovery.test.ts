@@ -827,3 +827,17 @@ test.each<[title: string, options: TestOptions, history: string]>([
   const { actual, expected } = runHistory(history, options);
   expect(actual).toBe(expected);
 });
+
+test.each([
+  ['a handover', 'handover', 25, 'eof', 'to B: INCR a'],
+  ['a handover, right behind other data', 'handover', 24, 'eof', 'IN_DOUBT'],
+  ['a handover, with a reset', 'handover', 25, 'reset', 'IN_DOUBT'],
+  ['another failover', 'failover', 25, 'eof', 'IN_DOUBT'],
+])('an unanswered write on a connection that is closed in %s', (_, kind, quietMs, close, outcome) => {
+  const history = ['open A', 'client: PING, INCR a', 'A: +PONG', 'hold A 0', `pass ${quietMs}`, `${close} A`];
+  const { actual } = runHistory(
+    [...history, kind, 'move A unreported', 'open B', 'pass 2000'].join('\n'),
+    {},
+  );
+  expect(actual).toContain(outcome);
+});
