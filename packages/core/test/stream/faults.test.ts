@@ -136,17 +136,18 @@ test('a transaction aborts if one of its commands times out while it is being re
 });
 
 test('a write that follows the first event is not lost if the replica is behind', async () => {
-  const { cluster, replica, connect } = await setUp();
+  const { cluster, master, replica, connect } = await setUp();
   const { send, resolver } = connect();
-  // The first write also replicates a SELECT, which a paused replica would apply.
-  await send('SET b 1');
-  await eventually(async () => expect(await replica.command('GET', 'b')).toBe('1'));
-  await replica.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+  await send('PING');
+  // With a wrong password, the replica cannot resume replication.
+  await replica.command('CONFIG', 'SET', 'masterauth', 'wrong');
+  await master.command('CLIENT', 'KILL', 'TYPE', 'replica');
   let reply: Promise<string> | undefined;
-  resolver.follow({ prepare: () => void (reply ??= send('INCR a')), hold() {}, move() {}, release() {} });
+  const write = (): void => void (reply ??= send('INCR a'));
+  // On a busy machine, the hold can begin with the first event.
+  resolver.follow({ prepare: write, hold: write, move() {}, release() {} });
   await cluster.failover();
   await eventually(() => expect(resolver.topology.master?.port).toBe(replica.port));
-  await replica.command('CLIENT', 'UNPAUSE');
   expect([await reply, await replica.command('GET', 'a')]).toEqual([':1', '1']);
 });
 
