@@ -32,6 +32,7 @@ export {
 } from './replica-selection.ts';
 export { BlockingOrder, type BlockingTimer } from './commands/blocking-order.ts';
 export { commandInfo } from './commands/table.ts';
+export { isPromotionExpected } from './event-loop/event-loop-lag.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';
 export { MessageCounter } from './wire/resp/message-counter.ts';
 export { diagnose } from './resolver/diagnose.ts';

@@ -34,7 +34,7 @@ async function startHold(options: GlideOptions, before: (client: GlideClient) =>
     group.fields = {};
     sentinel.switchMaster(replica);
   };
-  return { client, resolver, master, replica, abort, failOver };
+  return { client, resolver, master, replica, sentinel, abort, failOver };
 }
 
 test('`requestTimeout` does not count the time that a command is held', async () => {
@@ -45,6 +45,21 @@ test('`requestTimeout` does not count the time that a command is held', async ()
   expect(master.data.size).toBe(0);
   abort();
   expect(await written).toBe('OK');
+});
+
+test('nor the time from the first event of a failover until the hold', async () => {
+  const { client, master, sentinel, abort } = await startHold({ requestTimeout: 400 });
+  abort();
+  await client.ping();
+  master.hang('get');
+  const read = client.get('key');
+  const timedOutBy = performance.now() + 1200;
+  await eventually(() => {
+    sentinel.publish('+try-failover', `master mymaster ${master.host} ${master.port}`);
+    expect(performance.now()).toBeGreaterThan(timedOutBy);
+  });
+  master.resume();
+  expect(await read).toBeNull();
 });
 
 test('`masterTimeoutMs` rejects a held command with the reason, and the command is never sent', async () => {
