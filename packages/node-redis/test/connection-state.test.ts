@@ -154,6 +154,18 @@ describe.each(libraries)('%s', (_, library) => {
     );
   });
 
+  test('a pipeline that was never sent runs after a lost WATCH, but its transaction does not', async () => {
+    const client = await kinds.client(library, {});
+    const lose = await prepareLoss(client);
+    await send(client, 'WATCH stock');
+    setPaused(client, true);
+    const pipeline = client.multi();
+    for (const line of ['INCR visits', 'MULTI', 'INCR stock', 'EXEC']) pipeline.addCommand(line.split(' '));
+    const replies = pipeline.execAsPipeline();
+    await lose();
+    expect(await replies).toEqual([1, 'OK', 'QUEUED', null]);
+  });
+
   test('a transaction that was never sent runs whole on the next connection', async () => {
     const client = await kinds.client(library, {});
     const lose = await prepareLoss(client);

@@ -84,6 +84,7 @@ export class PipelineCall implements Call {
   readonly #needsConnection: boolean;
   #parts: SentPipeline['parts'];
 
+  /** `needsConnection` is true after `MULTI` or `WATCH`. Such a pipeline is not resent if it may have run. */
   constructor(commands: Batch, send: (commands: Batch) => SentPipeline, needsConnection: boolean) {
     this.#commands = commands;
     this.#send = send;
@@ -109,7 +110,7 @@ export class PipelineCall implements Call {
   }
 
   async resume(progress: Progress, elapsedMs: number): Promise<Call | undefined> {
-    if (this.#needsConnection || (!this.#parts && progress === 'never-sent')) return undefined;
+    if (progress === 'in-flight' ? this.#needsConnection : !this.#parts) return undefined;
     const received = await this.#received();
     const commands = this.#commands;
     if (commands.slice(0, received.length).some(changesConnection)) return undefined;
@@ -123,7 +124,7 @@ export class PipelineCall implements Call {
     const remaining = rest.map((one, at) =>
       at === first ? { ...one, args: shortened(one.args, elapsedMs) } : one,
     );
-    return mapReply(new PipelineCall(remaining, this.#send, false), complete);
+    return mapReply(new PipelineCall(remaining, this.#send, this.#needsConnection), complete);
   }
 
   async #received(): Promise<unknown[]> {
