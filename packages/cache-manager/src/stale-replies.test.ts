@@ -9,6 +9,7 @@ class Deployment {
   readonly store: SwitchmasterStore;
   #target = this.old;
   #delayed: (() => void)[] | undefined;
+  #runsLate = false;
   #follower: Follower | undefined;
   #onSwitch: ((event: Partial<SwitchEvent>) => void) | undefined;
 
@@ -38,6 +39,12 @@ class Deployment {
     this.#delayed = [];
   }
 
+  /** Commands run when their replies are delivered, on the server that is the master by then. */
+  delayCommands(): void {
+    this.delayReplies();
+    this.#runsLate = true;
+  }
+
   deliverReplies(): void {
     for (const deliver of this.#delayed ?? []) deliver();
     this.#delayed = undefined;
@@ -53,7 +60,16 @@ class Deployment {
     await new Promise((resolve) => setImmediate(resolve));
   }
 
-  #send([name, key = '', value = '']: readonly string[]): Promise<unknown> {
+  #send(args: readonly string[]): Promise<unknown> {
+    const reply = this.#runsLate ? undefined : this.#run(args);
+    return new Promise((resolve) => {
+      const deliver = (): void => resolve(this.#runsLate ? this.#run(args) : reply);
+      if (this.#delayed) this.#delayed.push(deliver);
+      else deliver();
+    });
+  }
+
+  #run([name, key = '', value = '']: readonly string[]): unknown {
     const data = this.#target;
     const replies: Record<string, () => unknown> = {
       GET: () => data.get(key) ?? null,
@@ -61,11 +77,7 @@ class Deployment {
       UNLINK: () => Number(data.delete(key)),
       SCAN: () => ['0', [...data.keys()]],
     };
-    const reply = replies[name ?? '']?.();
-    return new Promise((resolve) => {
-      if (this.#delayed) this.#delayed.push(() => resolve(reply));
-      else resolve(reply);
-    });
+    return replies[name ?? '']?.();
   }
 }
 
@@ -81,6 +93,16 @@ test.each<[string, (store: SwitchmasterStore) => Promise<unknown>, unknown, stri
   deployment.deliverReplies();
   expect(await changed).toEqual(result);
   expect(deployment.promoted.get('cache::a')).toBe(value);
+});
+
+test('a read that the client resends to the new master waits for the repeated delete', async () => {
+  const deployment = new Deployment();
+  await deployment.store.delete('a');
+  deployment.delayCommands();
+  const read = deployment.store.get('a');
+  await deployment.failover(false);
+  deployment.deliverReplies();
+  expect(await read).toBeUndefined();
 });
 
 test('clear() starts over if it scanned the old master', async () => {

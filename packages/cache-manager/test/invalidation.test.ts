@@ -108,6 +108,26 @@ it("a failed write keeps the state of Cacheable's tags", async () => {
   expect(await storedKeys()).toEqual(tagState.map((key) => `cache::${key}`));
 });
 
+describe('memory keeps no value that was read', () => {
+  const memory = { ttlMs: 60_000 };
+
+  it('during a clear()', async () => {
+    const store = await open({ memory });
+    await master.command('SET', 'cache::a', 'old');
+    expect(await Promise.all([store.clear(), store.get('a')])).toEqual([undefined, 'old']);
+    expect(await store.get('a')).toBeUndefined();
+  });
+
+  it('during a delete that fails', async () => {
+    const store = await open({ memory });
+    await master.command('SET', 'cache::a', 'old');
+    await withConfig('min-replicas-to-write', '1', async () => {
+      await Promise.all([store.delete('a'), store.get('a')]);
+      expect(await store.get('a')).toBeUndefined();
+    });
+  });
+});
+
 describe('disconnect()', () => {
   it('lets later writes open a connection, which closes after them', async () => {
     const before = snapshotHandles();

@@ -22,7 +22,7 @@ const intervalMs = 100;
 export class LossDetector {
   readonly #options: LossDetectorOptions;
   #checkpoints: Checkpoint[] = [];
-  /** The last reply before the master may have changed. */
+  /** No reply of a new master counts, because the queue holds and resends commands until the deletes are checked. */
   #lastReplyAt = 0;
   #lastPoll = { at: 0, deletes: 0 };
   #mayHaveNewMaster = false;
@@ -44,7 +44,7 @@ export class LossDetector {
   }
 
   replied(now: number): void {
-    if (!this.#mayHaveNewMaster) this.#lastReplyAt = now;
+    this.#lastReplyAt = now;
   }
 
   masterMayHaveChanged(): void {

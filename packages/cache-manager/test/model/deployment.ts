@@ -17,6 +17,8 @@ export interface Fault {
 
 type SwitchListener = (event: Partial<SwitchEvent>) => void;
 
+const refusals: readonly Refusal[] = ['BUSY', 'LOADING', 'OOM', 'NOREPLICAS'];
+
 export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
@@ -63,11 +65,11 @@ export class Deployment {
 
   randomFault(): Fault {
     const { pick, below } = this.#random;
-    const lostMs = pick([0, below(30), below(400)]);
+    const lostMs = pick([0, below(30), below(400), below(1000)]);
     const ms = pick([below(100), below(1000), below(4000)]);
-    const refusal = pick<Refusal>(['BUSY', 'LOADING', 'OOM', 'NOREPLICAS']);
     const planned = { isPlanned: true, lostMs: 0 };
     const unplanned = { isPlanned: false, lostMs, proof: 'offsets' } as const;
+    const withoutLoss = { isPlanned: false, lostMs: 0, proof: 'resolver' } as const;
     return pick<Fault>([
       { ...planned, name: 'failover', proof: 'resolver', run: () => this.#failOver(true) },
       { ...planned, name: 'switchover', proof: 'offsets', run: () => this.#failOver(false) },
@@ -75,8 +77,8 @@ export class Deployment {
       { ...unplanned, name: 'hang', run: () => this.#hang(ms, lostMs) },
       { ...unplanned, name: 'restart', proof: 'none', run: () => this.#restart(ms, lostMs) },
       { ...unplanned, name: 'reconnect', lostMs: 0, run: () => this.#whileDown(() => sleep(ms)) },
-      { ...unplanned, name: refusal, lostMs: 0, proof: 'resolver', run: () => this.#refuse(refusal, ms) },
-      { ...unplanned, name: 'stall', lostMs: 0, proof: 'resolver', run: () => this.#stall(ms) },
+      ...refusals.map((name) => ({ ...withoutLoss, name, run: () => this.#refuse(name, ms) })),
+      { ...withoutLoss, name: 'stall', run: () => this.#stall(ms) },
     ]);
   }
 
