@@ -1,11 +1,11 @@
 // pnpm --filter @switchmaster/nestjs e2e [--quick] [nest-10|nest-11|nest-12]: installs the built packages with npm next
 // to each Nest major, and runs the application through every fault with both clients. With --quick, it runs only a
-// planned failover with one client. Needs a build, redis-server and the network.
+// shutdown and a planned failover with one client. Needs a build, redis-server and the network.
 
 import { rm } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { install, pack, run } from './install.mjs';
-import { scenariosOf } from './scenarios.mjs';
+import { lazyModules, scenariosOf } from './scenarios.mjs';
 
 const { values, positionals } = parseArgs({
   options: { quick: { type: 'boolean' } },
@@ -40,9 +40,10 @@ try {
     if (!folder) continue;
     const quickLibrary = application === 'nest-11' ? 'node-redis' : 'ioredis';
     for (const library of values.quick ? [quickLibrary] : ['ioredis', 'node-redis']) {
-      for (const [name, scenario] of scenariosOf(folder, library).slice(0, values.quick ? 1 : undefined))
+      for (const [name, scenario] of scenariosOf(folder, library).slice(0, values.quick ? 2 : undefined))
         await check(`${application}, ${library}: ${name}`, scenario);
     }
+    await check(`${application}: lazy modules and scopes`, () => lazyModules(folder));
     if (application !== 'nest-12') {
       await check(`${application}: Jest`, async () => {
         const output = await run('node', ['node_modules/jest/bin/jest.js', '--rootDir=dist', '--ci'], folder);

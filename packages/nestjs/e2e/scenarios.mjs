@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, startCluster } from '@switchmaster/testing';
+import { run } from './install.mjs';
 import { ApplicationProcess } from './process.mjs';
 
 /** The maximum duration of a request: the application's command timeout plus a margin. */
@@ -142,8 +143,8 @@ function summary(load, count) {
 }
 
 /** Starts the application, runs `body`, and stops it. On failure, the error includes the application's log. */
-async function withApplication(cluster, folder, library, body) {
-  const env = { LIBRARY: library, SENTINELS: JSON.stringify(cluster.sentinels) };
+async function withApplication(cluster, folder, library, body, moreEnv = {}) {
+  const env = { LIBRARY: library, SENTINELS: JSON.stringify(cluster.sentinels), ...moreEnv };
   const application = await ApplicationProcess.start(folder, env, bootMs);
   try {
     const result = await body(application);
@@ -196,11 +197,47 @@ async function bootWithoutSentinels(folder, library) {
   }
 }
 
-/** Returns the scenarios by name, the planned failover first. Each resolves with a summary, or rejects. */
+/** The store uses the module's client, and then one of its own. */
+async function invalidateAtShutdown(folder, library) {
+  const cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 30_000 });
+  try {
+    const master = await cluster.master();
+    for (const client of ['shared', 'own']) {
+      let response = Promise.resolve({ status: 0 });
+      const startRequest = async (application) => {
+        await application.request('GET', '/cache');
+        assert.equal(await master.command('EXISTS', 'cache::calls'), 1, 'wrap() stored nothing');
+        response = application.request('DELETE', '/cache/at-shutdown');
+        await eventually(() => assert.match(application.output, /Waiting for the shutdown/));
+        return '';
+      };
+      await withApplication(cluster, folder, library, startRequest, { CACHE_CLIENT: client });
+      assert.equal((await response).status, 200);
+      assert.equal(await master.command('EXISTS', 'cache::calls'), 0, `del() was dropped, ${client} client`);
+    }
+  } finally {
+    await cluster.stop();
+  }
+}
+
+export async function lazyModules(folder) {
+  const cluster = await startCluster({ replicas: 0, sentinels: 1, downAfterMs: 30_000 });
+  try {
+    await run('node', ['dist/lazy-modules.js', JSON.stringify(cluster.sentinels)], folder);
+  } finally {
+    await cluster.stop();
+  }
+}
+
+/** Returns the scenarios by name, the two quick ones first. Each resolves with a summary, or rejects. */
 export function scenariosOf(folder, library) {
   const faults = Object.entries(scenarios).map(([name, body]) => [
     name,
     () => scenario(folder, library, body),
   ]);
-  return [...faults, ['boot without sentinels', () => bootWithoutSentinels(folder, library)]];
+  return [
+    ['a request invalidates the cache during the shutdown', () => invalidateAtShutdown(folder, library)],
+    ...faults,
+    ['boot without sentinels', () => bootWithoutSentinels(folder, library)],
+  ];
 }

@@ -41,6 +41,14 @@ export function getConnectionToken(connectionName?: string): string {
   return token('connection', connectionName);
 }
 
+/** The inverse of {@link getConnectionToken}. Returns `undefined` for any other token. */
+export function connectionNameOf(candidate: unknown): string | undefined {
+  const prefix = getConnectionToken('');
+  return typeof candidate === 'string' && candidate.startsWith(prefix)
+    ? candidate.slice(prefix.length)
+    : undefined;
+}
+
 /** The token of the application's `Connections`. */
 export const connectionsToken = 'switchmaster:connections';
 

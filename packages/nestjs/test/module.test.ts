@@ -1,4 +1,5 @@
-import { Injectable, type DynamicModule } from '@nestjs/common';
+import { Injectable, Scope, type DynamicModule } from '@nestjs/common';
+import { LazyModuleLoader } from '@nestjs/core';
 import { EventEmitter2, EventEmitterModule } from '@nestjs/event-emitter';
 import { isResolver, type Resolver } from '@switchmaster/core';
 import {
@@ -449,3 +450,30 @@ async function sentinelClients(before: ReadonlySet<string> = new Set()): Promise
   );
   return lists.flat().filter((client) => !before.has(client));
 }
+
+describe('a lazy module', () => {
+  test('has its connection closed with the application', async () => {
+    const client = new InertClient();
+    const root = SwitchmasterModule.forRoot(options({ client: inert({ create: () => client }) }));
+    const { app } = await start([]);
+    await app.get(LazyModuleLoader).load(() => moduleOf({ imports: [root] }));
+    await app.close();
+    expect(client.isClosed).toBe(true);
+  });
+
+  test('that fails leaves the other connections open', async () => {
+    await using started = await start([SwitchmasterModule.forRoot(options()), usersModule]);
+    const invalid = moduleOf({ imports: [SwitchmasterModule.forFeature({ a: ioredis() }, 'unknown')] });
+    await expect(started.app.get(LazyModuleLoader).load(() => invalid)).rejects.toThrow("'unknown'");
+    expect(await started.app.get(Users).redis.ping()).toBe('PONG');
+  });
+});
+
+test('request-scoped options fail the startup', async () => {
+  const tenant = { provide: 'tenant', scope: Scope.REQUEST, useFactory: () => 'a' };
+  const imports = [moduleOf({ providers: [tenant], exports: ['tenant'] })];
+  const root = SwitchmasterModule.forRootAsync({ imports, inject: ['tenant'], useFactory: () => options() });
+  await expect(start([root])).rejects.toThrow(
+    "connection 'default': the options depend on a request-scoped provider",
+  );
+});

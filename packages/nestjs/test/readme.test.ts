@@ -15,7 +15,6 @@ import type { ClientProxy } from '@nestjs/microservices';
 import { HealthCheckService } from '@nestjs/terminus';
 import { Test, type TestingModule } from '@nestjs/testing';
 import { WebSocketGateway, WebSocketServer } from '@nestjs/websockets';
-import type { Resolver } from '@switchmaster/core';
 import {
   parseExamples,
   runExample,
@@ -27,8 +26,7 @@ import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { firstValueFrom, timeout } from 'rxjs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { getRedisToken, getResolverToken, SwitchmasterModule } from '../src/index.ts';
-import { ioredis } from '../src/ioredis/index.ts';
+import { getRedisToken } from '../src/index.ts';
 import { sentinelTransport } from '../src/microservices/index.ts';
 
 import { SwitchmasterHealthIndicator } from '../src/terminus/index.ts';
@@ -53,11 +51,16 @@ afterAll(() => cluster.stop());
 
 const executed = new Set<Example>();
 
-/** Runs the example that contains `snippet`, followed by the code in `append`. */
-async function run(snippet: string, append: string, before = ''): Promise<ExampleResult> {
+function exampleOf(snippet: string): Example {
   const example = examples.find(({ code }) => code.includes(snippet));
   if (!example) throw new Error(`no example has ${snippet}`);
   executed.add(example);
+  return example;
+}
+
+/** Runs the example that contains `snippet`, followed by the code in `append`. */
+async function run(snippet: string, append: string, before = ''): Promise<ExampleResult> {
+  const example = exampleOf(snippet);
   const code = `${before}${example.code}`.replaceAll(/^export /gm, '');
   return await runExample(
     { ...example, code },
@@ -97,7 +100,7 @@ test('forRootAsync() reads its options from ConfigService', async () => {
   const hosts = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join(',');
   vi.stubEnv('REDIS_URL', `redis+sentinel://${hosts}/mymaster`);
   onTestFinished(() => void vi.unstubAllEnvs());
-  await using running = await start([await moduleOf('ConfigService', 'connection')]);
+  await using running = await start([await moduleOf('useFactory: (config')]);
   expect(await running.app.get<Redis>(getRedisToken(), inAnyModule).ping()).toBe('PONG');
 });
 
@@ -158,13 +161,13 @@ test('the socket.io adapter delivers events between applications', async () => {
 });
 
 test('clients of one connection share its data', async () => {
-  await using running = await start([await moduleOf('blocking')]);
+  await using running = await start([await moduleOf(rootModule), await moduleOf('blocking', 'JobsModule')]);
   await running.app.get<Redis>(getRedisToken('jobs'), inAnyModule).rpush('queue', 'a job');
   const blocking = getRedisToken({ connectionName: 'jobs', client: 'blocking' });
   expect(await running.app.get<Redis>(blocking, inAnyModule).blpop('queue', 1)).toEqual(['queue', 'a job']);
 });
 
-test('the queue accepts a job', async () => {
+test('the queue processes a job', async () => {
   await using running = await start([
     await moduleOf(rootModule),
     await moduleOf('BullModule', 'QueueModule'),
@@ -172,33 +175,26 @@ test('the queue accepts a job', async () => {
   const job = await running.app
     .get<Queue>(getQueueToken('letters'), inAnyModule)
     .add('letter', { to: 'Ada' });
-  expect(await job.getState()).toBe('waiting');
+  await eventually(async () => expect(await job.getState()).toBe('completed'));
 });
 
-test('the health check reports up, also for a named connection', async () => {
-  const { sentinels } = cluster;
-  const connection = SwitchmasterModule.forRoot({ name: 'mymaster', sentinels, client: ioredis() });
-  const jobs = SwitchmasterModule.forRoot({
-    name: 'jobs',
-    connectionName: 'jobs',
-    sentinels,
-    client: ioredis(),
-  });
+test('the health check reports up', async () => {
   const { exports } = await run('HealthCheck', 'export { HealthModule, ReadinessController };');
   // What `emitDecoratorMetadata` adds in an application.
   const parameters = [HealthCheckService, SwitchmasterHealthIndicator];
   Reflect.defineMetadata('design:paramtypes', parameters, exports['ReadinessController'] as Type);
-  const app = await listen({ imports: [connection, jobs, exports['HealthModule'] as Type] });
+  const app = await listen({ imports: [await moduleOf(rootModule), exports['HealthModule'] as Type] });
   const response = await fetch(`${await app.getUrl()}/ready`);
-  const { address } = await cluster.master('jobs');
+  const { address } = await cluster.master('mymaster');
   expect(await response.json()).toMatchObject({
-    details: { redis: { status: 'up' }, jobs: { status: 'up', master: address } },
+    status: 'ok',
+    details: { redis: { status: 'up', master: address } },
   });
 });
 
 test('the microservice adds', async () => {
   const transport = sentinelTransport({ name: 'mymaster', sentinels: cluster.sentinels });
-  const AppModule = await moduleOf('sentinelTransport');
+  const AppModule = await moduleOf('sentinelTransport', 'AdderModule');
   const service = await NestFactory.createMicroservice(AppModule, { ...transport, logger: false });
   await service.listen();
   const sum = service.get<ClientProxy>('ADDER', inAnyModule).send<number>('add', [1, 2]);
@@ -206,20 +202,36 @@ test('the microservice adds', async () => {
   await service.close();
 });
 
-test('the application is tested without Redis', async () => {
-  const { output } = await run(
-    'replaceRedis',
-    'console.log(await testing.get(Visits, { strict: false }).count()); await testing.close();',
-    `${examples[0]?.code}${examples[1]?.code}Module({ providers: [Visits] })(AppModule);\n`,
-  );
+test('a service is tested with a mock', async () => {
+  const append = 'console.log(await testing.get(Visits).count());';
+  const { output } = await run('provide: getRedisToken()', append, exampleOf('class Visits').code);
   expect(output).toEqual(['42']);
 });
 
-test('a test simulates a failover', async () => {
-  const { exports } = await run('FakeResolver', 'export { testing };');
-  const testing = exports['testing'] as TestingModule;
-  expect(testing.get<Resolver>(getResolverToken()).topology.master?.port).toBe(6380);
-  await testing.close();
+test('an application with the cache and BullMQ is tested without Redis', async () => {
+  vi.stubEnv('REDIS_URL', '');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { exports } = await run('BullModule', 'export { LettersProcessor, QueueModule };');
+  const imports = [
+    await moduleOf('useFactory: (config'),
+    await moduleOf('createStore', 'CachingModule'),
+    exports['QueueModule'],
+  ];
+  const AppModule = {
+    module: class extends Object {},
+    imports,
+    providers: [await moduleOf('class Visits', 'Visits')],
+  };
+  vi.stubGlobal('AppModule', AppModule);
+  vi.stubGlobal('LettersProcessor', exports['LettersProcessor']);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const testing = (await run('replaceRedis', 'export { testing };')).exports['testing'] as TestingModule;
+  onTestFinished(() => testing.close());
+  await testing.init();
+  const cache = testing.get<Cache>('CACHE_MANAGER', inAnyModule);
+  await cache.set('user:1', 'Ada');
+  const visits = testing.get<{ count(): Promise<number> }>(AppModule.providers[0] as Type);
+  expect([await cache.get('user:1'), await visits.count()]).toEqual(['Ada', 42]);
 });
 
 test('every example was run', () => {

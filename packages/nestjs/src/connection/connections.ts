@@ -3,6 +3,7 @@ import {
   type BeforeApplicationShutdown,
   type InjectionToken,
   type OnApplicationShutdown,
+  type OnModuleInit,
 } from '@nestjs/common';
 import type { ModuleRef, ModulesContainer } from '@nestjs/core';
 import { SwitchmasterError } from '@switchmaster/core';
@@ -19,7 +20,7 @@ import {
 } from '../options.ts';
 
 import { RateLimitedLogger } from './rate-limited-logger.ts';
-import { defaultConnectionName, getConnectionToken } from '../tokens.ts';
+import { connectionNameOf, defaultConnectionName, getConnectionToken } from '../tokens.ts';
 
 const defaultFactories: Factories = {
   resolver: (options, _, client) => createConnectionResolver(options, client),
@@ -27,11 +28,12 @@ const defaultFactories: Factories = {
 };
 
 /** Owns the connections of one application, and closes them at shutdown. */
-export class Connections implements BeforeApplicationShutdown, OnApplicationShutdown {
+export class Connections implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
   readonly #modules: ModulesContainer;
   readonly #factories: Factories;
   readonly #connections: Connection[] = [];
+  #hasStarted = false;
   #isClosed = false;
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer, factories: Factories = defaultFactories) {
@@ -40,10 +42,20 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
     this.#factories = factories;
   }
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /** Whether Nest calls the lifecycle hooks of this instance, which it does not in a lazy module. */
+  get receivesHooks(): boolean {
+    return this.#hasStarted;
+  }
+
   add(name: string, options: SwitchmasterConnectionOptions): Connection {
     const where = `SwitchmasterModule, connection ${validate.show(name)}`;
     // Nest keeps creating the other connections after one has failed.
     if (this.#isClosed) throw new SwitchmasterError('CLOSED', `${where}: the application is closed`);
+    this.#refuseRequestScope(name);
     const parsed = withErrorContext(where, () => {
       checkName(name, 'connectionName');
       return parseOptions(options);
@@ -64,14 +76,20 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
 
   /**
    * Runs a startup step, and closes all connections if it fails. Nest calls no shutdown hooks after a failed startup.
+   * A lazy module that fails later leaves the running application its connections.
    */
   async closeOnFailure<T>(work: () => T | Promise<T>): Promise<T> {
     try {
       return await work();
     } catch (error) {
-      await this.onApplicationShutdown();
+      if (!this.#hasStarted) await this.onApplicationShutdown();
       throw error;
     }
+  }
+
+  async onModuleInit(): Promise<void> {
+    await this.closeOnFailure(() => this.#refuseRequestScope());
+    this.#hasStarted = true;
   }
 
   /**
@@ -86,6 +104,21 @@ export class Connections implements BeforeApplicationShutdown, OnApplicationShut
   async onApplicationShutdown(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled(this.#connections.map((connection) => connection.close()));
+  }
+
+  /** While providers are being created, pass `only`: Nest would remember an answer that it gave too early for another one. */
+  #refuseRequestScope(only?: string): void {
+    for (const { providers } of this.#modules.values()) {
+      for (const [token, provider] of providers) {
+        const name = connectionNameOf(token);
+        if (name === undefined || name !== (only ?? name) || provider.isDependencyTreeStatic()) continue;
+        throw new SwitchmasterError(
+          'INVALID_OPTION',
+          `SwitchmasterModule, connection '${name}': the options depend on a request-scoped provider, so every request would open a connection. ` +
+            'Inject only singletons in forRootAsync(). To choose a connection per request, register each with a `connectionName`, and call SwitchmasterService.getClient().',
+        );
+      }
+    }
   }
 
   /** Whether another module registers the same name, possibly through another copy of this package. */

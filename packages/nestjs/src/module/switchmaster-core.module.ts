@@ -1,7 +1,7 @@
 import * as common from '@nestjs/common';
 import { Global, Inject, Module } from '@nestjs/common';
 import { ModuleRef, ModulesContainer } from '@nestjs/core';
-import { Connections } from '../connection/connections.ts';
+import { connectionsOf } from '../connection/application-connections.ts';
 import { SwitchmasterService } from '../switchmaster.service.ts';
 import { connectionsToken } from '../tokens.ts';
 
@@ -34,7 +34,7 @@ Module({
     {
       provide: connectionsToken,
       inject: [ModuleRef, ModulesContainer],
-      useFactory: (moduleRef: ModuleRef, modules: ModulesContainer) => new Connections(moduleRef, modules),
+      useFactory: connectionsOf,
     },
   ],
   exports: [connectionsToken, SwitchmasterService],

@@ -27,6 +27,8 @@ export interface SwitchmasterOptionsFactory {
   createSwitchmasterOptions(): SwitchmasterConnectionOptions | Promise<SwitchmasterConnectionOptions>;
 }
 
+let features = 0;
+
 class SwitchmasterConnectionModule extends ConnectionModuleClass {}
 Module({})(SwitchmasterConnectionModule);
 
@@ -94,7 +96,8 @@ export class SwitchmasterModule {
     return {
       module: SwitchmasterModule,
       imports: [SwitchmasterCoreModule],
-      providers,
+      // Nest 10 merges modules whose metadata looks the same, and cannot see the options inside a driver.
+      providers: [...providers, { provide: 'switchmaster:feature', useValue: ++features }],
       exports: providers.map(({ provide }) => provide),
     };
   }

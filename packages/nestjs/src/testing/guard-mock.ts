@@ -5,7 +5,7 @@ export function needsRealRedis(what: string): SwitchmasterError {
   return new SwitchmasterError(
     'INVALID_OPTION',
     `${what}. BullMQ, sentinelTransport() and other code that opens its own connections cannot run on a mock. ` +
-      'Use replaceRedis(builder, { master }) with a Redis server for tests, or override the providers that use them.',
+      'Use replaceRedis(builder, { master }) with a Redis server for tests, or override the providers that use them: for BullMQ, each getQueueToken() and each processor.',
   );
 }
 

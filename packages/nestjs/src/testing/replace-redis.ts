@@ -2,7 +2,7 @@ import { ModuleRef, ModulesContainer } from '@nestjs/core';
 import { createResolver, SwitchmasterError, type NodeAddress, type ServerOptions } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
 import type { ClientDriver } from '../client-driver.ts';
-import { Connections } from '../connection/connections.ts';
+import { replaceConnections } from '../connection/application-connections.ts';
 import type { Factories } from '../connection/connection.ts';
 import { connectionsToken, type RedisReference } from '../tokens.ts';
 import { FakeResolver, unresolvableHost } from './fake-resolver.ts';
@@ -58,7 +58,7 @@ export function replaceRedis<TestBuilder extends Builder>(
   builder.overrideProvider(connectionsToken).useFactory({
     factory: (moduleRef, modules) => {
       isReplaced = true;
-      return new Connections(moduleRef, modules, factories);
+      return replaceConnections(moduleRef, modules, factories);
     },
     inject: [ModuleRef, ModulesContainer],
   });

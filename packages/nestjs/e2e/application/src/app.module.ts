@@ -1,7 +1,12 @@
 import { CacheModule } from '@nestjs/cache-manager';
 import { Module } from '@nestjs/common';
 import { ClientsModule } from '@nestjs/microservices';
-import { createLegacyStore, createStore, type CacheClient } from '@switchmaster/cache-manager';
+import {
+  createLegacyStore,
+  createStore,
+  type CacheClient,
+  type StoreOptions,
+} from '@switchmaster/cache-manager';
 import type { NodeAddress, Resolver } from '@switchmaster/core';
 import { getRedisToken, getResolverToken, SwitchmasterModule } from '@switchmaster/nestjs';
 import { ioredis } from '@switchmaster/nestjs/ioredis';
@@ -22,8 +27,20 @@ const clients = {
   'node-redis': () => nodeRedis({ commandOptions: { timeout: commandTimeoutMs } }),
 };
 
+const deployment = {
+  name: 'mymaster',
+  sentinels: JSON.parse(process.env['SENTINELS'] ?? '[]') as NodeAddress[],
+};
+
 const inject = [getRedisToken(), getResolverToken()];
 const timeouts = { readTimeoutMs: commandTimeoutMs, writeTimeoutMs: commandTimeoutMs };
+
+function storeOptions(client: CacheClient, resolver: Resolver): StoreOptions {
+  return {
+    ...timeouts,
+    ...(process.env['CACHE_CLIENT'] === 'own' ? { resolver: deployment } : { client, resolver }),
+  };
+}
 
 // Only cache-manager 5 exports `caching()`.
 const cacheModule =
@@ -31,14 +48,14 @@ const cacheModule =
     ? CacheModule.registerAsync({
         inject,
         useFactory: (client: CacheClient, resolver: Resolver) => ({
-          store: createLegacyStore({ client, resolver, ...timeouts }),
+          store: createLegacyStore(storeOptions(client, resolver)),
           ttl: 600_000,
         }),
       })
     : CacheModule.registerAsync({
         inject,
         useFactory: (client: CacheClient, resolver: Resolver) => ({
-          stores: [createStore({ client, resolver, ...timeouts })],
+          stores: [createStore(storeOptions(client, resolver))],
           ttl: 600_000,
         }),
       });
@@ -47,8 +64,7 @@ const cacheModule =
   imports: [
     SwitchmasterModule.forRootAsync({
       useFactory: () => ({
-        name: 'mymaster',
-        sentinels: JSON.parse(process.env['SENTINELS'] ?? '[]') as NodeAddress[],
+        ...deployment,
         client: clients[process.env['LIBRARY'] as keyof typeof clients](),
         startupTimeoutMs: 2000,
         shutdownTimeoutMs: 1000,
