@@ -17,8 +17,7 @@ export interface QueuedLookup {
 }
 
 const queryAfterMs = 100;
-/** A short timeout moves on to the next name server soon. It doubles with each try. */
-const queryOptions = { timeout: 500, tries: 4 } as const;
+const queryTimeoutMs = 5000;
 const replyCodes: ReadonlySet<unknown> = new Set(['ENOTFOUND', 'ENODATA']);
 
 /** With the function that cancels the direct query. */
@@ -54,7 +53,7 @@ function whenDnsReplies(host: string, onReply: () => void): () => void {
   let resolver: dns.Resolver | undefined;
   const cancelTimer = after(queryAfterMs, () => {
     try {
-      resolver = new dns.Resolver(queryOptions);
+      resolver = new dns.Resolver({ timeout: queryTimeoutMs, tries: 1 });
       resolver.resolve4(host, (error) => {
         resolver = undefined;
         if (!error || replyCodes.has(error.code)) onReply();
