@@ -74,8 +74,17 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
   return {
     inFlight: random.pick(policies),
     order: random.pick(['server first', 'replies first', seed] as const),
-    split: random.pick([undefined, 'merge', 'merge', 'first', 'middle', 'last'] as const),
-    ...flagsFrom({ durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.5 }, random),
+    split: random.pick([
+      undefined,
+      'merge',
+      'merge',
+      'overlap',
+      'overlap',
+      'first',
+      'middle',
+      'last',
+    ] as const),
+    ...flagsFrom({ durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.35 }, random),
     ...flagsFrom(isRaw ? { reconnect: 0.75, halfWrites: 0.1 } : { pipelines: 0.3 }, random),
   };
 }

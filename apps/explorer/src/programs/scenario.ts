@@ -32,8 +32,9 @@ export interface Options extends Flags {
   readonly inFlight: 'reject' | 'resend' | 'close';
   /** Which of several possible steps comes next. A number seeds a random choice. */
   readonly order: 'server first' | 'replies first' | number;
-  /** Where each message is cut in two. `merge` delivers all waiting messages at once. */
-  readonly split?: 'merge' | 'first' | 'middle' | 'last' | undefined;
+  /** Where each message is cut in two. `merge` delivers all waiting messages at once, and `overlap` each with the
+   * first half of the next. */
+  readonly split?: 'merge' | 'overlap' | 'first' | 'middle' | 'last' | undefined;
   /** The stream's `masterTimeoutMs`, ioredis' `commandTimeout` or node-redis' `commandOptions.timeout`. */
   readonly timeoutMs?: number | undefined;
   /** What the application closes, and before which phase of the faults. The later faults do not happen. */

@@ -106,9 +106,7 @@ export class Connection extends Duplex implements Relay {
   }
 
   deliver(): void {
-    const pieces = [this.#outbox.shift()];
-    if (pieces[0] && this.#world.options.split === 'merge')
-      while (this.#outbox[0]) pieces.push(this.#outbox.shift());
+    const pieces = this.#outbox.splice(0, piecesPerRead(this.#outbox, this.#world.options.split));
     for (const piece of pieces) if (piece?.ends) piece.ends.readAt = this.#world.step;
     const text = pieces[0] ? pieces.map((piece) => piece?.text).join('') : undefined;
     this.#world.trace?.(`${this.#name} delivers ${JSON.stringify(text?.slice(0, 70) ?? 'EOF')}`);
@@ -201,7 +199,16 @@ export class Connection extends Duplex implements Relay {
 
 /** Where a message is cut in two. 0 leaves it whole. */
 function cutOf({ length }: string, split: Options['split']): number {
-  return split === 'first' ? 1 : split === 'middle' ? length >> 1 : split === 'last' ? length - 1 : 0;
+  if (split === 'middle' || split === 'overlap') return length >> 1;
+  return split === 'first' ? 1 : split === 'last' ? length - 1 : 0;
+}
+
+/** The end of the stream is always read alone. */
+function piecesPerRead(outbox: readonly (Piece | null)[], split: Options['split']): number {
+  const available = Math.max(1, outbox.filter((piece) => piece !== null).length);
+  // Each message has two pieces, so an odd number begins with the end of one.
+  if (split === 'overlap') return Math.min(available, available % 2 === 0 ? 3 : 2);
+  return split === 'merge' ? available : 1;
 }
 
 // The methods of `net.Socket` that have no effect here.
