@@ -90,6 +90,7 @@ const mayFailAnywhere = [
   exempt.unconfirmedWrite,
   exempt.refusedMulti,
   exempt.retryLimit,
+  exempt.handshakeTimeout,
   exempt.closingClient,
   exempt.interruptedTransaction,
   exempt.failedPipeline,
@@ -111,9 +112,8 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   const applies = (exemption: exempt.Exemption): boolean => exemption(outcome, call);
   if (outcome.wasDestroyed(answer.step) || exempt.closedResolver(outcome, answer.step)) return true;
   if (mayFailAnywhere.some(applies)) return true;
-  // A library's timeout also ends a command that blocks for longer.
   if (outcome.hasTimedOut(answer))
-    return sentAt.now < facts.faultsEndedAt + recoveryMs || call.command.name === 'WAIT';
+    return sentAt.now < facts.faultsEndedAt + recoveryMs || applies(exempt.blockedConnection);
   // A transaction fails as a whole.
   const earlier = outcome.transactionOf(call).filter((one) => outcome.before(call).includes(one));
   if (earlier.some((one) => ownErrorOf(one.answer?.reply))) return true;
@@ -149,8 +149,8 @@ const hidesRefusals: Rule = (outcome) => {
 function refusalToHide(outcome: Outcome, call: Call, error: string): string | undefined {
   const code = transientRefusal.exec(error)?.[1];
   if (code && !outcome.facts.refusals.has(code)) return `${code} from a replica`;
-  if (code && !outcome.wasRefused(call) && !exempt.refusedReadyCheck(outcome, call))
-    return `${code} for another command`;
+  const isFromHandshake = exempt.refusedReadyCheck(outcome, call) || exempt.refusedSelect(outcome, call);
+  if (code && !outcome.wasRefused(call) && !isFromHandshake) return `${code} for another command`;
   if (exempt.immovableStream(outcome, call) || exempt.refusalInsideExec(outcome, call)) return undefined;
   const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];
   if (former) return `${former} from a former master`;

@@ -5,7 +5,6 @@ import { refusedReadyCheck } from './exemptions/failures.ts';
 import {
   errorInResentExec,
   overtakenWatch,
-  refusedSelect,
   selectInHandshake,
   undonePromotion,
 } from './exemptions/results.ts';
@@ -64,7 +63,7 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   const discarded = command.name === 'DISCARD' && refusedReadyCheck(outcome, call) ? [unseen] : [];
   if (outcome.isRefusal(serverErrorOf(call.result?.reply) ?? ''))
     return [answer === call.result ? skipped : [failing], ...firstAttempt, ...discarded];
-  if (answer.reply === hidden || refusedSelect(outcome, call)) return [unseen];
+  if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   if (overtakenWatch(outcome, call)) return [seen, []];
   if (errorInResentExec(outcome, call)) return [seen, unseen];

@@ -1,7 +1,7 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
-import { refusedSelect, undonePromotion } from './exemptions/results.ts';
+import { undonePromotion } from './exemptions/results.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -26,15 +26,7 @@ export class Shapes {
         ? (call.command.tag ?? [])
         : [],
     );
-    const misplaced = outcome.calls.flatMap((call) =>
-      refusedSelect(outcome, call) ? (call.command.tag ?? []) : [],
-    );
-    this.#uncertainTags = [
-      ...lost,
-      ...misplaced,
-      ...addedTwice,
-      ...ran.filter((tag, at) => ran.indexOf(tag) < at),
-    ];
+    this.#uncertainTags = [...lost, ...addedTwice, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some(
         (call) => call.command.tag === tag && (outcome.isInDoubt(call) || undonePromotion(outcome, call)),
@@ -45,8 +37,7 @@ export class Shapes {
       return errorOf(reply) && outcome.mayBeResent(call) ? (call.command.tag ?? []) : [];
     });
     this.#uncertainInReplies = [...this.#uncertainTags, ...restored, ...failedResends];
-    this.#isExact =
-      facts.lostEntries.length === 0 && restored.length + misplaced.length === 0 && !outcome.mayHaveResent;
+    this.#isExact = facts.lostEntries.length === 0 && restored.length === 0 && !outcome.mayHaveResent;
     this.#isAlone = !scenario.faults.includes('item');
   }
 

@@ -114,7 +114,9 @@ export class Connection extends Duplex implements Relay {
   }
 
   interrupt(kind: Interruption['kind']): void {
-    if (!this.destroyed) this.interruptions.push({ kind, step: this.#world.step });
+    // After `QUIT` or a half-close, the client may still be holding back the last replies.
+    if (!this.destroyed || (kind === 'replaced' && this.readableEnded))
+      this.interruptions.push({ kind, step: this.#world.step });
   }
 
   reset(): void {

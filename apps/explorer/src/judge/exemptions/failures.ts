@@ -112,3 +112,28 @@ export const refusedReadyCheck: Exemption = (outcome, call) =>
   outcome.facts
     .answered(/^INFO$/, /^-BUSY/)
     .some(({ args, readAt }) => args.length === 1 && readAt === call.answer?.step);
+
+export const refusedSelect: Exemption = (outcome, call) =>
+  outcome.scenario.client === 'node-redis' &&
+  outcome.facts.answered(/^SELECT$/, transientRefusal).some(({ readAt }) => readAt === call.answer?.step);
+
+export const blockedConnection: Exemption = ({ scenario, facts }, { sentAt, answer }) =>
+  scenario.client !== 'stream' &&
+  facts.attempts.some(
+    ({ name, step, reply, link }) =>
+      /^(WAIT|BLMOVE)$/.test(name) &&
+      link.interruptions.length === 0 &&
+      step <= (answer?.step ?? 0) &&
+      (reply?.step ?? Infinity) > (sentAt?.step ?? 0),
+  );
+
+export const handshakeTimeout: Exemption = ({ scenario, facts }, { answer }) =>
+  scenario.client === 'ioredis' &&
+  answer !== undefined &&
+  errorOf(answer.reply)?.endsWith('Command timed out') === true &&
+  facts.attempts.some(
+    ({ args, now, readAt = Infinity }) =>
+      /^(hello|info|client SETINFO)/.test(args.join(' ')) &&
+      readAt >= answer.step &&
+      Math.abs(answer.now - now - (scenario.options.timeoutMs ?? Infinity)) < 2,
+  );

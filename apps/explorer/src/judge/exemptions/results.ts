@@ -2,20 +2,9 @@
 
 import { errorOf, isList, type Value } from '../../resp.ts';
 import type { Call } from '../../transcript.ts';
-import { tagsIn, transientRefusal, type Attempt } from '../../world/facts.ts';
+import { tagsIn, transientRefusal } from '../../world/facts.ts';
 import { ownErrorOf, type Outcome } from '../outcome.ts';
 import type { Exemption } from './failures.ts';
-
-export const refusedSelect: Exemption = (outcome, call) => {
-  const { attempts } = outcome.facts;
-  const isInHandshake = (select: Attempt): boolean =>
-    attempts[attempts.indexOf(select) + 1]?.args[1] === 'SETINFO';
-  const refused = outcome.facts.answered(/^SELECT$/, /^-/).filter(isInHandshake);
-  return (
-    outcome.scenario.client === 'node-redis' &&
-    outcome.attemptsOf(call).some(({ link }) => refused.some((select) => select.link === link))
-  );
-};
 
 export function refusedResubscribe({ scenario, facts }: Outcome): boolean {
   const refused = facts.answered(/^P?SUBSCRIBE$/, transientRefusal);
