@@ -27,10 +27,13 @@ async function openAuthenticated(endpoint: Endpoint, signal: AbortSignal): Promi
 }
 
 /** Like {@link openNode}, for a caller that queries the role at once. That query fails if the credentials are rejected. */
-export async function openNodeForQuery(endpoint: Endpoint, signal: AbortSignal): Promise<Connection> {
-  const connection = await Connection.open(endpoint, signal);
-  connection.startAuthentication();
-  return connection;
+export function openNodeForQuery(endpoint: NodeEndpoint, signal: AbortSignal): Promise<Connection> {
+  const open = async (): Promise<Connection> => {
+    const connection = await Connection.open(endpoint, signal);
+    connection.startAuthentication();
+    return connection;
+  };
+  return endpoint.select?.(open) ?? open();
 }
 
 /** An endpoint whose server can be checked against what the sentinels report. */
