@@ -56,6 +56,8 @@ export const regressions: readonly Scenario[] = [
   // A timeout must neither restart the pause before a dial, nor hide an earlier attempt.
   scenario('stream', 'GET none^GET none', 'crash', { timeoutMs: 80 }),
   scenario('node-redis', 'RPUSH log #', 'luckyCrash', { inFlight: 'resend', timeoutMs: 200 }),
+  // A pipeline that was never sent does not depend on an earlier WATCH.
+  scenario('node-redis', 'WATCH log&RPUSH log #', 'crash', { order: 2014, pipelines: true }),
   // The server closes the connection instead of replying.
   scenario('stream', 'GET huge,GET none', 'abort'),
   // The application shuts down during a failover.

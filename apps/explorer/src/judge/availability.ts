@@ -90,6 +90,7 @@ const mayFailAnywhere = [
   exempt.unconfirmedWrite,
   exempt.refusedMulti,
   exempt.retryLimit,
+  exempt.sharedResendLimit,
   exempt.handshakeTimeout,
   exempt.closingClient,
   exempt.interruptedTransaction,

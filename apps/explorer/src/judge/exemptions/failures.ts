@@ -3,7 +3,7 @@
 import { errorOf, isList } from '../../resp.ts';
 import type { Call } from '../../transcript.ts';
 import { transientRefusal, type Attempt } from '../../world/facts.ts';
-import { hasSideEffect, serverErrorOf, type Outcome } from '../outcome.ts';
+import { hasSideEffect, ownErrorOf, serverErrorOf, type Outcome } from '../outcome.ts';
 
 export type Exemption = (outcome: Outcome, call: Call) => boolean;
 
@@ -80,6 +80,16 @@ export const abortedPipeline: Exemption = (outcome, call) =>
   outcome.hasReconnected(call) && /AbortError: Command aborted/.test(errorOf(call.answer?.reply) ?? '');
 
 export const oversizedReply: Exemption = (_, { args }) => args[1] === 'huge';
+
+export const sharedResendLimit: Exemption = (outcome, call) =>
+  outcome.scenario.client !== 'stream' &&
+  outcome.calls.some(
+    (other) =>
+      other !== call &&
+      oversizedReply(outcome, other) &&
+      other.answer?.step === call.answer?.step &&
+      ownErrorOf(other.answer?.reply) !== undefined,
+  );
 
 export const watchedTransaction: Exemption = (outcome, call) =>
   outcome.transactionOf(call).length > 0 &&
