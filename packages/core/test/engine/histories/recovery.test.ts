@@ -829,15 +829,17 @@ test.each<[title: string, options: TestOptions, history: string]>([
 });
 
 test.each([
-  ['a handover', 'handover', 25, 'eof', 'to B: INCR a'],
-  ['a handover, right behind other data', 'handover', 24, 'eof', 'IN_DOUBT'],
-  ['a handover, with a reset', 'handover', 25, 'reset', 'IN_DOUBT'],
-  ['another failover', 'failover', 25, 'eof', 'IN_DOUBT'],
-])('an unanswered write on a connection that is closed in %s', (_, kind, quietMs, close, outcome) => {
-  const history = ['open A', 'client: PING, INCR a', 'A: +PONG', 'hold A 0', `pass ${quietMs}`, `${close} A`];
-  const { actual } = runHistory(
-    [...history, kind, 'move A unreported', 'open B', 'pass 2000'].join('\n'),
-    {},
-  );
+  ['a handover', 'open A, …, pass 25, eof A, move A unreported, handover', 'to B: INCR a'],
+  [
+    'a handover, right behind other data',
+    'open A, …, pass 24, eof A, move A unreported, handover',
+    'IN_DOUBT',
+  ],
+  ['a handover, with a reset', 'open A, …, pass 25, reset A, move A unreported, handover', 'IN_DOUBT'],
+  ['another failover', 'open A, …, pass 25, eof A, move A', 'IN_DOUBT'],
+  ['the move after a handover', 'handover, open A, …, pass 25, eof A, move A unreported', 'IN_DOUBT'],
+])('an unanswered write on a connection that is closed in %s', (_, events, outcome) => {
+  const history = `${events}, open B, B: -NOPERM no`.replaceAll(', ', '\n');
+  const { actual } = runHistory(history.replace('…', 'client: PING, INCR a\nA: +PONG\nhold A 0'), {});
   expect(actual).toContain(outcome);
 });
