@@ -20,6 +20,11 @@ afterAll(async () => {
 const outcomeOf = (reply: Promise<unknown>): Promise<unknown> => reply.catch((error: unknown) => error);
 const clientInfo = async (id: number): Promise<unknown> => await master.command('CLIENT', 'LIST', 'ID', id);
 
+async function destroyAfterMicrotasks(client: Client): Promise<void> {
+  for (let i = 0; i < 100; i++) await Promise.resolve();
+  client.destroy();
+}
+
 describe.each(libraries)('%s: after a lost connection', (_, library) => {
   /** `loseWhileBlocked` kills the connection once the server has blocked it. */
   async function connect(options: object = {}): Promise<[Client, loseWhileBlocked: () => Promise<void>]> {
@@ -144,6 +149,15 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     const write = outcomeOf(client.blPop('jobs', 0));
     await lose();
     expect(await write).toMatchObject({ code: 'IN_DOUBT' });
+  });
+
+  test('a write that may have run is in doubt if the client is closed before its resend', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const write = outcomeOf(client.blPop('jobs', 0));
+    // The resend is enqueued in the next iteration of the event loop.
+    client.prependOnceListener('error', () => void destroyAfterMicrotasks(client));
+    await lose();
+    expect(await write).toMatchObject({ code: 'IN_DOUBT', cause: { message: 'The client is closed' } });
   });
 
   test('a blocking command behind another one is resent with its whole timeout', async () => {

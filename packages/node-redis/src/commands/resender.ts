@@ -3,7 +3,7 @@ import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
 import { classifyServerError, restoreError } from '@switchmaster/core/adapter';
 import { BlockingOrder, type BlockingTimer } from '@switchmaster/core/internal';
 import { rejectPending } from '../internals.ts';
-import { isOrdinaryError, type Client, type Library } from '../library.ts';
+import { clientClosedError, isOrdinaryError, type Client, type Library } from '../library.ts';
 import { ownEvents } from '../own-events.ts';
 import { Backlog } from './backlog.ts';
 import type { Call, Progress } from './calls.ts';
@@ -118,7 +118,9 @@ export class Resender {
   /** Whether the error of a resend, such as a timeout in the queue, would suggest that the call has had no effect. */
   #hidesFirstAttempt(error: unknown, { signal }: Call): boolean {
     if (isSwitchmasterError(error)) return error.code !== 'IN_DOUBT';
-    if (!(error instanceof Error) || signal?.aborted || !this.#client.isOpen) return false;
+    if (!(error instanceof Error) || signal?.aborted) return false;
+    // `destroy()` rejects commands in flight with the same error as queued ones.
+    if (!this.#client.isOpen) return error.message === clientClosedError(this.#options.library).message;
     const isRefused =
       classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
     return isRefused || !isOrdinaryError(this.#options.library, error);
