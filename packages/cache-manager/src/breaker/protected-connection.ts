@@ -67,7 +67,10 @@ export class ProtectedConnection {
     const { source, resolver, readTimeoutMs, writeTimeoutMs, clearTimeoutMs } = options;
     this.queue = new RequestQueue(source, Math.min(readTimeoutMs, writeTimeoutMs, clearTimeoutMs), {
       ready: () => this.#dispatch('ready'),
-      lost: () => this.#dispatch('lost'),
+      lost: (cause) => {
+        this.#lossDetector.masterMayHaveChanged(cause === 'moved' ? 'client' : 'disconnect');
+        this.#dispatch('lost');
+      },
       late: () => this.#dispatch('late'),
     });
     this.#replayer = new Replayer({
@@ -224,13 +227,15 @@ export class ProtectedConnection {
     const follower: Follower = {
       prepare: () => this.#waitForFailover(),
       hold: (reason) => {
-        if (reason !== 'minority') this.#waitForFailover();
         const servesReads = reason === 'few-replicas';
+        if (servesReads) this.queue.suspendTimeouts(maxFailoverWaitMs);
+        else if (reason !== 'minority') this.#waitForFailover();
         this.#dispatch(servesReads ? 'release' : 'hold');
         this.queue.holdWrites(servesReads);
       },
       move: () => {
         this.queue.masterChanged();
+        this.#lossDetector.masterMayHaveChanged('resolver');
         this.#dispatch('move');
         this.queue.holdWrites(false);
       },
@@ -286,7 +291,6 @@ export class ProtectedConnection {
 
   #dispatch(input: BreakerInput, now: number = performance.now()): void {
     if (this.isClosed) return;
-    if (input === 'lost' || input === 'move') this.#lossDetector.masterMayHaveChanged();
     const before = this.#breaker;
     this.#breaker = step(before, input, now, this.#options.breaker);
     if (this.#breaker === before) return;

@@ -28,6 +28,7 @@ export class LossDetector {
   #mayHaveNewMaster = false;
   /** Lost connections and moves since the last check, except the moves that were lossless. */
   #unprovenChanges = 0;
+  #wasMoveLossless = false;
   #isInfoDenied = false;
   #isPolling = false;
   #timer: NodeJS.Timeout | undefined;
@@ -47,12 +48,15 @@ export class LossDetector {
     this.#lastReplyAt = now;
   }
 
-  masterMayHaveChanged(): void {
+  /** `resolver` and `client` report the same move, in this order. */
+  masterMayHaveChanged(sign: 'resolver' | 'client' | 'disconnect'): void {
     this.#mayHaveNewMaster = true;
-    this.#unprovenChanges++;
+    if (sign !== 'client' || !this.#wasMoveLossless) this.#unprovenChanges++;
+    this.#wasMoveLossless = false;
   }
 
   moveWasLossless(): void {
+    this.#wasMoveLossless = true;
     this.#unprovenChanges = Math.max(0, this.#unprovenChanges - 1);
   }
 

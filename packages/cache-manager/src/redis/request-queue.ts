@@ -17,8 +17,8 @@ import { WaitClock } from './wait-clock.ts';
 export interface RequestQueueListener {
   /** The client connected or reconnected. */
   ready(): void;
-  /** The client lost its connection. */
-  lost(): void;
+  /** The client lost its connection, or has moved to another master without losing it. */
+  lost(cause: 'disconnected' | 'moved'): void;
   /** A reply arrived after its request had timed out. */
   late(): void;
 }
@@ -299,7 +299,7 @@ export class RequestQueue {
 
   #becameReady(): void {
     // A client can move to another master without reporting a lost connection.
-    this.#lost();
+    this.#lost('moved');
     this.#wasReady = true;
     this.#hasConnected = true;
     this.#lastReplyAt = this.#clock.ms;
@@ -309,13 +309,13 @@ export class RequestQueue {
   }
 
   /** Can be called twice, because a request may notice the lost connection before the client emits its event. */
-  #lost(): void {
+  #lost(cause: 'disconnected' | 'moved' = 'disconnected'): void {
     // Before the first connection, commands wait instead of opening the breaker.
     if (!this.#wasReady) return;
     this.#wasReady = false;
     this.masterChanged();
     this.#ready = createDeferred();
-    this.#listener.lost();
+    this.#listener.lost(cause);
   }
 }
 

@@ -63,6 +63,11 @@ export class Client extends EventEmitter {
     this.emit('ready');
   }
 
+  /** Our adapters emit `ready` again when they have followed a move. */
+  moved(): void {
+    setTimeout(() => this.isReady && this.emit('ready'), this.#random.below(20));
+  }
+
   #step(): void {
     this.#isScheduled = false;
     for (const { call, reply } of this.#executed.splice(0)) {

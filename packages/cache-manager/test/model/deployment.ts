@@ -93,6 +93,9 @@ export class Deployment {
     this.#server.replace(Infinity);
     this.#move(isProven);
     if (below(2) === 0) return;
+    // The resolver may learn of the missing replicas only from a refused write.
+    this.#block('writes');
+    if (below(2) === 0) await sleep(below(30));
     this.#holdFor('few-replicas', 'writes');
     await sleep(below(1500));
     this.#hold = undefined;
@@ -158,6 +161,7 @@ export class Deployment {
     this.#block('nothing');
     for (const follower of this.#followers) follower.move(address, 'promotion');
     for (const listener of this.#switchListeners) listener({ from: address, lossless });
+    for (const client of this.#clients) if (client.isReady) client.moved();
   }
 
   #block(blocked: 'nothing' | 'writes' | 'everything'): void {
