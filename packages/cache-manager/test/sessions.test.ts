@@ -27,9 +27,6 @@ it.each(['failover', 'kill'] as const)('no session is lost in a %s, with any cli
   for (const store of stores) await store.delete('again');
   for (const store of stores) await store.set('again', 'new');
 
-  let isLossless = true;
-  resolver.on('switch', ({ from, lossless }) => (isLossless &&= !from || lossless === true));
-
   const visitors = stores.map((store) => new Visitors(store, 100));
   await Promise.all(visitors.map((group) => group.start(200)));
   const old = await cluster.master();
@@ -45,8 +42,6 @@ it.each(['failover', 'kill'] as const)('no session is lost in a %s, with any cli
   expect(visitors.flatMap(({ loggedOut }) => loggedOut)).toEqual([]);
   // A crash can lose both the logout and the new session.
   if (fault === 'kill') return;
-  // After a stall, the resolver may lack the proof that nothing was lost. The store then repeats the logout.
-  const again = isLossless ? 'new' : undefined;
-  expect(await Promise.all(stores.map((store) => store.get('again')))).toEqual([again, again, again]);
+  expect(await Promise.all(stores.map((store) => store.get('again')))).toEqual(['new', 'new', 'new']);
   expect(stores.map(({ store }) => (store as SwitchmasterStore).stats.failures)).toEqual([0, 0, 0]);
 });

@@ -63,7 +63,9 @@ export class LossDetector {
   /** Returns the deletes that may be lost to the journal. Resolves with `false` if the master is unavailable. */
   async requeueLostDeletes(): Promise<boolean> {
     const { journal } = this.#options;
-    const position = this.hasUncheckedDeletes ? await this.#queryPosition(true) : undefined;
+    // The position is needed after a lossless move too, as the first checkpoint on the new master.
+    const position =
+      this.#mayHaveNewMaster && this.#hasRecentDeletes ? await this.#queryPosition(true) : undefined;
     if (position === 'unavailable') return false;
     if (!this.#mayHaveNewMaster) return true;
     if (this.#unprovenChanges > 0)

@@ -292,7 +292,11 @@ export class RequestQueue {
   #use(connection: Connection): void {
     if (this.#closed) return;
     this.#current = connection;
-    this.#unlisten = connection.listen({ ready: () => this.#becameReady(), lost: () => this.#lost() });
+    this.#unlisten = connection.listen({
+      ready: () => this.#becameReady(),
+      // node-redis emits `reconnecting` for a planned move too, but stays ready.
+      lost: () => this.#lost(connection.isReady ? 'moved' : 'disconnected'),
+    });
     if (connection.isReady) this.#becameReady();
     else connection.open();
   }
