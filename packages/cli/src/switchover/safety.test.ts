@@ -21,12 +21,11 @@ const blocking = [
   'min-replicas',
   'failover-timeout',
 ];
-/** These do not affect a failover. */
+/** These do not affect a failover, or the plan prefers a sentinel that does not have them. */
 const harmless = [
+  'no-eligible-replica',
   'down-after',
-
   'second-name',
-
   'name-unknown',
   'refuses-writes',
   'sentinel-count',

@@ -60,7 +60,8 @@ export const outages: readonly Outage[] = [
       return async () => {
         await restarted;
         await eventually(() => master.command('CONFIG', 'SET', 'key-load-delay', 0));
-        await master.command('CONFIG', 'REWRITE');
+        // The sentinels close its connections when they demote it.
+        await eventually(() => master.command('CONFIG', 'REWRITE'));
       };
     },
     expectedCommands: /SENTINEL FAILOVER/,
