@@ -45,9 +45,11 @@ export async function runEpisode(
     await clients.call('more', 20);
     firstFaultMs = performance.now();
     refused.push(...(await injectFaults(context, plan)));
-    const master = await servers.restore();
+    await servers.restore();
     await clients.call('more', 50);
     await clients.call('stop', 30_000);
+    // A sentinel that saw the master down can still begin a failover after the restore.
+    const master = await servers.cluster.settled(undefined, { timeoutMs: 60_000 });
     clientStats.push(...(await clients.verify(master.addresses.listen)));
     await master.command('FLUSHALL');
   } catch (error) {
