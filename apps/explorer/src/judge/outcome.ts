@@ -123,9 +123,11 @@ export class Outcome {
     return this.scenario.options.shutdown?.kind === 'destroy' && this.facts.shutdownAt <= step;
   }
 
-  /** Whether a library had lost a connection, and not only moved, before it settled `call`. */
+  /** Whether a library had lost a connection before it settled `call`, or the master to which it moved had refused it. */
   hasReconnected(call: Call): boolean {
-    return this.wasInterrupted('lost', this.settledAt(call));
+    const step = this.settledAt(call);
+    const wasRefused = this.world.resolver.refusedDials > 0 && this.wasInterrupted('replaced', step);
+    return wasRefused || this.wasInterrupted('lost', step);
   }
 
   /** Whether a command had waited for the client's timeout at that moment. The stream then fails all that are queued. */
