@@ -843,3 +843,15 @@ test.each([
   const { actual } = runHistory(history.replace('…', 'client: PING, INCR a\nA: +PONG\nhold A 0'), {});
   expect(actual).toContain(outcome);
 });
+
+test.each([
+  [100, 'to B: INCR a'],
+  [99, 'IN_DOUBT'],
+])('a slow client whose old master closes the connection %i ms after the move gets %s', (ms, outcome) => {
+  const slow = ['open A', 'client: PING, INCR a', 'pass 80', 'A: +PONG'];
+  const { actual } = runHistory(
+    [...slow, 'move A', `pass ${ms}`, 'eof A', 'open B', 'B: -NOPERM no'].join('\n'),
+    {},
+  );
+  expect(actual).toContain(outcome);
+});
