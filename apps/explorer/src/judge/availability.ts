@@ -41,10 +41,13 @@ const nothingHangs: Rule = ({ isComplete, calls, transcript }) => {
   return blame(waiting, (name) => `no reply to ${name}`) ?? { rule };
 };
 
-const shutdownIsComplete: Rule = ({ scenario, facts, isConnected }) => {
+const shutdownIsComplete: Rule = ({ scenario, facts, isConnected, closingSince }) => {
   const { shutdown } = scenario.options;
   if (isClosedByShutdown(scenario.options) && isConnected)
     return { rule: 'a closed client kept a connection' };
+  // node-redis refuses `destroy()` once it is closing.
+  if (scenario.client === 'node-redis' && closingSince && closingSince.step <= facts.shutdownAt)
+    return undefined;
   // ioredis' `disconnect()` only half-closes its socket.
   const isLate = ({ step }: Attempt): boolean => step > facts.shutdownAt;
   return shutdown?.kind === 'destroy' && scenario.client !== 'ioredis' && facts.attempts.some(isLate)

@@ -1,7 +1,7 @@
 import { errorOf, isList, type Value } from '../resp.ts';
 import { queuedBefore, type Call } from '../transcript.ts';
 import { tagsIn } from '../world/facts.ts';
-import { undonePromotion } from './exemptions/results.ts';
+import { afterResolverClosed, undonePromotion } from './exemptions/results.ts';
 import { ownErrorOf, type Outcome } from './outcome.ts';
 
 /** Reduces replies and data to the part that must be the same as on the reference server. */
@@ -26,7 +26,15 @@ export class Shapes {
         ? (call.command.tag ?? [])
         : [],
     );
-    this.#uncertainTags = [...lost, ...addedTwice, ...ran.filter((tag, at) => ran.indexOf(tag) < at)];
+    const unchecked = outcome.calls.flatMap((call) =>
+      afterResolverClosed(outcome, call) ? (call.command.tag ?? []) : [],
+    );
+    this.#uncertainTags = [
+      ...lost,
+      ...unchecked,
+      ...addedTwice,
+      ...ran.filter((tag, at) => ran.indexOf(tag) < at),
+    ];
     const restored = tagsIn(facts.restoredEntries).filter((tag) =>
       outcome.calls.some(
         (call) => call.command.tag === tag && (outcome.isInDoubt(call) || undonePromotion(outcome, call)),

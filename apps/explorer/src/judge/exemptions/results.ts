@@ -17,6 +17,17 @@ export function deniedConfirmation({ facts }: Outcome): boolean {
   return facts.answered(/^(INFO|WAIT)$/, /^-NOPERM/).length > 0;
 }
 
+export const afterResolverClosed: Exemption = (outcome, call) => {
+  const { scenario, facts, world } = outcome;
+  const isUnchecked =
+    scenario.options.shutdown?.kind === 'resolver' && facts.shutdownAt <= (call.result?.step ?? 0);
+  return (
+    isUnchecked &&
+    outcome.attemptsOf(call).some(({ link }) => link.node !== world.master) &&
+    outcome.timesRun(call) === 0
+  );
+};
+
 export const selectInHandshake: Exemption = (outcome, call) =>
   outcome.scenario.client === 'ioredis' && call.command.name === 'SELECT' && outcome.hasReconnected(call);
 
@@ -51,19 +62,16 @@ export function waitAfterNewWrite(
   const writtenAt = (call: Call): number => outcome.attemptsOf(call)[0]?.step ?? call.sentAt?.step ?? 0;
   const isLater = (call: Call, loss: number): boolean =>
     call.command.name === 'WAIT' || writtenAt(call) > loss;
+  const isResent = (call: Call, loss: number): boolean =>
+    outcome.scenario.client !== 'stream' && outcome.attemptsOf(call).some(({ step }) => step > loss);
   const endsCover = (call: Call, loss: number): boolean =>
     /WAIT|RPUSH|SADD|EVAL|FCALL|BLMOVE|EXEC|LSET|NOPE/.test(call.command.name) &&
     outcome.settledAt(call) > loss &&
-    (isLater(call, loss) || isFromServer(call.answer?.reply) || mayBeRefusedResend(outcome, call));
+    (isLater(call, loss) || isFromServer(call.answer?.reply) || isResent(call, loss));
   return (
     (write.result?.step ?? 0) < waitSentAt &&
     facts.losses.some((loss) => loss < waitSentAt && between.some((call) => endsCover(call, loss)))
   );
-}
-
-/** A library reports the refusal of its resend as `IN_DOUBT`. */
-function mayBeRefusedResend(outcome: Outcome, call: Call): boolean {
-  return outcome.scenario.client !== 'stream' && outcome.mayBeResent(call) && outcome.wasRefused(call);
 }
 
 /** A pipeline of node-redis wraps a server's refusal in an error of its own. */
