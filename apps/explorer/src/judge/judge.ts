@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { endsConnection } from '../programs/compile.ts';
 import { errorOf } from '../resp.ts';
 import type { Transcript } from '../transcript.ts';
@@ -54,7 +55,8 @@ function replyDifferences(
   const { calls } = expected.transcript;
   return steps.flatMap(({ call, command }, at) => {
     const right = calls[at];
-    if (!call || (right && shapes.ofReply(outcome.calls, call) === shapes.ofReply(calls, right))) return [];
+    if (!call || isDeepStrictEqual(call.answer?.reply, right?.answer?.reply)) return [];
+    if (right && shapes.ofReply(outcome.calls, call) === shapes.ofReply(calls, right)) return [];
     const code = errorOf(call.answer?.reply)?.split(' ')[0];
     const rule = code ? `${code} reached the client` : `wrong reply to ${command.name}`;
     return [difference(rule, call.answer?.reply, right?.answer?.reply)];
