@@ -81,8 +81,8 @@ export interface Moves {
   readonly keptThrough: number;
   /** Whether the sentinels had marked the old master of the last one as down. */
   readonly wasMasterDown: boolean;
-  /** Whether that master became a replica without a restart, and the new one has all of its writes. */
-  readonly wasHandover: boolean;
+  /** Whether that master has replied since, and the new one has all of its writes. `undefined` until that is known. */
+  readonly hasSurvived: boolean | undefined;
 }
 
 /** What an engine can look up about the deployment and the event loop. */

@@ -28,7 +28,13 @@ export function factsOf(resolver: Resolver): ResolverFacts {
 }
 
 function createFacts(resolver: Resolver): ResolverFacts {
-  let moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false, wasHandover: false };
+  let moves: Moves = {
+    total: 0,
+    lossy: 0,
+    keptThrough: Infinity,
+    wasMasterDown: false,
+    hasSurvived: undefined,
+  };
   let movedAt = -Infinity;
   const quota = offsetQuotas.get(resolver.name) ?? new RateLimiter(batchesWithOffsetsPerSecond);
   offsetQuotas.set(resolver.name, quota);
@@ -38,11 +44,14 @@ function createFacts(resolver: Resolver): ResolverFacts {
       ...moves,
       total: moves.total + 1,
       wasMasterDown: event.phases.downAt !== undefined,
-      wasHandover: keptThrough(event) === Infinity,
+      hasSurvived: undefined,
     };
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
     movedAt = event.phases.movedAt ?? -Infinity;
+  });
+  resolver.on('loss', ({ bytes }) => {
+    if (bytes !== undefined) moves = { ...moves, hasSurvived: moves.hasSurvived ?? bytes === 0 };
   });
   return {
     ...replyCheckFacts(resolver),

@@ -57,7 +57,9 @@ const steps: Record<string, Step> = {
   /** `reset A`, or `reset A ECONNRESET` with the socket's error */
   reset: (driver, name = '', error) => close(driver, name, false, error ? new Error(error) : undefined),
   eof: (driver, name = '') => close(driver, name, true),
-  handover: (driver) => driver.countMove({ keptThrough: Infinity }),
+  /** `survived` or `survived false`: the resolver has polled the old master. */
+  survived: (driver, value = 'true') =>
+    void (driver.moves = { ...driver.moves, hasSurvived: value === 'true' }),
   pass: (driver, ms) => driver.pass(Number(ms)),
   /** The event loop does not poll until the next `poll`. */
   stall: (driver, ms) => driver.stall(Number(ms)),

@@ -47,7 +47,7 @@ export class TestDriver {
   /** Whether a history shows error messages and other details. */
   isVerbose = false;
   topology: ReturnType<Facts['topology']> = {};
-  moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false, wasHandover: false };
+  moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false, hasSurvived: undefined };
   readonly dials: Connection[] = [];
   readonly names: Map<Connection, string> = new Map();
   readonly #options: TestOptions;
@@ -135,7 +135,7 @@ export class TestDriver {
       lossy: this.moves.lossy + Number(isLossy),
       keptThrough,
       wasMasterDown,
-      wasHandover: keptThrough === Infinity,
+      hasSurvived: undefined,
     };
     this.safeUntil = Infinity;
     this.confirmUntil = -Infinity;

@@ -829,29 +829,26 @@ test.each<[title: string, options: TestOptions, history: string]>([
 });
 
 test.each([
-  ['a handover', 'open A, …, pass 25, eof A, move A unreported, handover', 'to B: INCR a'],
+  ['by a master that survives', 'open A, …, pass 25, eof A, move A, survived, →', 'to B: INCR a'],
   [
-    'a handover, right behind other data',
-    'open A, …, pass 24, eof A, move A unreported, handover',
+    'and whose report is late',
+    'open A, …, pass 25, eof A, move A, →, pass 480, survived, pass 10',
+    'to B: INCR a',
+  ],
+  ['but not too late', 'open A, …, pass 25, eof A, move A, →, pass 500', 'IN_DOUBT'],
+  ['by one that has lost writes', 'open A, …, pass 25, eof A, move A, survived false, →', 'IN_DOUBT'],
+  ['by one that was down', 'open A, …, pass 25, eof A, move A down, survived, →', 'IN_DOUBT'],
+  ['right behind other data', 'open A, …, pass 24, eof A, move A, survived, →', 'IN_DOUBT'],
+  ['with a reset', 'open A, …, pass 25, reset A, move A, survived, →', 'IN_DOUBT'],
+  [
+    'after the report of an earlier move',
+    'failover, survived, open A, …, pass 25, eof A, move A unreported, →',
     'IN_DOUBT',
   ],
-  ['a handover, with a reset', 'open A, …, pass 25, reset A, move A unreported, handover', 'IN_DOUBT'],
-  ['another failover', 'open A, …, pass 25, eof A, move A', 'IN_DOUBT'],
-  ['the move after a handover', 'handover, open A, …, pass 25, eof A, move A unreported', 'IN_DOUBT'],
-])('an unanswered write on a connection that is closed in %s', (_, events, outcome) => {
-  const history = `${events}, open B, B: -NOPERM no`.replaceAll(', ', '\n');
-  const { actual } = runHistory(history.replace('…', 'client: PING, INCR a\nA: +PONG\nhold A 0'), {});
-  expect(actual).toContain(outcome);
-});
-
-test.each([
-  [100, 'to B: INCR a'],
-  [99, 'IN_DOUBT'],
-])('a slow client whose old master closes the connection %i ms after the move gets %s', (ms, outcome) => {
-  const slow = ['open A', 'client: PING, INCR a', 'pass 80', 'A: +PONG'];
-  const { actual } = runHistory(
-    [...slow, 'move A', `pass ${ms}`, 'eof A', 'open B', 'B: -NOPERM no'].join('\n'),
-    {},
-  );
-  expect(actual).toContain(outcome);
+])('an unanswered write on a connection that is closed %s', (_, events, outcome) => {
+  const history = events
+    .replaceAll(', ', '\n')
+    .replace('…', 'client: PING, INCR a\nA: +PONG\nhold A 0')
+    .replace('→', 'open B\nB: -NOPERM no');
+  expect(runHistory(history, {}).actual).toContain(outcome);
 });
