@@ -58,6 +58,13 @@ test("the client's own WAIT after a move covers its earlier writes", () => {
   expect(pipeline.receive(resp(':0|:1|-NOPERM no|:1'))).toMatch(/^:1\r\n-IN_DOUBT /);
 });
 
+test('if the server refuses that WAIT too, the client gets its error', () => {
+  const pipeline = new Pipeline();
+  pipeline.move();
+  pipeline.send(['WAIT 1 0']);
+  expect(pipeline.receive(resp('-BUSY script|-BUSY script'))).toBe(resp('-BUSY script'));
+});
+
 test('after a move, WAIT needs no channel permission once the client has written', () => {
   const next = new Pipeline();
   next.move();

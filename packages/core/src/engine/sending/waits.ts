@@ -1,5 +1,5 @@
 import type { ParsedDurable } from '../../options/client.ts';
-import { createExchange, type Confirmation, type Exchange } from '../exchange.ts';
+import { createExchange, errorOf, type Confirmation, type Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import { createRequest, type Request } from '../protocol/request.ts';
 import { acceptsInternal, addInternal, isDenied, type Draft } from './batch.ts';
@@ -28,7 +28,8 @@ export function addClientWait(draft: Draft, request: Request): Exchange {
     addInternal(draft, replicatedNoOp, (text) => {
       const failure = noOpFailure(draft, text);
       const message = `WAIT cannot confirm writes from before the failover: ${failure}`;
-      if (failure !== undefined && !hasWritten) exchange.rewriteReply = () => errorReply('IN_DOUBT', message);
+      if (failure === undefined || hasWritten) return;
+      exchange.rewriteReply = (reply) => (errorOf(exchange) ? reply : errorReply('IN_DOUBT', message));
     });
   }
   const exchange = addRewritten(draft, request);
