@@ -39,7 +39,9 @@ const replaceable = { sentinel: ['+ping', 'resetchannels'], node: ['+role'] } as
 
 /** The permissions that only improve the resolver's guarantees. Only streams send `WAIT`. */
 const optional = (kind: 'sentinel' | 'node'): readonly string[] =>
-  aclRulesOf(kind).filter((rule) => [...needed[kind], ...replaceable[kind], '+wait'].every((one) => one !== rule));
+  aclRulesOf(kind).filter((rule) =>
+    [...needed[kind], ...replaceable[kind], '+wait'].every((one) => one !== rule),
+  );
 
 describe('the documented least-privilege users', () => {
   let cluster: Cluster;
