@@ -3,11 +3,13 @@ import { runSideBySide } from '../chaos/side-by-side.ts';
 import { median, sumOf } from '../util/numbers.ts';
 import { resultOf, type ScenarioResult } from './results.ts';
 
-/** Totals over planned failovers whose replica is `lagMs` behind. All clients of `chaos lossless` count together. */
+/** Totals over planned failovers whose replica is `lagMs` behind. Clients without the documented permissions do not count. */
 export async function measureLag(lagMs: number, failovers: number): Promise<ScenarioResult> {
   const rounds: (readonly Claim[])[] = [];
   await runSideBySide({ seed: 1, failovers, clusters: 2 }, (seeds) =>
-    runLossyFailovers(seeds, { fault: ['lag'], lag: lagMs, rate: 100 }, (round) => rounds.push(round)),
+    runLossyFailovers(seeds, { fault: ['lag'], lag: lagMs, rate: 100 }, (round) =>
+      rounds.push(round.filter(({ mayReadInfo }) => mayReadInfo)),
+    ),
   );
   const claims = rounds.flat();
   const figures = {
