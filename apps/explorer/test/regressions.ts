@@ -63,6 +63,9 @@ export const regressions: readonly Scenario[] = [
   // The application shuts down during a failover.
   scenario('stream', 'RPUSH log #;RPUSH log #', 'planned', { shutdown: { kind: 'resolver', phase: 1 } }),
   scenario('ioredis', 'GET none', 'drop', { inFlight: 'resend', shutdown: { kind: 'destroy', phase: 1 } }),
+  scenario('node-redis', 'SUBSCRIBE a;UNSUBSCRIBE a', 'dropInHold', {
+    shutdown: { kind: 'destroy', phase: 3 },
+  }),
   // Replicas confirm each write after the first event, if WAIT can still be sent.
   scenario('stream', 'RPUSH log #;RPUSH log #', 'announcedLagging', { noAcks: true }),
   scenario('stream', 'BLMOVE full taken LEFT RIGHT 1,RPUSH log #,end()', 'falseAlarm', {

@@ -1,3 +1,4 @@
+import { SwitchmasterError } from '@switchmaster/core';
 import { capturePromises, originalOf, selfOf, wrapBatches, type Batch } from '../internals.ts';
 import { subscriptionMethods, type Client } from '../library.ts';
 import {
@@ -92,7 +93,13 @@ function subscriptionWrappers(original: Client, resender: Resender): object {
   const entries = subscriptionMethods.flatMap((name) => {
     const method = Reflect.get(original, name.toUpperCase()) as (...args: unknown[]) => Promise<unknown>;
     function wrapper(this: Client, ...args: unknown[]): Promise<unknown> {
-      return resender.run(subscriptionCall(() => method.apply(this, args)));
+      const wasOpen = this.isOpen;
+      // A closed client would queue the resend forever, although it rejects other commands.
+      const send = (): Promise<unknown> =>
+        wasOpen && !this.isOpen
+          ? Promise.reject(new SwitchmasterError('CLOSED', 'The client closed before the command was sent.'))
+          : method.apply(this, args);
+      return resender.run(subscriptionCall(send));
     }
     return [name, name.toUpperCase()].map((key) => [key, wrapper] as const);
   });
