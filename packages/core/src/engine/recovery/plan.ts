@@ -44,7 +44,10 @@ export interface Evidence {
 /** Returns the outcome of each exchange whose reply the client has not yet received. */
 export function outcomesOf(exchanges: readonly Exchange[], evidence: Evidence): Outcome[] {
   // Replication preserves order, so the offsets of one command also apply to those before or after it.
-  const lastReplicated = exchanges.findLastIndex((exchange) => wasReplicated(exchange, evidence));
+  const lastReplicated = Math.max(
+    exchanges.findLastIndex((exchange) => wasReplicated(exchange, evidence)),
+    lastBeforeReplicatedOffset(exchanges, evidence),
+  );
   const firstLate = firstIndex(exchanges, (exchange) => ranAfterPromotion(exchange, evidence));
   // A replica runs no write, although a script succeeds there if it only reads. A later write shows that it is a master again.
   const lastPlainWrite = exchanges.findLastIndex(
@@ -125,6 +128,15 @@ function dependsOnData({ sent: { command }, session }: Exchange): boolean {
 function wasReplicated({ reply, offsets }: Exchange, { promotedAt, finalOffset }: Evidence): boolean {
   const end = reply?.isComplete ? (offsets?.after ?? finalOffset) : undefined;
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
+}
+
+/** The offset before a range also covers the commands that precede it, which may have no offsets of their own. */
+function lastBeforeReplicatedOffset(exchanges: readonly Exchange[], { promotedAt }: Evidence): number {
+  const range = exchanges.findLast(({ offsets }) => {
+    const start = offsets?.before;
+    return start !== undefined && start.id === promotedAt?.id && start.offset <= promotedAt.offset;
+  })?.offsets;
+  return range ? exchanges.findIndex(({ offsets }) => offsets === range) - 1 : -1;
 }
 
 function ranAfterPromotion({ offsets }: Exchange, { promotedAt }: Evidence): boolean {

@@ -71,6 +71,25 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR a`,
   ],
   [
+    'the offset before that one proves that the new master has an earlier write',
+    {},
+    `${connected}
+    client: INCR a
+      to A: INCR a
+    begin
+    client: INCR b
+      to A: INFO, INCR b, INFO
+    A: :1|info(10)|:1|info(20)
+      to A: INFO, WAIT 1 250
+    A: info(20)
+    ${moved}
+    B: promoted(10)
+      close A
+      to client: :1
+      moved
+      to B: INCR b`,
+  ],
+  [
     'without proof, it is in doubt',
     {},
     `${waiting}
