@@ -90,9 +90,13 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
       "sentinels, such as 'redis+sentinel://s1:26379' (pass a node URL to createResolver() instead)";
     throw invalid('sentinels', expected, 'a node URL');
   }
-  if (location.url?.name !== undefined || location.url?.database) {
+  const { name, database } = location.url ?? {};
+  const ignored = [name && `the master name '${name}'`, database && `the database ${database}`].filter(
+    Boolean,
+  );
+  if (ignored.length > 0) {
     const fix = 'Pass the name to createResolver(), and the database to the client.';
-    warnIgnoredOnce(`createSentinelSet() ignores the master name and the database in the URL. ${fix}`);
+    warnIgnoredOnce(`createSentinelSet() ignores ${ignored.join(' and ')} in the URL. ${fix}`);
   }
   return parseSet(options, location, parseDialOptions(options));
 }

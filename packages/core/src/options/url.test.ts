@@ -106,10 +106,10 @@ it('a part that is not used is named in one warning', () => {
   for (const url of ['redis://h/14?db=15', 'redis://h/14?db=15', 'redis://h/13?db=13'])
     parseResolverOptions(url);
   parseResolverOptions('redis-sentinel://s1?sentinelMasterId=first#second');
-  parseSetOptions({ sentinels: 'redis+sentinel://s1/m/2' });
+  parseSetOptions({ sentinels: 'redis+sentinel://s1/unused/2' });
   expect(warn.mock.calls.map(([message]) => message)).toEqual([
     "`url`: the URL has more than one database. Only '14' is used.",
     "`url`: the URL has more than one master name. Only 'first' is used.",
-    expect.stringContaining('createSentinelSet() ignores the master name and the database'),
+    expect.stringContaining("createSentinelSet() ignores the master name 'unused' and the database 2"),
   ]);
 });
