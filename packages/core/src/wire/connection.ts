@@ -209,8 +209,9 @@ export class Connection {
     if (this.#closedBy) listener(this.#closedBy);
   }
 
+  /** A socket emits `close` only some time after it has ended. */
   get isClosed(): boolean {
-    return this.#closedBy !== undefined;
+    return this.#closedBy !== undefined || this.#socket.destroyed || this.#socket.readableEnded;
   }
 
   /** Removes this object's listeners from the socket and passes ownership to the caller. */
