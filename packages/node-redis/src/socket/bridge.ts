@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import { pushChunk } from '@switchmaster/core/adapter';
-import { SelectGate } from './select-gate.ts';
+import { HandshakeGate } from './handshake-gate.ts';
 
 /** Receives the state changes of a bridged socket on behalf of its client. */
 export interface BridgeListener {
@@ -33,7 +33,7 @@ export class SocketBridge {
   /** For a client of a pool, this is `undefined` until the client is first used. */
   listener: BridgeListener | undefined;
   state: 'connecting' | 'online' | 'closed' = 'connecting';
-  readonly #gate: SelectGate;
+  readonly #gate: HandshakeGate;
   #idleTimeoutMs = 0;
   #hasWritten = false;
   #hasReplied = false;
@@ -58,7 +58,7 @@ export class SocketBridge {
   constructor(socket: Socket, stream: FailoverStream, awaitsHandshake: boolean) {
     this.socket = socket;
     this.stream = stream;
-    this.#gate = new SelectGate(stream);
+    this.#gate = new HandshakeGate(stream);
     // Disable node-redis' connect timeout: the stream has its own, whose error explains why there is no
     // connection.
     socket.setTimeout(0);
