@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { createResolver, type Resolver } from '@switchmaster/core';
 import { isFullRun } from '@switchmaster/test-support/test-level';
 import {
@@ -11,7 +12,7 @@ import {
   type ClusterOptions,
 } from '@switchmaster/testing';
 import type { Keyv } from 'keyv';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, type SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { clientKinds, longTimeouts } from './clients.ts';
 import { Load, type LoadReport } from './load.ts';
@@ -158,6 +159,21 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     await Promise.all(nodes.map((node) => cluster.restart(node)));
     await eventually(async () => expect(await keyv.set('a', 3)).toBe(true), { timeoutMs: 30_000 });
     await eventually(async () => expect(await keyv.get('a')).toBe(3));
+  });
+
+  it('lets reads pass a write from the first event of a failover, and sends it if no hold follows', async () => {
+    const [cluster, resolver] = await clusterAndResolver({ downAfterMs: 60_000 });
+    const follow = vi.spyOn(resolver, 'follow');
+    const keyv = await open(resolver, { writeTimeoutMs: 20_000 });
+    await keyv.set('a', 1);
+    const master = await cluster.master();
+    await master.command('CLIENT', 'PAUSE', 60_000, 'WRITE');
+    for (const [follower] of follow.mock.calls) follower.prepare?.(40);
+    const write = keyv.set('b', 2);
+    await setImmediate();
+    expect(await keyv.get('a')).toBe(1);
+    await master.command('CLIENT', 'UNPAUSE');
+    expect(await write).toBe(true);
   });
 
   it('opens the breaker at the hold of a planned failover, and closes it afterwards', () =>

@@ -1,4 +1,4 @@
-import type { Follower, Resolver, SwitchmasterError } from '@switchmaster/core';
+import type { Resolver, SwitchmasterError } from '@switchmaster/core';
 import { closed, step, type Breaker, type BreakerInput, type BreakerSettings } from './breaker.ts';
 import type { Connection } from '../redis/client.ts';
 import type { Journal } from '../journal/journal.ts';
@@ -8,10 +8,8 @@ import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../re
 import { Replayer, type ReplayResult } from '../journal/replayer.ts';
 import { LossDetector } from '../journal/loss-detector.ts';
 import { isWrite, NotSentError } from '../redis/request.ts';
+import { followFailovers } from './follow-failovers.ts';
 import { PendingOperations } from './pending-operations.ts';
-
-/** How long operations wait for a planned failover before their timeouts apply: the longest pause of a switchover. */
-const maxFailoverWaitMs = 5000;
 
 /** Returned instead of a reply when the command was skipped, was rejected or timed out. */
 const failed: unique symbol = Symbol('failed');
@@ -52,7 +50,7 @@ export class ProtectedConnection {
   readonly #listener: ProtectedConnectionListener;
   readonly #replayer: Replayer;
   readonly #lossDetector: LossDetector;
-  readonly #unfollow: readonly (() => void)[];
+  readonly #unfollow: (() => void) | undefined;
   #breaker: Breaker = closed;
   #attempt = 0;
   #recovery: Promise<void> | undefined;
@@ -85,7 +83,15 @@ export class ProtectedConnection {
       timeoutMs: writeTimeoutMs,
       isWritable: () => this.#isWritable,
     });
-    this.#unfollow = resolver ? this.#follow(resolver) : [];
+    this.#unfollow =
+      resolver &&
+      followFailovers(resolver, {
+        queue: this.queue,
+        lossDetector: this.#lossDetector,
+        isAvailable: () => this.isAvailable,
+        dispatch: (input) => this.#dispatch(input),
+        flush: () => void this.flush(),
+      });
   }
 
   get state(): Breaker['state'] {
@@ -204,7 +210,7 @@ export class ProtectedConnection {
     this.#phase = 'closed';
     this.#attempt++;
     clearTimeout(this.#timer);
-    for (const unfollow of this.#unfollow) unfollow();
+    this.#unfollow?.();
     this.#lossDetector.close();
     this.queue.close();
     await this.#listener.closed();
@@ -221,42 +227,6 @@ export class ProtectedConnection {
     // The reply follows a hold, and any replay that is in flight.
     await this.queue.request(['PING'], this.#options.writeTimeoutMs).catch(() => {});
     if (this.#isWritable && (await this.#replayer.replay()) === 'done') await this.#replayer.clearRanges();
-  }
-
-  #follow(resolver: Resolver): readonly (() => void)[] {
-    const follower: Follower = {
-      prepare: () => this.#waitForFailover(),
-      hold: (reason) => {
-        const servesReads = reason === 'few-replicas';
-        if (servesReads) this.queue.suspendTimeouts(maxFailoverWaitMs);
-        else if (reason !== 'minority') this.#waitForFailover();
-        this.#dispatch(servesReads ? 'release' : 'hold');
-        this.queue.holdWrites(servesReads);
-      },
-      move: () => {
-        this.queue.masterChanged();
-        this.#lossDetector.masterMayHaveChanged('resolver');
-        this.#dispatch('move');
-        this.queue.holdWrites(false);
-      },
-      release: () => {
-        this.#dispatch('release');
-        this.queue.holdWrites(false);
-        if (this.isAvailable) this.queue.resumeTimeouts();
-        void this.flush();
-      },
-    };
-    return [
-      resolver.follow(follower),
-      resolver.on('switch', ({ from, lossless }) => {
-        if (from && lossless === true) this.#lossDetector.moveWasLossless();
-      }),
-    ];
-  }
-
-  /** After a crash or hang the breaker is already open, and operations keep failing fast. */
-  #waitForFailover(): void {
-    if (this.isAvailable) this.queue.suspendTimeouts(maxFailoverWaitMs);
   }
 
   #isBypassed(timeoutMs: number): boolean {

@@ -1,0 +1,87 @@
+import type { Follower, HoldReason, Resolver } from '@switchmaster/core';
+import type { LossDetector } from '../journal/loss-detector.ts';
+import type { RequestQueue } from '../redis/request-queue.ts';
+import type { BreakerInput } from './breaker.ts';
+
+/** How long operations wait for a planned failover before their timeouts apply: the longest pause of a switchover. */
+const maxFailoverWaitMs = 5000;
+
+/** If no hold has followed the first event of a failover by then, writes are sent again. */
+const maxPrepareMs = 500;
+
+export interface FailoverTarget {
+  readonly queue: RequestQueue;
+  readonly lossDetector: LossDetector;
+  isAvailable(): boolean;
+  dispatch(input: BreakerInput): void;
+  flush(): void;
+}
+
+/** Applies the resolver's holds and moves to the store's connection. Returns a function that ends this. */
+export function followFailovers(resolver: Resolver, target: FailoverTarget): () => void {
+  const follower = new StoreFollower(target);
+  const unfollow = resolver.follow(follower);
+  const unlisten = resolver.on('switch', ({ from, lossless }) => {
+    if (from && lossless === true) target.lossDetector.moveWasLossless();
+  });
+  return () => {
+    unfollow();
+    unlisten();
+    follower.close();
+  };
+}
+
+class StoreFollower implements Follower {
+  readonly #target: FailoverTarget;
+  #prepareTimer: NodeJS.Timeout | undefined;
+
+  constructor(target: FailoverTarget) {
+    this.#target = target;
+  }
+
+  /** A write that the client had to hold back would delay the reads behind it, until the new master accepts writes. */
+  prepare(): void {
+    const { queue } = this.#target;
+    if (!this.#target.isAvailable() || queue.areWritesHeld) return;
+    queue.suspendTimeouts(maxFailoverWaitMs);
+    queue.holdWrites(true);
+    this.#prepareTimer = setTimeout(() => this.#resumeWrites(), maxPrepareMs).unref();
+  }
+
+  hold(reason: HoldReason): void {
+    const { queue } = this.#target;
+    const servesReads = reason === 'few-replicas';
+    // After a crash or hang the breaker is already open, and operations keep failing fast.
+    if (servesReads || (reason !== 'minority' && this.#target.isAvailable()))
+      queue.suspendTimeouts(maxFailoverWaitMs);
+    this.#target.dispatch(servesReads ? 'release' : 'hold');
+    this.#holdWrites(servesReads);
+  }
+
+  move(): void {
+    this.#target.queue.masterChanged();
+    this.#target.lossDetector.masterMayHaveChanged('resolver');
+    this.#target.dispatch('move');
+    this.#holdWrites(false);
+  }
+
+  release(): void {
+    this.#target.dispatch('release');
+    this.#resumeWrites();
+    if (this.#target.isAvailable()) this.#target.queue.resumeTimeouts();
+  }
+
+  close(): void {
+    clearTimeout(this.#prepareTimer);
+  }
+
+  #resumeWrites(): void {
+    this.#holdWrites(false);
+    this.#target.flush();
+  }
+
+  #holdWrites(areHeld: boolean): void {
+    clearTimeout(this.#prepareTimer);
+    this.#target.queue.holdWrites(areHeld);
+  }
+}
