@@ -31,6 +31,7 @@ export {
   type SentinelReplicaView,
 } from './replica-selection.ts';
 export { BlockingOrder, type BlockingTimer } from './commands/blocking-order.ts';
+export { isServerControl } from './commands/server-controls.ts';
 export { commandInfo } from './commands/table.ts';
 export { isPromotionExpected } from './event-loop/event-loop-lag.ts';
 export { encodeCommand } from './wire/resp/encoder.ts';

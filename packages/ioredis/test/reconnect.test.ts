@@ -38,6 +38,17 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     expect(await redis.client('INFO')).toContain(' db=3 ');
   });
 
+  test('a command that controls the server is not resent, unlike the rest of its pipeline', async () => {
+    const { cluster, master, untilBlocked } = await startWithMaster();
+    const redis = track(createRedis(resolverOf(cluster), { client }));
+    const id = await redis.client('ID');
+    const replies = redis.pipeline().blpop('jobs', 0).client('UNBLOCK', id).ping().exec();
+    await untilBlocked();
+    await master.command('CLIENT', 'KILL', 'ID', id);
+    await master.command('RPUSH', 'jobs', 'job');
+    expect(await replies).toMatchObject([[null, ['jobs', 'job']], [{ code: 'IN_DOUBT' }], [null, 'PONG']]);
+  });
+
   test('a read that ends its own connection is not resent forever', async () => {
     const { cluster, master } = await startWithMaster();
     await master.command('SETRANGE', 'large', 200_000, 'x');

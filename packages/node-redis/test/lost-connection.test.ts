@@ -66,6 +66,31 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     expect(onEnd).toHaveBeenCalledOnce();
   });
 
+  test('`repeat` does not resend a command that controls the server', async () => {
+    const [client, lose] = await connect({ repeat: true });
+    const unblock = ['CLIENT', 'UNBLOCK', '0'];
+    const calls = [
+      client.blPop('jobs', 0),
+      client.sendCommand(unblock),
+      client.multi().addCommand(unblock).execAsPipeline(),
+    ].map(outcomeOf);
+    await lose();
+    await master.command('RPUSH', 'jobs', 'job');
+    expect(await Promise.all(calls)).toMatchObject([
+      { element: 'job' },
+      { code: 'IN_DOUBT' },
+      { code: 'IN_DOUBT' },
+    ]);
+  });
+
+  test('a closed client rejects a subscription, unless it connects again at once', async () => {
+    const [client] = await connect();
+    await client.close();
+    await expect(client.subscribe('news', () => {})).rejects.toMatchObject({ code: 'CLOSED' });
+    await Promise.all([client.subscribe('news', () => {}), client.connect()]);
+    expect(await master.command('PUBLISH', 'news', 'message')).toBe(1);
+  });
+
   test('`repeat` resends commands in their order, before later ones', async () => {
     const [client, lose] = await connect({ repeat: true });
     const calls: Promise<unknown>[] = [

@@ -1,13 +1,10 @@
+import { isServerControl } from '../commands/server-controls.ts';
 import { errorOf, type Exchange } from './exchange.ts';
 import { subcommandOf, type Request } from './protocol/request.ts';
 
-const serverControls: ReadonlySet<string> = new Set(['shutdown', 'failover', 'replicaof', 'slaveof']);
-const clientControls: ReadonlySet<string> = new Set(['kill', 'pause', 'unpause', 'unblock']);
-
-/** Whether the command is meant for one server or its clients, and would do harm on the next one. */
 export function controlsServer(request: Request): boolean {
   const { kind, name } = request.command;
-  return kind === 'client' ? clientControls.has(subcommandOf(request)) : serverControls.has(name);
+  return isServerControl(name, kind === 'client' ? subcommandOf(request) : '');
 }
 
 /** Whether the command has, or without a reply may have, an effect that must not be repeated. */

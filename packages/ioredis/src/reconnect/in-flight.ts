@@ -1,6 +1,6 @@
 import { isSwitchmasterError, SwitchmasterError, type FailoverStream } from '@switchmaster/core';
 import { classifyServerError } from '@switchmaster/core/adapter';
-import { commandInfo } from '@switchmaster/core/internal';
+import { commandInfo, isServerControl } from '@switchmaster/core/internal';
 import { queueFirst, takeInFlight, type Client, type Command, type QueuedCommand } from '../internals.ts';
 import { limitResends } from './resend-limit.ts';
 
@@ -17,6 +17,7 @@ export function settleInFlight(client: Client): void {
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);
+  rejectServerControls(client);
   if (Reflect.get(options, 'autoResendUnfulfilledCommands') !== false) return;
   const kept: QueuedCommand[] = [];
   for (let item = queue.shift(); item; item = queue.shift()) {
@@ -28,6 +29,19 @@ export function settleInFlight(client: Client): void {
   }
   if (Reflect.get(options, 'enableOfflineQueue') !== false) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
+}
+
+/** A command such as `SHUTDOWN` or `CLIENT KILL` was meant for the previous server. */
+function rejectServerControls(client: Client): void {
+  const rejected = takeInFlight(
+    client,
+    (command) =>
+      mayHaveRun(command) && !command.inTransaction && isServerControl(command.name, command.args[0]),
+  );
+  if (rejected.length === 0) return;
+  // ioredis would wait for the missing command before it writes the rest of its pipeline.
+  for (const item of client.prevCommandQueue?.toArray() ?? []) Reflect.set(item, 'stream', undefined);
+  for (const command of rejected) command.reject(inDoubt(command));
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */

@@ -1,5 +1,5 @@
 import { withRemainingTimeout } from '@switchmaster/core/adapter';
-import { commandInfo } from '@switchmaster/core/internal';
+import { commandInfo, isServerControl } from '@switchmaster/core/internal';
 import type { Batch } from '../internals.ts';
 
 export type Args = readonly unknown[];
@@ -63,7 +63,8 @@ export class CommandCall implements Call {
   }
 
   resume(progress: Progress, elapsedMs: number): Call | undefined {
-    if (this.#isInTransaction) return progress === 'never-sent' ? this : undefined;
+    if (this.#isInTransaction || controlsServer({ args: this.#args }))
+      return progress === 'never-sent' ? this : undefined;
     const unconfirmed = unconfirmedReply(this.#args);
     if (unconfirmed !== undefined)
       return new CommandCall([], () => Promise.resolve(unconfirmed), false, undefined);
@@ -115,6 +116,7 @@ export class PipelineCall implements Call {
     const commands = this.#commands;
     if (commands.slice(0, received.length).some(changesConnection)) return undefined;
     const rest = commands.slice(received.length);
+    if (progress === 'in-flight' && rest.some(controlsServer)) return undefined;
     const complete = (replies: unknown): unknown[] => [
       ...received,
       ...rest.map(({ args }, index) => unconfirmedReply(args) ?? (replies as unknown[])[index]),
@@ -166,6 +168,10 @@ function sideEffectIn(commands: Batch): string | undefined {
 
 function blocks({ args }: Batch[number]): boolean {
   return infoOf(args).isBlocking;
+}
+
+function controlsServer({ args }: Batch[number]): boolean {
+  return isServerControl(args[0], args[1]);
 }
 
 function changesConnection({ args }: Batch[number]): boolean {

@@ -56,16 +56,24 @@ export class Resender {
   #collecting: AbortController | undefined;
   #pause: NodeJS.Timeout | undefined;
   #calls = 0;
+  #wasOpen = false;
 
   constructor(client: Client, options: ResendOptions) {
     this.#client = client;
     this.#options = options;
     ownEvents(client)
+      .on('connect', () => (this.#wasOpen = true))
       .on('ready', () => this.#flushIfDue())
       .on('end', () => this.flush());
   }
 
+  /** `false` before the first `connect()`. */
+  get hasClosed(): boolean {
+    return this.#wasOpen && !this.#client.isOpen;
+  }
+
   run(call: Call): Promise<unknown> {
+    this.#wasOpen ||= this.#client.isOpen;
     const order = this.#calls++;
     const timer = this.#options.repeat && call.isBlocking ? this.#blocking.add() : undefined;
     const sentAt = timer ? performance.now() : 0;

@@ -93,15 +93,18 @@ function subscriptionWrappers(original: Client, resender: Resender): object {
   const entries = subscriptionMethods.flatMap((name) => {
     const method = Reflect.get(original, name.toUpperCase()) as (...args: unknown[]) => Promise<unknown>;
     function wrapper(this: Client, ...args: unknown[]): Promise<unknown> {
-      const wasOpen = this.isOpen;
-      // A closed client would queue the resend forever, although it rejects other commands.
       const send = (): Promise<unknown> =>
-        wasOpen && !this.isOpen
-          ? Promise.reject(new SwitchmasterError('CLOSED', 'The client closed before the command was sent.'))
-          : method.apply(this, args);
+        resender.hasClosed ? sendIfReopened(this, () => method.apply(this, args)) : method.apply(this, args);
       return resender.run(subscriptionCall(send));
     }
     return [name, name.toUpperCase()].map((key) => [key, wrapper] as const);
   });
   return Object.fromEntries(entries);
+}
+
+/** A closed client would queue a subscription command forever, although it rejects others. `connect()` may follow in this tick. */
+async function sendIfReopened(client: Client, send: () => Promise<unknown>): Promise<unknown> {
+  await Promise.resolve();
+  if (!client.isOpen) throw new SwitchmasterError('CLOSED', 'The client closed before the command was sent.');
+  return await send();
 }
