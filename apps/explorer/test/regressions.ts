@@ -71,6 +71,12 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'BLMOVE full taken LEFT RIGHT 1,RPUSH log #,end()', 'falseAlarm', {
     order: 'replies first',
   }),
+  // The server has finished loading in the middle of a pipeline.
+  scenario('stream', 'RPUSH log #^RPUSH log #', 'lagging loading'),
+  // node-redis has given up on its connection.
+  scenario('node-redis', 'RPUSH log #;UNSUBSCRIBE a', 'sudden', { shutdown: { kind: 'resolver', phase: 1 } }),
+  // The server refuses the subscriptions of node-redis' handshake, but not the write behind them.
+  scenario('node-redis', 'SUBSCRIBE a;GET none&RPUSH log #', 'drop busy', { resp3: true }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

@@ -153,7 +153,7 @@ const hidesRefusals: Rule = (outcome) => {
 function refusalToHide(outcome: Outcome, call: Call, error: string): string | undefined {
   const code = transientRefusal.exec(error)?.[1];
   if (code && !outcome.facts.refusals.has(code)) return `${code} from a replica`;
-  const isFromHandshake = exempt.refusedReadyCheck(outcome, call) || exempt.refusedSelect(outcome, call);
+  const isFromHandshake = exempt.refusedReadyCheck(outcome, call) || exempt.refusedHandshake(outcome, call);
   if (code && !outcome.wasRefused(call) && !isFromHandshake) return `${code} for another command`;
   if (exempt.immovableStream(outcome, call) || exempt.refusalInsideExec(outcome, call)) return undefined;
   const former = /\b(READONLY|UNBLOCKED|WAIT cannot)\b/.exec(error)?.[1];

@@ -4,6 +4,7 @@ import { hidden, type Call } from '../transcript.ts';
 import { refusedReadyCheck } from './exemptions/failures.ts';
 import {
   errorInResentExec,
+  overtakenAuth,
   overtakenWatch,
   selectInHandshake,
   undonePromotion,
@@ -66,7 +67,7 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   if (overtakenWatch(outcome, call)) return [seen, []];
-  if (errorInResentExec(outcome, call)) return [seen, unseen];
+  if (errorInResentExec(outcome, call) || overtakenAuth(outcome, call)) return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }
 

@@ -81,18 +81,26 @@ export const abortedPipeline: Exemption = (outcome, call) =>
 
 export const oversizedReply: Exemption = (_, { args }) => args[1] === 'huge';
 
-export const sharedResendLimit: Exemption = (outcome, call) =>
-  outcome.scenario.client !== 'stream' &&
-  outcome.calls.some(
-    (other) =>
-      other !== call &&
-      oversizedReply(outcome, other) &&
-      other.answer?.step === call.answer?.step &&
-      ownErrorOf(other.answer?.reply) !== undefined,
+export const sharedResendLimit: Exemption = (outcome, call) => {
+  const isAtLimit = /was lost \d+ times/.test(errorOf(call.answer?.reply) ?? '');
+  // ioredis goes on resending a command that has timed out.
+  const endsWithCall = (other: Call): boolean =>
+    other.answer?.step === call.answer?.step || (isAtLimit && outcome.settledAt(other) === Infinity);
+  return (
+    outcome.scenario.client !== 'stream' &&
+    outcome.calls.some(
+      (other) =>
+        other !== call &&
+        oversizedReply(outcome, other) &&
+        endsWithCall(other) &&
+        ownErrorOf(other.answer?.reply) !== undefined,
+    )
   );
+};
 
 export const watchedTransaction: Exemption = (outcome, call) =>
-  outcome.transactionOf(call).length > 0 &&
+  (outcome.transactionOf(call).length > 0 ||
+    /The pipeline failed: /.test(errorOf(call.answer?.reply) ?? '')) &&
   outcome.before(call).some(({ command }) => command.name === 'WATCH');
 
 export const durableReply: Exemption = (outcome, call) =>
@@ -123,9 +131,11 @@ export const refusedReadyCheck: Exemption = (outcome, call) =>
     .answered(/^INFO$/, /^-BUSY/)
     .some(({ args, readAt }) => args.length === 1 && readAt === call.answer?.step);
 
-export const refusedSelect: Exemption = (outcome, call) =>
+export const refusedHandshake: Exemption = (outcome, call) =>
   outcome.scenario.client === 'node-redis' &&
-  outcome.facts.answered(/^SELECT$/, transientRefusal).some(({ readAt }) => readAt === call.answer?.step);
+  outcome.facts
+    .answered(/^(SELECT|P?SUBSCRIBE)$/, transientRefusal)
+    .some(({ readAt }) => readAt === call.answer?.step);
 
 export const blockedConnection: Exemption = ({ scenario, facts }, { sentAt, answer }) =>
   scenario.client !== 'stream' &&

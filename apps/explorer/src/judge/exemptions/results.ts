@@ -31,6 +31,14 @@ export const afterResolverClosed: Exemption = (outcome, call) => {
 export const selectInHandshake: Exemption = (outcome, call) =>
   outcome.scenario.client === 'ioredis' && call.command.name === 'SELECT' && outcome.hasReconnected(call);
 
+export const overtakenAuth: Exemption = (outcome, call) => {
+  const ranLater = (earlier: Call): boolean =>
+    earlier.command.name === 'AUTH' &&
+    outcome.settledAt(earlier) === Infinity &&
+    outcome.attemptsOf(earlier).some(({ step }) => step > outcome.settledAt(call));
+  return outcome.scenario.client === 'ioredis' && outcome.before(call).some(ranLater);
+};
+
 export const overtakenWatch: Exemption = (outcome, call) => {
   const hasFailed = (later: Call): boolean =>
     errorOf(later.answer?.reply) !== undefined && outcome.mayBeResent(later);
