@@ -2,8 +2,8 @@ import { after, afterIo, now } from '../clock.ts';
 import { isSwitchmasterError } from '../errors.ts';
 import { nextPollDelay, type PollRate } from '../topology/poll-interval.ts';
 import { nodeInfoQueries, type NodeInfo } from '../topology/queries.ts';
-import { parseReplication, type Replication } from '../topology/replication.ts';
-import type { NodeRole } from '../topology/node-role.ts';
+import { parseReplication } from '../topology/replication.ts';
+import { parseRole, type NodeRole } from '../topology/node-role.ts';
 import type { Unreachable } from '../topology/topology.ts';
 import type { Connection } from '../wire/connection.ts';
 import type { Endpoint } from '../wire/dial.ts';
@@ -111,14 +111,18 @@ export class NodeMonitor {
     try {
       this.#connection ??= this.#pollOnClose(await openNodeForQuery(this.#endpoint, this.#closing.signal));
       const connection = this.#connection;
-      const replication = this.#queryReplication(connection);
+      const info = this.#queryInfo(connection);
       const { role, isDead } = await checkRoleOrDeadSocket(connection, this.#endpoint, this.#closing.signal);
       if (isDead) {
         this.#drop();
         this.#onStaleSockets('dead');
       }
       if (this.#endpoint.isStandalone) this.#detectAddressReuse(role);
-      return { ...role, ...(await replication) };
+      const text = await info;
+      // A promotion between the two queries would give the new master the history of a replica.
+      const isOutdated = text?.includes('role:') && parseRole(text)?.kind !== role.kind;
+      const current = isOutdated ? await this.#queryInfo(connection) : text;
+      return current === undefined ? role : { ...role, ...parseReplication(current) };
     } catch (error) {
       // A broken connection does not mean that the node is down, so retry once on a new connection.
       const shouldRetry = existing !== undefined && this.#connection === undefined && !isTimeout(error);
@@ -127,14 +131,12 @@ export class NodeMonitor {
     }
   }
 
-  async #queryReplication(connection: Connection): Promise<Replication> {
-    if (this.#info === 'none') return {};
+  async #queryInfo(connection: Connection): Promise<string | undefined> {
+    if (this.#info === 'none') return undefined;
     const replies = await this.#endpoint.fallbacks
       .run(connection, nodeInfoQueries[this.#info])
       .catch(() => []);
-    return parseReplication(
-      replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n'),
-    );
+    return replies.flatMap((reply) => (typeof reply === 'string' ? [reply] : [])).join('\r\n');
   }
 
   /**
