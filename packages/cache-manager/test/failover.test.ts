@@ -176,6 +176,18 @@ describe.each(selectedSetups)('with %s', (_, open) => {
     expect(await write).toBe(true);
   });
 
+  it('suspends timeouts until the first reply after a hold', async () => {
+    const [cluster, resolver] = await clusterAndResolver({ downAfterMs: 60_000 });
+    const follow = vi.spyOn(resolver, 'follow');
+    const keyv = await open(resolver, { readTimeoutMs: 50 });
+    await keyv.set('a', 1);
+    const master = await cluster.master();
+    await master.command('CLIENT', 'PAUSE', 500, 'ALL');
+    for (const [follower] of follow.mock.calls) follower.hold('few-replicas');
+    for (const [follower] of follow.mock.calls) follower.release('confirmed');
+    expect(await keyv.get('a')).toBe(1);
+  });
+
   it('opens the breaker at the hold of a planned failover, and closes it afterwards', () =>
     retryOnStall(async () => {
       const [cluster, resolver] = await clusterAndResolver();

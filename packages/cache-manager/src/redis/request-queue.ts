@@ -49,6 +49,7 @@ export class RequestQueue {
   #wasReady = false;
   #hasConnected = false;
   #isHeld = false;
+  #resumesAtReply = false;
   #closed = false;
   #ready: Deferred = createDeferred();
   #count = 0;
@@ -119,11 +120,13 @@ export class RequestQueue {
 
   /** Lets no request time out until {@link resumeTimeouts}, but for at most `maxMs`. */
   suspendTimeouts(maxMs: number): void {
+    this.#resumesAtReply = false;
     this.#clock.pause(maxMs);
   }
 
+  /** Takes effect at the next reply, because the client may still be settling its commands with the old master. */
   resumeTimeouts(): void {
-    this.#clock.resume();
+    this.#resumesAtReply = true;
   }
 
   /**
@@ -227,6 +230,8 @@ export class RequestQueue {
   }
 
   #recordReply(burst: Burst, command: Command, reply: unknown): unknown {
+    if (this.#resumesAtReply) this.#clock.resume();
+    this.#resumesAtReply = false;
     this.#lastReplyAt = this.#clock.ms;
     recordProgress(burst, command, reply, this.#lastReplyAt);
     return reply;
