@@ -53,7 +53,7 @@ export class Driver implements SocketOwner {
     this.#client = client;
     const stallGate = new StallGate(this.#wake);
     const mayWrite = (connection: Connection): boolean =>
-      !this.socketOf(connection)?.writableNeedDrain && !stallGate.isBlocked;
+      !isCongested(this.socketOf(connection)) && !stallGate.isBlocked;
     this.engine = createEngine(
       parsed,
       { ...factsOf(resolver), mayWrite },
@@ -200,6 +200,11 @@ export class Driver implements SocketOwner {
     for (const socket of this.#sockets.values()) socket.close();
     this.#sockets.clear();
   }
+}
+
+/** `writableNeedDrain` alone is true until the next tick after a large write, even if the kernel has taken all of it. */
+function isCongested(socket: Socket | undefined): boolean {
+  return socket !== undefined && socket.writableLength > 0 && socket.writableNeedDrain;
 }
 
 function isForClient(effect: Effect): effect is ClientEffect {

@@ -20,6 +20,9 @@ const multi = '*1\r\n$5\r\nMULTI\r\n';
 const exec = '*1\r\n$4\r\nEXEC\r\n';
 const discard = '*1\r\n$7\r\nDISCARD\r\n';
 
+/** A batch is passed on in parts of this size, so that the server works while node-redis still encodes. */
+const partLength = 16_384;
+
 let lastReferenced: SocketBridge | undefined;
 
 /**
@@ -39,6 +42,7 @@ export class SocketBridge {
   #hasReplied = false;
   #isInTransaction = false;
   #mustEmitDrain = false;
+  #partLength = 0;
   /** The error that ended the stream, until node-redis can handle it. */
   #deferredError: Error | undefined;
 
@@ -93,13 +97,17 @@ export class SocketBridge {
   }
 
   /**
-   * Whether node-redis should stop writing until `drain`; it checks this after each command. Always false
-   * during the handshake, which node-redis would not resume, and inside a transaction, where node-redis 5
-   * could insert an `asap()` command.
+   * Called by node-redis after each command. Returns whether it should stop writing until `drain`: never during the
+   * handshake, which it would not resume, or inside a transaction, where node-redis 5 could insert an `asap()` command.
    */
-  get mustEndBatch(): boolean {
-    if (!this.#hasReplied || this.#isInTransaction || !this.stream.writableNeedDrain) return false;
-    return (this.#mustEmitDrain = true);
+  endCommand(): boolean {
+    if (!this.#hasReplied || this.#isInTransaction) return false;
+    if (this.#partLength >= partLength) {
+      this.#partLength = 0;
+      this.stream.uncork();
+      this.stream.cork();
+    }
+    return this.stream.writableNeedDrain && (this.#mustEmitDrain = true);
   }
 
   /** Applies node-redis' `socketTimeout`, except while a failover holds traffic. */
@@ -109,6 +117,7 @@ export class SocketBridge {
   }
 
   beginBatch(): void {
+    this.#partLength = 0;
     this.stream.cork();
     this.listener?.onBatch();
   }
@@ -118,6 +127,7 @@ export class SocketBridge {
     else if (chunk === exec || chunk === discard) this.#isInTransaction = false;
     if (this.state === 'closed' || this.#deferredError) return;
     this.#hasWritten = true;
+    this.#partLength += chunk.length;
     this.#gate.write(chunk);
   }
 
@@ -160,7 +170,7 @@ function socketMembers(bridge: SocketBridge): object {
     ref: reference('ref'),
     unref: reference('unref'),
     get writableNeedDrain() {
-      return bridge.mustEndBatch;
+      return bridge.endCommand();
     },
     get remoteAddress() {
       return stream.remoteAddress;
