@@ -127,6 +127,18 @@ describe.each(libraries)('%s: after a lost connection', (_, client) => {
     },
   );
 
+  test('an unsent transaction is not in doubt after an attempt to reconnect has failed', async () => {
+    const { cluster } = await startWithMaster();
+    const control = controlFailover(resolverOf(cluster));
+    const redis = track(createRedis(control.resolver, { client }));
+    await redis.watch('n');
+    control.hold();
+    const result = redis.multi().incr('n').exec();
+    redis.once('connect', () => redis.stream.destroy()).stream.destroy();
+    control.release();
+    expect([await result, await redis.get('n')]).toEqual([null, null]);
+  });
+
   test('a write that has run is in doubt if its resend is refused', async () => {
     const { cluster, master } = await startWithMaster();
     const redis = track(createRedis(resolverOf(cluster), { client }));

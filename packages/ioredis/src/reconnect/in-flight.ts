@@ -6,6 +6,9 @@ import { limitResends } from './resend-limit.ts';
 
 const possiblyRun = new WeakSet<Command>();
 
+/** ioredis keeps the queue of a lost connection through failed attempts, and emits `close` for each. */
+const settledQueues = new WeakSet<object>();
+
 /**
  * Handles the commands that were in flight when a connection closed. By default ioredis resends them all. With
  * `autoResendUnfulfilledCommands: false` it would drop them, so those that never reached a server are requeued here,
@@ -13,7 +16,8 @@ const possiblyRun = new WeakSet<Command>();
  */
 export function settleInFlight(client: Client): void {
   const { options, stream, prevCommandQueue: queue } = client;
-  if (!queue) return;
+  if (!queue || settledQueues.has(queue)) return;
+  settledQueues.add(queue);
   const { unsent = queue.length } = stream as Partial<FailoverStream>;
   for (const { command } of sentPart(queue.toArray(), unsent)) markPossiblyRun(command);
   limitResends(client);

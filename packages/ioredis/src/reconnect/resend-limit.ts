@@ -9,19 +9,13 @@ const blockedMs = 1000;
 
 const lossesOf = new WeakMap<Command, { readonly count: number; readonly at: number }>();
 
-/** ioredis keeps the queue of a lost connection through failed attempts, and emits `close` for each. */
-const countedQueues = new WeakSet<object>();
-
 /**
  * Rejects the commands that were in flight on too many lost connections. ioredis would resend them forever if one of them
  * makes the server close the connection. The commands of a pipeline have the same count, so it is rejected as a whole.
  */
 export function limitResends(client: Client): void {
-  const queue = client.prevCommandQueue;
-  if (!queue || countedQueues.has(queue)) return;
-  countedQueues.add(queue);
   const now = performance.now();
-  const commands = queue.toArray().map(({ command }) => command);
+  const commands = client.prevCommandQueue?.toArray().map(({ command }) => command) ?? [];
   const isBlocking = commands.some(({ name }) => commandInfo(name).isBlocking);
   for (const command of commands) {
     const last = lossesOf.get(command);
