@@ -13,6 +13,8 @@ export interface Verdict {
 
 export type Rule = (outcome: Outcome) => Verdict | undefined;
 
+const offsetTimeoutMs = 2000;
+
 /** A finished schedule. */
 export class Outcome {
   readonly scenario: Scenario;
@@ -104,7 +106,9 @@ export class Outcome {
     const attempts = [call, this.endOfTransaction(call) ?? call].flatMap((one) =>
       this.interruptedAttempts(one),
     );
-    return attempts.some((attempt) => !this.#isProvablyKept(attempt, this.settledAt(call)));
+    return attempts.some(
+      (attempt) => !this.#isProvablyKept(attempt, this.settledAt(call)) || this.#lackedMaster(call, attempt),
+    );
   }
 
   mayBeResent(call: Call): boolean {
@@ -196,6 +200,16 @@ export class Outcome {
   #startOfTransaction(member: Call): Call {
     const previous = this.before(member).at(-1);
     return previous && this.isInTransaction(previous) ? this.#startOfTransaction(previous) : member;
+  }
+
+  /** Another hold kept the client from the new master for as long as it waits for that server's offset. */
+  #lackedMaster({ answer }: Call, { now }: Attempt): boolean {
+    if (!answer || answer.now - now < offsetTimeoutMs) return false;
+    const { facts, scenario, world } = this;
+    const hasReached = facts.attempts.some(
+      ({ link, step }) => link.node === world.master && step <= answer.step,
+    );
+    return scenario.faults.length > 1 && !hasReached;
   }
 
   /** The reply was read before a lossless promotion, and nothing kept the client from comparing replication offsets. */
