@@ -125,7 +125,7 @@ export class SocketBridge {
   write(chunk: string | Buffer): void {
     if (chunk === multi) this.#isInTransaction = true;
     else if (chunk === exec || chunk === discard) this.#isInTransaction = false;
-    if (this.state === 'closed' || this.#deferredError) return;
+    if (this.stream.destroyed || this.#deferredError) return this.#gate.hold(chunk);
     this.#hasWritten = true;
     this.#partLength += chunk.length;
     this.#gate.write(chunk);
@@ -140,9 +140,10 @@ export class SocketBridge {
   /** Called when the socket has been destroyed. */
   close(error: Error | null): void {
     const { stream } = this;
-    const neverSent = this.#hasWritten ? stream.neverSent + this.#gate.heldCommands : Infinity;
-    if (error && this.state === 'online')
-      this.socket.prependOnceListener('error', () => this.listener?.onLoss(error, neverSent));
+    const neverSent = this.#hasWritten ? stream.neverSent : Infinity;
+    // node-redis can write another batch before it receives the error.
+    const onError = (cause: Error): void => this.listener?.onLoss(cause, neverSent + this.#gate.heldCommands);
+    if (error && this.state === 'online') this.socket.prependOnceListener('error', () => onError(error));
     this.state = 'closed';
     stream.destroy();
     this.listener?.onClose();

@@ -27,12 +27,16 @@ export class HandshakeGate {
   }
 
   write(chunk: string | Buffer): void {
-    if (this.#held.length > 0) return void this.#held.push(chunk);
+    if (this.#held.length > 0) return this.hold(chunk);
     if (this.#remaining.length > 0 && typeof chunk === 'string' && chunk.startsWith('*')) {
       this.#awaited ??= this.#remaining.find((step) => step.test(chunk));
-      if (this.#awaited?.test(chunk) === false) return void this.#held.push(chunk);
+      if (this.#awaited?.test(chunk) === false) return this.hold(chunk);
     }
     this.#stream.write(chunk);
+  }
+
+  hold(chunk: string | Buffer): void {
+    this.#held.push(chunk);
   }
 
   onReplies(): void {
