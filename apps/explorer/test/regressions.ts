@@ -77,6 +77,12 @@ export const regressions: readonly Scenario[] = [
   scenario('node-redis', 'RPUSH log #;UNSUBSCRIBE a', 'sudden', { shutdown: { kind: 'resolver', phase: 1 } }),
   // The server refuses the subscriptions of node-redis' handshake, but not the write behind them.
   scenario('node-redis', 'SUBSCRIBE a;GET none&RPUSH log #', 'drop busy', { resp3: true }),
+  // node-redis writes a batch between the end of its socket and the error.
+  scenario('node-redis', 'SCAN 0 COUNT 99,RPUSH log #&EVAL @read 1 log&LRANGE log 0 -1', 'luckyCrash', {
+    order: 600728,
+    split: 'merge',
+    readReplicas: true,
+  }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

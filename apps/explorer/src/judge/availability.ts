@@ -95,6 +95,7 @@ const mayFailAnywhere = [
   exempt.retryLimit,
   exempt.sharedResendLimit,
   exempt.handshakeTimeout,
+  exempt.interruptedHandshake,
   exempt.closingClient,
   exempt.interruptedTransaction,
   exempt.failedPipeline,

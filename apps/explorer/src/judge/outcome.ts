@@ -77,10 +77,10 @@ export class Outcome {
   }
 
   /** A command without a tag may get those of an equal command that was pending at the same time. */
-  attemptsOf(call: Call): Attempt[] {
+  attemptsOf(call: Call, to: number = this.settledAt(call)): Attempt[] {
     const { name, tag, args } = call.command;
     if (tag !== undefined) return this.facts.attempts.filter((one) => one.args.at(-1) === tag);
-    const [from, to] = [call.sentAt?.step ?? 0, this.settledAt(call)];
+    const from = call.sentAt?.step ?? 0;
     return this.facts.attempts.filter(
       (one) => one.name === name && one.args[1] === args[1] && from <= one.step && one.step <= to,
     );
@@ -156,8 +156,11 @@ export class Outcome {
 
   /** Whether a server has refused `call`, or a command of its transaction, for the time being. */
   wasRefused(call: Call): boolean {
+    // An open transaction is queued again after a move, when its commands already have their replies.
     return [call, ...this.transactionOf(call)].some((one) =>
-      this.attemptsOf(one).some(({ reply }) => transientRefusal.test(reply?.text ?? '')),
+      this.attemptsOf(one, Math.max(this.settledAt(one), this.settledAt(call))).some(({ reply }) =>
+        transientRefusal.test(reply?.text ?? ''),
+      ),
     );
   }
 

@@ -53,6 +53,7 @@ export class Connection extends Duplex implements Relay {
   readonly #outbox: (Piece | null)[] = [];
   #running: Running | undefined;
   #isOver = false;
+  #hasRefused = false;
 
   constructor(world: Surroundings, node: Node) {
     super({ allowHalfOpen: false });
@@ -106,6 +107,8 @@ export class Connection extends Duplex implements Relay {
   }
 
   deliver(): void {
+    // The client gives up this connection, and during a hold it cannot check the replies that follow the refusal.
+    if (this.#hasRefused && this.#world.resolver.isHeld) this.interrupt('replaced');
     const pieces = this.#outbox.splice(0, piecesPerRead(this.#outbox, this.#world.options.split));
     for (const piece of pieces) if (piece?.ends) piece.ends.readAt = this.#world.step;
     const text = pieces[0] ? pieces.map((piece) => piece?.text).join('') : undefined;
@@ -173,6 +176,7 @@ export class Connection extends Duplex implements Relay {
   #record(attempt: Attempt, text: string): void {
     const { facts, step, resolver } = this.#world;
     facts.replied(attempt, text, step);
+    this.#hasRefused ||= text.startsWith('-LOADING');
     if (resolver.lacksReplicas && text.includes('NOREPLICAS')) this.interrupt('replaced');
   }
 

@@ -147,6 +147,17 @@ export const blockedConnection: Exemption = ({ scenario, facts }, { sentAt, answ
       (reply?.step ?? Infinity) > (sentAt?.step ?? 0),
   );
 
+export const interruptedHandshake: Exemption = (outcome, call) => {
+  const isBeforeReady = ({ link, step }: Attempt): boolean =>
+    outcome.facts.attempts
+      .findLast((one) => one.link === link && one.args.join() === 'info' && one.step <= step)
+      ?.reply?.text.includes('loading:1') === true;
+  return (
+    errorOf(call.answer?.reply)?.endsWith('Connection is closed.') === true &&
+    outcome.attemptsOf(call).some(isBeforeReady)
+  );
+};
+
 export const handshakeTimeout: Exemption = ({ scenario, facts }, { answer }) =>
   scenario.client === 'ioredis' &&
   answer !== undefined &&
