@@ -33,9 +33,14 @@ test.each(['behind a durable write', 'in a planned failover'])(
       maxHeldBytes: 2 ** 21,
       durable: isDurable ? {} : undefined,
     });
-    (await dial(proxy)).pause().write(`SET a 1\r\n${'GET large\r\n'.repeat(40)}`);
-    await eventually(() => expect(proxy.stats.commands).toBe(41));
-    if (!isDurable) await cluster.failover();
+    const socket = (await dial(proxy)).pause();
+    socket.write(`SET a 1\r\n${'GET large\r\n'.repeat(40)}`);
+    if (!isDurable) {
+      // Redis sends nothing until it has built all replies, and the proxy does not wait for a silent old master.
+      await eventually(() => expect(socket.readableLength).toBeGreaterThan(0));
+      expect(proxy.stats).toMatchObject({ commands: 41, refused: 0 });
+      await cluster.failover();
+    }
     await eventually(() => expect(proxy.stats).toMatchObject({ refused: 1, heldBytes: 0 }));
   },
 );
