@@ -83,6 +83,13 @@ export const regressions: readonly Scenario[] = [
     split: 'merge',
     readReplicas: true,
   }),
+  // A hold times out while a reply waits for the replicas, and the failover is then aborted.
+  scenario('node-redis', 'RPUSH log #^RPUSH log #', 'announcedAbort', {
+    inFlight: 'resend',
+    slowReplica: true,
+    noAcks: true,
+    timeoutMs: 80,
+  }),
   // A busy server refuses to restore the connection.
   scenario('ioredis', 'SELECT 1', 'sudden busy'),
   scenario('stream', 'CLIENT SETNAME me', 'sudden busy'),

@@ -16,6 +16,7 @@ export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
 
 interface SettleOptions extends Findings, RequeueOptions {
   readonly mayContinue: boolean;
+  readonly hasTimedOut?: boolean;
 }
 
 export function hasUnknownOutcome(e: Engine, main: Connection, findings: Findings): boolean {
@@ -95,7 +96,10 @@ function settleAll(
     e.session.isStrict && (outcomes.includes('may-have-run') || exchanges.some(readsEndOfStream));
   // Without a command such as SELECT, the later ones would have another meaning.
   const continues = options.mayContinue && !isUnsafe && exhausted.every(keepsSession);
-  const actions = actionsFor(exchanges, outcomes, ({ request }) => mayRepeat(e, request, continues));
+  // After a timeout, the server that has replied may stay the master, so a resend would run twice.
+  const isResent = ({ request, reply }: Exchange): boolean =>
+    !(options.hasTimedOut && continues && reply?.isComplete) && mayRepeat(e, request, continues);
+  const actions = actionsFor(exchanges, outcomes, isResent);
   const decisions = exchanges.map((exchange, at) => ({
     exchange,
     outcome: outcomes[at] ?? 'may-have-run',

@@ -425,6 +425,23 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $-1`,
   ],
   [
+    'a write whose reply is held back until a timeout is not resent to the same master',
+    { masterTimeoutMs: 50, inFlight: 'resend' },
+    `
+    open A
+      connected
+    client: INCR a
+      to A: INCR a
+    hold A 0
+    pass 5
+    A: :1
+    client: GET b
+    pass 50
+      dial after 20 ms
+      close A
+      to client: -IN_DOUBT`,
+  ],
+  [
     'a slow server has longer to close a half-closed connection',
     {},
     `
