@@ -107,9 +107,12 @@ export function queuedBefore(calls: readonly Call[], exec: Call): Call[] {
   const start = earlier.findLastIndex(
     ({ command, answer }) => command.name === 'MULTI' && !errorOf(answer?.reply),
   );
-  return earlier
-    .slice(start + 1)
-    .filter(({ answer }) => answer?.reply === 'QUEUED' || answer?.reply === hidden);
+  // ioredis still sends a command that has timed out.
+  const isQueued = ({ answer }: Call): boolean =>
+    answer?.reply === 'QUEUED' ||
+    answer?.reply === hidden ||
+    errorOf(answer?.reply)?.endsWith('Error: Command timed out') === true;
+  return earlier.slice(start + 1).filter(isQueued);
 }
 
 export function pageOf({ command, result }: Call): { cursor: string; members: Args } | undefined {

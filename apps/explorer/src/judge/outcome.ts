@@ -128,8 +128,7 @@ export class Outcome {
   }
 
   /** Whether a library had lost a connection before it settled `call`, or the master to which it moved had refused it. */
-  hasReconnected(call: Call): boolean {
-    const step = this.settledAt(call);
+  hasReconnected(call: Call, step: number = this.settledAt(call)): boolean {
     const wasRefused = this.world.resolver.refusedDials > 0 && this.wasInterrupted('replaced', step);
     return wasRefused || this.wasInterrupted('lost', step);
   }
@@ -156,6 +155,10 @@ export class Outcome {
 
   /** Whether a server has refused `call`, or a command of its transaction, for the time being. */
   wasRefused(call: Call): boolean {
+    // The engine sends PING in place of a WAIT that must fail.
+    const pings = call.command.name === 'WAIT' ? this.facts.answered(/^PING$/, transientRefusal) : [];
+    if (pings.some(({ step }) => (call.sentAt?.step ?? 0) <= step && step <= this.settledAt(call)))
+      return true;
     // An open transaction is queued again after a move, when its commands already have their replies.
     return [call, ...this.transactionOf(call)].some((one) =>
       this.attemptsOf(one, Math.max(this.settledAt(one), this.settledAt(call))).some(({ reply }) =>

@@ -107,8 +107,8 @@ export class Connection extends Duplex implements Relay {
   }
 
   deliver(): void {
-    // The client gives up this connection, and during a hold it cannot check the replies that follow the refusal.
-    if (this.#hasRefused && this.#world.resolver.isHeld) this.interrupt('replaced');
+    // The client gives up this connection. It cannot check later replies during a hold, nor wait for a blocked command.
+    if (this.#hasRefused && (this.#world.resolver.isHeld || this.#running)) this.interrupt('replaced');
     const pieces = this.#outbox.splice(0, piecesPerRead(this.#outbox, this.#world.options.split));
     for (const piece of pieces) if (piece?.ends) piece.ends.readAt = this.#world.step;
     const text = pieces[0] ? pieces.map((piece) => piece?.text).join('') : undefined;

@@ -39,7 +39,7 @@ export const closingClient: Exemption = (outcome, call) => {
   const end = call.answer ?? transcript.closed;
   if (!end || !closingSince || end.step < closingSince.step) return false;
   const hasWaited = facts.firstFaultAt <= end.step && end.now - closingSince.now >= closeTimeoutMs - 1;
-  return hasWaited || outcome.wasInterrupted('lost', end.step) || outcome.mayBeInDoubt(call);
+  return hasWaited || outcome.hasReconnected(call, end.step) || outcome.mayBeInDoubt(call);
 };
 
 export const blockedAtEnd: Exemption = (outcome, call) =>
