@@ -30,8 +30,9 @@ export function hasUnknownOutcome(e: Engine, main: Connection, findings: Finding
 export function settle(e: Engine, main: Connection, options: SettleOptions): boolean {
   const hasCommands = unsettled(main).length > 0 || main.reader.messages.length > 0;
   const replica = replicaConnection(e);
-  // The replies of the two connections have one order, so the replica's commands are requeued too.
-  const affected = hasCommands && replica && !isDrained(replica) ? replica : undefined;
+  // The replica's reads are requeued too, because all replies have one order, or because the stream closes.
+  const affectsReads = hasCommands || !options.mayContinue;
+  const affected = affectsReads && replica && !isDrained(replica) ? replica : undefined;
   const continues = settleAll(e, main, affected, options);
   if (affected && e.reads) {
     closeConnection(e, affected);

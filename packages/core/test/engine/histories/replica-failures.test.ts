@@ -333,6 +333,28 @@ test.each<[title: string, options: TestOptions, history: string]>([
       closed with MASTER_UNREACHABLE`,
   ],
   [
+    'a read in flight on the replica then counts as unsent',
+    { readReplicas: true },
+    `
+    open A
+      connected
+    client: HELLO 3, SUBSCRIBE a
+      to A: HELLO 3, SUBSCRIBE a
+    A: %0|>3|$9|subscribe|$1|a|:1
+      to client: %0|>3|$9|subscribe|$1|a|:1
+    client: GET a
+      dial a replica for 5000 ms
+    open r
+      to r: HELLO 3
+    r: %0
+      to r: GET a
+    reset A
+      suspect A
+      close A
+      close r
+      closed with MASTER_UNREACHABLE, 1 of 1 unsent`,
+  ],
+  [
     'the crash is reported as a loss when a command needs the master',
     { readReplicas: true },
     `
