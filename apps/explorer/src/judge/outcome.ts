@@ -86,11 +86,13 @@ export class Outcome {
     );
   }
 
-  /** The attempts of `call` that were on a connection when a fault affected that. */
+  /** The attempts of `call` that were on a connection when a fault affected that. A replica's may end with the master's. */
   interruptedAttempts(call: Call): Attempt[] {
     const settledAt = this.settledAt(call);
-    return this.attemptsOf(call).filter(({ link }) =>
-      link.interruptions.some(({ step }) => step <= settledAt),
+    return this.attemptsOf(call).filter(
+      ({ link, step: sentAt }) =>
+        link.interruptions.some(({ step }) => step <= settledAt) ||
+        (link.node.isReplica && this.facts.losses.some((step) => sentAt <= step && step <= settledAt)),
     );
   }
 
@@ -210,12 +212,9 @@ export class Outcome {
 
   /** Another hold kept the client from the new master for as long as it waits for that server's offset. */
   #lackedMaster({ answer }: Call, { now }: Attempt): boolean {
-    if (!answer || answer.now - now < offsetTimeoutMs) return false;
     const { facts, scenario, world } = this;
-    const hasReached = facts.attempts.some(
-      ({ link, step }) => link.node === world.master && step <= answer.step,
-    );
-    return scenario.faults.length > 1 && !hasReached;
+    const reachedAt = facts.attempts.find(({ link }) => link.node === world.master)?.now ?? Infinity;
+    return scenario.faults.length > 1 && Math.min(reachedAt, answer?.now ?? now) - now >= offsetTimeoutMs;
   }
 
   /** The reply was read before a lossless promotion, and nothing kept the client from comparing replication offsets. */

@@ -7,10 +7,14 @@ import { pageOf, type Call } from '../transcript.ts';
 import { blame, dataOf, ownErrorOf, type Rule } from './outcome.ts';
 
 const writesRunOnce: Rule = (outcome) => {
+  // A command runs by itself if the application had already seen its MULTI fail.
+  const executedBy = (call: Call): Call => {
+    const multi = outcome.transactionOf(call)[0]?.answer;
+    const isAlone = multi && ownErrorOf(multi.reply) && multi.step <= (call.sentAt?.step ?? 0);
+    return isAlone ? call : (outcome.endOfTransaction(call) ?? call);
+  };
   const maxRuns = (call: Call): number =>
-    outcome.mayBeResent(call)
-      ? 1 + outcome.interruptedAttempts(outcome.endOfTransaction(call) ?? call).length
-      : 1;
+    outcome.mayBeResent(call) ? 1 + outcome.interruptedAttempts(executedBy(call)).length : 1;
   const repeated = outcome.calls.find(
     (call) => outcome.timesRun(call) > 1 && outcome.timesRun(call) > maxRuns(call),
   );

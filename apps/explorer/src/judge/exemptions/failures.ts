@@ -148,14 +148,17 @@ export const blockedConnection: Exemption = ({ scenario, facts }, { sentAt, answ
   );
 
 export const interruptedHandshake: Exemption = (outcome, call) => {
-  const isBeforeReady = ({ link, step }: Attempt): boolean =>
-    outcome.facts.attempts
-      .findLast((one) => one.link === link && one.args.join() === 'info' && one.step <= step)
-      ?.reply?.text.includes('loading:1') === true;
-  return (
-    errorOf(call.answer?.reply)?.endsWith('Connection is closed.') === true &&
-    outcome.attemptsOf(call).some(isBeforeReady)
-  );
+  if (!errorOf(call.answer?.reply)?.endsWith('Connection is closed.')) return false;
+  const isBeforeReady = (step: number): boolean => {
+    const check = outcome.facts.attempts.findLast((one) => one.args.join() === 'info' && one.step <= step);
+    return (
+      check !== undefined && ((check.readAt ?? Infinity) > step || /loading:1/.test(check.reply?.text ?? ''))
+    );
+  };
+  // These bypass the library's queue, and may end with the stream before they reach a server.
+  const skipsQueue = /^(AUTH|HELLO|SELECT|CLIENT)$/.test(call.command.name);
+  const moments = [...outcome.attemptsOf(call), ...(skipsQueue && call.sentAt ? [call.sentAt] : [])];
+  return moments.some(({ step }) => isBeforeReady(step));
 };
 
 export const handshakeTimeout: Exemption = ({ scenario, facts }, { answer }) =>
