@@ -28,17 +28,22 @@ export function hasUnknownOutcome(e: Engine, main: Connection, findings: Finding
  * continue. If not, commands in doubt are requeued without a reply, and the client library decides about them.
  */
 export function settle(e: Engine, main: Connection, options: SettleOptions): boolean {
-  const hasCommands = unsettled(main).length > 0 || main.reader.messages.length > 0;
   const replica = replicaConnection(e);
-  // The replica's reads are requeued too, because all replies have one order, or because the stream closes.
-  const affectsReads = hasCommands || !options.mayContinue;
-  const affected = affectsReads && replica && !isDrained(replica) ? replica : undefined;
+  // The replies of the two connections have one order, so the replica's commands are requeued too.
+  const affected = hasUnsettled(main) && replica && !isDrained(replica) ? replica : undefined;
   const continues = settleAll(e, main, affected, options);
   if (affected && e.reads) {
     closeConnection(e, affected);
     e.reads.state = { kind: 'none', retryAt: -Infinity };
   }
   return continues;
+}
+
+/** Whether the client still expects something from a connection. The engine's own commands do not count. */
+export function hasUnsettled(connection: Connection | undefined): boolean {
+  return (
+    connection !== undefined && (unsettled(connection).length > 0 || connection.reader.messages.length > 0)
+  );
 }
 
 /** Requeues the reads of a replica that has failed, with the master's later replies. Returns whether that was possible. */

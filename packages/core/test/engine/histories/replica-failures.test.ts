@@ -351,7 +351,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     reset A
       suspect A
       close A
-      close r
       closed with MASTER_UNREACHABLE, 1 of 1 unsent`,
   ],
   [
