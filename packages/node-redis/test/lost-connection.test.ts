@@ -91,6 +91,14 @@ describe.each(libraries)('%s: after a lost connection', (_, library) => {
     expect(await master.command('PUBLISH', 'news', 'message')).toBe(1);
   });
 
+  test('a client whose first connect() has failed rejects a subscription', async () => {
+    const closedResolver = createResolver({ name: cluster.name, sentinels: cluster.sentinels });
+    await closedResolver.close();
+    const client = createTestClient(library, closedResolver, {});
+    await expect(client.on('error', () => {}).connect()).rejects.toMatchObject({ code: 'CLOSED' });
+    await expect(client.subscribe('news', () => {})).rejects.toMatchObject({ code: 'CLOSED' });
+  });
+
   test('`repeat` resends commands in their order, before later ones', async () => {
     const [client, lose] = await connect({ repeat: true });
     const calls: Promise<unknown>[] = [

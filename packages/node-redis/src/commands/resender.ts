@@ -63,6 +63,7 @@ export class Resender {
     this.#options = options;
     ownEvents(client)
       .on('connect', () => (this.#wasOpen = true))
+      .on('error', () => (this.#wasOpen = true))
       .on('ready', () => this.#flushIfDue())
       .on('end', () => this.flush());
   }
