@@ -81,9 +81,10 @@ export class Outcome {
     const { name, tag, args } = call.command;
     if (tag !== undefined) return this.facts.attempts.filter((one) => one.args.at(-1) === tag);
     const from = call.sentAt?.step ?? 0;
-    return this.facts.attempts.filter(
-      (one) => one.name === name && one.args[1] === args[1] && from <= one.step && one.step <= to,
-    );
+    // The engine sends PING in place of a WAIT that must fail.
+    const isEqual = (one: Attempt): boolean =>
+      (one.name === name && one.args[1] === args[1]) || (name === 'WAIT' && one.name === 'PING');
+    return this.facts.attempts.filter((one) => isEqual(one) && from <= one.step && one.step <= to);
   }
 
   /** The attempts of `call` that were on a connection when a fault affected that. A replica's may end with the master's. */
@@ -157,10 +158,6 @@ export class Outcome {
 
   /** Whether a server has refused `call`, or a command of its transaction, for the time being. */
   wasRefused(call: Call): boolean {
-    // The engine sends PING in place of a WAIT that must fail.
-    const pings = call.command.name === 'WAIT' ? this.facts.answered(/^PING$/, transientRefusal) : [];
-    if (pings.some(({ step }) => (call.sentAt?.step ?? 0) <= step && step <= this.settledAt(call)))
-      return true;
     // An open transaction is queued again after a move, when its commands already have their replies.
     return [call, ...this.transactionOf(call)].some((one) =>
       this.attemptsOf(one, Math.max(this.settledAt(one), this.settledAt(call))).some(({ reply }) =>
