@@ -91,6 +91,7 @@ const failsForAReason: Rule = (outcome) => {
 
 const mayFailAnywhere = [
   exempt.unconfirmedWrite,
+  exempt.uncoveredWait,
   exempt.refusedMulti,
   exempt.retryLimit,
   exempt.sharedResendLimit,

@@ -21,6 +21,12 @@ export const unconfirmedWrite: Exemption = (outcome, call) => {
   return [...outcome.facts.answered(/^WAIT/, /^(-|:0)/), ...markers].some(hasFailed);
 };
 
+export const uncoveredWait: Exemption = (outcome, call) =>
+  call.command.name === 'WAIT' &&
+  outcome.facts
+    .answered(/^PUBLISH$/, transientRefusal)
+    .some(({ step }) => outcome.attemptsOf(call).some((wait) => wait.step === step));
+
 export const refusedMulti: Exemption = (outcome, call) => {
   const multi = outcome.before(call).findLast(({ command }) => /^(MULTI|EXEC|DISCARD)$/.test(command.name));
   return (
