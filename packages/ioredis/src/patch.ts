@@ -6,6 +6,7 @@ import { keepSelected, reconnectToLastDatabase, requireSelect } from './reconnec
 import { afterHandshake, heldSubscriptions } from './reconnect/handshake.ts';
 import { recordSelect, selectBeforeAuth } from './reconnect/identity.ts';
 import { rejectInFlight, settleInFlight } from './reconnect/in-flight.ts';
+import { isStaleReadyCheck, type CheckingClient } from './reconnect/ready-check.ts';
 import { attachRewriter } from './reconnect/rewrite.ts';
 
 /** Finds a client by its options object, because ioredis passes only the options to a connector. */
@@ -26,7 +27,14 @@ export function patchClient<Instance extends Client>(client: Instance): Instance
   if (clients.has(client.options) || !isCompatible(client)) return client;
   clients.set(client.options, client);
   // All clients share these functions, which saves memory compared with closures.
-  return Object.assign(client, { connect, disconnect, duplicate, emit, sendCommand });
+  return Object.assign(client, {
+    connect,
+    disconnect,
+    duplicate,
+    emit,
+    sendCommand,
+    _readyCheck: readyCheck,
+  });
 }
 
 /** Not a listener, which `removeAllListeners()` would remove. */
@@ -47,6 +55,10 @@ function disconnect(this: Client, reconnect = false): void {
   // ioredis 5 never emits `end` if it is disconnected while reconnecting. Force one more attempt, which the connector
   // fails, so that the client ends.
   if (!reconnect && this.status === 'reconnecting') this.connect().catch(() => {});
+}
+
+function readyCheck(this: CheckingClient, callback: () => void): void {
+  if (!isStaleReadyCheck(this, callback)) original(this)._readyCheck.call(this, callback);
 }
 
 function duplicate(this: Client, override?: object): Client {
@@ -92,6 +104,6 @@ function sendWhileConnecting(client: Client, command: Command, pipeline: unknown
   return result;
 }
 
-function original(client: Client): Client {
-  return Object.getPrototypeOf(client) as Client;
+function original<Instance extends Client>(client: Instance): Instance {
+  return Object.getPrototypeOf(client) as Instance;
 }
