@@ -34,12 +34,14 @@ test.each(['behind a durable write', 'in a planned failover'])(
       durable: isDurable ? {} : undefined,
     });
     const socket = (await dial(proxy)).pause();
-    socket.write(`SET a 1\r\n${'GET large\r\n'.repeat(40)}`);
-    if (!isDurable) {
-      // Redis sends nothing until it has built all replies, and the proxy does not wait for a silent old master.
-      await eventually(() => socket.readableLength > 0 && proxy.stats.refused === 0);
+    // Redis sends nothing until it has built all replies, and the proxy does not wait for a silent old master.
+    const failOverAfterFirstReply = async (): Promise<void> => {
+      await eventually(() => expect(socket.readableLength).toBeGreaterThan(0));
+      expect(proxy.stats).toMatchObject({ commands: 41, refused: 0 });
       await cluster.failover();
-    }
+    };
+    socket.write(`SET a 1\r\n${'GET large\r\n'.repeat(40)}`);
+    if (!isDurable) await failOverAfterFirstReply();
     await eventually(() => expect(proxy.stats).toMatchObject({ refused: 1, heldBytes: 0 }));
   },
 );
