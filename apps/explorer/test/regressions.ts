@@ -25,7 +25,7 @@ export const regressions: readonly Scenario[] = [
   scenario('stream', 'LRANGE log 0 -1', 'loadingReplica', { readReplicas: true }),
   // A stream closes while a read is in flight on a replica.
   scenario('ioredis', 'SUBSCRIBE a b;LRANGE log 0 -1', 'crash', { resp3: true, readReplicas: true }),
-  scenario('ioredis', 'GET none', 'planned crash', { readReplicas: true }),
+  scenario('ioredis', 'RPUSH log #^GET none', 'announced crash', { durable: true, readReplicas: true }),
   // A resend must not overtake a write that may have run.
   scenario('stream', 'LRANGE log 0 -1,RPUSH log #', 'drop'),
   scenario('stream', 'WATCH log,RPUSH log #,MULTI,RPUSH log #,EXEC', 'drop'),
