@@ -98,6 +98,7 @@ const mayFailAnywhere = [
   exempt.handshakeTimeout,
   exempt.interruptedHandshake,
   exempt.closingClient,
+  exempt.cancelledAtEnd,
   exempt.interruptedTransaction,
   exempt.failedPipeline,
 ];
@@ -118,9 +119,6 @@ function mayFail(outcome: Outcome, call: Call): boolean {
   const applies = (exemption: exempt.Exemption): boolean => exemption(outcome, call);
   if (outcome.wasDestroyed(answer.step) || exempt.closedResolver(outcome, answer.step)) return true;
   if (mayFailAnywhere.some(applies)) return true;
-  const isCancelled =
-    call.command.name === 'BLMOVE' && outcome.isInDoubt(call) && scenario.client === 'stream';
-  if (isCancelled && applies(exempt.blockedAtEnd)) return true;
   if (outcome.hasTimedOut(answer))
     return sentAt.now < facts.faultsEndedAt + recoveryMs || applies(exempt.blockedConnection);
   // A transaction fails as a whole.

@@ -6,7 +6,6 @@ import {
   errorInResentExec,
   overtakenAuth,
   overtakenWatch,
-  queuedReadyCheck,
   selectInHandshake,
   undonePromotion,
 } from './exemptions/results.ts';
@@ -68,8 +67,7 @@ function choicesFor(outcome: Outcome, call: Call): Choice[] {
   if (answer.reply === hidden) return [unseen];
   const seen = [{ command, call }];
   if (overtakenWatch(outcome, call)) return [seen, []];
-  if ([errorInResentExec, overtakenAuth, queuedReadyCheck].some((applies) => applies(outcome, call)))
-    return [seen, unseen];
+  if (errorInResentExec(outcome, call) || overtakenAuth(outcome, call)) return [seen, unseen];
   return mayBeCancelled(outcome, call) ? [seen, skipped, ...firstAttempt] : [seen];
 }
 

@@ -82,12 +82,12 @@ export class Outcome {
     if (tag !== undefined) return this.facts.attempts.filter((one) => one.args.at(-1) === tag);
     const from = call.sentAt?.step ?? 0;
     // The engine sends PING in place of a WAIT that must fail.
-    const isEqual = (one: Attempt): boolean =>
+    const isAttempt = (one: Attempt): boolean =>
       (one.name === name && one.args[1] === args[1]) || (name === 'WAIT' && one.name === 'PING');
-    return this.facts.attempts.filter((one) => isEqual(one) && from <= one.step && one.step <= to);
+    return this.facts.attempts.filter((one) => isAttempt(one) && from <= one.step && one.step <= to);
   }
 
-  /** The attempts of `call` that were on a connection when a fault affected that. A replica's may end with the master's. */
+  /** The attempts of `call` that were on a connection when a fault affected it, or on a replica when the master was lost. */
   interruptedAttempts(call: Call): Attempt[] {
     const settledAt = this.settledAt(call);
     return this.attemptsOf(call).filter(

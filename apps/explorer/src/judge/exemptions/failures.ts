@@ -55,6 +55,13 @@ export const blockedAtEnd: Exemption = (outcome, call) =>
       command.name === 'BLMOVE' && (answer?.step ?? Infinity) >= (call.answer?.step ?? Infinity),
   );
 
+export const cancelledAtEnd: Exemption = (outcome, call) =>
+  outcome.scenario.client === 'stream' &&
+  call.command.name === 'BLMOVE' &&
+  outcome.isInDoubt(call) &&
+  outcome.calls.every(({ command }) => command.name !== 'QUIT') &&
+  (outcome.transcript.endedAt?.step ?? Infinity) <= outcome.settledAt(call);
+
 export function closedResolver({ scenario, facts }: Outcome, step: number): boolean {
   const { shutdown, cold } = scenario.options;
   const needsConnection = cold === true || Math.min(facts.firstFaultAt, facts.disturbedAt) <= step;
@@ -154,17 +161,21 @@ export const blockedConnection: Exemption = ({ scenario, facts }, { sentAt, answ
   );
 
 export const interruptedHandshake: Exemption = (outcome, call) => {
-  if (!errorOf(call.answer?.reply)?.endsWith('Connection is closed.')) return false;
-  const isBeforeReady = (step: number): boolean => {
-    const check = outcome.facts.attempts.findLast((one) => one.args.join() === 'info' && one.step <= step);
+  const { command, sentAt, answer } = call;
+  if (outcome.scenario.client !== 'ioredis' || !errorOf(answer?.reply)?.endsWith('Connection is closed.'))
+    return false;
+  const isBeforeReady = (step: number, link?: Attempt['link']): boolean => {
+    const check = outcome.facts.attempts.findLast(
+      (one) => one.args.join() === 'info' && one.step <= step && (!link || one.link === link),
+    );
     return (
       check !== undefined && ((check.readAt ?? Infinity) > step || /loading:1/.test(check.reply?.text ?? ''))
     );
   };
+  const attempts = outcome.attemptsOf(call);
+  if (attempts.length > 0) return attempts.some(({ step, link }) => isBeforeReady(step, link));
   // These bypass the library's queue, and may end with the stream before they reach a server.
-  const skipsQueue = /^(AUTH|HELLO|SELECT|CLIENT)$/.test(call.command.name);
-  const moments = [...outcome.attemptsOf(call), ...(skipsQueue && call.sentAt ? [call.sentAt] : [])];
-  return moments.some(({ step }) => isBeforeReady(step));
+  return /^(AUTH|HELLO|SELECT|CLIENT)$/.test(command.name) && isBeforeReady(sentAt?.step ?? 0);
 };
 
 export const handshakeTimeout: Exemption = ({ scenario, facts }, { answer }) =>

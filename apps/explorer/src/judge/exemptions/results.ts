@@ -39,11 +39,6 @@ export const overtakenAuth: Exemption = (outcome, call) => {
   return outcome.scenario.client === 'ioredis' && outcome.before(call).some(ranLater);
 };
 
-export const queuedReadyCheck: Exemption = ({ facts }, { command, answer }) =>
-  command.name === 'EXEC' &&
-  isList(answer?.reply) &&
-  facts.answered(/^INFO$/, /^\+QUEUED/).some(({ args }) => args.join() === 'info');
-
 export const overtakenWatch: Exemption = (outcome, call) => {
   const hasFailed = (later: Call): boolean =>
     errorOf(later.answer?.reply) !== undefined && outcome.mayBeResent(later);
