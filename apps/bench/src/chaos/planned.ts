@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { availableParallelism } from 'node:os';
 import { serverBinary } from '@switchmaster/testing';
 import { Command } from 'commander';
 import { clientSpec } from '../clients/index.ts';
@@ -17,6 +18,8 @@ const clients = ['ioredis6', 'node-redis6-default', 'valkey-glide', 'proxy', 'ca
 const problems = ['lost', 'duplicated', 'rejected', 'closed', 'missed'] as const;
 /** A deployment whose failover fails is replaced, at most this many times. */
 const maxRestarts = 3;
+/** The TLS handshakes of one deployment's failover keep a core busy. */
+const defaultClusters = Math.min(4, availableParallelism());
 
 const command = new Command('chaos planned')
   .description(
@@ -25,7 +28,7 @@ const command = new Command('chaos planned')
   .addOption(listOption('--kind <names>', 'kinds of failover', procedureNames).default(procedureNames, 'all'))
   .option('--failovers <number>', 'failovers of each kind', integerParser(1, 1000), 10)
   .option('--rate <number>', 'writes and reads per second per client', integerParser(1, 5000), 50)
-  .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), 4)
+  .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), defaultClusters)
   .option('--valkey <path>', 'Valkey 9 or later, for the kind "coordinated" (default: the usual server)');
 const {
   kind: kinds,
