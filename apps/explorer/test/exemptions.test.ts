@@ -4,7 +4,7 @@ import * as failures from '../src/judge/exemptions/failures.ts';
 import * as results from '../src/judge/exemptions/results.ts';
 
 test('the documentation lists exactly the exemptions of the judge', () => {
-  const page = readFileSync(new URL('../../../docs/explorer.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
   const [, section = ''] = /^## Exemptions\n([^]*?)^## /m.exec(page) ?? [];
 
   const listed = [...section.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);

@@ -1,4 +1,4 @@
-// When a command may fail, or a stream may close, against a rule. docs/explorer.md gives the reason for each.
+// When a command may fail, or a stream may close, against a rule. The README gives the reason for each.
 
 import { errorOf, isList } from '../../resp.ts';
 import type { Call } from '../../transcript.ts';

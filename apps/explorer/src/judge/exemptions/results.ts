@@ -1,4 +1,4 @@
-// When a reply or the data may differ from those of one server. docs/explorer.md gives the reason for each.
+// When a reply or the data may differ from those of one server. The README gives the reason for each.
 
 import { errorOf, isList, type Value } from '../../resp.ts';
 import type { Call } from '../../transcript.ts';
