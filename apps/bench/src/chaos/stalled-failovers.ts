@@ -15,8 +15,14 @@ export const stallClients: Readonly<Record<string, string>> = {
 export interface StalledFailover {
   readonly seed: number;
   readonly stall: Stall;
-  /** `resent`: writes that ran on the old master and were sent to the new one too. */
-  readonly clients: readonly (ClientStats & { readonly resent: number })[];
+  readonly clients: readonly (ClientStats & Resends)[];
+}
+
+interface Resends {
+  /** Writes that ran on the old master and were sent to the new one too. */
+  readonly resent: number;
+  /** Those that the new master had already received through replication. */
+  readonly duplicated: number;
 }
 
 /** The slow log records every command with the address of its sender, which shows the writes that were resent. */
@@ -62,28 +68,28 @@ async function runRound(cluster: Cluster, clients: ClientProcess, seed: number):
   await clients.call('more', 50);
   await clients.call('stop', 20_000);
 
-  const [onOld, onNew] = await Promise.all([
-    keysSetByClients(old, cluster),
-    keysSetByClients(master, cluster),
-  ]);
-  const resent = [...onNew].filter((key) => onOld.has(key));
-  const results = (await clients.verify(master)).map((result) => ({
-    ...result,
-    resent: resent.filter((key) => key.startsWith(`${seed}:${result.client}:`)).length,
-  }));
+  const [onOld, onNew] = await Promise.all([keysSetOn(old, cluster), keysSetOn(master, cluster)]);
+  const results = (await clients.verify(master)).map((result) => {
+    const resent = [...onNew.byClients].filter(
+      (key) => key.startsWith(`${seed}:${result.client}:`) && onOld.byClients.has(key),
+    );
+    const duplicated = resent.filter((key) => onNew.byReplication.has(key));
+    return { ...result, resent: resent.length, duplicated: duplicated.length };
+  });
   return { seed, stall, clients: results };
 }
 
-/** The keys that clients have set on a node, as opposed to those that it got through replication. */
-async function keysSetByClients(node: ClusterNode, { nodes }: Cluster): Promise<ReadonlySet<string>> {
+async function keysSetOn(
+  node: ClusterNode,
+  { nodes }: Cluster,
+): Promise<Record<'byClients' | 'byReplication', ReadonlySet<string>>> {
   type Entry = readonly [id: number, time: number, duration: number, args: readonly string[], sender: string];
   // The reply can have megabytes, which take seconds to parse on a busy machine.
   using connection = await node.client({ timeoutMs: 120_000 });
   const log = (await connection.command('SLOWLOG', 'GET', 100_000)) as readonly Entry[];
   const isNode = (sender: string): boolean => nodes.some(({ address }) => address === sender);
-  return new Set(
-    log.flatMap(([, , , [command = '', key = ''], sender]) =>
-      /^set$/i.test(command) && !isNode(sender) ? [key] : [],
-    ),
-  );
+  const keys = { byClients: new Set<string>(), byReplication: new Set<string>() };
+  for (const [, , , [command = '', key = ''], sender] of log)
+    if (/^set$/i.test(command)) keys[isNode(sender) ? 'byReplication' : 'byClients'].add(key);
+  return keys;
 }

@@ -8,7 +8,7 @@ const names = Object.keys(stallClients);
 const options = parseCommandLine(
   new Command('chaos stalls')
     .description(
-      'Runs planned failovers while the client process is stopped or busy for 20 ms to 5 s, and counts the lost, resent and rejected writes.',
+      'Runs planned failovers while the client process is stopped or busy for 20 ms to 5 s, and counts the lost, resent, duplicated and rejected writes.',
     )
     .addOption(listOption('--client <names>', 'clients to test', names).default(names, 'all'))
     .option('--failovers <number>', 'number of failovers', integerParser(1), 30)
@@ -46,10 +46,10 @@ function formatTotals(client: string): string {
   const rows = results
     .flatMap(({ clients }) => clients)
     .filter((row) => row.client === client)
-    .map(({ stats, resent }) => ({ ...stats, resent }));
-  const sum = (key: 'acked' | 'lost' | 'resent' | 'failed' | 'hung'): string =>
+    .map(({ stats, resent, duplicated }) => ({ ...stats, resent, duplicated }));
+  const sum = (key: 'acked' | 'lost' | 'resent' | 'duplicated' | 'failed' | 'hung'): string =>
     formatCount(rows.reduce((total, row) => total + row[key], 0));
-  const counts = `${sum('lost')} lost, ${sum('resent')} resent, ${sum('failed')} rejected, ${sum('hung')} hung`;
+  const counts = `${sum('lost')} lost, ${sum('resent')} resent, ${sum('duplicated')} duplicated, ${sum('failed')} rejected, ${sum('hung')} hung`;
   const errors = [...new Set(rows.flatMap((row) => row.errors.map((text) => text.replaceAll(/\d+/g, 'N'))))];
   return [`${client}: ${rows.length} failovers, ${sum('acked')} acknowledged, ${counts}`, ...errors].join(
     '\n  ',
