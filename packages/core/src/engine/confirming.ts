@@ -1,3 +1,4 @@
+import type { History } from '../topology/replication.ts';
 import { hasEnded, isDrained, type Connection } from './connection.ts';
 import { waitUntil } from './effects.ts';
 import type { Exchange } from './exchange.ts';
@@ -52,7 +53,7 @@ export function requestConfirmation(e: Engine, connection: Connection): void {
   const through = e.sent;
   const replicas = Math.max(1, e.facts.topology().promotableReplicas ?? 1);
   const draft = beginBatch(e, connection);
-  addProbe(draft, (offset) => (connection.finalOffset = offset));
+  addProbe(draft, (offset) => recordOffset(connection, offset));
   addInternal(draft, ['WAIT', `${replicas}`, `${waitTimeoutMs}`], (text) => {
     const isError = text.startsWith('-');
     confirming.wait = isError && !isDenied(text) ? 'failed' : 'none';
@@ -62,6 +63,13 @@ export function requestConfirmation(e: Engine, connection: Connection): void {
     if (connection.traffic !== 'moved') connection.finalOffset = undefined;
   });
   writeBatch(draft, 0);
+}
+
+/** Commands from before the first event keep the first offset that follows them, because `WAIT` itself advances it. */
+function recordOffset(connection: Connection, offset: History | undefined): void {
+  connection.finalOffset = offset;
+  for (const { exchange } of connection.reader.messages.toArray())
+    if (exchange) exchange.offsets ??= { before: undefined, after: offset };
 }
 
 /** Whether only the engine's `WAIT` has no reply. It does not return once a replica has been promoted. */

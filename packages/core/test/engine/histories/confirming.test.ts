@@ -90,6 +90,24 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: INCR b`,
   ],
   [
+    'so does the offset before the first WAIT, although that WAIT advances it',
+    {},
+    `${connected}
+    client: INCR a
+      to A: INCR a
+    begin
+    A: :1
+      to A: INFO, WAIT 1 250
+    A: info(10)|:0
+      to A: INFO, WAIT 1 250
+    A: info(47)
+    ${moved}
+    B: promoted(10)
+      close A
+      to client: :1
+      moved`,
+  ],
+  [
     'without proof, it is in doubt',
     {},
     `${waiting}
