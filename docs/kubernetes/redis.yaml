@@ -18,7 +18,11 @@ data:
     master=$(sh /start/master.sh)
     touch /data/started
     [ "$master" = "$me" ] || set -- --replicaof "$master" 6379
-    exec redis-server --dir /data --appendonly yes --protected-mode no \
+    # appendonly: a master that restarts before the failover overwrites its replicas with what it has on disk.
+    # repl-diskless-sync-delay: a new master refuses writes until a replica has synchronized. Use 0 only with appendonly.
+    # repl-backlog-size: a replica that was briefly disconnected can continue without a full synchronization.
+    exec redis-server --dir /data --protected-mode no \
+      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb \
       --replica-announce-ip "$me" --min-replicas-to-write 1 --min-replicas-max-lag 10 "$@"
   sentinel.sh: |
     # Sentinel saves its state in this file, so the file is kept on the volume.
