@@ -8,7 +8,6 @@ import {
   failoverRows,
   productionRows,
   reportPlan,
-  throughputRows,
 } from '../src/benchmark/plan.ts';
 import { tablesOf, withTables } from '../src/benchmark/report.ts';
 import {
@@ -18,6 +17,7 @@ import {
   type Results,
   type ScenarioResult,
 } from '../src/benchmark/results.ts';
+import { baselineOf, publishedLoads } from '../src/benchmark/throughput/loads.ts';
 import { clientSpec } from '../src/clients/index.ts';
 import { scenarioNamed } from '../src/scenario/scenarios.ts';
 
@@ -30,11 +30,12 @@ const faults = [
   scenario('S1', [{ outage: 3000 }, { outage: 2000 }, { outage: 4000 }]),
   scenario('S2', [{ outage: null }, { outage: null }, { outage: 7 }]),
   scenario('S3', [{ outage: 50, lost: 1000 }]),
+  scenario('S15', [{ lost: 0 }]),
 ];
 const results: Results = { startedAt: '2026-12-01T00:00', command: '', machine: '', sections: { faults } };
 
 test('reports a median only if most runs have a value', () => {
-  expect(faults.map((result) => medianOf(result, 'ioredis6', 'outage'))).toEqual([3000, null, 50]);
+  expect(faults.map((result) => medianOf(result, 'ioredis6', 'outage'))).toEqual([3000, null, 50, null]);
   expect(medianOf(faults[0], 'haproxy', 'outage')).toBeUndefined();
 });
 
@@ -43,7 +44,7 @@ test('replaces only the tables that were measured', () => {
   const page = withTables(`${marked('headline')}\n${marked('failovers')}\n`, tablesOf(results));
   expect(page).toContain('| ioredis | 50 ms, 1,000 lost | 3,000 ms | never |');
   expect(page.match(/old/g)).toHaveLength(1);
-  expect(page).toContain(marked('failovers'));
+  expect(page).toContain(marked('headline'));
 });
 
 test('the report measures every table that the pages mark', () => {
@@ -52,6 +53,7 @@ test('the report measures every table that the pages mark', () => {
   const figures = {
     ...Object.fromEntries(names.map((name) => [name, 1000])),
     ratio: 0.9,
+    added: 12,
     p99Ratio: 1.1,
     cpuRatio: 1.2,
   };
@@ -72,7 +74,7 @@ test('the report measures every table that the pages mark', () => {
           clients: [resultOf({ name: 'switchmaster', kind: 'ours' }, [{ run: 1, figures }])],
         }),
       ),
-      throughput: plan.loads.map((load) => measured(load.id, load.clients)),
+      throughput: plan.throughput.map((load) => measured(load.id, load.clients)),
       conditions: plan.conditions.map(({ id }) => measured(id, Object.keys(conditionRows))),
       features: [
         measured('durable', Object.keys(durableRows)),
@@ -87,13 +89,15 @@ test('the report measures every table that the pages mark', () => {
   );
   expect(markers.toSorted()).toEqual(Object.keys(tables).toSorted());
   for (const table of Object.values(tables)) expect(table).not.toContain('–');
-  expect(tables['throughput']).toContain('| GLIDE | 1,000 (0.90×) | 1000.0 µs (1.20×) |');
+  expect(tables['throughput']).toContain('| GLIDE | 0.90 (0.90 to 0.90) |');
+  expect(tables['cost']).toContain('| BullMQ | 12 µs (12 to 12) | 1,000 | 1.2× |');
   expect(tables['lag']).toContain('| lag-100 | 1,000 |');
   expect(tables['conditions']).toContain('| jitter | 1,000 (0.90×) | 1,000 ms (1.10×) |');
 });
 
 test('every client in the throughput table has a plain client as its baseline', () => {
-  for (const name of Object.keys(throughputRows)) expect(clientSpec(name).baseline).toMatch(/^plain-/);
+  for (const name of publishedLoads.flatMap(({ clients }) => clients))
+    expect(baselineOf(clientSpec(name))).toMatch(/^plain-/);
 });
 
 test('clients share servers unless the timing or the load forbids it', () => {

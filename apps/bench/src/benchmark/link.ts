@@ -15,13 +15,16 @@ export interface Link extends Disposable {
   bytesPerSecond: number;
 }
 
-export async function startLink(to: Address): Promise<Link> {
+/** Waits until `performance.now()` has reached `dueAt`. */
+type Wait = (dueAt: number) => Promise<void>;
+
+export async function startLink(to: Address, wait: Wait = waitWithTimer): Promise<Link> {
   const sockets = new Set<Socket>();
   const server = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ host: to.host, port: to.port, noDelay: true });
     sockets.add(client).add(upstream);
-    forward(client, upstream, link);
-    forward(upstream, client, link);
+    forward(client, upstream, link, wait);
+    forward(upstream, client, link, wait);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const link: Link = {
@@ -36,17 +39,18 @@ export async function startLink(to: Address): Promise<Link> {
   return link;
 }
 
-function forward(from: Socket, to: Socket, link: Link): void {
+function forward(from: Socket, to: Socket, link: Link, wait: Wait): void {
   let busyUntil = 0;
-  let delivered = Promise.resolve();
+  let delivered: Promise<unknown> = Promise.resolve();
   from.on('data', (bytes: Buffer) => {
     busyUntil = Math.max(busyUntil, performance.now()) + (bytes.length * 1000) / link.bytesPerSecond;
     const dueAt = busyUntil + link.delayMs;
-    delivered = delivered.then(async () => {
-      const waitMs = dueAt - performance.now();
-      if (waitMs >= 1) await sleep(waitMs);
-      return void to.write(bytes);
-    });
+    delivered = delivered.then(() => wait(dueAt)).then(() => to.write(bytes));
   });
   from.on('error', () => {}).on('close', () => to.destroy());
+}
+
+async function waitWithTimer(dueAt: number): Promise<void> {
+  const waitMs = dueAt - performance.now();
+  if (waitMs >= 1) await sleep(waitMs);
 }

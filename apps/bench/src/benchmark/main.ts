@@ -20,6 +20,8 @@ import { cacheRows, conditionRows, failoverRows, productionRows, reportPlan, typ
 import { measureProduction } from './production.ts';
 import { writeReport } from './report.ts';
 import { renderScenario, type Results, type ScenarioResult, sectionNames } from './results.ts';
+import { allLoads, withClients } from './throughput/loads.ts';
+import { defaultMethod, measureThroughput } from './throughput/measure.ts';
 
 interface Options {
   readonly section?: readonly (typeof sectionNames)[number][];
@@ -83,13 +85,14 @@ function planOf({ section, scenario, mode: modes, report }: Options): Plan {
   return {
     ...published,
     faults: [...faults, ...published.faults.filter((step) => step.section !== 'faults')],
+    throughput: chosen.includes('throughput') ? allLoads : [],
     loads: loads.filter((load) => chosen.includes(load.section)),
   };
 }
 
 /** Prints and saves each result as soon as it is known. A failed measurement does not stop the others. */
 async function measure(plan: Plan, { client, runs, busy, json, report }: Options): Promise<void> {
-  const needsHaproxy = [...plan.faults, ...plan.loads].some(({ clients }) =>
+  const needsHaproxy = [...plan.faults, ...plan.throughput, ...plan.loads].some(({ clients }) =>
     clientsNamed(client ?? clients).some(({ name }) => name === 'haproxy'),
   );
   if (needsHaproxy && spawnSync('haproxy', ['-v']).status !== 0)
@@ -105,11 +108,16 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
     machine: describeMachine(),
     sections,
   };
-  const record = async (section: string, label: string, work: Promise<ScenarioResult>): Promise<void> => {
+  const record = async (
+    section: string,
+    label: string,
+    work: Promise<ScenarioResult | readonly ScenarioResult[]>,
+  ): Promise<void> => {
     try {
-      const result = await work;
-      (sections[section] ??= []).push(result);
-      process.stdout.write(`\n${renderScenario(result, colors)}\n`);
+      for (const result of [await work].flat()) {
+        (sections[section] ??= []).push(result);
+        process.stdout.write(`\n${renderScenario(result, colors)}\n`);
+      }
       if (json !== undefined) writeFileSync(json, `${JSON.stringify(results, undefined, 2)}\n`);
     } catch (error) {
       process.stderr.write(`error: ${label}: ${error instanceof Error ? error.message : String(error)}\n`);
@@ -135,13 +143,24 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
   if (plan.durable) await record('features', 'durable', measureDurable());
   for (const fault of plan.cacheFaults)
     await record('features', fault.id, measureCaches(fault, clientsNamed(Object.keys(cacheRows))));
-  if (plan.loads.length + plan.conditions.length > 0) build();
+  if (plan.throughput.length + plan.loads.length + plan.conditions.length > 0) build();
   for (const condition of plan.conditions) {
     const clients = clientsNamed(client ?? Object.keys(conditionRows));
     await record(
       'conditions',
       condition.id,
       measureCondition(condition, clients, { runs: runs ?? 3, durationMs: conditionMs }),
+    );
+  }
+  if (plan.throughput.length > 0) {
+    const names = client && clientsNamed(client).map(({ name }) => name);
+    const selected = names ? withClients(plan.throughput, names) : plan.throughput;
+    const pairs = runs ?? defaultMethod.pairs;
+    const onPair = (pair: number): unknown => process.stderr.write(`throughput: run ${pair} of ${pairs}\n`);
+    await record(
+      'throughput',
+      'throughput',
+      measureThroughput(selected, { ...defaultMethod, pairs }, onPair),
     );
   }
   if (plan.loads.length > 0) {

@@ -1,8 +1,9 @@
 import type { Mode } from '../scenario/messages.ts';
 import { scenarioNamed, type Scenario } from '../scenario/scenarios.ts';
 import { conditions, type Condition } from './conditions.ts';
-import { loads, type Load } from './loads.ts';
+import type { Load } from './loads.ts';
 import type { SectionName } from './results.ts';
+import { publishedLoads, type ThroughputLoad } from './throughput/loads.ts';
 
 export interface FaultStep {
   readonly section: SectionName;
@@ -15,6 +16,8 @@ export interface FaultStep {
 /** What one run of the benchmark measures. */
 export interface Plan {
   readonly faults: readonly FaultStep[];
+  readonly throughput: readonly ThroughputLoad[];
+  /** The measurements of latency and memory. */
   readonly loads: readonly Load[];
   readonly conditions: readonly Condition[];
   /** The faults for the cache stores. */
@@ -51,17 +54,6 @@ export const productionRows: Readonly<Record<string, string>> = {
 
 export const lagsMs: readonly number[] = [25, 100, 500];
 export const bulkSizes: readonly number[] = [500, 4000];
-
-/** The rows of the throughput table. */
-export const throughputRows: Readonly<Record<string, string>> = {
-  'switchmaster-ioredis6': 'ioredis',
-  'switchmaster-ioredis6-durable': 'ioredis with `durable`',
-  'switchmaster-node-redis6-default': 'node-redis',
-  'switchmaster-valkey-glide': 'GLIDE',
-  'switchmaster-cache-manager': 'cache store, `get()`',
-  'switchmaster-proxy': 'switchmaster proxy',
-  haproxy: 'HAProxy',
-};
 
 /** The libraries that are compared under each condition. */
 export const conditionRows: Readonly<Record<string, string>> = {
@@ -104,13 +96,8 @@ export function reportPlan(sections: readonly SectionName[]): Plan {
   const hasFeatures = sections.includes('features');
   return {
     faults: publishedFaults.filter(({ section }) => sections.includes(section)),
-    loads: loads
-      .filter(({ id, section }) => sections.includes(section) && /^(set|get|jobs)-(1|50)$/.test(id))
-      .map((load) => ({
-        ...load,
-        rounds: 3,
-        clients: load.measure === 'jobs' ? load.clients : Object.keys(throughputRows),
-      })),
+    throughput: sections.includes('throughput') ? publishedLoads : [],
+    loads: [],
     conditions: sections.includes('conditions') ? conditions : [],
     cacheFaults: hasFeatures ? ['S3', 'S1', 'S2'].map(scenarioNamed) : [],
     durable: hasFeatures,

@@ -13,21 +13,13 @@ import {
   lagsMs,
   partitionRows,
   productionRows,
-  throughputRows,
 } from './plan.ts';
 import { medianOf, type Results, type ScenarioResult } from './results.ts';
+import { publishedLoads } from './throughput/loads.ts';
+import { costTable, ratioTable } from './throughput/tables.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const files = ['README.md', 'docs/benchmark.md'];
-
-/** The README repeats these rows of the failover table. */
-const headlineClients = new Set([
-  'switchmaster-ioredis6',
-  'ioredis6',
-  'ioredis6-tuned',
-  'switchmaster-node-redis6',
-  'node-redis6',
-]);
 
 /** Updates the tables in the documentation for which there are new results. */
 export function writeReport(results: Results): void {
@@ -60,12 +52,10 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
     const found = ids.flatMap((id) => find(id) ?? []);
     return found.length === ids.length ? render(...found) : undefined;
   };
-  const headlineRows = Object.fromEntries(
-    Object.entries(failoverRows).filter(([client]) => headlineClients.has(client)),
-  );
+  const loadIds = publishedLoads.map(({ id }) => id);
   return {
     production: from(['production'], productionTable),
-    headline: from(['S3', 'S1', 'S2'], (...faults) => table(headlineRows, byFault(faults, impact))),
+    headline: from(['production'], productionTable),
     machine: `Last measured on ${results.startedAt.slice(0, 10)}: ${results.machine}.`,
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
       table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
@@ -78,12 +68,8 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
       bulkSizes.map((size) => `bulk-${size}`),
       (...sizes) => totalsTable('`addBulk()` of', sizes),
     ),
-    throughput: from(['set-1', 'get-1', 'set-50', 'get-50'], (...loads) =>
-      table(throughputRows, rateColumns(loads.slice(0, 2), loads.slice(2))),
-    ),
-    jobs: from(['jobs-1', 'jobs-50'], (...loads) =>
-      table({ 'switchmaster-ioredis6': 'BullMQ on ioredis' }, rateColumns(loads.slice(0, 1), loads.slice(1))),
-    ),
+    throughput: from(loadIds, (...loads) => markdown(...ratioTable(loads))),
+    cost: from(loadIds, (...loads) => markdown(...costTable(loads))),
     conditions: from(
       conditions.map(({ id }) => id),
       conditionTable,
@@ -192,33 +178,6 @@ function lossesOf(result: ScenarioResult, client: string): string[] {
     const value = medianOf(result, client, name);
     return value ? [`${formatCount(value)} ${name}`] : [];
   });
-}
-
-function rateColumns(
-  single: readonly ScenarioResult[],
-  many: readonly ScenarioResult[],
-): Record<string, Cell> {
-  const formatUs = (us: number): string => `${us.toFixed(1)} µs`;
-  return {
-    'one at a time': withRatio(single, 'figure', 'ratio', formatCount),
-    'CPU time': withRatio(single, 'cpu', 'cpuRatio', formatUs),
-    '50 in flight': withRatio(many, 'figure', 'ratio', formatCount),
-    'CPU time with 50': withRatio(many, 'cpu', 'cpuRatio', formatUs),
-  };
-}
-
-/** A quantity and its ratio to the plain client, from whichever load measured the client. */
-function withRatio(
-  loads: readonly ScenarioResult[],
-  name: string,
-  ratioName: string,
-  format: (value: number) => string,
-): Cell {
-  return (client) => {
-    const load = loads.find((result) => medianOf(result, client, ratioName));
-    const [value, ratio] = [name, ratioName].map((quantity) => medianOf(load, client, quantity));
-    return value && ratio ? `${format(value)} (${formatRatio(ratio)})` : notMeasured;
-  };
 }
 
 /** Renders one row for each client. `rows` maps a client's name to its label. */

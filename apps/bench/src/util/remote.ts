@@ -24,9 +24,15 @@ export class RemoteProcess<Host extends Methods<Host>> implements AsyncDisposabl
   readonly #pending = new Map<number, (result: CallResult) => void>();
   #calls = 0;
 
-  /** @param wrapper A command that runs its arguments, such as `ip netns exec NAME`. */
-  constructor(program: string, wrapper: readonly string[] = []) {
-    const flags = program.endsWith('.ts') ? fromSource : [];
+  /**
+   * @param wrapper A command that runs its arguments, such as `ip netns exec NAME`.
+   * @param flags Flags for Node.js.
+   */
+  constructor(
+    program: string,
+    wrapper: readonly string[] = [],
+    flags: readonly string[] = program.endsWith('.ts') ? fromSource : [],
+  ) {
     const [command, ...args] = [...wrapper, process.execPath, ...flags, program];
     this.#child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
     this.#child.on('message', (result: CallResult) => this.#pending.get(result.id)?.(result));
