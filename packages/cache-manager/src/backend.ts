@@ -1,4 +1,4 @@
-import { createResolver, isResolver, type Resolver, type SwitchmasterError } from '@switchmaster/core';
+import { createResolver, isResolver, type Resolver, SwitchmasterError } from '@switchmaster/core';
 import type { Breaker } from './breaker/breaker.ts';
 import { ProtectedConnection } from './breaker/protected-connection.ts';
 import { EntryReader } from './entries/reader.ts';
@@ -11,7 +11,7 @@ import type { ParsedStoreOptions } from './options.ts';
 import { connectionOf, type CacheClient, type Connection } from './redis/client.ts';
 import { createDefaultClient } from './redis/default-client.ts';
 
-/** How long a write after `disconnect()` waits for its new client, in addition to its timeout. */
+/** How long an operation after `disconnect()` waits for its new client, in addition to its timeout. */
 const lateConnectMs = 2000;
 
 export interface BackendListener {
@@ -30,28 +30,30 @@ export class Backend {
   readonly #options: ParsedStoreOptions;
   readonly #errors: ErrorReporter;
 
-  /** @param purpose `'late-writes'` is for the writes that follow `disconnect()`. */
-  constructor(options: ParsedStoreOptions, listener: BackendListener, purpose?: 'late-writes') {
+  /** @param previous The closed backend that this one replaces after `disconnect()`. */
+  constructor(options: ParsedStoreOptions, listener: BackendListener, previous?: Backend) {
+    const isLate = previous !== undefined;
     const { resolver, client } = options;
     const userConnection = client && connectionOf(client);
     // The application may have closed its client by now, and a reopened client would keep the process alive.
-    if (userConnection && purpose === 'late-writes') userConnection.open = () => {};
+    if (userConnection && isLate) userConnection.open = () => {};
     this.#options = options;
     this.client = client;
     this.resolver = resolver === undefined || isResolver(resolver) ? resolver : createResolver(resolver);
-    this.journal = new Journal(options.journal);
+    this.journal = previous?.journal.copyPending() ?? new Journal(options.journal);
     this.#errors = new ErrorReporter({
       resolver: this.resolver,
-      hasConnected: () => purpose === 'late-writes' || this.connection.queue.hasConnected,
+      hasConnected: () => isLate || this.connection.queue.hasConnected,
       emit: (error) => listener.error(error),
     });
     const memory = options.memory && new Memory(options.memory);
     const shared = { ...options, journal: this.journal, layout: layouts[options.layout] };
-    const canFollow = purpose !== 'late-writes' || this.resolver?.topology.phase !== 'closed';
+    const canFollow = !isLate || this.resolver?.topology.phase !== 'closed';
     this.connection = new ProtectedConnection(
       {
         ...shared,
-        source: userConnection ?? (canFollow ? this.#createClient() : new Promise<never>(() => {})),
+        source:
+          userConnection ?? (canFollow ? this.#createClient(isLate) : Promise.reject(resolverClosedError())),
         resolver: canFollow ? this.resolver : undefined,
       },
       {
@@ -64,16 +66,20 @@ export class Backend {
         closed: () => this.#release(),
       },
     );
-    if (purpose === 'late-writes' && !client && canFollow)
+    if (isLate && !client && canFollow) {
       this.connection.queue.suspendTimeouts(lateConnectMs);
+      this.connection.queue.resumeTimeouts();
+    }
+    if (this.journal.size > 0) void this.connection.flush();
     const entries = { ...shared, connection: this.connection, memory };
     this.reader = new EntryReader(entries);
     this.writer = new EntryWriter(entries);
   }
 
-  async #createClient(): Promise<Connection> {
+  async #createClient(isLate: boolean): Promise<Connection> {
     try {
       const connection = await createDefaultClient(this.resolver as Resolver);
+      if (isLate) connection.unref();
       this.client = connection.client;
       return connection;
     } catch (error) {
@@ -89,4 +95,8 @@ export class Backend {
     if (!client) this.connection.queue.destroy();
     if (resolver !== this.resolver) await this.resolver?.close();
   }
+}
+
+function resolverClosedError(): SwitchmasterError {
+  return new SwitchmasterError('CLOSED', 'The cache cannot connect, because its resolver has been closed.');
 }

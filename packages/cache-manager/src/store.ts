@@ -1,6 +1,5 @@
-import type { SwitchmasterError } from '@switchmaster/core';
 import { validate } from '@switchmaster/core/internal';
-import { Backend } from './backend.ts';
+import { BackendManager } from './backend-manager.ts';
 import type { Breaker } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { EntryReader } from './entries/reader.ts';
@@ -48,26 +47,20 @@ export class SwitchmasterStore {
 
   readonly #options: ParsedStoreOptions;
   readonly #layout: Layout;
-  readonly #backend: Backend;
-  readonly #reader: EntryReader;
+  readonly #backends: BackendManager;
   readonly #emitter = new StoreEmitter();
-  /** Replaced if a write arrives after it has closed. */
-  #backendForWrites: Backend;
   #namespace: string;
   #isUsedByKeyv6 = false;
   #hasReportedTtl = false;
-  #disconnected: Promise<void> | undefined;
 
   constructor(options: StoreOptions) {
     this.#options = parseStoreOptions(options);
     this.#namespace = this.#options.namespace;
     this.#layout = layouts[this.#options.layout];
-    this.#backend = new Backend(this.#options, {
+    this.#backends = new BackendManager(this.#options, {
       state: (state) => this.#emitter.emit('state', state),
       error: (error) => this.#emitter.emit('error', error),
     });
-    this.#backendForWrites = this.#backend;
-    this.#reader = this.#backend.reader;
   }
 
   /** The current namespace. Keyv sets it; `undefined` restores the namespace from the options. */
@@ -91,7 +84,7 @@ export class SwitchmasterStore {
 
   /** The Redis client. If the store creates its own, this is `undefined` until the client library has loaded. */
   get client(): CacheClient | undefined {
-    return this.#backend.client;
+    return this.#backends.first.client;
   }
 
   /**
@@ -100,13 +93,19 @@ export class SwitchmasterStore {
    * immediately.
    */
   get state(): Breaker['state'] {
-    return this.#backend.connection.state;
+    return this.#backends.first.connection.state;
   }
 
   /** A snapshot of the store's counters. */
   get stats(): StoreStats {
-    const { state, counts, replayed } = this.#backend.connection;
-    return { state, ...this.#reader.counts, ...counts, journal: this.#backend.journal.size, replayed };
+    const { state, counts, replayed } = this.#backends.first.connection;
+    return {
+      state,
+      ...this.#backends.first.reader.counts,
+      ...counts,
+      journal: this.#backends.first.journal.size,
+      replayed,
+    };
   }
 
   /**
@@ -118,9 +117,9 @@ export class SwitchmasterStore {
    * await store.ready({ signal: AbortSignal.timeout(5000) });
    */
   async ready({ signal }: { readonly signal?: AbortSignal | undefined } = {}): Promise<void> {
-    await this.#backend.resolver?.master({ signal });
+    await this.#backends.first.resolver?.master({ signal });
     await untilAborted(
-      this.#backend.connection.queue.ready(),
+      this.#backends.first.connection.queue.ready(),
       signal,
       "The cache's Redis client did not connect in time.",
     );
@@ -210,12 +209,11 @@ export class SwitchmasterStore {
   }
 
   /**
-   * Finishes pending writes, and closes the client and the resolver if the store created them. Afterwards, reads are misses.
-   * Writes and deletes are still applied, on a connection that closes after them. Safe to call repeatedly.
+   * Finishes pending writes, and closes the client and the resolver if the store created them. Later operations still
+   * work, on one connection that does not keep the process alive and closes when it is idle. Safe to call repeatedly.
    */
   async disconnect(): Promise<void> {
-    this.#disconnected ??= this.#backend.connection.close();
-    await this.#disconnected;
+    await this.#backends.close();
   }
 
   /** Adds an event listener. */
@@ -230,18 +228,12 @@ export class SwitchmasterStore {
     return this;
   }
 
-  /** Nest disconnects its stores before the last requests have finished, and their invalidations must not be lost. */
+  get #reader(): EntryReader {
+    return this.#backends.use().reader;
+  }
+
   get #writer(): EntryWriter {
-    if (this.#backendForWrites.connection.isClosed) {
-      const listener = {
-        state() {},
-        error: (error: SwitchmasterError) => this.#emitter.emit('error', error),
-      };
-      const backend = new Backend(this.#options, listener, 'late-writes');
-      setImmediate(() => void backend.connection.close());
-      this.#backendForWrites = backend;
-    }
-    return this.#backendForWrites.writer;
+    return this.#backends.use().writer;
   }
 
   get #prefix(): string {

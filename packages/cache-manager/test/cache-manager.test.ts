@@ -106,10 +106,11 @@ describe.each(clientKinds)('with a user-supplied $name client', (kind) => {
       expect(await redis.keys('*')).toEqual(['other::a']);
     });
 
-    it('after disconnect(), reads miss and wrap() returns the result of the source', async () => {
+    it('after disconnect(), reads still hit', async () => {
       const cache = await open();
+      await cache.set('a', 1);
       await cache.disconnect();
-      expect([(await cache.get('a')) ?? 'none', await cache.wrap('a', () => 1)]).toEqual(['none', 1]);
+      expect([await cache.get('a'), await cache.wrap('a', () => 2)]).toEqual([1, 1]);
     });
   });
 });
@@ -123,8 +124,9 @@ describe("Nest's CacheModule", () => {
     const cache = module.get<Cache>(CACHE_MANAGER);
     await cache.set('a', 1, 30_000);
     expect([await cache.get('a'), await cache.wrap('a', () => 2)]).toEqual([1, 1]);
+    const disconnect = vi.spyOn(store, 'disconnect');
     await module.close();
-    expect(await cache.get('a')).toBe(undefined);
+    expect(disconnect).toHaveResolved();
   });
 
   it('rejects a mock client, with a hint that works', async () => {
@@ -168,8 +170,9 @@ describe("Nest's CacheModule", () => {
     const imports = [CacheModule.register({ stores: [store] }), CacheModule.register({ stores: [store] })];
     const module = await Test.createTestingModule({ imports }).compile();
     await store.set('a', 1);
+    const disconnect = vi.spyOn(store, 'disconnect');
     await module.close();
-    expect(await store.get('a')).toBe(undefined);
+    expect(disconnect).toHaveResolved();
   });
 });
 

@@ -161,18 +161,14 @@ describe.each(Object.entries(clients))('with %s', (name, connect) => {
     expect(errors[0]).toMatch(/^GET failed: WRONGTYPE/);
   });
 
-  it('after disconnect(), reads miss, writes are applied and the client stays connected', async () => {
+  it('after disconnect(), reads and writes work and the client stays connected', async () => {
     const client = await connect();
     const keyv = createStore({ client, ...longTimeouts });
     await (keyv.store as SwitchmasterStore).ready({ signal: AbortSignal.timeout(20_000) });
     await keyv.set('a', 1);
     await Promise.all([keyv.disconnect(), keyv.disconnect()]);
     await keyv.disconnect();
-    expect([await keyv.get('a'), await keyv.set('b', 2), await keyv.delete('a')]).toEqual([
-      undefined,
-      true,
-      true,
-    ]);
+    expect([await keyv.get('a'), await keyv.set('b', 2), await keyv.delete('a')]).toEqual([1, true, true]);
     expect(await redis.mget(`${prefix}cache::a`, `${prefix}cache::b`)).toEqual([null, '{"value":2}']);
     await keyv.clear();
     expect(await redis.dbsize()).toBe(0);

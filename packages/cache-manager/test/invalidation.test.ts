@@ -23,6 +23,7 @@ import {
 } from 'vitest';
 import { SwitchmasterStore, type StoreOptions } from '../src/index.ts';
 import { longTimeouts } from './clients.ts';
+import { withoutNodeRedis } from './without-node-redis.ts';
 
 let cluster: Cluster;
 let master: ClusterNode;
@@ -50,6 +51,11 @@ async function open(options: StoreOptions = {}): Promise<SwitchmasterStore> {
 
 async function storedKeys(): Promise<string[]> {
   return ((await master.command('KEYS', '*')) as string[]).toSorted();
+}
+
+/** The IDs of the connections whose last command was `SET`. */
+async function writingConnections(): Promise<string[]> {
+  return ((await master.command('CLIENT', 'LIST')) as string).match(/(?<=^id=)\d+(?=.* cmd=set )/gm) ?? [];
 }
 
 async function withConfig(name: string, value: string, during: () => Promise<unknown>): Promise<void> {
@@ -129,16 +135,39 @@ describe('memory keeps no value that was read', () => {
 });
 
 describe('disconnect()', () => {
-  it('lets later writes open a connection, which closes after them', async () => {
-    const before = snapshotHandles();
-    const store = await open({ memory: true });
-    await store.setMany(['a', 'b'].map((key) => ({ key, value: 'old' })));
-    await store.disconnect();
-    expect([await store.get('a'), await store.delete('a')]).toEqual([undefined, true]);
-    await expectNoLeaks(before);
-    expect(await store.set('b', 'new')).toBe(true);
-    await expectNoLeaks(before);
-    expect(await master.command('MGET', 'cache::a', 'cache::b')).toEqual([null, 'new']);
+  it.each<[string, typeof withoutNodeRedis]>([
+    ['node-redis', (run) => run()],
+    ['ioredis', withoutNodeRedis],
+  ])(
+    'serves later operations on one %s connection, which does not keep the process alive',
+    (_, withLibrary) =>
+      withLibrary(async () => {
+        const before = snapshotHandles();
+        const store = await open({ memory: true });
+        await store.setMany(['a', 'cart'].map((key) => ({ key, value: 'tea' })));
+        await store.disconnect();
+        expect([await store.delete('a'), await store.keys()]).toEqual([true, ['cart']]);
+        const ids = new Set<string>();
+        for (let count = 0; count < 50; count++) {
+          await store.set('cart', `${await store.get('cart')}+`);
+          for (const id of await writingConnections()) ids.add(id);
+        }
+        expect([ids.size, await master.command('GET', 'cache::cart')]).toEqual([1, `tea${'+'.repeat(50)}`]);
+        await expectNoLeaks(before);
+        expect(await master.command('CLIENT', 'LIST', 'ID', ...ids)).not.toBe('');
+        await eventually(async () => expect(await master.command('CLIENT', 'LIST', 'ID', ...ids)).toBe(''));
+      }),
+  );
+
+  it('keeps a failed delete for the next connection', async () => {
+    const store = await open();
+    await store.set('a', 'old');
+    await withConfig('min-replicas-to-write', '1', async () => {
+      await store.delete('a');
+      await store.disconnect();
+    });
+    expect(await store.get('a')).toBeUndefined();
+    await eventually(async () => expect(await storedKeys()).toEqual([]));
   });
 
   it('waits for a running clear()', async () => {

@@ -8,6 +8,10 @@ export class PendingOperations {
     return this.#wasUsed;
   }
 
+  get isIdle(): boolean {
+    return this.#count === 0;
+  }
+
   begin(): this {
     this.#count++;
     this.#wasUsed = true;

@@ -7,7 +7,7 @@ import { RequestQueue } from '../redis/request-queue.ts';
 import { asStoreError, isFromWorkingMaster, isPermanentServerError } from '../redis/server-errors.ts';
 import { Replayer, type ReplayResult } from '../journal/replayer.ts';
 import { LossDetector } from '../journal/loss-detector.ts';
-import { isWrite, NotSentError } from '../redis/request.ts';
+import { NotSentError } from '../redis/request.ts';
 import { followFailovers } from './follow-failovers.ts';
 import { PendingOperations } from './pending-operations.ts';
 
@@ -107,12 +107,16 @@ export class ProtectedConnection {
     return this.#breaker.state === 'closed' && !this.isClosed;
   }
 
-  /** Whether {@link close} was called. Reads are then skipped. */
+  get isIdle(): boolean {
+    return this.#pending.isIdle;
+  }
+
+  /** Whether {@link close} was called. */
   get isDisconnected(): boolean {
     return this.#phase !== 'running';
   }
 
-  /** Whether closing has finished. Until then, writes are accepted. */
+  /** Whether closing has finished. Until then, commands are accepted. */
   get isClosed(): boolean {
     return this.#phase === 'closed';
   }
@@ -124,7 +128,6 @@ export class ProtectedConnection {
 
   /** Like `request().then(use)`, but allocates one promise fewer. */
   requestFor<T>(command: readonly string[], timeoutMs: number, use: (reply: unknown) => T): Promise<T> {
-    if (this.isDisconnected && !isWrite(command)) return Promise.resolve(this.#bypass()).then(use);
     const pending = this.#pending.begin();
     const finish = (reply: unknown): T => {
       pending.end();
@@ -147,8 +150,7 @@ export class ProtectedConnection {
 
   /** Pipelines the commands and returns one result for each, as {@link request} does. */
   async requestAll(commands: readonly (readonly string[])[], timeoutMs: number): Promise<readonly unknown[]> {
-    const isSkipped = this.isDisconnected && !commands.some(isWrite);
-    if (isSkipped || this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
+    if (this.#isBypassed(timeoutMs)) return commands.map(() => this.#bypass());
     const pending = this.#pending.begin();
     try {
       const replies = await this.queue.requestAll(commands, timeoutMs);
@@ -197,7 +199,7 @@ export class ProtectedConnection {
   }
 
   /**
-   * Waits for the operations that have started, and replays the journal a last time. If further writes arrive meanwhile,
+   * Waits for the operations that have started, and replays the journal a last time. If further ones arrive meanwhile,
    * the connection closes after them, in the background.
    */
   async close(): Promise<void> {

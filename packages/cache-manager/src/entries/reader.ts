@@ -34,17 +34,17 @@ export class EntryReader {
       this.#serve(name, this.#acceptReply(name, text, pendingRead));
     if (!layout.values) return connection.requestFor(['GET', name], readTimeoutMs, serve);
     const reply = connection.request(['GET', name], readTimeoutMs);
-    return reply.then((stored) => this.#unpack(name, stored)).then(serve);
+    return connection.track(() => reply.then((stored) => this.#unpack(name, stored)).then(serve));
   }
 
   async readMany(names: readonly string[]): Promise<(string | undefined)[]> {
-    const { journal } = this.#options;
+    const { connection, journal } = this.#options;
     const found = names.map((name) => this.#fromMemory(name));
     const missing: number[] = [];
     for (const [at, name] of names.entries()) {
       if (found[at] === undefined && !journal.isInvalid(name)) missing.push(at);
     }
-    const values = await this.#readAll(missing.map((at) => names[at] ?? ''));
+    const values = await connection.track(() => this.#readAll(missing.map((at) => names[at] ?? '')));
     for (const [i, at] of missing.entries()) found[at] = values[i];
     return names.map((name, at) => this.#serve(name, found[at]));
   }
@@ -72,7 +72,6 @@ export class EntryReader {
   /** Yields the keys that match `prefix` followed by `glob`, a page at a time. An error is reported and ends the scan. */
   async *names(prefix: string, glob?: string): AsyncGenerator<readonly string[], void> {
     const { connection, journal, layout, readTimeoutMs } = this.#options;
-    if (connection.isDisconnected) return;
     try {
       for await (const names of scan(
         prefix,

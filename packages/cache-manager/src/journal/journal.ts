@@ -166,6 +166,14 @@ export class Journal {
     return [...this.#ranges.values()];
   }
 
+  /** Returns a journal with the same pending deletes, and no record of the successful ones. */
+  copyPending(): Journal {
+    const copy = new Journal(this.#settings);
+    for (const key of [...this.#keys.keys(), ...this.#replaying]) copy.#keys.set(key, 0);
+    for (const range of this.#ranges.values()) copy.#addRange(range);
+    return copy;
+  }
+
   #nextDelete(at: number): Delete {
     this.#lastDelete = { at, number: this.#lastDelete.number + 1 };
     this.#onDelete();

@@ -24,6 +24,10 @@ export interface NodeRedisClient {
 /** A client that the store accepts: ioredis, iovalkey or node-redis. */
 export type CacheClient = IoredisClient | NodeRedisClient;
 
+interface Unref {
+  unref?(): void;
+}
+
 /** A common interface over the client libraries. */
 export interface Connection {
   readonly client: CacheClient;
@@ -34,6 +38,8 @@ export interface Connection {
   /** Connects the client if it has not started connecting. */
   open(): void;
   listen(listener: ConnectionListener): () => void;
+  /** Lets the process exit although the client is connected. Call it before {@link open}. */
+  unref(): void;
   destroy(): void;
 }
 
@@ -76,6 +82,7 @@ function ioredisConnection(client: IoredisClient): Connection {
       if (client.status === 'wait') client.connect().catch(() => {});
     },
     listen: (listener) => listen(client, ['close', 'end'], listener),
+    unref: () => void client.on('ready', () => (client as { stream?: Unref }).stream?.unref?.()),
     destroy: () => client.disconnect(),
   };
 }
@@ -95,6 +102,7 @@ function nodeRedisConnection(client: NodeRedisClient): Connection {
       if (!client.isOpen) client.connect().catch(() => {});
     },
     listen: (listener) => listen(client, ['reconnecting', 'end'], listener),
+    unref: () => (client as Unref).unref?.(),
     destroy() {
       if (client.isOpen) client.destroy();
     },

@@ -46,6 +46,8 @@ class Client implements Connection {
   }
 
   open(): void {}
+  unref(): void {}
+
   destroy(): void {}
 
   listen(listener: ConnectionListener): () => void {

@@ -69,7 +69,7 @@ export class Rules {
     if (outages.some(({ isPlanned }) => !isPlanned)) return undefined;
     const from = Math.min(call.start, ...outages.map(({ repeatsFrom }) => repeatsFrom));
     const { process, key, type } = call;
-    const mayMiss = process.disconnectedAt !== undefined || this.#hasInvalidated(process.id, key, from);
+    const mayMiss = this.#hasInvalidated(process.id, key, from);
     return type === 'get' && mayMiss ? undefined : `${show(call)} failed although Redis was available`;
   }
 
@@ -81,7 +81,7 @@ export class Rules {
     return this.#changesOf(key).some(
       (change) =>
         change.process.id === process &&
-        change.end >= from &&
+        (change.end >= from || this.#isAbandoned(change)) &&
         (change.type !== 'set' || change.hasFailed === true),
     );
   }
