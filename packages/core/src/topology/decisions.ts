@@ -10,7 +10,6 @@ import {
   mayBeDemotedAgain,
   minoritySince,
   isReportedByMajority,
-  currentPhases,
   promotionDueAt,
   provisionalSince,
   undoTarget,
@@ -31,6 +30,7 @@ import { holdOrRelease, nextHoldAt } from './holding.ts';
 import { countPromotableReplicas, unusableReadNodes } from './replicas.ts';
 import type { Change, Provisional, MasterChange, Topology, Observation } from './topology.ts';
 import { pollTargets } from './poll-targets.ts';
+import { phasesAtMove, promotionOf } from './promotion.ts';
 import { record, resumeFailover } from './observations.ts';
 import { detectPromotion } from './unannounced-promotion.ts';
 
@@ -211,14 +211,15 @@ function move(
   now: number,
   emit: Emit,
 ): Topology {
-  const phases = { promotedAt: now, ...currentPhases(t), movedAt: now };
+  const promotion = promotionOf(t, to);
+  const phases = phasesAtMove(t, promotion, now);
   const hasAllWrites = hasAllWritesOfDemotedMaster(t, to);
   const proof = {
     replicatedThrough: hasAllWrites ? Infinity : replicatedThrough(t, to),
     hasAllWrites,
     heldSince: t.hold?.heldSince,
   };
-  emit({ type: 'move', from: t.master, to, reason, phases, ...proof });
+  emit({ type: 'move', from: t.master, to, reason, phases, promotion, ...proof });
   const formerMasters = [...t.formerMasters, ...(t.master ? [{ address: t.master, since: now }] : [])];
   const moved: Topology = {
     ...t,

@@ -4,6 +4,7 @@ import type { Restriction } from '../auth/permissions.ts';
 import type { GuardEvent } from './guard-event.ts';
 import type { HoldReason, MoveReason, ReleaseReason, HeldCommands } from './follower.ts';
 import { checkedWritesBrand, judgeMove, keptThroughBrand } from './lossless.ts';
+import { promotionBrand } from './promotion.ts';
 import type { TopologySnapshot } from './snapshot.ts';
 import type { Change, FailoverPhases, Move } from './topology.ts';
 
@@ -173,6 +174,7 @@ function switchEvent(
     event: Object.defineProperties(event, {
       [checkedWritesBrand]: { value: checkedWrites },
       [keptThroughBrand]: { value: move.replicatedThrough },
+      [promotionBrand]: { value: move.promotion },
     }),
   };
 }
