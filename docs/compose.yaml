@@ -38,15 +38,25 @@ services:
       - 127.0.0.1:6381-6383:6381-6383
       - 127.0.0.1:26379-26381:26379-26381
 
+  # appendonly: a master that restarts before the failover keeps its writes. Otherwise, its replicas lose them too.
+  # repl-diskless-sync-delay: a full sync starts at once, not after five seconds. Never set it to 0 without appendonly.
+  # repl-backlog-size: a replica that has missed less than this can catch up without a full sync.
+  # There is no restart policy, so that a crashed master stays down until the failover is over.
   redis-1:
     <<: *node
-    command: redis-server --port 6381 --bind 0.0.0.0 --protected-mode no
+    command: >-
+      redis-server --port 6381 --bind 0.0.0.0 --protected-mode no
+      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
   redis-2:
     <<: *node
-    command: redis-server --port 6382 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
+    command: >-
+      redis-server --port 6382 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
+      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
   redis-3:
     <<: *node
-    command: redis-server --port 6383 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
+    command: >-
+      redis-server --port 6383 --bind 0.0.0.0 --protected-mode no --replicaof 127.0.0.1 6381
+      --appendonly yes --repl-diskless-sync-delay 0 --repl-backlog-size 64mb
 
   sentinel-1:
     <<: *sentinel
