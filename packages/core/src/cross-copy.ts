@@ -3,6 +3,8 @@
  * they exchange is named here, and no name may change. A copy warns if the other side lacks a part.
  */
 
+import type { ConnectionOptions } from 'node:tls';
+
 /** Brands identify objects across copies, where `instanceof` fails. */
 export const errorBrand: unique symbol = Symbol.for('switchmaster.error');
 export const resolverBrand: unique symbol = Symbol.for('switchmaster.resolver');
@@ -21,6 +23,8 @@ export const safeUntilBrand: unique symbol = Symbol.for('switchmaster.safe-until
 export const allowsReadsBrand: unique symbol = Symbol.for('switchmaster.allows-reads');
 /** The resolver method that returns until when replicas must confirm each write. Older copies lack it. */
 export const confirmUntilBrand: unique symbol = Symbol.for('switchmaster.confirm-until');
+/** The method of a sentinel set that returns its {@link NodeDefaults}. Older copies lack it. */
+export const nodeDefaultsBrand: unique symbol = Symbol.for('switchmaster.node-defaults');
 // `topology/` imports nothing from here, so the brands of the `switch` event are in `topology/lossless.ts`.
 
 export function hasBrand(value: unknown, brand: symbol): boolean {
@@ -82,11 +86,28 @@ export function unreachableAfterMsOf(set: SentinelSetTimeout): number {
   return set.outOfSightAfterMs ?? 0;
 }
 
-const warnedAbout = new WeakSet<object>();
+/** What a Sentinel URL implies for connections to nodes. */
+export interface NodeDefaults {
+  /** The sentinels' TLS options, if the scheme asks for TLS. */
+  readonly tls?: ConnectionOptions | undefined;
+  readonly family?: 4 | 6 | undefined;
+}
+
+export function nodeDefaultsOf(set: object & { [nodeDefaultsBrand]?: () => NodeDefaults }): NodeDefaults {
+  const defaults = set[nodeDefaultsBrand]?.();
+  if (defaults !== undefined) return defaults;
+  warnIfOlder(set, sentinelSetBrand, 'sentinel set', 'nodes use TLS only if `node.tls` is set');
+  return {};
+}
+
+/** The effects that were reported for each object. */
+const warnedAbout = new WeakMap<object, readonly string[]>();
 
 function warnIfOlder(other: object, brand: symbol, what: string, effect: string): void {
-  if (warnedAbout.has(other) || !hasBrand(other, brand)) return;
-  warnedAbout.add(other);
+  if (!hasBrand(other, brand)) return;
+  const reported = warnedAbout.get(other) ?? [];
+  if (reported.includes(effect)) return;
+  warnedAbout.set(other, [...reported, effect]);
   process.emitWarning(
     `This ${what} comes from an older copy of @switchmaster/core, so ${effect}. ` +
       'Find the copies with `npm ls @switchmaster/core`, and update them to one version.',

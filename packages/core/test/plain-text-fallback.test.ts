@@ -3,7 +3,13 @@ import { TLSSocket } from 'node:tls';
 import { eventually, selfSignedCertificate, type Address } from '@switchmaster/testing';
 import { afterEach, expect, it, vi } from 'vitest';
 import { nodeConnectionOptions } from '../src/adapter/index.ts';
-import { formatAddress, type Resolver, type ServerOptions } from '../src/index.ts';
+import {
+  createResolver,
+  createSentinelSet,
+  formatAddress,
+  type Resolver,
+  type ServerOptions,
+} from '../src/index.ts';
 import {
   assertNoLeaks,
   at,
@@ -35,7 +41,7 @@ interface Setup extends AsyncDisposable {
 }
 
 /** A sentinel with TLS, and a node behind a port that records its input. */
-async function start(mode: Setup['mode'], node?: ServerOptions): Promise<Setup> {
+async function start(mode: Setup['mode'], node?: ServerOptions, sharing?: 'set'): Promise<Setup> {
   const fakes = await startFakes({ sentinels: 1, replicas: 0, node: { password } });
   const withTls = { host: '127.0.0.1', tls: certificate };
   const sentinel = await startServer((socket) => relay(socket, at(fakes.addresses, 0)), withTls);
@@ -48,9 +54,13 @@ async function start(mode: Setup['mode'], node?: ServerOptions): Promise<Setup> 
     },
     { host: '127.0.0.1' },
   );
-  const resolver = fastResolver({
+  const options = {
     sentinels: `rediss+sentinel://:${password}@${formatAddress(sentinel)}/mymaster`,
     sentinel: { tls: { ca: certificate.ca } },
+  };
+  const set = sharing && createSentinelSet(options);
+  const resolver = (set ? createResolver : fastResolver)({
+    ...(set ? { name: 'mymaster', sentinels: set } : options),
     node,
     mapAddress: (address) => (address.port === fakes.master.port ? port : address),
   });
@@ -58,6 +68,7 @@ async function start(mode: Setup['mode'], node?: ServerOptions): Promise<Setup> 
     ...{ resolver, mode, wire: '' },
     async [Symbol.asyncDispose]() {
       await resolver.close();
+      await set?.close();
       for (const one of [port, secure, sentinel, fakes]) await one[Symbol.asyncDispose]();
     },
   };
@@ -76,6 +87,15 @@ it('a rediss+sentinel URL uses TLS for the nodes, with the CA of the sentinels',
   expect(await usesTls(setup)).toBe(true);
   expect((await nodeConnectionOptions(setup.resolver)).tls).toEqual({ ca: certificate.ca });
   expect(setup.wire).not.toContain(password);
+});
+
+it('so does the URL of a shared sentinel set', async () => {
+  vi.spyOn(process, 'emitWarning').mockReturnValue();
+  await using setup = await start('tls', { password }, 'set');
+  expect(await usesTls(setup)).toBe(true);
+  expect(setup.wire).not.toContain(password);
+  await using plain = await start('plain', { password, tls: false }, 'set');
+  expect(await usesTls(plain)).toBe(false);
 });
 
 it('a node without TLS works, with one warning unless `node.tls` is false', async () => {

@@ -52,6 +52,7 @@ describe('defaults', () => {
     const { mapAddress, ...options } = checkSet({ sentinels: ['s1'] });
     expect(options).toEqual({
       kind: 'sentinel',
+      nodeDefaults: {},
       addresses: [{ host: 's1', port: 26379 }],
       server: { credentials: {}, tls: undefined, lookup: undefined },
       connectTimeoutMs: 1000,

@@ -1,4 +1,5 @@
 import { formatAddress } from '../address.ts';
+import { nodeDefaultsOf, type NodeDefaults } from '../cross-copy.ts';
 import { SwitchmasterError } from '../errors.ts';
 import type { GuardSettings } from '../guard/types.ts';
 import { duration, invalid, kindOf, knownKeys, missing, show, unset } from '../validate.ts';
@@ -12,7 +13,7 @@ import type { Deployment, ResolverOptions, SentinelSetOptions } from './types.ts
 import { hintFor, serverOptionHint } from './hints.ts';
 import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failover.ts';
 import { parseServerOptions } from './server.ts';
-import { isUrl } from './url.ts';
+import { isUrl, type DeploymentUrl } from './url.ts';
 import { warnIgnoredOnce } from './warnings.ts';
 
 /** Resolver options after validation, with all defaults applied. The rest of core does not validate them again. */
@@ -67,10 +68,10 @@ export function parseResolverOptions(deployment: Deployment): ParsedResolverOpti
     prefer: parseReplicaSelector(options.prefer),
   };
   if (location.kind === 'sentinel') {
-    const isTlsImplied = location.url?.secure && !node.tls;
+    const { tls, family } = set ? nodeDefaultsOf(set) : nodeDefaultsIn(location, own);
     const plainText = { isExpected: options.node?.tls === false, usesTls: new Map<string, boolean>() };
-    const implied = { tls: own.server.tls, plainText };
-    return { ...parsed, node: isTlsImplied ? { ...node, ...implied } : node, source: set ?? own };
+    const implied = tls && !node.tls ? { tls, plainText } : {};
+    return { ...parsed, node: { ...node, family, ...implied }, source: set ?? own };
   }
   const { settings } = parsed;
   return {
@@ -90,7 +91,17 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
       "sentinels, such as 'redis+sentinel://s1:26379' (pass a node URL to createResolver() instead)";
     throw invalid('sentinels', expected, 'a node URL');
   }
-  const { name, database } = location.url ?? {};
+  if (location.url) warnAboutUnusedParts(location.url);
+  const parsed = parseSet(options, location, parseDialOptions(options));
+  return { ...parsed, nodeDefaults: nodeDefaultsIn(location, parsed) };
+}
+
+function nodeDefaultsIn({ url }: Location, { server }: ParsedSetOptions): NodeDefaults {
+  return { tls: url?.secure ? server.tls : undefined, family: url?.family };
+}
+
+/** A set serves several masters, each with its own name, database and users. */
+function warnAboutUnusedParts({ name, database, credentials }: DeploymentUrl): void {
   const ignored = [name && `the master name '${name}'`, database && `the database ${database}`].filter(
     Boolean,
   );
@@ -98,7 +109,11 @@ export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
     const fix = 'Pass the name to createResolver(), and the database to the client.';
     warnIgnoredOnce(`createSentinelSet() ignores ${ignored.join(' and ')} in the URL. ${fix}`);
   }
-  return parseSet(options, location, parseDialOptions(options));
+  if (credentials.password !== undefined) {
+    const fix =
+      "Set the nodes' credentials in `node` of each resolver, and the sentinels' in `sentinel` of the set.";
+    warnIgnoredOnce(`createSentinelSet() does not use the URL's username and password for nodes. ${fix}`);
+  }
 }
 
 function parseSet(

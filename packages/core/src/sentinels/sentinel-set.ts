@@ -1,5 +1,5 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import { sentinelSetBrand } from '../cross-copy.ts';
+import { nodeDefaultsBrand, sentinelSetBrand } from '../cross-copy.ts';
 import { now } from '../clock.ts';
 import { publish, Emitter } from '../emitter.ts';
 import { asSwitchmasterError, SwitchmasterError } from '../errors.ts';
@@ -59,6 +59,7 @@ export class SentinelLinks implements SentinelSet {
     this.unreachableAfterMs = options.pingIntervalMs + options.commandTimeoutMs;
     this.outOfSightAfterMs = this.unreachableAfterMs;
     Object.defineProperty(this, sentinelSetBrand, { value: true });
+    Object.assign(this, { [nodeDefaultsBrand]: () => options.nodeDefaults ?? {} });
     for (const address of options.addresses) this.#add(address, 'configured', undefined);
   }
 

@@ -1,5 +1,5 @@
 import type { NodeAddress } from '../address.ts';
-import { hasBrand, sentinelSetBrand } from '../cross-copy.ts';
+import { hasBrand, sentinelSetBrand, type NodeDefaults } from '../cross-copy.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import type { SentinelEvent } from '../topology/events.ts';
 import type { SentinelStatus } from '../topology/snapshot.ts';
@@ -41,4 +41,6 @@ export interface ParsedSetOptions extends DialOptions, LinkOptions {
   readonly addresses: readonly NodeAddress[];
   readonly server: ParsedServerOptions;
   readonly refreshIntervalMs: number;
+  /** For the resolvers that share the set, which do not see its URL. */
+  readonly nodeDefaults?: NodeDefaults;
 }
