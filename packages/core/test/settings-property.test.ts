@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { selfSignedCertificate } from '@switchmaster/testing';
 import { afterAll, expect, it, vi } from 'vitest';
-import { isSwitchmasterError, optionsFromEnv } from '../src/index.ts';
-import { parseResolverOptions } from '../src/options/deployment.ts';
+import { withClientDefaults } from '../src/adapter/index.ts';
+import { createSentinelSet, isSwitchmasterError, optionsFromEnv, type Deployment } from '../src/index.ts';
+import { parseResolverOptions, parseSetOptions } from '../src/options/deployment.ts';
 import { envVarNamesFor, type EnvironmentKey } from '../src/options/variables.ts';
 import { Random } from './model/random.ts';
 
@@ -142,7 +143,8 @@ function isOverridden(input: string, mix: Mix): boolean {
     return field === 'tls' && mix[input] === '1' && mix['secure'] === 's';
   };
   if (keys.some(losesTo)) return true;
-  if (input === 'username' || input === 'password') return hasPassword('node');
+  if (input === 'username') return hasPassword('node') && isSet('node.username');
+  if (input === 'password') return hasPassword('node');
   if (input === 'secure')
     return [...envVarNamesFor('node.tls')].some((name) => mix[name] === '1') || hasCertificates(mix);
   return input.startsWith('sentinel') && hasPassword('sentinel');
@@ -161,7 +163,8 @@ function outcomesOf(mix: Mix, urlVariable: string): [input: string, outcome: str
     const other = valuesOf(input).find((one) => one !== value) ?? '';
     if (evaluate({ ...mix, [input]: other }, urlVariable).options !== options) return [input, 'applied'];
     const name = urlParts.has(input) ? urlVariable : input;
-    if (new RegExp(`\\b${name}\\b[A-Z_, ]* (is|are) ignored`).test(messages)) return [input, 'named'];
+    const subject = /^(sentinelU|u)sername$/.test(input) ? name : `(?<!username in )${name}`;
+    if (new RegExp(`\\b${subject}\\b[A-Z_, ]* (is|are) ignored`).test(messages)) return [input, 'named'];
     return [input, isOverridden(input, mix) ? 'overridden' : 'dropped'];
   });
 }
@@ -175,4 +178,52 @@ it('every URL part and variable is applied, overridden as documented, or named',
 
   expect(results.filter(({ outcome }) => !allowed.includes(outcome)).slice(0, 3)).toEqual([]);
   expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(allowed));
+});
+
+const urlMixes = Array.from({ length: 150 }, (_, seed) => generate(new Random(seed)).mix).filter(
+  (mix) => 'hosts' in mix,
+);
+
+function parsedOrRefused(deployment: () => Deployment): unknown {
+  try {
+    return parseResolverOptions(deployment());
+  } catch (error) {
+    if (!isSwitchmasterError(error) || error.message.includes('secret')) throw error;
+    return error.code;
+  }
+}
+
+// Every adapter passes its argument through `withClientDefaults()`.
+it.each<[string, (url: string) => Deployment, 'sentinels only'?]>([
+  ['`url`', (url) => ({ url })],
+  ['`nodes`', (url) => ({ nodes: url })],
+  ['an adapter', (url) => withClientDefaults(url, {})],
+  ['`url` of an adapter', (url) => withClientDefaults({ url }, {})],
+  ['REDIS_URL', (url) => optionsFromEnv({ REDIS_URL: url })],
+  ['`sentinels`', (url) => ({ sentinels: url }), 'sentinels only'],
+  ['an array in `sentinels`', (url) => ({ sentinels: url.split(',') }), 'sentinels only'],
+  ['REDIS_SENTINELS', (url) => optionsFromEnv({ REDIS_SENTINELS: url }), 'sentinels only'],
+])('a URL means the same in %s as in createResolver()', (_, pass, only) => {
+  for (const url of urlMixes.filter((mix) => !only || mix['scheme']).map(urlOf))
+    expect([url, parsedOrRefused(() => pass(url))]).toEqual([url, parsedOrRefused(() => url)]);
+});
+
+it('a URL means the same in a sentinel set, except for the parts that its warnings name', async () => {
+  const urls = urlMixes
+    .map((mix) => urlOf({ ...mix, scheme: '+sentinel', name: 'users' }))
+    .filter((url) => parsedOrRefused(() => url) !== 'INVALID_OPTION');
+  const mapAddress = (): never => {
+    throw new Error('This test opens no connection.');
+  };
+  expect(urls.length).toBeGreaterThan(50);
+  warn.mockClear();
+  for (const url of urls) {
+    const { node, source } = parseResolverOptions(url);
+    await using sentinels = createSentinelSet({ sentinels: url, mapAddress });
+    expect(parseSetOptions({ sentinels: url })).toMatchObject(source);
+    expect(parseResolverOptions({ name: 'users', sentinels }).node).toEqual({ ...node, credentials: {} });
+  }
+  const messages = warn.mock.calls.map(([message]) => message).join('\n');
+  for (const part of ["master name 'users'", 'database 3', 'username and password'])
+    expect(messages).toContain(part);
 });

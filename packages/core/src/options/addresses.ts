@@ -38,9 +38,9 @@ export const expectedAddresses: Readonly<Record<ServerKind, string>> = {
 
 function parseAddresses(value: unknown, option: string, kind: ServerKind): NodeAddress[] {
   const list: unknown = typeof value === 'string' ? splitAddresses(value) : value;
-  // Allow trailing commas, and comma-separated addresses inside an array element.
+  // Allow a trailing separator, and several addresses inside an array element.
   const all = Array.isArray(list)
-    ? list.flatMap((one: unknown) => (typeof one === 'string' ? one.split(/[\s,]*,[\s,]*/) : [one]))
+    ? list.flatMap((one: unknown) => (typeof one === 'string' ? one.split(/[\s,;]*[,;][\s,;]*/) : [one]))
     : [];
   const addresses = all.filter((one) => typeof one !== 'string' || one.trim() !== '');
   if (addresses.length === 0)

@@ -326,8 +326,8 @@ describe('invalid options are rejected with a clear message', () => {
       '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got a number',
     ],
     [
-      { node: { password: null } },
-      '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got null',
+      { node: { password: false } },
+      '`node.password`: expected a string (for rotating credentials, use `node.credentials`), got a boolean',
     ],
     [
       { sentinel: { username: {}, password: 'x' } },

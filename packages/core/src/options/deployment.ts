@@ -14,7 +14,7 @@ import { hintFor, serverOptionHint } from './hints.ts';
 import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failover.ts';
 import { parseServerOptions } from './server.ts';
 import { isUrl, type DeploymentUrl } from './url.ts';
-import { warnIgnoredOnce } from './warnings.ts';
+import { warnIgnored, warnIgnoredOnce } from './warnings.ts';
 
 /** Resolver options after validation, with all defaults applied. The rest of core does not validate them again. */
 export interface ParsedResolverOptions extends DialOptions {
@@ -112,7 +112,7 @@ function warnAboutUnusedParts({ name, database, credentials }: DeploymentUrl): v
   if (credentials.password !== undefined) {
     const fix =
       "Set the nodes' credentials in `node` of each resolver, and the sentinels' in `sentinel` of the set.";
-    warnIgnoredOnce(`createSentinelSet() does not use the URL's username and password for nodes. ${fix}`);
+    warnIgnored(`createSentinelSet() does not use the URL's username and password for nodes. ${fix}`);
   }
 }
 

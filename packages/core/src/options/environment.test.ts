@@ -24,6 +24,8 @@ describe('optionsFromEnv()', () => {
     { REDIS_SENTINEL_NODES: 's1 s2:5000', REDIS_MASTER_NAME: 'mymaster', REDIS_URL: 'redis://localhost' },
     { REDIS_URL: 'redis+sentinel://s1,s2:5000/mymaster', REDIS_SENTINEL_NAME: 'other' },
     { REDIS_URL: 'redis+sentinel://s1,s2:5000', REDIS_SENTINEL_NAME: 'mymaster' },
+    { REDIS_SENTINELS: 's1:26379; s2:5000;', REDIS_MASTER_NAME: 'mymaster' },
+    { REDIS_URL: 'sentinel://s1;s2:5000/mymaster', SWITCHMASTER_URL: 'redis://localhost' },
     { SWITCHMASTER_SENTINELS: 's1,s2:5000', SWITCHMASTER_NAME: 'mymaster', REDIS_SENTINELS: 's3' },
   ])('%o', (env) => {
     expect(parseResolverOptions(optionsFromEnv(env))).toMatchObject({
@@ -186,6 +188,64 @@ describe('optionsFromEnv()', () => {
       { REDIS_URL: 'rediss+sentinel://s1/m', SWITCHMASTER_NODE_TLS: '0' },
       undefined,
       { node: { plainText: { isExpected: true } } },
+    ],
+    [
+      { REDIS_URL: 's1,s2:5000', REDIS_MASTER_NAME: 'm', REDIS_DB: '2' },
+      undefined,
+      { name: 'm', database: 2, source: { kind: 'sentinel', addresses: two } },
+    ],
+    [
+      { REDIS_SENTINELS: 'redis://:pw@s1/2', REDIS_MASTER_NAME: 'm' },
+      undefined,
+      {
+        database: 2,
+        node: { credentials: { password: 'pw' } },
+        source: { kind: 'sentinel', addresses: [two[0]] },
+      },
+    ],
+    [{ REDIS_SENTINELS: 'redis://r1:7000' }, undefined, { source: { kind: 'node' } }],
+    [
+      { REDIS_SENTINELS: 'redis://r1:6379', REDIS_MASTER_NAME: 'm' },
+      'REDIS_MASTER_NAME is ignored, because REDIS_SENTINELS names a standalone node.',
+      { source: { kind: 'node' } },
+    ],
+    [
+      { REDIS_URL: 'redis://app:a@r1', REDIS_PASSWORD: 'b' },
+      "The node username in REDIS_URL is ignored, because REDIS_PASSWORD replaces the URL's credentials.",
+      { node: { credentials: { username: undefined, password: 'b' } } },
+    ],
+    [
+      { REDIS_URL: 'sentinel://s1/m?sentinelUsername=app&sentinelPassword=a', REDIS_SENTINEL_PASSWORD: 'b' },
+      "The sentinel username in REDIS_URL is ignored, because REDIS_SENTINEL_PASSWORD replaces the URL's credentials.",
+      {},
+    ],
+    [
+      { REDIS_URL: 'redis://app@r1', REDIS_PASSWORD: 'b' },
+      "The node username in REDIS_URL is ignored, because REDIS_PASSWORD replaces the URL's credentials.",
+      {},
+    ],
+    [{ REDIS_URL: 'redis://b@r1', REDIS_PASSWORD: 'b' }, undefined, {}],
+    [{ REDIS_URL: 'redis://default:a@r1', REDIS_PASSWORD: 'b' }, undefined, {}],
+    [{ REDIS_URL: 'redis://app:a@r1', REDIS_USERNAME: 'app', REDIS_PASSWORD: 'b' }, undefined, {}],
+    [
+      { REDIS_HOST: 'r1', REDIS_USER: 'app' },
+      'REDIS_USER is ignored, because the variable for this setting is REDIS_USERNAME.',
+      {},
+    ],
+    [
+      { REDIS_HOST: 'r1', REDIS_DATABASE: '2' },
+      'REDIS_DATABASE is ignored, because the variable for this setting is REDIS_DB.',
+      { database: undefined },
+    ],
+    [
+      { REDIS_HOST: 'r1', REDIS_TLS_ENABLED: 'yes' },
+      'REDIS_TLS_ENABLED is ignored, because the variable for this setting is REDIS_TLS.',
+      { node: { tls: undefined } },
+    ],
+    [
+      { REDIS_URL: 'rediss://app:a@r1/2', REDIS_USER: 'app', REDIS_DATABASE: '2', REDIS_TLS_ENABLED: 'true' },
+      undefined,
+      {},
     ],
   ])('warns about %o: %s', (env, message, expected) => {
     using warn = vi.spyOn(process, 'emitWarning').mockReturnValue();

@@ -8,7 +8,7 @@ import * as setting from './settings.ts';
 import { ignoredVariables } from './ignored-variables.ts';
 import { expandJsonAddresses } from './json-addresses.ts';
 import { splitUrls } from './url-parts.ts';
-import { formatDeploymentUrl, isUrl, splitAddresses } from './url.ts';
+import { formatDeploymentUrl, isUrl, parseSentinelUrl, splitAddresses } from './url.ts';
 import {
   envVarNamesFor,
   urlVariableIn,
@@ -54,7 +54,8 @@ export function settingsFromEnv(env: Environment = process.env): DeploymentEnvir
  */
 export function optionsFromEnv(env: Environment = process.env): ResolverOptions {
   const settings = settingsFromEnv(env);
-  const { name, url, sentinels = url, database, mapAddress, timeoutMs } = settings;
+  const { name, url, database, mapAddress, timeoutMs } = settings;
+  const sentinels = url ?? listedSentinels(env, settings);
   if (sentinels === undefined) {
     const hint = 'Set REDIS_SENTINELS (such as s1:26379,s2:26379), REDIS_URL or REDIS_HOST.';
     throw new SwitchmasterError('INVALID_OPTION', `No Redis address was found in the environment. ${hint}`);
@@ -63,7 +64,7 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
   const location = parseLocation(
     sentinels,
     variable ?? 'REDIS_HOST',
-    url === undefined ? 'sentinel' : 'node',
+    url !== undefined && isUrl(url) ? 'node' : 'sentinel',
   );
   for (const message of ignoredVariables(env, settings, location)) warnIgnored(message);
   const node = serverOptions(env, settings.node, 'node');
@@ -77,6 +78,17 @@ export function optionsFromEnv(env: Environment = process.env): ResolverOptions 
     ...(mapAddress && { mapAddress: setting.addressMap(mapAddress, () => 'SWITCHMASTER_MAP_ADDRESS') }),
     ...(timeoutMs !== undefined && { connectTimeoutMs: timeoutMs, commandTimeoutMs: timeoutMs }),
   };
+}
+
+/**
+ * One `redis://` URL in a list of sentinels names a sentinel, as two do. Without a master name, or with the port 6379, it
+ * can only be meant as a standalone node.
+ */
+function listedSentinels(env: Environment, { sentinels, name }: DeploymentEnvironment): string | undefined {
+  if (sentinels === undefined || name === undefined) return sentinels;
+  if (!/^(redis|valkey)s?:\/\//i.test(sentinels) || splitUrls(sentinels).length > 1) return sentinels;
+  const url = parseSentinelUrl(sentinels, variableIn(env, 'sentinels') ?? 'sentinels');
+  return url.addresses.some(({ port }) => port === defaultPorts.node) ? sentinels : formatDeploymentUrl(url);
 }
 
 function read<T>(

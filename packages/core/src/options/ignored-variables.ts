@@ -1,6 +1,7 @@
 import type { ServerKind } from '../address.ts';
 import type { Location } from './addresses.ts';
-import { serverTexts } from './settings.ts';
+import { onOrOff, serverTexts } from './settings.ts';
+import { splitUrls, urlParts } from './url-parts.ts';
 import {
   envVarNamesFor,
   urlVariableIn,
@@ -10,6 +11,8 @@ import {
   type Environment,
   type EnvironmentKey,
 } from './variables.ts';
+
+const tlsTexts = ['ca', 'cert', 'key', 'servername'] as const;
 
 /**
  * Messages about the variables that are set but not applied, other than by a documented precedence. They are warnings
@@ -27,6 +30,8 @@ export function ignoredVariables(
     ...(location.kind === 'node' ? withoutSentinels(env, source) : []),
     ...overriddenByUrl(env, settings, location, source),
     ...kinds.flatMap((kind) => incompleteServerSettings(env, settings, kind)),
+    ...kinds.flatMap((kind) => droppedUsername(env, settings, location, kind)),
+    ...unsupportedNames(env, settings, location),
   ];
 }
 
@@ -77,7 +82,7 @@ function incompleteServerSettings(
 ): string[] {
   const { username = 'default', password, passwordFile, tls } = settings[kind];
   const lacksPassword = username !== 'default' && password === undefined && passwordFile === undefined;
-  const tlsKeys = (['ca', 'cert', 'key', 'servername'] as const).map((key) => `${kind}.${key}` as const);
+  const tlsKeys = tlsTexts.map((key) => `${kind}.${key}` as const);
   return [
     ...ignored(
       namesOf(env, lacksPassword ? [`${kind}.username`] : []),
@@ -85,6 +90,55 @@ function incompleteServerSettings(
     ),
     ...ignored(namesOf(env, tls === false ? tlsKeys : []), `${variableIn(env, `${kind}.tls`)} is off`),
   ];
+}
+
+/** A password variable replaces the username of the URL too, so the client would run as the `default` user unnoticed. */
+function droppedUsername(
+  env: Environment,
+  settings: DeploymentEnvironment,
+  { url }: Location,
+  kind: ServerKind,
+): string[] {
+  const username =
+    (kind === 'node' ? intendedUsername(settings) : url?.sentinelCredentials?.username) || 'default';
+  const [password] = namesOf(env, [`${kind}.passwordFile`, `${kind}.password`]);
+  if (username === 'default' || password === undefined || settings[kind].username !== undefined) return [];
+  const fix = `Set ${envVarNamesFor(`${kind}.username`).at(-1)} too, or unset ${password}`;
+  return ignored(
+    [`The ${kind} username in ${locationVariable(env)}`],
+    `${password} replaces the URL's credentials. ${fix}`,
+  );
+}
+
+/** `app@` normally is a password. Beside a variable with another password, it is meant as a username. */
+function intendedUsername({ url, sentinels = url, node }: DeploymentEnvironment): string | undefined {
+  const { login } = urlParts(splitUrls(sentinels ?? '')[0] ?? '');
+  const isPassword = login === node.password || login === encodeURIComponent(node.password ?? '');
+  return isPassword ? undefined : login?.split(':')[0];
+}
+
+/** Other programs read these variables. They are named unless their value is in effect anyway. */
+function unsupportedNames(
+  env: Environment,
+  { node, database }: DeploymentEnvironment,
+  { url }: Location,
+): string[] {
+  const usesTls = url?.secure || (node.tls ?? tlsTexts.some((key) => node[key] !== undefined));
+  const variables: [
+    name: string,
+    replacement: string,
+    parse: (text: string) => unknown,
+    inEffect: unknown,
+  ][] = [
+    ['REDIS_USER', 'REDIS_USERNAME', String, node.username ?? url?.credentials.username ?? 'default'],
+    ['REDIS_DATABASE', 'REDIS_DB', Number, url?.database ?? database ?? 0],
+    ['REDIS_TLS_ENABLED', 'REDIS_TLS', onOrOff, usesTls],
+  ];
+  return variables.flatMap(([name, replacement, parse, inEffect]) => {
+    const text = String(env[name] ?? '').trim();
+    if (text === '' || parse(text) === inEffect) return [];
+    return ignored([name], `the variable for this setting is ${replacement}`);
+  });
 }
 
 function namesOf(env: Environment, keys: readonly EnvironmentKey[]): string[] {

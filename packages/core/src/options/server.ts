@@ -74,10 +74,14 @@ export function parseServerOptions(
 
 /** Errors show only the type of an invalid value, because the value may be a secret. */
 function parseCredentials(
-  { username, password, credentials }: ServerOptions,
+  server: ServerOptions,
   option: ServerKind,
   fromUrl: StaticCredentials | undefined,
 ): CredentialsSource {
+  // `null` is the default in ioredis' options, and what an empty value in YAML becomes.
+  const username = server.username ?? undefined;
+  const password = server.password ?? undefined;
+  const { credentials } = server;
   for (const [key, value] of Object.entries({ username, password })) {
     if (value !== undefined && typeof value !== 'string') {
       const expected = `a string (for rotating credentials, use \`${option}.credentials\`)`;
@@ -88,7 +92,11 @@ function parseCredentials(
   }
   if (credentials !== undefined) return parseProvider(credentials, `${option}.credentials`, fromUrl);
   if (!username || password !== undefined) return normalizeCredentials({ username, password });
-  throw invalid(`${option}.password`, `a string because \`${option}.username\` is set`, kindOf(password));
+  throw invalid(
+    `${option}.password`,
+    `a string because \`${option}.username\` is set`,
+    kindOf(server.password),
+  );
 }
 
 function parseProvider(

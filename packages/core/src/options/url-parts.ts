@@ -13,12 +13,13 @@ export interface UrlParts {
 
 /** Splits a list of URLs. A comma that no scheme follows belongs to a URL. */
 export function splitUrls(text: string): string[] {
-  return text.trim().split(/(?<![\s,;])[\s,;]+(?=(?:redis|valkey)s?(?:[+-]sentinel)?:\/\/)/i);
+  return text.trim().split(/(?<![\s,;])[\s,;]+(?=(?:(?:redis|valkey)s?(?:[+-]sentinel)?|sentinel):\/\/)/i);
 }
 
 /** Splits one URL. The `URL` class allows only one host. */
 export function urlParts(text: string): UrlParts {
-  const [, scheme = '', rest = ''] = /^((?:redis|valkey)s?(?:[+-]sentinel)?):\/\/(.*)$/i.exec(text) ?? [];
+  const [, scheme = '', rest = ''] =
+    /^((?:redis|valkey)s?(?:[+-]sentinel)?|sentinel):\/\/(.*)$/i.exec(text) ?? [];
   const at = endOfLogin(rest);
   const [, hosts = '', path = '', query = '', fragment = ''] =
     /^([^/?#]*)\/?([^?#]*)\??([^#]*)#?(.*)$/.exec(rest.slice(at + 1)) ?? [];
@@ -33,7 +34,7 @@ function endOfLogin(text: string): number {
   for (const { index, 1: name = '' } of text.matchAll(/\?(\w+)=/g)) {
     const at = text.lastIndexOf('@', index);
     const before = text.slice(at + 1, index);
-    if (parameterNamed(name) ?? /^[^/]+:\d+(\/|$)|^[\w.,-]+\//.test(before)) return at;
+    if (parameterNamed(name) ?? /^[^/]+:\d+(\/|$)|^[\w.,;-]+\//.test(before)) return at;
   }
   return text.lastIndexOf('@');
 }

@@ -46,6 +46,8 @@ it.each(['a?b=c', '1x?b=c', 'a,b', '12,b', 'a@b,c', 'a/b?c=d'])(
 it.each<[Deployment, string]>([
   ['redis+sentinel://:pw@s1/m, redis+sentinel://:pw@s2:5000/m/2', 'sentinel'],
   [{ name: 'm', sentinels: ['redis://:pw@s1/2', 'redis://:pw@s2:5000'] }, 'sentinel'],
+  [{ name: 'm', url: 'sentinel://:pw@s1/2;sentinel://:pw@s2:5000/2;' }, 'sentinel'],
+  ['sentinel://:pw@s1;s2:5000/m/2', 'sentinel'],
   ['redis://:pw@s1:26379,redis://:pw@s2:5000/2', 'node'],
   [optionsFromEnv({ REDIS_URL: 'redis://:pw@s1:26379;redis://:pw@s2:5000', REDIS_DB: 2 }), 'node'],
   [
@@ -99,6 +101,17 @@ it.each([
 ])('%s is refused: %s', (text, message) => {
   expect(() => parseResolverOptions({ sentinels: text })).toThrow(message);
   expect(() => parseResolverOptions({ sentinels: text })).not.toThrow('hidden');
+});
+
+it('`null` credentials count as unset', () => {
+  const none = { username: null, password: null } as object;
+  expect(parseResolverOptions({ url: 'redis://:pw@h', node: none }).node.credentials).toEqual({
+    password: 'pw',
+  });
+  expect(parseSetOptions({ sentinels: ['s1; s2:5000'], sentinel: none })).toMatchObject({
+    addresses: sentinels,
+    server: { credentials: { password: undefined } },
+  });
 });
 
 it('a part that is not used is named in one warning', () => {

@@ -19,9 +19,9 @@ export interface DeploymentUrl {
   readonly secure: boolean;
 }
 
-/** Splits a list of addresses at commas and whitespace. */
+/** Splits a list of addresses at commas, semicolons and whitespace. */
 export function splitAddresses(text: string): string[] {
-  return text.split(/[\s,]+/).filter((one) => one !== '');
+  return text.split(/[\s,;]+/).filter((one) => one !== '');
 }
 
 export function isUrl(text: string): boolean {
@@ -38,8 +38,13 @@ export function parseDeploymentUrl(text: string, option: string, listOf: ServerK
   const texts = splitUrls(text);
   if (texts.length === 1) return parseOne(text.trim(), option, 'node');
   return texts
-    .map((one, index) => parseOne(one.replace(/,$/, ''), `${option}[${index}]`, listOf))
+    .map((one, index) => parseOne(one.replace(/[,;]$/, ''), `${option}[${index}]`, listOf))
     .reduce((first, next) => merge(first, next, option));
+}
+
+/** Parses one URL whose hosts are sentinels, whatever its scheme. */
+export function parseSentinelUrl(text: string, option: string): DeploymentUrl {
+  return parseOne(text.trim(), option, 'sentinel');
 }
 
 /** The inverse of {@link parseDeploymentUrl}. The result contains the passwords. */
@@ -88,6 +93,7 @@ function parseOne(text: string, option: string, plainKind: ServerKind): Deployme
   }
   const login = loginText === undefined ? {} : parseLogin(loginText, option);
   const parts = {
+    scheme,
     segments: path.split('/').filter(Boolean),
     query: parseQuery(query, kind, option),
     fragment,
@@ -104,6 +110,7 @@ function parseOne(text: string, option: string, plainKind: ServerKind): Deployme
 }
 
 interface Parts {
+  readonly scheme: string;
   readonly segments: readonly string[];
   readonly query: UrlQuery;
   readonly fragment: string;
@@ -112,14 +119,16 @@ interface Parts {
 type Target = Pick<DeploymentUrl, 'name' | 'database'>;
 
 /** Accepts `/name`, `/name/2` and `/name?db=2`, and Lettuce's `/2#name` and `/2?sentinelMasterId=name`. */
-function parseSentinelTarget({ segments, query, fragment }: Parts, option: string): Target {
+function parseSentinelTarget({ scheme, segments, query, fragment }: Parts, option: string): Target {
   const names = [...(query.sentinelMasterId ?? []), ...(fragment ? [percentDecode(fragment, option)] : [])];
   const named = firstOf(names, 'master name', option);
   const [first, ...rest] = segments;
   const expected = 'a URL that ends with /name, /name/2 or /name?db=2';
+  // In Celery's `sentinel://s1/2`, the path is the database.
+  const lacksName = named !== undefined || (/^sentinel$/i.test(scheme) && /^\d+$/.test(segments.join('/')));
   return {
-    name: named ?? (first && percentDecode(first, option)),
-    database: parseDatabase(named === undefined ? rest : segments, query, option, expected),
+    name: lacksName ? named : first && percentDecode(first, option),
+    database: parseDatabase(lacksName ? segments : rest, query, option, expected),
   };
 }
 
@@ -166,7 +175,7 @@ function parseHost(text: string, option: string, kind: ServerKind): NodeAddress 
 }
 
 function parseLogin(login: string, option: string): Credentials {
-  if (/@[^@,]+:\d+,|^(.+)@[^@,]+,\1$/.test(login))
+  if (/@[^@,]+:\d+[,;]|^(.+)@[^@,]+[,;]\1$/.test(login))
     throw invalid(option, 'a URL with credentials only before its first host', 'credentials for each host');
   const colon = login.indexOf(':');
   const [username, password] = [login.slice(0, Math.max(colon, 0)), login.slice(colon + 1)];

@@ -77,6 +77,6 @@ export function variableIn(env: Environment, key: EnvironmentKey): string | unde
 /** A Sentinel URL takes precedence over the URL of a standalone node. */
 export function urlVariableIn(env: Environment): string | undefined {
   const hasSentinels = (name: string): boolean =>
-    /^\s*(redis|valkey)s?[+-]sentinel:/i.test(valueOf(env, name));
+    /^\s*((redis|valkey)s?[+-])?sentinel:/i.test(valueOf(env, name));
   return envVarNamesFor('url').find(hasSentinels) ?? variableIn(env, 'url');
 }
