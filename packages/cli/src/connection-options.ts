@@ -11,7 +11,17 @@ import type { ConnectionOptions, UnnamedConnectionOptions } from './connection/o
 import { PasswordReader } from './connection/password-reader.ts';
 import { mergeSettings, type Kind, type Settings } from './connection/settings.ts';
 import { recordTlsFiles } from './connection/tls-files.ts';
-import { asSentinelUrl, asSingleUrl, hasLogin, isPlainUrl, masterNameInUrl } from './connection/url.ts';
+import {
+  asSentinelUrl,
+  asSingleUrl,
+  hasLogin,
+  isPlainUrl,
+  masterNameInUrl,
+  sentinelUrlIn,
+  singlePlainUrl,
+  urlIn,
+  usernameIn,
+} from './connection/url.ts';
 import type { Context } from './context.ts';
 import type { TimedOutServers } from './deployment.ts';
 import { asUsage, UsageError } from './errors.ts';
@@ -56,9 +66,10 @@ export async function readAllConnectionOptions(
   };
   context.hasSharedPassword = settings.auth !== undefined;
   try {
-    const url = settings.url === undefined ? undefined : await effectiveUrl(settings.url, unnamed, context);
+    const given = settings.url ?? singlePlainUrl(settings.sentinels);
+    const url = given === undefined ? undefined : await effectiveUrl(given, unnamed, context);
     const options = { ...unnamed, sentinels: url ?? unnamed.sentinels };
-    const name = settings.name ?? masterNameInUrl(url);
+    const name = settings.name ?? masterNameInUrl(url ?? sentinelUrlIn(settings.sentinels));
     const names =
       name === undefined && hasSentinels(options)
         ? await discoverMasterNames(options, context.signal, timedOut)
@@ -87,11 +98,10 @@ function withName(options: UnnamedConnectionOptions, wantedName: string | undefi
     ...options,
     ...(wantedName !== undefined && { name: wantedName }),
   });
-  const isUrl = typeof options.sentinels === 'string' && options.sentinels.includes('://');
   return {
     ...options,
     name,
-    sentinels: isUrl ? options.sentinels : [...sentinels, ...nodes].map(formatAddress),
+    sentinels: urlIn(options.sentinels) ?? [...sentinels, ...nodes].map(formatAddress),
   };
 }
 
@@ -126,10 +136,17 @@ async function readSettings(command: Command, context: Context): Promise<Resolve
     ignoredUrls(context.env).forEach(note);
   context.translate = (message) => explainAuthCode(origins.translate(message));
   const auth = context.env['REDISCLI_AUTH'];
-  return {
-    settings: { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) },
-    origins,
-  };
+  const merged = { ...(auth && { auth }), ...mergeSettings(sources.map(({ settings }) => settings)) };
+  droppedUsername(merged, origins).forEach(note);
+  return { settings: merged, origins };
+}
+
+/** A separate password replaces the username of the URL too. */
+function droppedUsername({ url, sentinels, node }: Settings, origins: Origins): string[] {
+  const password = origins.of(node?.passwordFile ? 'node.passwordFile' : 'node.password');
+  const username = usernameIn(urlIn(url ?? sentinels)) ?? 'default';
+  if (password === undefined || username === 'default' || node?.username !== undefined) return [];
+  return [`${password} replaces the URL's credentials, so its username is ignored. Pass --node-username too`];
 }
 
 function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentinels']> {
@@ -144,7 +161,7 @@ function locationOf({ url, sentinels }: Settings): NonNullable<Settings['sentine
 
 async function serverOptions(
   kind: Kind,
-  { url, auth, [kind]: settings = {} }: Settings,
+  { url, sentinels, auth, keyPassphrase, [kind]: settings = {} }: Settings,
   passwords: PasswordReader,
   origins: Origins,
 ): Promise<ServerOptions> {
@@ -153,6 +170,7 @@ async function serverOptions(
   const password = settings.password ?? (hasLogin(url) ? undefined : auth);
   const originOf = (path: SettingPath): string => origins.of(path) ?? path;
   const tls = asUsage(() => parseSetting.tls(settings, (key) => originOf(`${kind}.${key}`)));
+  if (tls && keyPassphrase !== undefined) tls.passphrase = keyPassphrase;
   if (tls) recordTlsFiles(tls, settings);
   return {
     username,
@@ -161,7 +179,7 @@ async function serverOptions(
         ? password
         : await passwords.read(passwordFile, originOf(`${kind}.passwordFile`)),
     // `false` would turn off the warning about nodes without TLS behind a `rediss+sentinel:` URL.
-    tls: tls || (url === undefined ? false : settings.tls),
+    tls: tls || (urlIn(url ?? sentinels) === undefined ? false : settings.tls),
   };
 }
 

@@ -1,11 +1,12 @@
+import { createPrivateKey } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { inspect } from 'node:util';
-import { selfSignedCertificate } from '@switchmaster/testing';
+import { selfSignedCertificate, startCluster } from '@switchmaster/testing';
 import { Command } from 'commander';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import {
   addConnectionOptions,
   type ConnectionOptions,
@@ -333,6 +334,36 @@ it('accepts a YAML alias that is not circular', async () => {
   expect((await read([...minimalFlags, '-c', path])).node.password).toBe('secret');
 });
 
+it('one redis:// URL in a list of sentinels may name a sentinel', async () => {
+  await using cluster = await startCluster({ replicas: 0, sentinels: 1 });
+  const address = cluster.sentinels.map(({ host, port }) => `${host}:${port}`).join();
+  const expected = { name: cluster.name, sentinels: `redis+sentinel://${address}` };
+  expect(await read([], { REDIS_SENTINELS: `redis://${address}` })).toMatchObject(expected);
+  expect(await read(['-s', `redis://${address}`])).toMatchObject(expected);
+});
+
+it('a URL keeps its TLS and credentials in every flag, variable and key', async () => {
+  const url = 'rediss+sentinel://app:secret@s1,s2:5000/m?sentinelPassword=other';
+  const files = [{ url }, { sentinels: url }, { sentinels: [url] }].map((one, i) =>
+    file(`url${i}.json`, one),
+  );
+  const variables = ['SWITCHMASTER_URL', 'SWITCHMASTER_SENTINEL', 'REDIS_URL', 'REDIS_SENTINELS'];
+  const all = await Promise.all([
+    ...['-u', '-s'].map((flag) => read([flag, url, '-n', 'm'])),
+    ...variables.map((name) => read([], { [name]: url })),
+    ...files.map(async (path) => read(['-c', await path])),
+  ]);
+  for (const options of all)
+    expect(options).toMatchObject({ name: 'm', sentinels: url, node: { tls: undefined } });
+});
+
+it("notes that a password variable replaces the URL's username", async () => {
+  const { context } = aContext({ env: { REDIS_URL: 'sentinel://app:a@s1/m', REDIS_PASSWORD: 'b' } });
+  using write = vi.spyOn(context.stderr, 'write');
+  await readConnectionOptions(addConnectionOptions(new Command()), context);
+  expect(write).toHaveBeenCalledWith(expect.stringMatching(/^REDIS_PASSWORD .* its username is ignored/));
+});
+
 describe('a sentinel.conf', () => {
   const conf = `# Made by hand
 port 26379
@@ -376,6 +407,39 @@ sentinel known-sentinel other 10.0.1.9 26379 ${'c'.repeat(40)}
     });
     const alone = 'port 5000\r\nsentinel monitor m 127.0.0.1 6379 1\r\n';
     expect((await read(['-c', await file('alone.conf', alone)])).sentinels).toEqual(['127.0.0.1:5000']);
+  });
+
+  it.each([
+    ['port 0, tls-port 2, tls-replication yes', 2, true, true],
+    ['port 1, tls-port 2, tls-replication yes', 2, true, true],
+    ['tls-port 2, tls-replication yes, sentinel announce-port 0, sentinel announce-ip ""', 2, true, true],
+    ['port 0, tls-port 2, sentinel known-sentinel m 127.0.0.2 0 id', 2, true, false],
+    ['port 1, tls-port 2', 1, false, false],
+  ])('with "%s" provides port %i, and TLS for sentinels (%s) and nodes (%s)', async (lines, port, ...tls) => {
+    const text = `sentinel monitor m 127.0.0.1 6379 1\n${lines.replaceAll(', ', '\n')}`;
+    const { sentinels, sentinel, node } = await read(['-c', await file('ports.conf', text)]);
+    expect(sentinels).toEqual([`127.0.0.1:${port}`]);
+    expect([sentinel.tls, node.tls].map(Boolean)).toEqual(tls);
+  });
+
+  it.each(['tls', 'tls-client'])('provides the encrypted key in %s-key-file', async (prefix) => {
+    const { cert, key: plain } = selfSignedCertificate();
+    const passphrase = 'two words';
+    const key = String(
+      createPrivateKey(plain).export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase }),
+    );
+    const text = `${conf}tls-replication yes
+      tls-key-file unused.pem
+      ${prefix}-cert-file ${await file('conf-cert.pem', cert)}
+      ${prefix}-key-file ${await file('conf-key.pem', key)}
+      ${prefix}-key-file-pass "${passphrase}"`;
+    const { sentinel, node } = await read(['-c', await file('encrypted.conf', text), '-n', 'other']);
+    for (const { tls } of [sentinel, node]) expect(tls).toEqual({ cert, key, passphrase });
+  });
+
+  it('provides the last of two passwords, as Sentinel reads it', async () => {
+    const path = await file('twice.conf', `${conf}sentinel auth-pass mymaster last`);
+    expect((await read(['-c', path, '-n', 'mymaster'])).node.password).toBe('last');
   });
 
   it('requires --name if it has several masters', async () => {

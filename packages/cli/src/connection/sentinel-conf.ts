@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { UsageError } from '../errors.ts';
 import { masterNameInUrl } from './url.ts';
 import type { SettingPath } from './origin.ts';
-import type { ServerSettings, Settings } from './settings.ts';
+import type { Kind, ServerSettings, Settings } from './settings.ts';
 
 /** The arguments of one line. The first is the directive, in lowercase. */
 type Directive = readonly string[];
@@ -15,6 +15,14 @@ const directives: Readonly<Partial<Record<SettingPath, string>>> = {
   'node.password': 'sentinel auth-pass',
   'sentinel.username': 'sentinel sentinel-user',
   'sentinel.password': 'requirepass',
+  'sentinel.tls': 'tls-port',
+  'node.tls': 'tls-replication',
+  'sentinel.ca': 'tls-ca-cert-file',
+  'sentinel.cert': 'tls-cert-file',
+  'sentinel.key': 'tls-key-file',
+  'node.ca': 'tls-ca-cert-file',
+  'node.cert': 'tls-cert-file',
+  'node.key': 'tls-key-file',
 };
 
 export function directiveOf(path: SettingPath): string {
@@ -44,11 +52,15 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
       .filter((line) => isSentinelDirective(line, directive) && line[2] === name)
       .map((line) => line.slice(3));
   };
-  const known = argsOf('known-sentinel').map(([host = '', port = '']) => joinHostPort(host, port));
-  const own = ownAddress(lines);
-  const tls = tlsFrom(lines, file);
-  const [[nodeUser] = []] = argsOf('auth-user');
-  const [[nodePassword] = []] = argsOf('auth-pass');
+  // A sentinel without a plain port announces port 0, unless it has `tls-replication`.
+  const known = argsOf('known-sentinel')
+    .filter(([, port]) => port !== '0')
+    .map(([host = '', port = '']) => joinHostPort(host, port));
+  const usesTls = tlsUseIn(lines);
+  const own = ownAddress(lines, usesTls.sentinel);
+  const { tls, keyPassphrase } = tlsFrom(lines, file);
+  const [nodeUser] = argsOf('auth-user').at(-1) ?? [];
+  const [nodePassword] = argsOf('auth-pass').at(-1) ?? [];
   const [, , sentinelUser] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-user')) ?? [];
   const [, , sentinelPassword] = lines.findLast((line) => isSentinelDirective(line, 'sentinel-pass')) ?? [];
   return {
@@ -56,10 +68,11 @@ export function settingsFromSentinelConf(text: string, file: string, overrides: 
     // If the file lacks this sentinel's own address, that address is discovered later through the other sentinels.
     sentinels: own.isExplicit || known.length === 0 ? [own.text, ...known] : known,
     sentinel: {
-      ...tls,
+      ...(usesTls.sentinel && tls),
       ...credentials(sentinelUser, sentinelPassword ?? valueOf(lines, 'requirepass')),
     },
-    node: { ...tls, ...credentials(nodeUser, nodePassword) },
+    node: { ...(usesTls.node && tls), ...credentials(nodeUser, nodePassword) },
+    ...(keyPassphrase && { keyPassphrase }),
   };
 }
 
@@ -71,7 +84,7 @@ function selectName(names: readonly string[], file: string, wanted: string | und
   throw new UsageError(`${file}: expected --name to be one of its masters, ${names.join(', ')}, got ${got}`);
 }
 
-function ownAddress(lines: readonly Directive[]): { text: string; isExplicit: boolean } {
+function ownAddress(lines: readonly Directive[], usesTls: boolean): { text: string; isExplicit: boolean } {
   const [, , announced] = lines.findLast((line) => isSentinelDirective(line, 'announce-ip')) ?? [];
   const [, , announcedPort] = lines.findLast((line) => isSentinelDirective(line, 'announce-port')) ?? [];
   const bound = lines
@@ -79,22 +92,44 @@ function ownAddress(lines: readonly Directive[]): { text: string; isExplicit: bo
     ?.slice(1)
     .map((address) => address.replace(/^-/, ''))
     .find((address) => !['*', '0.0.0.0', '::', '::*', '127.0.0.1', '::1'].includes(address));
-  const plainPort = valueOf(lines, 'port') ?? '26379';
-  const port = announcedPort ?? (plainPort === '0' ? (valueOf(lines, 'tls-port') ?? plainPort) : plainPort);
-  const host = announced ?? bound;
+  const ports = [announcedPort, usesTls ? valueOf(lines, 'tls-port') : undefined];
+  const port = ports.find(isEnabled) ?? valueOf(lines, 'port') ?? '26379';
+  const host = announced || bound;
   return { text: joinHostPort(host ?? '127.0.0.1', port), isExplicit: host !== undefined };
 }
 
-function tlsFrom(lines: readonly Directive[], file: string): ServerSettings {
-  if (valueOf(lines, 'tls-replication')?.toLowerCase() !== 'yes') return {};
+function isEnabled(port: string | undefined): boolean {
+  return port !== undefined && port !== '0';
+}
+
+/** `tls-replication` applies to all connections that a sentinel opens, and makes it announce its TLS port. */
+function tlsUseIn(lines: readonly Directive[]): Record<Kind, boolean> {
+  const node = valueOf(lines, 'tls-replication')?.toLowerCase() === 'yes';
+  const hasOnlyTlsPort = valueOf(lines, 'port') === '0' && isEnabled(valueOf(lines, 'tls-port'));
+  return { node, sentinel: node || hasOnlyTlsPort };
+}
+
+/** Like the sentinel, the CLI presents the client certificate if there is one, and otherwise the server's. */
+function tlsFrom(
+  lines: readonly Directive[],
+  file: string,
+): { tls: ServerSettings; keyPassphrase: string | undefined } {
+  const prefix = valueOf(lines, 'tls-client-cert-file') ? 'tls-client' : 'tls';
   const directory = valueOf(lines, 'dir') ?? '.';
   const path = (directive: string): string | undefined => {
     const value = valueOf(lines, directive);
-    return value === undefined ? undefined : resolve(dirname(file), directory, value);
+    return value ? resolve(dirname(file), directory, value) : undefined;
   };
-  const files = { ca: path('tls-ca-cert-file'), cert: path('tls-cert-file'), key: path('tls-key-file') };
+  const files = {
+    ca: path('tls-ca-cert-file'),
+    cert: path(`${prefix}-cert-file`),
+    key: path(`${prefix}-key-file`),
+  };
   const present = Object.entries(files).filter(([, value]) => value !== undefined);
-  return { tls: true, ...(Object.fromEntries(present) as ServerSettings) };
+  return {
+    tls: { tls: true, ...(Object.fromEntries(present) as ServerSettings) },
+    keyPassphrase: valueOf(lines, `${prefix}-key-file-pass`),
+  };
 }
 
 function credentials(username: string | undefined, password: string | undefined): ServerSettings {

@@ -10,6 +10,8 @@ export interface Settings extends Partial<Omit<DeploymentEnvironment, 'sentinels
   readonly sentinels?: SentinelSetOptions['sentinels'];
   /** The fallback password for all servers, from `-a` or `REDISCLI_AUTH`. */
   readonly auth?: string;
+  /** Decrypts the TLS key. Only a `sentinel.conf` sets it. */
+  readonly keyPassphrase?: string;
 }
 
 /** Merges the settings of several sources. Later sources take precedence over earlier ones. */

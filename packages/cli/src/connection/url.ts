@@ -12,6 +12,30 @@ export function isPlainUrl(url: string | undefined): url is string {
   return url !== undefined && /^(redis|valkey)s?:/i.test(url);
 }
 
+/** The URLs in a list of sentinels, as one string. They cannot be reduced to addresses without losing TLS and credentials. */
+export function urlIn(sentinels: unknown): string | undefined {
+  const text = [sentinels]
+    .flat()
+    .filter((one) => typeof one === 'string')
+    .join(',');
+  return text.includes('://') ? text : undefined;
+}
+
+/** The `redis://` URL that is the only entry of a list of sentinels, if so. */
+export function singlePlainUrl(sentinels: unknown): string | undefined {
+  const url = urlIn(sentinels);
+  return isPlainUrl(url) && splitUrls(url).length === 1 ? url : undefined;
+}
+
+export function sentinelUrlIn(sentinels: unknown): string | undefined {
+  const url = urlIn(sentinels);
+  return isPlainUrl(url) ? undefined : url;
+}
+
+export function usernameIn(url = ''): string | undefined {
+  return /^[^:]+(?=:)/.exec(partsOf(url)[0]?.login ?? '')?.[0];
+}
+
 /** Whether a URL has credentials before its hosts. */
 export function hasLogin(url = ''): boolean {
   return partsOf(url)[0]?.login !== undefined;

@@ -1,19 +1,28 @@
 import { createServers, type NodeAddress } from '@switchmaster/core';
+import { parseDeploymentUrl } from '@switchmaster/core/internal';
 import type { ConnectionOptions } from '../../connection-options.ts';
 import { UsageError } from '../../errors.ts';
 
 /** The sentinel addresses, for clients that use their own Sentinel support. */
 export function sentinelsOf(deployment: ConnectionOptions): NodeAddress[] {
-  const { sentinels } = deployment;
-  if (
-    typeof sentinels === 'string' &&
-    !/^redis\+sentinel:\/\/(?!.*(@|sentinel_?password=))/i.test(sentinels)
-  ) {
+  if (dependsOnUrl(deployment)) {
     throw new UsageError(
       '--url: this client cannot take TLS or sentinel credentials from a URL; pass them as separate flags',
     );
   }
   return [...createServers(deployment).sentinels];
+}
+
+/** Whether the URL says more than the addresses of sentinels and what the flags say. */
+function dependsOnUrl({ sentinels, sentinel, node }: ConnectionOptions): boolean {
+  if (typeof sentinels !== 'string') return false;
+  const url = parseDeploymentUrl(sentinels, '--url', 'sentinel');
+  return Boolean(
+    url.kind === 'node' ||
+    (url.secure && !(sentinel.tls && node.tls !== undefined)) ||
+    (url.credentials.password && !node.password && !sentinel.password) ||
+    (url.sentinelCredentials && !sentinel.password),
+  );
 }
 
 /** Converts TLS options to the form that ioredis and node-redis accept. */
