@@ -57,6 +57,8 @@ function createClient(context: Context, config: ClientConfig, create: (options: 
   const sockets = new SocketManager(context, config, 'client');
   const client = create(sockets.libraryOptions);
   assertClientInternals(client);
+  // node-redis has created its queue without the limit, which the application may still read here.
+  Object.assign(client.options, { commandsQueueMaxLength: config.library.commandsQueueMaxLength });
   const link = sockets.attach(client);
   ownEvents(client).on('end', () => sockets.destroy());
   const original = originalOf(client);
@@ -102,8 +104,15 @@ function resetKeepingUser(
 
 /** The parent's node-redis options that `parseOptions()` needs in order to validate and configure a duplicate. */
 function inheritedByConfig(options: ClientOptions): ClientOptions {
-  const { disableOfflineQueue, clientSideCache, emitInvalidate, credentialsProvider } = options;
+  const {
+    commandsQueueMaxLength,
+    disableOfflineQueue,
+    clientSideCache,
+    emitInvalidate,
+    credentialsProvider,
+  } = options;
   return {
+    commandsQueueMaxLength,
     disableOfflineQueue,
     clientSideCache,
     emitInvalidate,

@@ -40,6 +40,10 @@ export const subscriptionMethods: readonly string[] = [
   'sUnsubscribe',
 ];
 
+export function isUnsubscribe(method: string): boolean {
+  return /unsubscribe$/i.test(method);
+}
+
 export interface Client extends EventEmitter {
   readonly options: CredentialOptions & {
     readonly socket: NodeAddress;

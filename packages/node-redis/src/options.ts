@@ -68,6 +68,7 @@ export interface ClientOptions extends OwnOptions, CredentialOptions {
   readonly socket?: (SocketOptions & Partial<Record<'host' | 'port' | 'path' | 'tls', unknown>>) | undefined;
   readonly database?: number | undefined;
   readonly commandOptions?: { readonly timeout?: number | undefined } | undefined;
+  readonly commandsQueueMaxLength?: number | undefined;
   readonly disableOfflineQueue?: boolean | undefined;
   readonly clientSideCache?: unknown;
   readonly emitInvalidate?: boolean | undefined;

@@ -105,6 +105,19 @@ describe.each(libraries)('%s', (_, library) => {
       expect(await client.clientInfo()).toMatchObject({ db: 3 });
     });
 
+    test('a full queue runs in its database, and a rejected command does not run', async () => {
+      const client = await connect(library, { database: 3, commandsQueueMaxLength: 5 });
+      const lose = await prepareLoss(client);
+      const outcomes = new Promise((resolve) =>
+        client.once('reconnecting', () =>
+          resolve(Promise.all(Array.from({ length: 6 }, () => client.incr('key').catch(String)))),
+        ),
+      );
+      await lose();
+      expect(await outcomes).toEqual([1, 2, 3, 4, 5, 'Error: The queue is full']);
+      expect([await client.get('key'), await master.command('DBSIZE')]).toEqual(['5', 0]);
+    });
+
     test('the tracked keys are invalidated', async () => {
       const client = await connect(library, { RESP: 3, emitInvalidate: true });
       const onInvalidate = vi.fn<(key: unknown) => void>();
@@ -153,6 +166,41 @@ describe.each(libraries)('%s', (_, library) => {
       },
     );
   });
+
+  test('a full queue takes no part of a batch, and the whole handshake of reset()', async () => {
+    const client = (await kinds.client(library, { database: 3, commandsQueueMaxLength: 3 })).duplicate();
+    onTestFinished(() => client.destroy());
+    await client.connect();
+    expect(client.options).toMatchObject({ commandsQueueMaxLength: 3 });
+    const batch = client.multi().incr('key').incr('key');
+    const calls = [
+      client.incr('key'),
+      client.incr('key'),
+      batch.exec(),
+      batch.execAsPipeline(),
+      client.reset(),
+    ];
+    const full = 'Error: The queue is full';
+    expect(await Promise.all(calls.map((call) => call.catch(String)))).toEqual([1, 2, full, full, undefined]);
+    expect(await client.get('key')).toBe('2');
+  });
+
+  test.each([
+    ['client', 'close'],
+    ['client', 'destroy'],
+    ['createSentinel()', 'close'],
+  ] as const)(
+    '%s: unsubscribing after %s() resolves, and applies to the next connect()',
+    async (kind, end) => {
+      const client = await kinds[kind](library, {});
+      await client.subscribe('news', () => {});
+      await client[end]();
+      await Promise.all([client.unsubscribe('news'), client.pUnsubscribe('room:*')]);
+      await client.connect();
+      expect(await client.ping()).toBe('PONG');
+      expect(await master.command('PUBLISH', 'news', 'message')).toBe(0);
+    },
+  );
 
   test('a pipeline that was never sent runs after a lost WATCH, but its transaction does not', async () => {
     const client = await kinds.client(library, {});

@@ -1,16 +1,18 @@
 import { SwitchmasterError } from '@switchmaster/core';
 import { capturePromises, originalOf, selfOf, wrapBatches, type Batch } from '../internals.ts';
-import { subscriptionMethods, type Client } from '../library.ts';
+import { isUnsubscribe, subscriptionMethods, type Client } from '../library.ts';
 import {
   CommandCall,
   PipelineCall,
   subscriptionCall,
   transactionCall,
   type Args,
+  type Call,
   type Guard,
   type SentPipeline,
 } from './calls.ts';
 import type { ConnectionState } from './connection-state.ts';
+import type { QueueLimit } from './queue-limit.ts';
 import type { Resender } from './resender.ts';
 
 export interface CommandObserver {
@@ -23,6 +25,7 @@ export function wrapCommands(
   client: Client,
   resender: Resender,
   state: ConnectionState,
+  limit: QueueLimit,
   observer: CommandObserver,
 ): void {
   const original = originalOf(client);
@@ -34,14 +37,19 @@ export function wrapCommands(
       const send = (current: Args): Promise<unknown> =>
         sendCommand.call(this, guard ? guard.prepare(current) : current, options);
       observer.onCommand(args);
-      const reply = resender.run(new CommandCall(args, send, isInTransaction, options?.abortSignal));
+      const call = new CommandCall(args, send, isInTransaction, options?.abortSignal);
+      const reply = limit.run(1, () => resender.run(call));
       return guard ? guard.finish(reply) : reply;
     },
   });
   wrapBatches(client, (kind, commands, send) => {
     for (const { args } of commands) observer.onCommand(args);
-    if (kind === 'multi') return runTransaction(client, resender, state, () => send(commands));
-    return runPipeline(resender, state, commands, (current) => {
+    if (kind === 'multi')
+      return limit.run(commands.length + 2, () =>
+        runTransaction(client, resender, state, () => send(commands)),
+      );
+    const run = (call: Call): Promise<unknown> => limit.run(commands.length, () => resender.run(call));
+    return runPipeline(run, state, commands, (current) => {
       const [replies, parts] = capturePromises(client, () => send(current));
       observer.onPipeline(replies);
       return { replies, parts: parts.length === current.length ? parts : undefined };
@@ -50,18 +58,18 @@ export function wrapCommands(
 }
 
 function runPipeline(
-  resender: Resender,
+  run: (call: Call) => Promise<unknown>,
   state: ConnectionState,
   commands: Batch,
   send: (commands: Batch) => SentPipeline,
 ): Promise<unknown> {
   const needsConnection = state.isInTransaction || state.isWatching;
   const guards = commands.map(({ args }) => state.track(args));
-  if (!guards.some(Boolean)) return resender.run(new PipelineCall(commands, send, needsConnection));
+  if (!guards.some(Boolean)) return run(new PipelineCall(commands, send, needsConnection));
   // A resend has the last commands of the pipeline.
   const sendGuarded = (rest: Batch): SentPipeline =>
     send(rest.map((command, at) => prepared(command, guards.at(at - rest.length))));
-  const replies = resender.run(new PipelineCall(commands, sendGuarded, needsConnection));
+  const replies = run(new PipelineCall(commands, sendGuarded, needsConnection));
   return Promise.all(
     guards.map((guard, at) => {
       const reply = replies.then((all) => (all as unknown[])[at]);
@@ -92,14 +100,26 @@ function runTransaction(
 function subscriptionWrappers(original: Client, resender: Resender): object {
   const entries = subscriptionMethods.flatMap((name) => {
     const method = Reflect.get(original, name.toUpperCase()) as (...args: unknown[]) => Promise<unknown>;
+    const sendClosed = isUnsubscribe(name) ? unsubscribeClosed : sendIfReopened;
     function wrapper(this: Client, ...args: unknown[]): Promise<unknown> {
       const send = (): Promise<unknown> =>
-        resender.hasClosed ? sendIfReopened(this, () => method.apply(this, args)) : method.apply(this, args);
+        resender.hasClosed ? sendClosed(this, () => method.apply(this, args)) : method.apply(this, args);
       return resender.run(subscriptionCall(send));
     }
     return [name, name.toUpperCase()].map((key) => [key, wrapper] as const);
   });
   return Object.fromEntries(entries);
+}
+
+/**
+ * The subscriptions of a closed client have ended, and libraries unsubscribe at shutdown without handling a rejection. The
+ * command is still enqueued, because a later `connect()` would restore the subscription.
+ */
+async function unsubscribeClosed(client: Client, send: () => Promise<unknown>): Promise<unknown> {
+  await Promise.resolve();
+  if (client.isOpen) return await send();
+  send().catch(() => {});
+  return undefined;
 }
 
 /** A closed client would queue a subscription command forever, although it rejects others. `connect()` may follow in this tick. */

@@ -7,7 +7,7 @@ import {
   selfOf,
   type LeaseClass,
 } from '../internals.ts';
-import { invoke, subscriptionMethods, type Library } from '../library.ts';
+import { invoke, isUnsubscribe, subscriptionMethods, type Library } from '../library.ts';
 import { Backend, type BackendOwner, type LeaseHandle } from './backend.ts';
 import type { SentinelOptions } from './options.ts';
 
@@ -57,7 +57,9 @@ export function patchSentinel(
   });
   for (const name of subscriptionMethods) {
     const method = (...args: unknown[]): Promise<unknown> =>
-      backend.runOnSubscriber(args[0], (client) => invoke(client, name, args) as Promise<unknown>);
+      isUnsubscribe(name) && !backend.isOpen
+        ? Promise.resolve()
+        : backend.runOnSubscriber(args[0], (client) => invoke(client, name, args) as Promise<unknown>);
     Object.assign(self, { [name]: method, [name.toUpperCase()]: method });
   }
   extension?.sentinel(self, backend);

@@ -1,12 +1,17 @@
 import type { FailoverStream, HeldCommands } from '@switchmaster/core';
 import type { Args } from '../commands/calls.ts';
 import { ConnectionState } from '../commands/connection-state.ts';
+import { QueueLimit } from '../commands/queue-limit.ts';
 import { Resender, type ResendOptions } from '../commands/resender.ts';
 import { wrapCommands, type CommandObserver } from '../commands/wrap-commands.ts';
 import { originalOf, pendingCountOf, selfOf, setDatabase, setPaused, wrapQueueReset } from '../internals.ts';
 import type { Client } from '../library.ts';
 import { ownEvents } from '../own-events.ts';
 import { SocketBridge, type BridgeListener } from './bridge.ts';
+
+interface LinkOptions extends ResendOptions {
+  readonly commandsQueueMaxLength: number | undefined;
+}
 
 const links = new WeakMap<Client, ClientLink>();
 
@@ -33,7 +38,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
   #sample = { commands: 0, bytes: 0 };
   #pipelines = 0;
 
-  constructor(client: Client, options: ResendOptions, isRef: () => boolean) {
+  constructor(client: Client, options: LinkOptions, isRef: () => boolean) {
     this.#client = selfOf(client);
     this.#isRef = isRef;
     links.set(this.#client, this);
@@ -43,7 +48,7 @@ export class ClientLink implements BridgeListener, CommandObserver {
     this.state = new ConnectionState(options.library, () => this.#reportMove());
     this.resender = new Resender(this.#client, options);
     wrapQueueReset(client, (reset, error) => this.#resetQueue(reset, error));
-    wrapCommands(client, this.resender, this.state, this);
+    wrapCommands(client, this.resender, this.state, new QueueLimit(options.commandsQueueMaxLength), this);
     if (client.isOpen) this.#attach();
   }
 

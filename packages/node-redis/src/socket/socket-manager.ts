@@ -79,21 +79,27 @@ export class SocketManager {
       port: { get: () => this.#server.port },
     });
     // node-redis' maintenance notifications would resolve the host name and reconnect the client without the
-    // resolver.
-    return { ...this.#config.library, maintNotifications: 'disabled', socket };
+    // resolver. `QueueLimit` enforces the length of the queue.
+    return {
+      ...this.#config.library,
+      maintNotifications: 'disabled',
+      commandsQueueMaxLength: undefined,
+      socket,
+    };
   }
 
   attach(client: Client): ClientLink {
     const known = linkOf(client);
     if (known) return known;
     const { own, library } = this.#config;
-    const resendOptions = {
+    const options = {
+      commandsQueueMaxLength: library.commandsQueueMaxLength,
       library: this.#context.library,
       repeat: own.repeat === true && !library.disableOfflineQueue,
       masterTimeoutMs: own.masterTimeoutMs,
       diagnose: () => diagnose(this.#context.lease.current),
     };
-    const link = new ClientLink(client, resendOptions, () => this.isRef);
+    const link = new ClientLink(client, options, () => this.isRef);
     this.#canPause = canPause(client);
     if (this.#isPool) ownEvents(client).on('reconnecting', () => this.#claimNextSocket(client, link));
     else this.#nextLink = link;
