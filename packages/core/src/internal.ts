@@ -31,6 +31,13 @@ export {
   type SentinelReplicaView,
 } from './replica-selection.ts';
 export { BlockingOrder, type BlockingTimer } from './commands/blocking-order.ts';
+export {
+  abortedTransactionMs,
+  blockedMs,
+  impliesNoEffect,
+  inDoubtError,
+  maxResends,
+} from './commands/resend-policy.ts';
 export { isServerControl } from './commands/server-controls.ts';
 export { commandInfo } from './commands/table.ts';
 export { isPromotionExpected } from './event-loop/event-loop-lag.ts';

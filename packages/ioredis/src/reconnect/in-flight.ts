@@ -1,6 +1,5 @@
-import { isSwitchmasterError, SwitchmasterError, type FailoverStream } from '@switchmaster/core';
-import { classifyServerError } from '@switchmaster/core/adapter';
-import { commandInfo, isServerControl } from '@switchmaster/core/internal';
+import type { FailoverStream } from '@switchmaster/core';
+import { commandInfo, impliesNoEffect, inDoubtError, isServerControl } from '@switchmaster/core/internal';
 import { queueFirst, takeInFlight, type Client, type Command, type QueuedCommand } from '../internals.ts';
 import { limitResends } from './resend-limit.ts';
 
@@ -29,7 +28,7 @@ export function settleInFlight(client: Client): void {
     // Separate the command from its pipeline, which ioredis writes only when it has all its commands.
     if (!mayHaveRun(command) || isSubscription(item) || command.name === 'quit')
       kept.push({ command, select });
-    else command.reject(inDoubt(command));
+    else command.reject(inDoubtError(command.name));
   }
   if (Reflect.get(options, 'enableOfflineQueue') !== false) queueFirst(client, kept);
   else for (const { command } of kept) client.sendCommand(command);
@@ -45,7 +44,7 @@ function rejectServerControls(client: Client): void {
   if (rejected.length === 0) return;
   // ioredis would wait for the missing command before it writes the rest of its pipeline.
   for (const item of client.prevCommandQueue?.toArray() ?? []) Reflect.set(item, 'stream', undefined);
-  for (const command of rejected) command.reject(inDoubt(command));
+  for (const command of rejected) command.reject(inDoubtError(command.name));
 }
 
 /** For a client that has ended. ioredis forgets these commands if a handshake has failed since, so they would never settle. */
@@ -59,12 +58,8 @@ function markPossiblyRun(command: Command): void {
   possiblyRun.add(command);
   if (command.inTransaction || commandInfo(command.name).effect !== 'write') return;
   const reject = command.reject.bind(command);
-  command.reject = (error) => {
-    const isRefused =
-      classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
-    const isFromStream = isSwitchmasterError(error) && error.code !== 'IN_DOUBT';
-    reject(isRefused || isFromStream ? inDoubt(command, { cause: error }) : error);
-  };
+  command.reject = (error) =>
+    reject(impliesNoEffect(error) ? inDoubtError(command.name, { cause: error }) : error);
 }
 
 /** The commands that may have taken effect. A transaction has had none if its `EXEC` was not sent. */
@@ -82,9 +77,4 @@ export function mayHaveRun(command: Command): boolean {
 /** A subscription ends with its connection, so it is safe to resend. */
 export function isSubscription({ command, stream }: QueuedCommand): boolean {
   return !stream && /^[ps]?subscribe$/.test(command.name);
-}
-
-export function inDoubt({ name }: Command, options?: { cause: Error }): Error {
-  const message = `The connection was lost, so whether ${name.toUpperCase()} took effect is unknown. Check before you retry it.`;
-  return new SwitchmasterError('IN_DOUBT', message, options);
 }

@@ -1,11 +1,6 @@
 import { SwitchmasterError } from '@switchmaster/core';
-import { commandInfo } from '@switchmaster/core/internal';
+import { blockedMs, commandInfo, maxResends } from '@switchmaster/core/internal';
 import { takeInFlight, type Client, type Command } from '../internals.ts';
-
-const maxResends = 16;
-
-/** A command that has been blocked for this long has not ended its connection. */
-const blockedMs = 1000;
 
 const lossesOf = new WeakMap<Command, { readonly count: number; readonly at: number }>();
 

@@ -1,5 +1,6 @@
+import { inDoubtError } from '@switchmaster/core/internal';
 import type { Command } from '../internals.ts';
-import { inDoubt, mayHaveRun } from './in-flight.ts';
+import { mayHaveRun } from './in-flight.ts';
 
 /** Called each time a command is written to a connection. May change the command, or return what to write in its place. */
 export type Rewriter = (connection: object) => string | undefined;
@@ -132,7 +133,7 @@ function onRejected(command: Command, listener: (error: Error) => void): void {
 /** `null` means that nothing was run, which is unknown if this `EXEC` was sent before. */
 function discardInstead(command: Command): string {
   const resolve = command.resolve.bind(command);
-  command.resolve = () => (mayHaveRun(command) ? command.reject(inDoubt(command)) : resolve(null));
+  command.resolve = () => (mayHaveRun(command) ? command.reject(inDoubtError(command.name)) : resolve(null));
   return '*1\r\n$7\r\ndiscard\r\n';
 }
 

@@ -1,7 +1,13 @@
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import { isSwitchmasterError, SwitchmasterError } from '@switchmaster/core';
-import { classifyServerError, restoreError } from '@switchmaster/core/adapter';
-import { BlockingOrder, type BlockingTimer } from '@switchmaster/core/internal';
+import { restoreError } from '@switchmaster/core/adapter';
+import {
+  BlockingOrder,
+  impliesNoEffect,
+  inDoubtError,
+  maxResends,
+  type BlockingTimer,
+} from '@switchmaster/core/internal';
 import { rejectPending } from '../internals.ts';
 import { clientClosedError, isOrdinaryError, type Client, type Library } from '../library.ts';
 import { ownEvents } from '../own-events.ts';
@@ -28,9 +34,6 @@ interface Issued {
   readonly timer: BlockingTimer | undefined;
   readonly sentAt: number;
 }
-
-/** A command that crashes its server must not be resent indefinitely. */
-const maxRepeats = 16;
 
 /** The first resend is immediate, and each further one waits this much longer than the last. */
 const pauseStepMs = 20;
@@ -107,7 +110,7 @@ export class Resender {
       restoreError(error);
       if (!progress) throw mayHaveRun && this.#hidesFirstAttempt(error, call) ? inDoubt(first, error) : error;
       mayHaveRun ||= progress === 'in-flight' || (call.hasReplies !== undefined && (await call.hasReplies()));
-      const isAllowed = progress === 'never-sent' || (this.#options.repeat && repeats++ < maxRepeats);
+      const isAllowed = progress === 'never-sent' || (this.#options.repeat && repeats++ < maxResends);
       const elapsedMs = timer && progress === 'in-flight' ? timer.elapsedMs(sentAt, performance.now()) : 0;
       const next = isAllowed ? await call.resume(progress, elapsedMs) : undefined;
       // Errors of node-redis itself, such as `SocketTimeoutError`, keep their class.
@@ -126,13 +129,11 @@ export class Resender {
 
   /** Whether the error of a resend, such as a timeout in the queue, would suggest that the call has had no effect. */
   #hidesFirstAttempt(error: unknown, { signal }: Call): boolean {
-    if (isSwitchmasterError(error)) return error.code !== 'IN_DOUBT';
+    if (isSwitchmasterError(error)) return impliesNoEffect(error);
     if (!(error instanceof Error) || signal?.aborted) return false;
     // `destroy()` rejects commands in flight with the same error as queued ones.
     if (!this.#client.isOpen) return error.message === clientClosedError(this.#options.library).message;
-    const isRefused =
-      classifyServerError(error.message) !== undefined || error.message.startsWith('EXECABORT');
-    return isRefused || !isOrdinaryError(this.#options.library, error);
+    return impliesNoEffect(error) || !isOrdinaryError(this.#options.library, error);
   }
 
   #pauseFor(delayMs: number): void {
@@ -180,7 +181,5 @@ function notSentError(cause: Error): Error {
 }
 
 function inDoubt({ sideEffect }: Call, cause: unknown): unknown {
-  if (!sideEffect) return cause;
-  const message = `The connection was lost, so whether ${sideEffect} took effect is unknown. Check before you retry it.`;
-  return new SwitchmasterError('IN_DOUBT', message, { cause });
+  return sideEffect ? inDoubtError(sideEffect, { cause }) : cause;
 }
