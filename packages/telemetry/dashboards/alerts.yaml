@@ -36,7 +36,7 @@ groups:
         expr: (max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_lost_bytes) >= bool 0) == 0 and max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[1h])) > 0
         labels: { severity: warning }
         annotations:
-          summary: 'The last failover of {{ $labels.master_name }} may have lost writes. The old master could not be compared with the new one.'
+          summary: 'The last failover or restart of {{ $labels.master_name }} may have lost writes.'
       - alert: RedisWithoutReplica
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (switchmaster_replicas) == 0
         for: 5m
@@ -47,4 +47,4 @@ groups:
         expr: max without (instance, pod, container, endpoint, master_address, phase, reason) (increase(switchmaster_switches_total{reason!="discovery"}[5m])) > 0
         labels: { severity: info }
         annotations:
-          summary: '{{ $labels.master_name }} failed over to a new master.'
+          summary: '{{ $labels.master_name }} failed over to a new master, or its master restarted.'

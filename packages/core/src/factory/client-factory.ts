@@ -1,3 +1,5 @@
+import { keepProcessAlive } from '../clock.ts';
+import { allowsReads } from '../cross-copy.ts';
 import { SwitchmasterError, toSentence } from '../errors.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 import { throwIfAborted, untilAborted } from '../waiters.ts';
@@ -43,6 +45,11 @@ export function createClientFactory<Client>(
       throwIfAborted(signal, diagnose);
       const address = await resolver.master({ signal });
       if (isClosed) continue;
+      // At startup, `master()` does not wait for replicas, but the caller may write.
+      if (allowsReads(resolver)) {
+        await nextTopology(resolver, signal);
+        continue;
+      }
       const handle = clients.for(address);
       await untilAborted(handle.settled, signal, () => {}, diagnose);
       if (clients.current === handle && !isClosed) return handle.client;
@@ -90,4 +97,20 @@ function settingsOf<Client>(options: ClientFactoryOptions<Client>): FactorySetti
 
 function closedError(): SwitchmasterError {
   return new SwitchmasterError('CLOSED', 'The client factory is closed.');
+}
+
+/** Resolves when the topology changes or `signal` fires. */
+function nextTopology(resolver: Resolver, signal: AbortSignal | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const done = (): void => {
+      unsubscribe();
+      releaseProcess();
+      signal?.removeEventListener('abort', done);
+      resolve();
+    };
+    const releaseProcess = keepProcessAlive();
+    const unsubscribe = resolver.on('topology', done);
+    if (signal?.aborted) done();
+    else signal?.addEventListener('abort', done);
+  });
 }

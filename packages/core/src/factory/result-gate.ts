@@ -3,6 +3,13 @@ import { keepProcessAlive, now } from '../clock.ts';
 import { Queue } from '../queue.ts';
 import type { Resolver } from '../resolver/resolver.ts';
 
+/*
+ * An old master keeps acknowledging writes after a replica has been promoted, and those writes are lost. A factory's
+ * client has no byte stream, so the reply check is applied to the results of its calls instead. A result counts as safe
+ * only if it arrived before any promotion can have happened. Otherwise it waits, and so do all results behind it, until
+ * it passes the check or the master is replaced.
+ */
+
 interface PendingResult {
   readonly readAt: number;
   readonly decide: (isSafe: boolean) => void;

@@ -7,11 +7,11 @@ import { imminentMaster } from '../topology/candidate-connections.ts';
 import { dialTarget, noMasterError } from '../topology/dial-target.ts';
 import { step } from '../topology/decisions.ts';
 import { pollTargets } from '../topology/poll-targets.ts';
-import { diagnose, explain, isFatal } from '../topology/diagnosis.ts';
+import { diagnose, diagnoseRejectedWrites, explain, isFatal } from '../topology/diagnosis.ts';
 import { readCandidates, type ReadCandidates } from '../topology/replicas.ts';
 import { toEvent, type SwitchEvent } from '../topology/events.ts';
 import { confirmUntil, isPromotionPending, finishWithinMs } from '../topology/pending-promotion.ts';
-import { readOnlyMaster } from '../topology/few-replicas.ts';
+import { readOnlyFirstMaster, readOnlyMaster } from '../topology/few-replicas.ts';
 import type { FollowerCall } from '../topology/follower.ts';
 import { fitnessOf, type Fitness } from '../topology/replica-fitness.ts';
 import { safeUntil } from '../topology/safe-until.ts';
@@ -177,6 +177,10 @@ export class MasterMonitor {
     return readOnlyMaster(this.#topology);
   }
 
+  readOnlyFirstMaster(): NodeAddress | undefined {
+    return readOnlyFirstMaster(this.#topology) && this.#snapshot.master;
+  }
+
   busyMaster(): NodeAddress | undefined {
     return busyMaster(this.#topology);
   }
@@ -214,6 +218,10 @@ export class MasterMonitor {
 
   diagnose(): SwitchmasterError {
     return diagnose(this.#options.name, this.#topology);
+  }
+
+  diagnoseRejectedWrites(): SwitchmasterError | undefined {
+    return diagnoseRejectedWrites(this.#options.name, this.#topology);
   }
 
   /** Runs on every `ROLE` reply, before a client gets the socket. */

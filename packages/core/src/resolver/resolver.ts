@@ -126,7 +126,7 @@ class MasterResolver implements Resolver {
 
   master({ signal, waitForName = false }: MasterOptions = {}): Promise<NodeAddress> {
     return this.#waiters.wait(
-      () => this.#writableMaster(waitForName),
+      () => this.#writableMaster(waitForName) ?? this.#monitor.readOnlyFirstMaster(),
       signal,
       () => this.#diagnose(),
     );
@@ -134,7 +134,8 @@ class MasterResolver implements Resolver {
 
   diagnose(): SwitchmasterError | undefined {
     const { master } = this.topology;
-    return master && !this.#isClosed && this.#monitor.isWritable(master) ? undefined : this.#diagnose();
+    const isUsable = master && !this.#isClosed && this.#monitor.isWritable(master);
+    return isUsable ? this.#monitor.diagnoseRejectedWrites() : this.#diagnose();
   }
 
   replicas(): readonly Replica[] {

@@ -54,7 +54,7 @@ export interface Resolver extends AsyncDisposable {
   readonly topology: TopologySnapshot;
   /**
    * Returns the announced address of the master, verified with `ROLE`. Waits while there is no master or traffic is
-   * held.
+   * held. It does not wait for the replicas of a master that already lacked them when the resolver started.
    *
    * @throws SwitchmasterError At once for `NAME_UNKNOWN`, `AUTH_REFUSED` and `CLOSED`, and for `PROTOCOL_ERROR` if
    * `sentinels` lists Redis nodes. When `signal` times out, the error explains why there is no master.
@@ -65,6 +65,7 @@ export interface Resolver extends AsyncDisposable {
   master(options?: MasterOptions): Promise<NodeAddress>;
   /**
    * Returns the reason why there is no usable master right now, without waiting. Returns `undefined` if there is one.
+   * A master that still rejects writes after the `few-replicas` hold counts as unusable.
    *
    * @example
    * const problem = resolver.diagnose();

@@ -19,7 +19,7 @@ import {
 import { candidatePollDueAt } from './candidate-connections.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { discoveryDueAt, mayDiscover } from './discovery.ts';
-import { fewReplicasMs, refusesWrites } from './few-replicas.ts';
+import { fewReplicasMs, updateShortage } from './few-replicas.ts';
 import type { MoveReason } from './follower.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { isKnownOnlyToLeader, needsOtherSentinelUntil } from './leader-on-master-host.ts';
@@ -32,6 +32,7 @@ import type { Change, Provisional, MasterChange, Topology, Observation } from '.
 import { pollTargets } from './poll-targets.ts';
 import { phasesAtMove, promotionOf } from './promotion.ts';
 import { record, resumeFailover } from './observations.ts';
+import { reportRestart, restartReportDueAt } from './restart.ts';
 import { detectPromotion } from './unannounced-promotion.ts';
 
 type Emit = (change: Change) => void;
@@ -151,11 +152,6 @@ const updateMinority: Rule = (t, now, emit) => {
   return { ...t, minority };
 };
 
-const updateLacksReplicas: Rule = (t, now) => {
-  const lacksReplicas = refusesWrites(t, now);
-  return lacksReplicas === t.lacksReplicas ? t : { ...t, lacksReplicas };
-};
-
 const updatePromotableReplicas: Rule = (t) => {
   const promotableReplicas = countPromotableReplicas(t);
   return promotableReplicas === t.promotableReplicas ? t : { ...t, promotableReplicas };
@@ -195,9 +191,10 @@ const rules: readonly Rule[] = [
   expireFailoverStart,
   detectPromotion,
   updateMinority,
-  updateLacksReplicas,
+  updateShortage,
   updatePromotableReplicas,
   holdOrRelease,
+  reportRestart,
   reportLoss,
   pruneRoles,
   updateUnusableReadNodes,
@@ -232,6 +229,7 @@ function move(
     failover: undefined,
     hold: undefined,
     holdCauses: [],
+    shortage: undefined,
     masterChange: t.master && masterChangeOf(t, t.master, to, now),
     formerMasters: formerMasters.filter((one) => !sameAddress(one.address, to)),
     abandoned: reason === 'undone' || reason === 'demotion' ? t.master : undefined,
@@ -244,7 +242,8 @@ function move(
 function masterChangeOf(t: Topology, from: NodeAddress, to: NodeAddress, now: number): MasterChange {
   const role = t.roles.get(addressKey(to));
   const replication = role?.kind === 'master' ? role : {};
-  return { from, since: now, replication, loss: undefined, refusedAt: undefined };
+  const { hasOldMasterSurvived } = promotionOf(t, to);
+  return { from, since: now, replication, loss: undefined, hasOldMasterSurvived };
 }
 
 function provisionalOn(t: Topology, leader: string, now: number): Provisional {
@@ -270,7 +269,8 @@ export function nextTimeout(t: Topology, now: number): number {
     earliestMoveAt(t),
     needsOtherSentinelUntil(t),
     nextHoldAt(t),
-    t.lacksReplicas && t.masterChange ? t.masterChange.since + fewReplicasMs : Infinity,
+    t.shortage ? t.shortage.since + fewReplicasMs : Infinity,
+    restartReportDueAt(t),
     t.minority ? Infinity : minoritySince(t),
   ];
   return Math.min(...due.filter((at) => at > now));

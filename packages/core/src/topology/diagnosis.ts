@@ -7,6 +7,7 @@ import {
   type SwitchmasterErrorCode,
 } from '../errors.ts';
 import { isPending, reportedMasters } from './consensus.ts';
+import { fewReplicasMs, isReplicaOverdue } from './few-replicas.ts';
 import type { HoldReason } from './follower.ts';
 import type { Topology } from './topology.ts';
 
@@ -15,13 +16,15 @@ const holdExplanations: Readonly<Record<HoldReason, string>> = {
   announced: 'the new master has not confirmed its role',
   'leader-lost': 'the sentinel that led the failover has disconnected',
   demoted: 'the previous master has become a replica',
-  'few-replicas': 'the new master has fewer replicas than `min-replicas-to-write`',
+  'few-replicas': 'the master has fewer replicas than `min-replicas-to-write`',
   minority: 'most sentinels are unreachable',
 };
 
 /** Builds the error that explains why no master is available. */
 export function diagnose(name: string, t: Topology): SwitchmasterError {
   const views = [...t.sentinels.values()];
+  const rejection = diagnoseRejectedWrites(name, t);
+  if (rejection) return rejection;
   if (t.settings.standalone) return diagnoseStandalone(name, t);
   const replying = views.filter((view) => view.state === 'connected' && view.report);
   if (replying.length === 0) return diagnoseSentinels(name, t);
@@ -33,6 +36,13 @@ export function diagnose(name: string, t: Topology): SwitchmasterError {
     return new SwitchmasterError('NAME_UNKNOWN', message);
   }
   return diagnoseNode(name, t, reported);
+}
+
+/** Why writes fail although traffic is no longer held; `undefined` if they are not known to. */
+export function diagnoseRejectedWrites(name: string, t: Topology): SwitchmasterError | undefined {
+  if (t.master === undefined || t.hold || !isReplicaOverdue(t)) return undefined;
+  const message = `Master '${name}' at ${formatAddress(t.master)} rejects writes with NOREPLICAS: after ${fewReplicasMs / 1000} s, it still has fewer replicas than \`min-replicas-to-write\`. A replica may be down, or still in a full synchronization. Check \`INFO replication\` on the replicas, or run \`switchmaster doctor\`.`;
+  return new SwitchmasterError('TIMED_OUT', message);
 }
 
 /** Whether waiting cannot help: every sentinel has replied or failed, and the result shows a configuration error. */

@@ -71,16 +71,17 @@ export interface StaleMasterEvent {
   readonly at: number;
 }
 
-/** Reports the writes, of any client, that were lost in a failover. */
+/** Reports the writes, of any client, that were lost in a failover or in a restart of the master. */
 export interface LossEvent {
   readonly name: string;
-  /** The old master. */
+  /** The old master. After a restart, it has the same address as `to`. */
   readonly from: NodeAddress;
   readonly to: NodeAddress;
   /** The size of the writes that only the old master has: 0 if nothing was lost, `undefined` if unknown. */
   readonly bytes: number | undefined;
   /**
    * Whether this is the last `loss` event of the failover: the old master was demoted, or has been down for a minute.
+   * A restart has only one event.
    */
   readonly final: boolean;
   readonly at: number;

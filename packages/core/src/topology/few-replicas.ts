@@ -1,25 +1,69 @@
 import { addressKey, type NodeAddress } from '../address.ts';
-import { readCandidates } from './replicas.ts';
-import type { Topology } from './topology.ts';
+import { reportingSentinels } from './consensus.ts';
+import { maxPolledReplicas } from './discovery.ts';
+import { isReportedDown, isReportedExcluded, replicasOf } from './replicas.ts';
+import { isMaster } from './selectors.ts';
+import type { Change, ReplicaShortage, RoleReport, Topology } from './topology.ts';
 
-/**
- * How long to wait for replicas to connect to a new master. The only available replica may be the old master, which
- * Sentinel demotes after 10 s.
+/*
+ * With `min-replicas-to-write`, a master rejects writes until enough replicas have synchronized. Writes wait while
+ * another node is up that can still become its replica. This follows from the servers' state alone, so it is the same
+ * after a failover, after a restart, and in a process that has just started. Each shortage has one time limit, which
+ * runs from when the master is first seen to reject writes.
  */
+
+/** The only available replica may be the old master, which Sentinel demotes after 10 s. */
 export const fewReplicasMs = 15_000;
 
-/**
- * Whether a new master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. The
- * setting is detected with `INFO` or, if that is denied, from a `NOREPLICAS` error.
- */
-export function refusesWrites(t: Topology, now: number): boolean {
-  const { masterChange } = t;
-  const role = t.master && t.roles.get(addressKey(t.master));
-  if (masterChange === undefined || now >= masterChange.since + fewReplicasMs) return false;
-  if (role?.kind !== 'master' || role.replicas === undefined) return false;
-  const { refusedAt } = masterChange;
-  const needsReplica = role.replicas === 0 && (role.wantsReplicas === true || refusedAt !== undefined);
-  return (needsReplica || (refusedAt !== undefined && role.at < refusedAt)) && isReplicaExpected(t);
+/** A master can list a new replica a second before it counts it, and an earlier rejection can be read late. */
+const joiningMs = 1500;
+
+/** `INFO` does not show how many replicas are required. If the master has some, only another write finds out. */
+const retryMs = 100;
+
+/** How long a `NOREPLICAS` error is evidence. If the master has no replica, no write is retried that would renew it. */
+const refusalValidMs = { withReplicas: 2000, withoutReplicas: 2 * fewReplicasMs };
+
+/** A client's connection can confirm the first master before a poll has read its `INFO`. */
+const firstInfoMs = 1000;
+
+type MasterReport = RoleReport & { readonly kind: 'master'; readonly replicas: number };
+type Emit = (change: Change) => void;
+
+/** Records a `NOREPLICAS` error from the master. If `INFO` is denied, nothing else reveals the setting. */
+export function recordRefusal(t: Topology, now: number, emit: Emit): Topology {
+  const master = masterReport(t);
+  if (master === undefined) return t;
+  return { ...t, shortage: { ...(t.shortage ?? beginShortage(master, now, emit)), refusedAt: now } };
+}
+
+/** Decides whether writes wait for a replica, and reports a wait that has reached its limit. */
+export function updateShortage(t: Topology, now: number, emit: Emit): Topology {
+  const master = masterReport(t);
+  const known = master && (t.shortage ?? (needsFirstReplica(master) && beginShortage(master, now, emit)));
+  if (!master || !known) return t.lacksReplicas ? { ...t, lacksReplicas: false } : t;
+  const joinedAt = master.replicas > known.replicas ? now : known.joinedAt;
+  const shortage = { ...known, replicas: master.replicas, joinedAt };
+  if (now >= shortage.since + fewReplicasMs)
+    return { ...t, lacksReplicas: false, shortage: afterLimit(t, master, shortage, now, emit) };
+  const lacksReplicas = shouldWait(t, master, shortage, now);
+  return { ...t, lacksReplicas, shortage: lacksReplicas ? { ...shortage, stage: 'awaited' } : shortage };
+}
+
+/** Whether the wait for a replica has reached its limit, and the master still rejects writes. */
+export function isReplicaOverdue(t: Topology): boolean {
+  const master = masterReport(t);
+  return (
+    master !== undefined && t.shortage?.stage === 'overdue' && rejectsWrites(master, t.shortage, t.decidedAt)
+  );
+}
+
+/** The replicas that may have stopped. A poll shows that long before the sentinels mark them as down. */
+export function doubtfulReplicas(t: Topology): NodeAddress[] {
+  if (t.shortage === undefined) return [];
+  return replicasOf(t)
+    .filter((replica) => isReportedExcluded(t, replica) && !isReportedDown(t, replica))
+    .slice(0, maxPolledReplicas);
 }
 
 /** The master, if traffic is held only because it rejects writes. */
@@ -27,10 +71,78 @@ export function readOnlyMaster({ master, verified, hold }: Topology): NodeAddres
   return verified && hold?.reason === 'few-replicas' && !hold.awaitsPromotion ? master : undefined;
 }
 
-function isReplicaExpected(t: Topology): boolean {
-  const { healthy, others } = readCandidates(t);
-  const isOldMasterUp = t.formerMasters.some(
-    ({ address }) => t.roles.get(addressKey(address))?.kind === 'master',
-  );
-  return isOldMasterUp || healthy.length + others.length > 0;
+/**
+ * The master, if it has lacked replicas since it was discovered. Applications await `master()` with a timeout when they
+ * start, and must be able to start while only reads work.
+ */
+export function readOnlyFirstMaster(t: Topology): NodeAddress | undefined {
+  const { masterChange, shortage, phases } = t;
+  const isFromStart =
+    !masterChange && shortage && shortage.since < (phases.movedAt ?? -Infinity) + firstInfoMs;
+  return isFromStart ? readOnlyMaster(t) : undefined;
+}
+
+function masterReport(t: Topology): MasterReport | undefined {
+  const role = t.master && t.roles.get(addressKey(t.master));
+  return role?.kind === 'master' && role.replicas !== undefined
+    ? { ...role, replicas: role.replicas }
+    : undefined;
+}
+
+function beginShortage({ replicas }: MasterReport, now: number, emit: Emit): ReplicaShortage {
+  // Sentinels publish no event when they lose their connection to a replica.
+  emit({ type: 'ask', sentinel: undefined });
+  return { stage: 'noticed', since: now, replicas, joinedAt: -Infinity, refusedAt: -Infinity };
+}
+
+function shouldWait(t: Topology, master: MasterReport, shortage: ReplicaShortage, now: number): boolean {
+  const { since, joinedAt, refusedAt } = shortage;
+  if (!rejectsWrites(master, shortage, now)) return false;
+  const retryAt = refusedAt === since ? refusedAt : refusedAt + retryMs;
+  if (master.replicas > 0 && master.at >= retryAt) return false;
+  return now < joinedAt + joiningMs || isReplicaExpected(t, master);
+}
+
+function afterLimit(
+  t: Topology,
+  master: MasterReport,
+  shortage: ReplicaShortage,
+  now: number,
+  emit: Emit,
+): ReplicaShortage | undefined {
+  const { stage, since, joinedAt } = shortage;
+  if (rejectsWrites(master, shortage, now)) {
+    if (stage !== 'awaited') return shortage;
+    emit({ type: 'fault' });
+    return { ...shortage, stage: 'overdue' };
+  }
+  // A client that writes rarely must not wait for the same replica again.
+  const isStillMissing = joinedAt < since + fewReplicasMs && isReplicaExpected(t, master);
+  return stage === 'overdue' && isStillMissing ? shortage : undefined;
+}
+
+function needsFirstReplica({ replicas, wantsReplicas }: MasterReport): boolean {
+  return replicas === 0 && wantsReplicas === true;
+}
+
+function rejectsWrites(master: MasterReport, { joinedAt, refusedAt }: ReplicaShortage, now: number): boolean {
+  if (needsFirstReplica(master)) return true;
+  const isTurnedOff = master.history !== undefined && master.wantsReplicas === false && master.at > refusedAt;
+  const validMs = refusalValidMs[master.replicas > 0 ? 'withReplicas' : 'withoutReplicas'];
+  return !isTurnedOff && refusedAt >= joinedAt && now < refusedAt + validMs;
+}
+
+/** Whether a node is up that is not yet a replica of the master. A node's own reply overrides the sentinels. */
+function isReplicaExpected(t: Topology, { replicas }: MasterReport): boolean {
+  const isUp = (address: NodeAddress, isReportedUp: boolean): boolean => {
+    const role = t.roles.get(addressKey(address));
+    return role ? role.kind !== 'unreachable' : isReportedUp;
+  };
+  // Until the sentinels have switched, they do not list the old master as a replica.
+  const isOldMasterUp =
+    t.formerMasters.some(({ address }) => isUp(address, false)) ||
+    reportingSentinels(t.sentinels).some(
+      ([, { master, isMasterDown }]) => master && !isMaster(t, master) && isUp(master, !isMasterDown),
+    );
+  return isOldMasterUp || replicasOf(t).filter((one) => isUp(one, !isReportedDown(t, one))).length > replicas;
 }

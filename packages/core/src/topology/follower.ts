@@ -7,7 +7,7 @@ import type { NodeAddress } from '../address.ts';
  * - `announced`: sentinels report a new master that has not confirmed its role yet.
  * - `leader-lost`: the leading sentinel disconnected after the promotion, before the others agreed.
  * - `demoted`: the master reports that it is a replica now.
- * - `few-replicas`: a new master has fewer replicas than `min-replicas-to-write` requires.
+ * - `few-replicas`: the master has fewer replicas than `min-replicas-to-write` requires, and is about to get one.
  * - `minority`: a majority of the sentinels is unreachable (`onMinority: 'hold'`).
  */
 export type HoldReason = 'failover' | 'announced' | 'leader-lost' | 'demoted' | 'few-replicas' | 'minority';

@@ -16,6 +16,11 @@ import {
 } from './selectors.ts';
 import type { Change, Failover, HoldCause, Topology } from './topology.ts';
 
+/*
+ * Several causes for a hold can overlap, and followers see them as one hold. Each cause has an ID and a timeout that runs
+ * only once, so a cause that disappears and returns cannot hold traffic forever.
+ */
+
 const promotionReasons: ReadonlySet<HoldReason> = new Set(['failover', 'announced']);
 
 /** Holds traffic while there is a cause whose timeout has not expired, and releases it otherwise. */
@@ -34,7 +39,7 @@ export function holdOrRelease(t: Topology, now: number, emit: (change: Change) =
   if (cause && hold) return { ...next, hold: { ...cause, heldSince: hold.heldSince, awaitsPromotion } };
   if (cause) {
     emit({ type: 'hold', reason: cause.reason, master, candidate: t.failover?.candidate });
-    // Waiting for replicas belongs to the failover that has just ended.
+    // Waiting for replicas does not begin a failover.
     const phases = cause.reason === 'few-replicas' ? t.phases : { ...currentPhases(t), heldAt: now };
     return { ...next, hold: { ...cause, heldSince: now, awaitsPromotion }, phases };
   }
@@ -80,7 +85,8 @@ function currentHoldCauses(t: Topology, master: NodeAddress, now: number): HoldC
     }
     if (isDemoted(t)) add('demoted', addressKey(master), holdTimeoutMs);
     // This hold outlasts `hold.timeoutMs`, because the master would reject the writes.
-    if (t.lacksReplicas) add('few-replicas', addressKey(master), fewReplicasMs, t.masterChange?.since);
+    if (t.lacksReplicas && t.shortage)
+      add('few-replicas', `${t.shortage.since}`, fewReplicasMs, t.shortage.since);
   }
   if (isReplaced(t, successor)) add('announced', 'replaced', Infinity);
   return causes;
@@ -138,7 +144,7 @@ function retainedCauses(t: Topology, causes: readonly HoldCause[]): HoldCause[] 
 
 function mayRecur(t: Topology, reason: HoldReason): boolean {
   if (reason === 'failover') return t.failover !== undefined || t.failoverStart !== undefined;
-  return reason === 'announced' || reason === 'few-replicas' || (reason === 'demoted' && !t.verified);
+  return reason === 'announced' || (reason === 'demoted' && !t.verified);
 }
 
 function releaseReason(t: Topology, expired: boolean): ReleaseReason {

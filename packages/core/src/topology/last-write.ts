@@ -1,11 +1,19 @@
 import type { NodeRole } from './node-role.ts';
 import type { History, WriteCounters } from './replication.ts';
 
-/** Where a master's last write lies in its replication stream, which also has pings and Sentinel's hello messages. */
+/*
+ * A master's replication offset also grows without writes, through pings and Sentinel's hello messages. Only the write
+ * counters of two polls show whether a write lies between their offsets. Up to the latest poll, no write lies beyond
+ * `through`.
+ */
+
+/** Where a master's last write lies in its replication stream. */
 export interface LastWrite {
   /** The write lies between two polls, which showed these offsets. */
   readonly after: number;
   readonly through: number;
+  /** `false` if no write has followed the first poll. `through` is then only that poll's offset. */
+  readonly isObserved: boolean;
   /** The node has been demoted, so no write can follow. */
   readonly isFinal: boolean;
   /** The latest poll. A node that restarts from a snapshot has its old replication ID, but not its last writes. */
@@ -21,7 +29,9 @@ export function trackLastWrite(last: LastWrite | undefined, role: NodeRole): Las
   const known = last?.seen.runId === runId ? last : undefined;
   const isSameHistory = known?.seen.history.id === history.id;
   if (role.kind === 'master')
-    return isSameHistory ? advance(known, seen) : { after: 0, through: history.offset, isFinal: false, seen };
+    return isSameHistory
+      ? advance(known, seen)
+      : { after: 0, through: history.offset, isObserved: false, isFinal: false, seen };
   if (known === undefined || known.isFinal || runId === undefined) return known;
   if (isSameHistory) return { ...advance(known, seen), isFinal: true };
   // After a partial resynchronization, the node's own history is its second one.
@@ -34,7 +44,7 @@ export function trackLastWrite(last: LastWrite | undefined, role: NodeRole): Las
 function advance(last: LastWrite, seen: LastWrite['seen']): LastWrite {
   const [after, through] = [last.seen.history.offset, seen.history.offset];
   const isUnchanged = after === through || hasNoWrite(last.seen, seen);
-  return { ...last, ...(!isUnchanged && { after, through }), seen };
+  return { ...last, ...(!isUnchanged && { after, through, isObserved: true }), seen };
 }
 
 /** A snapshot resets the number of changes. The number of calls is never reset, but includes those that changed nothing. */

@@ -3,12 +3,18 @@ import type { LastWrite } from './last-write.ts';
 import type { Loss, Replication } from './replication.ts';
 import type { RoleReport, MasterChange, Topology } from './topology.ts';
 
+/*
+ * A failover loses what the old master wrote after the offset at which the new one was promoted. The result is 0 only if
+ * the polls show no write beyond that offset. What they cannot show is reported as unknown.
+ */
+
 /** The data lost in the last change of master; `undefined` until the old master has been polled again. */
-export function lossOf(t: Topology, { from, since, replication, loss }: MasterChange): Loss | undefined {
+export function lossOf(t: Topology, change: MasterChange): Loss | undefined {
+  const { from, since, replication, loss } = change;
   const role = t.roles.get(addressKey(from));
   const isFinal = !t.formerMasters.some(({ address }) => sameAddress(address, from));
   if (!isFinal && (role === undefined || role.at <= since)) return undefined;
-  const lastWrite = role && currentLastWrite(role);
+  const lastWrite = role && currentLastWrite(role, change);
   const measured = lastWrite && measure(role, lastWrite, replication, loss);
   // If the old master is down, or has replaced its data, keep the last measurement.
   return { bytes: undefined, ...loss, ...measured, isFinal };
@@ -22,7 +28,9 @@ export function hasAllWritesOfDemotedMaster(t: Topology, to: NodeAddress): boole
   return fresh.before?.id === seen.history.id && through <= fresh.before.offset;
 }
 
-function currentLastWrite(role: RoleReport): LastWrite | undefined {
+function currentLastWrite(role: RoleReport, { hasOldMasterSurvived }: MasterChange): LastWrite | undefined {
+  // The last poll of a master that was stopped after the promotion covers the failover.
+  if (role.kind === 'unreachable' && hasOldMasterSurvived) return role.lastWrite;
   const isCurrent = role.kind === 'master' ? role.history !== undefined : role.lastWrite?.isFinal;
   return isCurrent ? role.lastWrite : undefined;
 }
@@ -30,7 +38,7 @@ function currentLastWrite(role: RoleReport): LastWrite | undefined {
 /** The bytes that the old master wrote after the two replication histories diverged. */
 function measure(
   old: RoleReport,
-  { after, through, seen }: LastWrite,
+  { after, through, isObserved, seen }: LastWrite,
   fresh: Replication,
   known: Loss | undefined,
 ): Pick<Loss, 'bytes' | 'countedThrough'> | undefined {
@@ -41,6 +49,8 @@ function measure(
     const bytes = through - ((fresh.before ?? fresh.history)?.offset ?? Infinity);
     return bytes > 0 ? { bytes } : undefined;
   }
+  // The first poll came after the promotion, so the bytes before it may all be hello messages.
+  if (!isObserved && through > common) return undefined;
   const { bytes = 0, countedThrough } = known ?? {};
   if (countedThrough === undefined) return { bytes: Math.max(0, through - common), countedThrough: through };
   const added = through - Math.max(common, countedThrough, after);

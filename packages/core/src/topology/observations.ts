@@ -3,11 +3,13 @@ import type { Restriction } from '../auth/permissions.ts';
 import { reportingSentinels, type SentinelView } from './consensus.ts';
 import { resolveAliases, learnAlias } from './aliases.ts';
 import { hasAcknowledgedSync } from './candidate-connections.ts';
+import { recordRefusal } from './few-replicas.ts';
 import { trackLastWrite } from './last-write.ts';
 import { beginOutage, endOutage } from './master-outage.ts';
 import { recordMasterInstance } from './node-identity.ts';
 import { recordOffset } from './offsets.ts';
 import { fitnessOf } from './replica-fitness.ts';
+import { detectRestart } from './restart.ts';
 import { isMaster, currentPhases, minTickMs, oneWayLatencyMs } from './selectors.ts';
 import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
@@ -48,9 +50,7 @@ export function record(
       emit({ type: 'ask', sentinel: undefined });
       return isMaster(t, observation.address) ? { ...t, verified: false } : t;
     case 'lacks-replicas':
-      return isMaster(t, observation.address) && t.masterChange
-        ? { ...t, masterChange: { ...t.masterChange, refusedAt: now } }
-        : t;
+      return isMaster(t, observation.address) ? recordRefusal(t, now, emit) : t;
     case 'restriction':
       return recordRestriction(t, observation.restriction, emit);
     case 'readers':
@@ -213,6 +213,7 @@ function recordRole(
       !role.history &&
       last?.kind === 'master' &&
       last.before && { before: last.before }),
+    ...(last?.wantsReplicas && { wantsReplicas: true }),
     ...role,
     address,
     peer: peer ?? last?.peer,
@@ -237,7 +238,9 @@ function recordRole(
   }
   if (role.kind === 'unreachable') return beginOutage({ ...t, verified }, now);
   const checked = verified ? recordAcknowledgedSync(endOutage(t), now, emit) : t;
-  return recordMasterInstance({ ...checked, verified }, address, role, now, emit);
+  const restart = detectRestart(before, address, role, now);
+  const current = restart ? { ...checked, restart, shortage: undefined } : checked;
+  return recordMasterInstance({ ...current, verified }, address, role, now, emit);
 }
 
 function recordAcknowledgedSync(t: Topology, now: number, emit: (change: Change) => void): Topology {

@@ -2,6 +2,7 @@ import { sameAddress, type NodeAddress } from '../address.ts';
 import { candidatePollDueAt } from './candidate-connections.ts';
 import { reportedMasters } from './consensus.ts';
 import { maxPolledReplicas, watchedReplicas } from './discovery.ts';
+import { doubtfulReplicas } from './few-replicas.ts';
 import {
   announced,
   unconfirmedReportedMaster,
@@ -17,6 +18,7 @@ import {
 import type { PollRate } from './poll-interval.ts';
 import type { NodeInfo } from './queries.ts';
 import { replicasOf } from './replicas.ts';
+import { replicasToCompare } from './restart.ts';
 import type { Failover, Topology } from './topology.ts';
 
 export interface PollTarget {
@@ -40,13 +42,16 @@ export function pollTargets(t: Topology, now: number): PollTarget[] {
   if (t.master === undefined) add(reportedMasters(t.sentinels)[0]?.address, 'medium');
   add(undoTarget(t)?.address, 'medium');
   add(successorOf(t), 'medium');
-  if (t.verified && !failover && !t.lacksReplicas) add(t.master, 'idle', 'none');
+  if (t.verified && !failover && !t.lacksReplicas && !t.restart)
+    add(t.master, 'idle', t.shortage ? 'offsets' : 'none');
   else
     add(t.master, masterRate(t, failover, now), failover && isPromotionSent(failover) ? 'writes' : 'offsets');
   // Poll the old master soon, to find out whether it has more data than the new one.
   if (t.masterChange && t.masterChange.loss === undefined) add(t.masterChange.from, 'medium', 'writes');
   for (const { address } of t.formerMasters) add(address, 'idle', 'writes');
+  for (const replica of replicasToCompare(t)) add(replica, 'medium');
   add(unconfirmedReportedMaster(t), 'idle');
+  for (const replica of doubtfulReplicas(t)) add(replica, 'idle');
   for (const address of t.readers) add(address, 'idle', 'none');
   for (const replica of watchedReplicas(t, now)) add(replica, 'idle', t.master ? 'none' : 'offsets');
   if (needsAllReplicas(t)) {

@@ -74,6 +74,12 @@ export function isReportedDown(t: Topology, replica: NodeAddress): boolean {
   return isMajority(viewsOf(t).get(addressKey(replica)) ?? [], ({ isDown }) => isDown === true);
 }
 
+/** See {@link ReportedReplica.isExcluded}. Every sentinel that lists the replica must agree. */
+export function isReportedExcluded(t: Topology, replica: NodeAddress): boolean {
+  const views = viewsOf(t).get(addressKey(replica));
+  return views?.every(({ isExcluded }) => isExcluded) ?? false;
+}
+
 /** How long a replica may be disconnected from a healthy master before its readers move to another one. */
 const maxLinkDownMs = 5000;
 

@@ -50,7 +50,7 @@ export interface TopologySnapshot {
    * master or have lost theirs for 5 s, and the master itself once a healthy replica exists.
    */
   readonly unfit?: readonly NodeAddress[];
-  /** Whether a new master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. */
+  /** Whether the master rejects writes because of `min-replicas-to-write`, while a replica is expected to connect. */
   readonly lacksReplicas?: boolean;
   readonly sentinels: readonly SentinelStatus[];
   /** The config epoch under which the master was accepted. */

@@ -198,6 +198,8 @@ export type RoleReport = (NodeRole | Unreachable) & {
   readonly since: number;
   /** `undefined` until `INFO` has shown the node as a master. */
   readonly lastWrite?: LastWrite | undefined;
+  /** From the last reply that included `INFO`. */
+  readonly wantsReplicas?: boolean;
 };
 
 /** The most recent change of master. */
@@ -208,8 +210,29 @@ export interface MasterChange {
   readonly replication: Replication;
   /** The last reported loss. */
   readonly loss: Loss | undefined;
-  /** When the new master last rejected a write with `NOREPLICAS`. */
-  readonly refusedAt: number | undefined;
+  /** See {@link Promotion.hasOldMasterSurvived}. */
+  readonly hasOldMasterSurvived: boolean;
+}
+
+/** A restart of the master whose loss has been neither reported nor ruled out. */
+export interface Restart {
+  readonly address: NodeAddress;
+  readonly since: number;
+  /** The highest replication offset that the previous process has reported. */
+  readonly lastOffset: number;
+}
+
+/** A period in which the master has fewer replicas than `min-replicas-to-write`. */
+export interface ReplicaShortage {
+  /** `awaited`: writes have waited for a replica. `overdue`: they were still rejected at the time limit. */
+  readonly stage: 'noticed' | 'awaited' | 'overdue';
+  readonly since: number;
+  /** The number of replicas in the master's last reply. */
+  readonly replicas: number;
+  /** When that number last rose; `-Infinity` if never. */
+  readonly joinedAt: number;
+  /** When the master last rejected a write with `NOREPLICAS`; `-Infinity` if never. */
+  readonly refusedAt: number;
 }
 
 /** A replaced master that may still accept writes. */
@@ -258,6 +281,8 @@ export interface Topology {
   /** Why the last failover ended without a move. Used as the reason of the release. */
   readonly cancelReason: 'aborted' | 'confirmed';
   readonly masterChange: MasterChange | undefined;
+  readonly restart: Restart | undefined;
+  readonly shortage: ReplicaShortage | undefined;
   /** See {@link TopologySnapshot.lacksReplicas}. */
   readonly lacksReplicas: boolean;
   readonly promotableReplicas: number;
@@ -295,6 +320,8 @@ export function emptyTopology(settings: Settings, now: number): Topology {
     abort: undefined,
     cancelReason: 'confirmed',
     masterChange: undefined,
+    restart: undefined,
+    shortage: undefined,
     lacksReplicas: false,
     promotableReplicas: 0,
     formerMasters: [],

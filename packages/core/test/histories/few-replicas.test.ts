@@ -1,4 +1,9 @@
+import { expect, test } from 'vitest';
+import { step } from '../../src/topology/decisions.ts';
+import { diagnose, diagnoseRejectedWrites } from '../../src/topology/diagnosis.ts';
+import type { ReportedReplica } from '../../src/topology/sentinel-messages.ts';
 import {
+  type ObservationAt,
   type History,
   cases,
   hasReplicas,
@@ -10,6 +15,11 @@ import {
   threeSentinels,
   A,
   B,
+  C,
+  listed,
+  runHistory,
+  start,
+  tick,
 } from './history.ts';
 
 /** B has replaced A, and requires a replica that has not connected yet. */
@@ -58,12 +68,18 @@ cases('a new master with min-replicas-to-write', [
     actions: ['0 start A', '100 hold announced', '110 move A→B announcement'],
   },
   {
-    title: 'is not held long after the failover, when rejecting writes is intended',
-    history: [...alone, [200, hasReplicas(B, 1, true)], [60_000, hasReplicas(B, 0)], [60_001, refuses(B)]],
+    title: 'is not held when its last replica has stopped',
+    history: [
+      ...alone,
+      [200, hasReplicas(B, 1, true)],
+      [59_000, isDown(A)],
+      [60_000, hasReplicas(B, 0)],
+      [60_001, refuses(B)],
+    ],
     actions: [...actions, '170 hold few-replicas', '200 release confirmed'],
   },
   {
-    title: 'is not held after the first discovery',
+    title: 'is not held in a deployment without replicas',
     history: [...settled, [10, hasReplicas(A, 0, true)], [20, refuses(A)]],
     actions: ['0 start A'],
   },
@@ -74,3 +90,104 @@ cases('a new master with min-replicas-to-write', [
     actions: ['0 start A', '170 move A→B promotion'],
   },
 ]);
+
+const lists = (...replicas: ReportedReplica[]): ObservationAt[] =>
+  threeSentinels.map((one) => reports(one, A, 1, { replicas }));
+const withReplicas: History = [...settled, [5, ...lists(listed(B), listed(C))]];
+const waiting: History = [...withReplicas, [10, hasReplicas(A, 0, true)]];
+const held = [start, '10 hold few-replicas'];
+/** The reply on a client's new connection, which has a run ID, but does not show the setting. */
+const startedAs =
+  (runId: string): ObservationAt =>
+  () => ({
+    type: 'role',
+    address: A,
+    role: { kind: 'master', offset: 0, replicas: 0, instance: { runId, peer: undefined, startedBy: 0 } },
+  });
+
+cases('a master with min-replicas-to-write whose promotion was not seen', [
+  {
+    title: 'is held until a replica has synchronized, also across replies without INFO',
+    history: [...waiting, [20, hasReplicas(A, 0)], [6000, hasReplicas(A, 1, true)]],
+    actions: [...held, '6000 release confirmed'],
+  },
+  {
+    title: 'is held for an old master that no sentinel lists as a replica yet',
+    history: [...settled, [5, reports('s3', B, 0)], [10, hasReplicas(A, 0, true)]],
+    actions: held,
+  },
+  {
+    title: 'is held only once for a replica that never connects',
+    history: [...withReplicas, [10, hasReplicas(A, 0), refuses(A)], [90_000, hasReplicas(A, 0), refuses(A)]],
+    actions: [...held, '15010 release deadline'],
+  },
+  {
+    title: 'is held again in a later shortage',
+    history: [...waiting, [20_000, hasReplicas(A, 1, true)], [30_000, hasReplicas(A, 0)]],
+    actions: [...held, '15010 release deadline', '30000 hold few-replicas'],
+  },
+  {
+    title: 'is held again after a restart, from the first reply',
+    history: [...waiting, [20, startedAs('first')], [20_000, isDown(A)], [20_100, startedAs('second')]],
+    actions: [...held, '15010 release deadline', '20100 reconnect', '20100 hold few-replicas'],
+  },
+  {
+    title: 'is tried every 100 ms if it requires a further replica',
+    history: [
+      ...waiting,
+      [20, hasReplicas(A, 1)],
+      [30, refuses(A)],
+      [80, hasReplicas(A, 1)],
+      [130, hasReplicas(A, 1)],
+    ],
+    actions: [...held, '20 release confirmed', '30 hold few-replicas', '130 release confirmed'],
+  },
+  {
+    title: 'is tried again if a rejection is read after the last replica has connected',
+    history: [...waiting, [20, hasReplicas(A, 2)], [21, refuses(A)], [130, hasReplicas(A, 2)]],
+    actions: [...held, '20 release confirmed', '21 hold few-replicas', '130 release confirmed'],
+  },
+  {
+    title: 'is released as soon as its replicas turn out to have stopped',
+    history: [
+      ...waiting,
+      [11, ...lists(listed(B, { isExcluded: true }))],
+      [12, isDown(B)],
+      [900, refuses(A)],
+    ],
+    actions: [...held, '12 release confirmed'],
+  },
+  {
+    title: 'is not held if its replicas are marked as down',
+    history: [
+      ...settled,
+      [5, ...lists(listed(B, { isDown: true }))],
+      [10, hasReplicas(A, 0, true), refuses(A)],
+    ],
+    actions: [start],
+  },
+  {
+    title: 'is not held if all replicas are connected, and lag or are too few',
+    history: [...withReplicas, [10, hasReplicas(A, 2, true)], [20, refuses(A)]],
+    actions: [start],
+  },
+]);
+
+test('the end of the wait is reported once, and diagnosed until a replica connects', () => {
+  const [expired, changes] = step(runHistory([...waiting, [15_000, tick]]).end, { type: 'tick' }, 15_010);
+  expect(changes).toContainEqual({ type: 'fault' });
+  expect(diagnose('mymaster', expired).message).toMatch(/NOREPLICAS: after 15 s.*min-replicas-to-write/);
+  expect(step(expired, refuses(A)(15_020), 15_020)[1]).toEqual([]);
+  const [recovered] = step(expired, hasReplicas(A, 1, true)(16_000), 16_000);
+  expect(diagnoseRejectedWrites('mymaster', recovered)).toBeUndefined();
+});
+
+test('a wait that has ended in time is not reported', () => {
+  const { end } = runHistory([
+    ...waiting,
+    [20, hasReplicas(A, 1)],
+    [21, refuses(A)],
+    [200, hasReplicas(A, 1)],
+  ]);
+  expect(step(end, { type: 'tick' }, 15_010)[1]).toEqual([]);
+});

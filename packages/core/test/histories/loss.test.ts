@@ -6,6 +6,7 @@ import {
   isMaster,
   isReplicaOf,
   promoted,
+  reports,
   reportsHistory,
   type History,
   type ObservationAt,
@@ -13,6 +14,8 @@ import {
 
 /** B is promoted with 500 bytes of A's writes. */
 const taken: History = [...promoted.slice(0, -1), [170, reportsHistory(B, 'b', 500, { before: ['a', 500] })]];
+/** The same, and A was polled before the promotion. */
+const watched: History = [...taken.slice(0, -1), [165, reportsHistory(A, 'a', 500)], ...taken.slice(-1)];
 const actions = ['0 start A', '100 hold failover', '170 move A→B promotion'];
 
 const running = { runId: 'first' };
@@ -39,7 +42,7 @@ cases('the loss of a failover', [
   {
     title: 'includes later writes of other clients to the old master',
     history: [
-      ...taken,
+      ...watched,
       [200, reportsHistory(A, 'a', 540)],
       [1200, reportsHistory(A, 'a', 900)],
       [10_000, isReplicaOf(A, B)],
@@ -60,7 +63,7 @@ cases('the loss of a failover', [
   {
     title: 'excludes the hello messages between two writes',
     history: [
-      ...taken,
+      ...watched,
       [200, reportsHistory(A, 'a', 540, { changes: 7 })],
       [1200, reportsHistory(A, 'a', 900, { changes: 7 })],
       [2200, reportsHistory(A, 'a', 930, { changes: 8 })],
@@ -102,13 +105,35 @@ cases('the loss of a failover', [
     actions: [...actions, `175 loss A ${bytes}, final`],
   })),
   {
+    title: 'is unknown if the first poll follows the promotion, until a write is seen',
+    history: [
+      ...taken,
+      [200, reportsHistory(A, 'a', 640, { changes: 7 })],
+      [1200, reportsHistory(A, 'a', 900, { changes: 7 })],
+      [2200, reportsHistory(A, 'a', 930, { changes: 8 })],
+    ],
+    actions: [...actions, '200 loss A unknown', '2200 loss A 430'],
+  },
+  {
+    title: 'is measured at the last poll of a master that is stopped after the promotion',
+    settings: { switchOn: 'announcement' },
+    history: [
+      ...watched,
+      [200, reportsHistory(A, 'a', 640, { changes: 500 })],
+      [300, isDown(A)],
+      [400, reports('s1', B, 2)],
+      [450, isDown(A)],
+    ],
+    actions: [...actions.slice(0, -1), '400 move A→B announcement', '450 loss A 0'],
+  },
+  {
     title: 'is unknown while the old master is down',
     history: [...taken, [200, isDown(A)], [30_000, isDown(A)], [60_171, isDown(A)]],
     actions: [...actions, '200 loss A unknown', '60171 loss A unknown, final'],
   },
   {
     title: 'is known once the old master is back with the same replication ID',
-    history: [...taken, [200, isDown(A)], [5000, reportsHistory(A, 'a', 620)], [14_000, isReplicaOf(A, B)]],
+    history: [...watched, [200, isDown(A)], [5000, reportsHistory(A, 'a', 620)], [14_000, isReplicaOf(A, B)]],
     actions: [...actions, '200 loss A unknown', '5000 loss A 120', '14000 loss A 120, final'],
   },
   {

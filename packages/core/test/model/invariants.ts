@@ -296,7 +296,10 @@ export class InvariantChecker {
   #checkLoss({ before, changes }: Transition): void {
     const isOver = before.masterChange?.loss?.isFinal === true;
     const isMoved = changes.some(({ type }) => type === 'move');
-    const loss = changes.find((change) => change.type === 'loss');
+    // A restart is reported separately, from the master to itself.
+    const loss = changes
+      .filter((change) => change.type === 'loss')
+      .find(({ from, to }) => addressKey(from) !== addressKey(to));
     if (loss && isOver && !isMoved)
       this.fail('final loss is last', `${loss.loss.bytes ?? 'unknown'} after the final event`);
   }

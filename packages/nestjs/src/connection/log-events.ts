@@ -72,8 +72,9 @@ function formatSwitch({ name, from, to, reason, phases }: SwitchEvent): string {
   return `${name}: the master changed from ${formatAddress(from)} to ${formatAddress(to)}: ${cause}.${held}`;
 }
 
-function formatLoss({ name, from, bytes }: LossEvent): string {
+function formatLoss({ name, from, to, bytes }: LossEvent): string {
   const old = formatAddress(from);
+  if (old === formatAddress(to)) return `${name}: the master ${old} restarted, and may have lost writes`;
   if (bytes === undefined) return `${name}: cannot determine whether unreplicated writes on ${old} were lost`;
   return `${name}: ${bytes} bytes of unreplicated writes on ${old} were lost`;
 }

@@ -1,5 +1,6 @@
 import type { Attributes, BatchObservableCallback, Meter, ObservableGauge } from '@opentelemetry/api';
 import type { Resolver, TopologySnapshot } from '@switchmaster/core';
+import { isRestart } from '../restart.ts';
 import { bucketsInSeconds, stageDurations } from '../stages.ts';
 import { attributesOf, stableAttributes } from './attributes.ts';
 
@@ -76,7 +77,7 @@ function countEvents(resolver: Resolver, meter: Meter): () => void {
     ...attributes,
     'switchmaster.failover.reason': reason,
   });
-  for (const reason of ['promotion', 'announcement', 'undone', 'demotion'])
+  for (const reason of ['promotion', 'announcement', 'undone', 'demotion', 'restart'])
     failovers.add(0, withReason(reason));
   const cleanups = [
     resolver.on('switch', ({ from, reason, phases }) => {
@@ -91,8 +92,9 @@ function countEvents(resolver: Resolver, meter: Meter): () => void {
       commands.record(held.commands, attributes);
       size.record(held.bytes, attributes);
     }),
-    resolver.on('loss', ({ bytes }) => {
-      if (bytes !== undefined) lost.record(bytes, attributes);
+    resolver.on('loss', (event) => {
+      if (isRestart(event)) failovers.add(1, withReason('restart'));
+      if (event.bytes !== undefined) lost.record(event.bytes, attributes);
     }),
     resolver.on('release', ({ reason, heldMs }) => holds.record(heldMs / 1000, withReason(reason))),
   ];

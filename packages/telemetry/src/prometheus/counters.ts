@@ -1,5 +1,6 @@
 import type { Resolver } from '@switchmaster/core';
 import type { Histogram, Registry } from 'prom-client';
+import { isRestart } from '../restart.ts';
 import { bucketsInSeconds, stageDurations, stageNames } from '../stages.ts';
 import { counter, histogram } from './get-or-create.ts';
 
@@ -10,7 +11,7 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
   const name = { master_name: resolver.name };
   const { switches, releases, errors, held, stages } = getMetrics(registry);
   // Start each series at 0: `increase()` misses the first event of a series that starts at 1.
-  for (const reason of ['promotion', 'announcement', 'undone', 'demotion'])
+  for (const reason of ['promotion', 'announcement', 'undone', 'demotion', 'restart'])
     switches.inc({ ...name, reason }, 0);
   for (const reason of ['aborted', 'confirmed', 'deadline', 'majority']) releases.inc({ ...name, reason }, 0);
   initSeries(held, name);
@@ -23,6 +24,9 @@ export function countEvents(resolver: Resolver, registry: Registry): () => void 
         if (stage === 'hold') held.observe(name, seconds);
         stages.observe({ ...name, stage }, seconds);
       }
+    }),
+    resolver.on('loss', (event) => {
+      if (isRestart(event)) switches.inc({ ...name, reason: 'restart' });
     }),
     resolver.on('release', ({ reason, heldMs }) => {
       releases.inc({ ...name, reason });

@@ -1,5 +1,6 @@
 import type { Resolver } from '@switchmaster/core';
 import type { Registry } from 'prom-client';
+import { isRestart } from '../restart.ts';
 
 /** Statistics of a master's last failover. `NaN` means unknown. */
 export interface FailoverStats {
@@ -27,13 +28,19 @@ export function failoverStatsOf(
 
 /** Updates `stats` from the resolver's events until the returned function is called. */
 export function trackFailovers(resolver: Resolver, stats: FailoverStats): () => void {
+  let hasRestarted = false;
   const cleanups = [
     resolver.on('hold', () => Object.assign(stats, { heldCommands: NaN, heldBytes: NaN })),
     resolver.on('resume', ({ commands, bytes }) =>
       Object.assign(stats, { heldCommands: commands, heldBytes: bytes }),
     ),
     resolver.on('stale-master', ({ forMs }) => (stats.staleSeconds = forMs / 1000)),
-    resolver.on('loss', ({ bytes = NaN }) => (stats.lostBytes = bytes)),
+    resolver.on('switch', () => (hasRestarted = false)),
+    resolver.on('loss', (event) => {
+      hasRestarted ||= isRestart(event);
+      // The final result of an earlier failover can follow a restart, and must not clear its alert.
+      stats.lostBytes = hasRestarted ? NaN : (event.bytes ?? NaN);
+    }),
   ];
   return () => cleanups.forEach((cleanup) => cleanup());
 }

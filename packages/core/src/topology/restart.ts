@@ -1,0 +1,77 @@
+import { addressKey, type NodeAddress } from '../address.ts';
+import { maxPolledReplicas } from './discovery.ts';
+import type { NodeRole } from './node-role.ts';
+import { isReportedDown, replicasOf } from './replicas.ts';
+import type { History, Replication } from './replication.ts';
+import { isMaster } from './selectors.ts';
+import type { Change, Restart, RoleReport, Topology } from './topology.ts';
+
+/*
+ * A master that restarts before the sentinels replace it keeps its role, and overwrites its replicas with what it had on
+ * disk. Every restart is therefore reported as a loss, unless the master has loaded a snapshot from exactly the position
+ * at which its replication stream ended. The size is never known: the missing part of the stream also has pings and
+ * Sentinel's hello messages, and may have nothing else.
+ */
+
+/** How long the report waits for the replication positions of the nodes. */
+const proofTimeoutMs = 1000;
+
+/** The restart that a reply from the master's address reveals. `t` does not include that reply yet. */
+export function detectRestart(
+  t: Topology,
+  address: NodeAddress,
+  { kind, instance }: NodeRole,
+  now: number,
+): Restart | undefined {
+  const [known, runId] = [t.masterInstance?.runId, instance?.runId];
+  if (kind !== 'master' || known === undefined || runId === undefined || runId === known) return undefined;
+  const lastOffset = Math.max(0, ...t.offsets.samples.map(({ offset }) => offset));
+  // The positions after a second restart prove nothing about the first.
+  return { address, since: now, lastOffset: t.restart ? Infinity : lastOffset };
+}
+
+export function reportRestart(t: Topology, now: number, emit: (change: Change) => void): Topology {
+  const { restart } = t;
+  if (restart === undefined) return t;
+  const isIntact = isMaster(t, restart.address) && hasKeptAllWrites(t, restart);
+  if (isIntact === undefined && now < restartReportDueAt(t)) return t;
+  const { address } = restart;
+  if (!isIntact)
+    emit({ type: 'loss', from: address, to: address, loss: { bytes: undefined, isFinal: true } });
+  return { ...t, restart: undefined };
+}
+
+export function restartReportDueAt({ restart }: Topology): number {
+  return restart ? restart.since + proofTimeoutMs : Infinity;
+}
+
+/** The replicas that can show where the stream ended, once the master is known to have loaded a snapshot. */
+export function replicasToCompare(t: Topology): NodeAddress[] {
+  const master = t.restart && t.roles.get(addressKey(t.restart.address));
+  if (master?.kind !== 'master' || master.before === undefined) return [];
+  return replicasOf(t)
+    .filter((replica) => !isReportedDown(t, replica))
+    .slice(0, maxPolledReplicas);
+}
+
+/** `undefined` while a position is missing. */
+function hasKeptAllWrites(t: Topology, { address, since, lastOffset }: Restart): boolean | undefined {
+  const master = replicationSince(t.roles.get(addressKey(address)), since);
+  if (master === undefined) return undefined;
+  // The position of the snapshot. An append-only file has none.
+  const loaded = master.before;
+  if (loaded === undefined || loaded.offset < lastOffset) return false;
+  const replicas = replicasToCompare(t).map((one) => replicationSince(t.roles.get(addressKey(one)), since));
+  if (!replicas.every((replica) => replica !== undefined)) return undefined;
+  const ends = replicas.map((replica) => positionAtRestart(replica, master));
+  return Math.max(...ends.map((end) => (end?.id === loaded.id ? end.offset : Infinity))) === loaded.offset;
+}
+
+function replicationSince(role: RoleReport | undefined, since: number): Replication | undefined {
+  return role && role.kind !== 'unreachable' && role.history && role.at >= since ? role : undefined;
+}
+
+/** A partial resynchronization keeps that position as the replica's second one. A full one erases it. */
+function positionAtRestart(replica: Replication, master: Replication): History | undefined {
+  return replica.history?.id === master.history?.id ? replica.before : replica.history;
+}
