@@ -1,5 +1,6 @@
 import { addressKey } from '../address.ts';
 import { isPending, mayDecide, reportingSentinels, voters, type SentinelView } from './consensus.ts';
+import { earliestMoveAt } from './coordinated-failover.ts';
 import { isReportedDown, replicasOf } from './replicas.ts';
 import { isReachable, lacksPubSub } from './selectors.ts';
 import type { Replica } from './sentinel-messages.ts';
@@ -18,6 +19,7 @@ const pollReplicasAfterMs = 50;
 
 /** Whether enough is known to adopt the first master. */
 export function mayDiscover(t: Topology, now: number): boolean {
+  if (now < earliestMoveAt(t)) return false;
   if (now >= discoveryDueAt(t)) return true;
   if (t.settings.onMinority === 'hold' && !mayDecide(t.sentinels)) return false;
   if ([...t.sentinels.values()].some((view) => isAwaited(t, view))) return false;

@@ -2,6 +2,7 @@ import {
   A,
   B,
   cases,
+  connected,
   isMaster,
   isReplicaOf,
   lost,
@@ -9,6 +10,7 @@ import {
   settled,
   stage,
   start,
+  threeSentinels,
   tick,
   type History,
 } from './history.ts';
@@ -24,6 +26,13 @@ const swapped: History = [
   [170, isReplicaOf(A, B), isMaster(B)],
 ];
 
+/** The resolver starts after the nodes have swapped roles. */
+const started: History = [
+  [0, ...threeSentinels.map(connected), reports('s2', A), reports('s3', A)],
+  [1, reports('s1', A, 1, { ...coordinated, failover: { stage: 'waiting', candidate: B } })],
+  [5, isReplicaOf(A, B), isMaster(B)],
+];
+
 cases("Valkey's coordinated failover", [
   {
     title: 'moves only after the leader has disconnected the clients of the new master',
@@ -34,6 +43,21 @@ cases("Valkey's coordinated failover", [
       [1300, tick],
     ],
     actions: [start, '100 hold failover', '1200 move A→B promotion'],
+  },
+  {
+    title: 'delays a resolver that starts during it in the same way',
+    history: [
+      ...started,
+      [700, stage('s1', 'promoted', B), reports('s1', B, 2, coordinated)],
+      [750, isMaster(B)],
+      [900, tick],
+    ],
+    actions: ['800 start B'],
+  },
+  {
+    title: 'delays a start no longer than hold.timeoutMs',
+    history: [...started, [1950, isMaster(B)], [3000, tick]],
+    actions: ['2001 start B'],
   },
   {
     title: 'moves immediately if the leader disconnects',
