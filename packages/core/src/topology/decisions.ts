@@ -35,6 +35,11 @@ import { record, resumeFailover } from './observations.ts';
 import { reportRestart, restartReportDueAt } from './restart.ts';
 import { detectPromotion } from './unannounced-promotion.ts';
 
+/*
+ * Sentinel's events can be late, missing or out of order, so no rule reacts to an event. After each observation, all rules
+ * run in a fixed order on the recorded state. Traffic moves only to a node that has just confirmed the role `master`.
+ */
+
 type Emit = (change: Change) => void;
 type Rule = (topology: Topology, now: number, emit: Emit) => Topology;
 

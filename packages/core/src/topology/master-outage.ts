@@ -1,6 +1,11 @@
 import { currentPhases, isMaster } from './selectors.ts';
 import type { Topology } from './topology.ts';
 
+/*
+ * `phases.downAt` tells a crash from a planned failover. It is set at the first sign of an outage. While the master stays
+ * the same, it is cleared only when both this process and the sentinels reach the master again.
+ */
+
 /** Records that the master is down. `sentinel` is the one that has published `+sdown` or `+odown`, if any. */
 export function beginOutage(t: Topology, now: number, sentinel?: string): Topology {
   const phases = { downAt: now, ...currentPhases(t) };

@@ -15,6 +15,11 @@ import type { FailoverStage, Notice, Report } from './sentinel-messages.ts';
 import type { NodeRole } from './node-role.ts';
 import type { Change, Failover, Observation, Topology, Unreachable } from './topology.ts';
 
+/*
+ * Records what the sentinels and nodes report, and discards what a newer observation has outdated. Nothing here changes the
+ * master or holds traffic: `decisions.ts` does that, from the recorded state.
+ */
+
 type TimedReport = Report & { readonly askedAt: number; readonly roundTripMs?: number | undefined };
 
 /** Adds an observation to the topology. */

@@ -3,6 +3,11 @@ import { watchedReplicas } from './discovery.ts';
 import { announcementTimeoutMs, currentPhases } from './selectors.ts';
 import type { Failover, RoleReport, Topology } from './topology.ts';
 
+/*
+ * Only the leader publishes the events of a failover. If this process cannot reach it, writes would go to the old master
+ * until the announcement, and be lost. A replica's own role is then enough to hold traffic, but never to move it.
+ */
+
 /** The `leader` of a failover that only the candidate's role has revealed. */
 const unknownLeader = '';
 
