@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { sameAddress, type NodeAddress } from '../address.ts';
 import { after } from '../clock.ts';
 import type { SwitchmasterError } from '../errors.ts';
+import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { Follower, HeldCommands } from '../topology/follower.ts';
 import { addressOf } from '../wire/socket-address.ts';
 
@@ -25,9 +26,6 @@ export interface ConnectionOwner {
   /** Traffic moves to another node. Destroy the connection, if there is one, and open a new one at once. */
   reconnect(to: NodeAddress | undefined): void;
 }
-
-/** A promotion comes three sentinel ticks after the start of a failover, and a tick takes at most 100 ms. */
-export const maxTimeToPromotionMs = 400;
 
 /** How long a reader waits for its last replies before it moves to another node. */
 const minDrainMs = 25;

@@ -1,10 +1,11 @@
-import type { History } from '../topology/replication.ts';
 import { hasEnded, isDrained, type Connection } from './connection.ts';
 import { waitUntil } from './effects.ts';
 import type { Exchange } from './exchange.ts';
 import type { Request } from './protocol/request.ts';
-import { acceptsInternal, addInternal, addProbe, beginBatch, isDenied, writeBatch } from './sending/batch.ts';
-import { canPrecedeWait } from './sending/waits.ts';
+import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch } from './sending/batch.ts';
+import { addLateOffsetQuery } from './sending/late-offsets.ts';
+import { canPrecedeWait, replicatedNoOp } from './sending/waits.ts';
+import { mayHaveWritten } from './side-effects.ts';
 import { servingConnection, type Engine } from './state.ts';
 
 /*
@@ -53,23 +54,24 @@ export function requestConfirmation(e: Engine, connection: Connection): void {
   const through = e.sent;
   const replicas = Math.max(1, e.facts.topology().promotableReplicas ?? 1);
   const draft = beginBatch(e, connection);
-  addProbe(draft, (offset) => recordOffset(connection, offset));
+  addLateOffsetQuery(draft);
+  let coversAll = true;
+  if (hasUnblockedWrite(connection))
+    addInternal(draft, replicatedNoOp, (text) => (coversAll = !text.startsWith('-')));
   addInternal(draft, ['WAIT', `${replicas}`, `${waitTimeoutMs}`], (text) => {
-    const isError = text.startsWith('-');
-    confirming.wait = isError && !isDenied(text) ? 'failed' : 'none';
+    const isValid = coversAll && !text.startsWith('-');
+    confirming.wait = isValid || isDenied(text) ? 'none' : 'failed';
     if (isDenied(text)) notes.add('denied wait');
-    if (!isError && Number(text.slice(1)) >= replicas) confirming.through = through;
-    // More commands may follow.
-    if (connection.traffic !== 'moved') connection.finalOffset = undefined;
+    if (isValid && Number(text.slice(1)) >= replicas) confirming.through = through;
   });
   writeBatch(draft, 0);
 }
 
-/** Commands from before the first event keep the first offset that follows them, because `WAIT` itself advances it. */
-function recordOffset(connection: Connection, offset: History | undefined): void {
-  connection.finalOffset = offset;
-  for (const { exchange } of connection.reader.messages.toArray())
-    if (exchange) exchange.offsets ??= { before: undefined, after: offset };
+/** On Redis 8 and Valkey, `WAIT` alone does not cover a command that had blocked, such as `BLPOP`. */
+function hasUnblockedWrite({ reader }: Connection): boolean {
+  return reader.messages
+    .toArray()
+    .some(({ exchange }) => exchange?.sent.command.isBlocking && mayHaveWritten(exchange));
 }
 
 /** Whether only the engine's `WAIT` has no reply. It does not return once a replica has been promoted. */

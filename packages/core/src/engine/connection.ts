@@ -1,7 +1,6 @@
 import type { NodeAddress } from '../address.ts';
 import { ReplyCheck } from '../connection/reply-check.ts';
 import type { ScanCursors } from '../connection/scan-cursors.ts';
-import type { History } from '../topology/replication.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import type { Exchange } from './exchange.ts';
 import { ReplyReader } from './receiving/reply-reader.ts';
@@ -46,6 +45,16 @@ export interface Confirming {
   through: number;
 }
 
+/** The state of `sending/offset-queries.ts`. */
+export interface OffsetQueries {
+  /** The sequence number of the last write that no query follows, or -1. */
+  lastUncoveredWrite: number;
+  /** Whether the last reply had no offset, for example because the server was busy. */
+  hasFailed: boolean;
+  /** The replication ID in the last `INFO`, and when it was read. */
+  lastInfo: { readonly id: string; readonly at: number } | undefined;
+}
+
 /** One connection to one server, from the dial until the engine closes it. */
 export interface Connection {
   readonly dial: Dial;
@@ -67,8 +76,7 @@ export interface Connection {
   closedAt: number | undefined;
   /** Like `lastReadAt`, but messages do not count while a command is blocked, because they can arrive indefinitely. */
   progressAt: number;
-  /** The replication offset after the client's last command. */
-  finalOffset: History | undefined;
+  readonly offsetQueries: OffsetQueries;
   /** The last error that was reported to the resolver. */
   lastSuspicion: Exchange | undefined;
   readonly confirming: Confirming;
@@ -79,7 +87,7 @@ export interface Connection {
 }
 
 export type Note =
-  | `denied ${'info' | 'publish' | 'wait' | 'xrevrange'}`
+  | `denied ${'info' | 'publish' | 'role' | 'wait' | 'xrevrange'}`
   | `looked up ${string}`
   | `loaded ${string}`
   | 'flushed scripts'
@@ -106,7 +114,7 @@ export function createConnection(dial: Dial): Connection {
     lastReadAt: -Infinity,
     closedAt: undefined,
     progressAt: -Infinity,
-    finalOffset: undefined,
+    offsetQueries: { lastUncoveredWrite: -1, hasFailed: false, lastInfo: undefined },
     lastSuspicion: undefined,
     confirming: { isActive: false, wait: 'none', through: 0 },
     lastDurable: undefined,

@@ -1,6 +1,7 @@
 import type { NodeAddress } from '../address.ts';
 import type { ReplyCheckFacts } from '../connection/reply-check.ts';
 import type { SwitchmasterError } from '../errors.ts';
+import type { History } from '../topology/replication.ts';
 import type { TopologySnapshot } from '../topology/snapshot.ts';
 import type { Credentials } from '../auth/credentials.ts';
 import type { Connection, Peer } from './connection.ts';
@@ -81,8 +82,16 @@ export interface Moves {
   readonly keptThrough: number;
   /** Whether the sentinels had marked the old master of the last one as down. */
   readonly wasMasterDown: boolean;
-  /** Whether that master has replied since, and the new one has all of its writes. `undefined` until that is known. */
+  /** Whether that master is known not to have crashed before the promotion. `undefined` until that is known. */
   readonly hasSurvived: boolean | undefined;
+  /** The new master of the last one. `undefined` if the resolver could not read where it was promoted. */
+  readonly promoted: PromotedNode | undefined;
+}
+
+/** A node, and how far it had got in its former master's replication stream when it was promoted. */
+export interface PromotedNode {
+  readonly address: NodeAddress;
+  readonly position: History;
 }
 
 /** What an engine can look up about the deployment and the event loop. */
@@ -99,8 +108,8 @@ export interface Facts extends ReplyCheckFacts {
   readonly msSinceLastPoll: () => number;
   /** `false` while the socket is congested, and after an event-loop stall. `wake` follows. */
   mayWrite(connection: Connection): boolean;
-  /** Counts a batch that gets offsets because of a stall. Returns `false` if this process has sent too many of those. */
-  takeOffsetQuota(now: number): boolean;
+  /** When the last long event-loop stall of this process ended. */
+  lastStallAt(now: number): number;
   moves(): Moves;
   /** Whether Sentinel may be closing the client connections of replicas, as it does in a failover. */
   isReconfiguring(): boolean;

@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { after, now, wait } from '../clock.ts';
+import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import { applyDueHolds } from './due-holds.ts';
 import {
   advancePollClock,
@@ -13,23 +14,20 @@ import {
   refreshPollClock,
 } from './poll-clock.ts';
 import { publishPoll, sharedLag, sharedPause, type DeferredWriter } from './shared-lag.ts';
+import { noteTimer, sampleStalls, stopSamplingStalls } from './stalls.ts';
 
 /*
  * Keeps the poll clock running while a resolver exists, and tells from it whether sentinel events may have been waiting
  * unread for too long to write. That only reduces errors. Lost writes are prevented by the check of each reply.
  */
 
-/**
- * The first event of a failover comes at least 105 ms before the promotion, and `+selected-slave` at least 52 ms before
- * it.
- */
+/** Less than `minTimeToPromotionMs` before the first event of a failover, and than half of `minTickMs` after it. */
 const maxLagMs = { usual: 90, duringFailover: 25 } as const;
-
-/** The promotion happens three sentinel timer ticks after the first event of a failover. A tick takes at most 100 ms. */
-const failoverWindowMs = 400;
 
 /** The upper limit for the estimated age of an event. All ages above one sentinel tick have the same effect. */
 const maxAgeMs = 10_000;
+
+const pauseMs = 2 * recentMs;
 
 /** `publishing`: this copy of the package also serves the other copies. */
 let monitor: 'stopped' | 'running' | 'publishing' = 'stopped';
@@ -55,8 +53,10 @@ function sample(): void {
   if (isPublishing) publishPoll(lastPoll());
   if (sharedLag.watchers === 0) {
     if (isPublishing) sharedLag.isWatching = false;
-    return void (monitor = 'stopped');
+    monitor = 'stopped';
+    return stopSamplingStalls();
   }
+  sampleStalls();
   const hasWriters = isPublishing && sharedLag.lateWriters.size > 0;
   if (!hasWriters && now() - polledThrough() < recentMs && !isPromotionExpected()) return pause();
   followPollClock(sample);
@@ -67,7 +67,9 @@ function sample(): void {
 
 /** Sampling on every iteration would add 17% to an unpipelined command. */
 function pause(): void {
-  const cancel = after(2 * recentMs, () => {
+  const dueAt = now() + pauseMs;
+  const cancel = after(pauseMs, () => {
+    noteTimer(dueAt, now());
     notePollAfter(markNow());
     endPause?.();
   });
@@ -96,9 +98,9 @@ export function needsTimedRead(iterationMs: number, mayPromote: boolean): boolea
 
 /** To be called at each event of a failover whose promotion is still to come. */
 export function expectPromotion(): void {
-  sharedLag.alertUntil = performance.now() + failoverWindowMs;
+  sharedLag.alertUntil = performance.now() + maxTimeToPromotionMs;
   resumeSampling();
-  refreshPollClock(failoverWindowMs);
+  refreshPollClock(maxTimeToPromotionMs);
 }
 
 export function isPromotionExpected(): boolean {

@@ -1,6 +1,6 @@
-import { maxTimeToPromotionMs } from '../connection/connection-follower.ts';
 import { LatencyTracker } from '../connection/latency-tracker.ts';
 import { StallGate } from '../event-loop/stall-gate.ts';
+import { maxTimeToPromotionMs } from '../sentinel-timing.ts';
 import type { NodeAddress } from '../address.ts';
 import { after, now } from '../clock.ts';
 import { msSinceLastPoll } from '../event-loop/event-loop-lag.ts';

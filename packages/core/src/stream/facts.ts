@@ -5,18 +5,15 @@ import type { Facts, Moves } from '../engine/events.ts';
 import { diagnose } from '../resolver/diagnose.ts';
 import { isPromotionExpected, msSinceLastPoll } from '../event-loop/event-loop-lag.ts';
 import { polledThrough } from '../event-loop/poll-clock.ts';
+import { lastStallAt } from '../event-loop/stalls.ts';
 import type { Resolver } from '../resolver/types.ts';
 import { keepsCheckedWrites, keptThrough } from '../topology/lossless.ts';
-import { RateLimiter } from '../wire/rate-limiter.ts';
+import { promotionIn } from '../topology/promotion.ts';
 
 type ResolverFacts = Omit<Facts, 'mayWrite'>;
 
 /** After a failover, the old master is reconfigured last, usually within 20 s. */
 const reconfigurationMs = 30_000;
-
-/** Offsets after a stall add load when the process is already struggling, so all streams of a master share a limit. */
-const batchesWithOffsetsPerSecond = 50;
-const offsetQuotas = new Map<string, RateLimiter>();
 
 const byResolver = new WeakMap<Resolver, ResolverFacts>();
 
@@ -34,17 +31,19 @@ function createFacts(resolver: Resolver): ResolverFacts {
     keptThrough: Infinity,
     wasMasterDown: false,
     hasSurvived: undefined,
+    promoted: undefined,
   };
   let movedAt = -Infinity;
-  const quota = offsetQuotas.get(resolver.name) ?? new RateLimiter(batchesWithOffsetsPerSecond);
-  offsetQuotas.set(resolver.name, quota);
+  const createdAt = now();
   resolver.on('switch', (event) => {
     if (!event.from) return;
+    const { position, hasOldMasterSurvived } = promotionIn(event) ?? {};
     moves = {
       ...moves,
       total: moves.total + 1,
       wasMasterDown: event.phases.downAt !== undefined,
-      hasSurvived: undefined,
+      hasSurvived: hasOldMasterSurvived ? true : undefined,
+      promoted: position && { address: event.to, position },
     };
     if (!keepsCheckedWrites(event))
       moves = { ...moves, lossy: moves.lossy + 1, keptThrough: keptThrough(event) };
@@ -61,7 +60,11 @@ function createFacts(resolver: Resolver): ResolverFacts {
     awaitsPromotion: () => safeUntilOf(resolver, -Infinity) !== Infinity,
     confirmUntil: () => confirmUntilOf(resolver),
     allowsReads: () => allowsReads(resolver),
-    takeOffsetQuota: (at) => quota.take(at),
+    lastStallAt(at) {
+      // Loading the application's modules before its first client is no sign of later stalls.
+      const stalledAt = lastStallAt(at);
+      return stalledAt > createdAt ? stalledAt : -Infinity;
+    },
     moves: () => moves,
     isReconfiguring: () => resolver.topology.candidate !== undefined || now() - movedAt < reconfigurationMs,
     topology: () => resolver.topology,

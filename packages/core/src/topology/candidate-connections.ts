@@ -1,4 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { promotionOverdueMs } from '../sentinel-timing.ts';
 import { earliestMoveAt } from './coordinated-failover.ts';
 import { needsOtherSentinelUntil } from './leader-on-master-host.ts';
 import { activeFailover, isPromotionSent, lacksNodeInfo, mayBeDemotedAgain } from './selectors.ts';
@@ -8,9 +9,6 @@ import type { Failover, Topology } from './topology.ts';
  * When to connect to the candidate. Its promotion closes all connections, so an earlier one serves only to see it catch
  * up. A TLS handshake blocks it for milliseconds, and those of many processes would keep it from replicating.
  */
-
-/** A leader promotes one tick after the selection, and a tick takes at most 100 ms. */
-const promotionOverdueMs = 120;
 
 /** When to start polling the candidate; `-Infinity` if there is no reason to wait. */
 export function candidatePollDueAt(t: Topology, failover: Failover): number {

@@ -1,5 +1,6 @@
 import { addressKey } from '../address.ts';
-import { currentPhases, minTickMs, oneWayLatencyMs, promotionDueAt } from './selectors.ts';
+import { minTickMs, minTimeToPromotionMs } from '../sentinel-timing.ts';
+import { currentPhases, oneWayLatencyMs, promotionDueAt } from './selectors.ts';
 import type { Failover, Topology } from './topology.ts';
 
 /*
@@ -30,7 +31,7 @@ export function earlyHoldDueAt(t: Topology): number {
   if (failoverStart === undefined || !isMasterHealthy(t)) return Infinity;
   const marginMs = t.settings.holdLeadMs + replicationDelayMs(t, failoverStart.leader);
   const isSelectionInTime = oneWayLatencyMs(t, failoverStart.leader) + marginMs <= minTickMs;
-  return isSelectionInTime ? Infinity : failoverStart.at + 2 * minTickMs - marginMs;
+  return isSelectionInTime ? Infinity : failoverStart.at + minTimeToPromotionMs - marginMs;
 }
 
 /**

@@ -1,6 +1,13 @@
 import { addressKey } from '../address.ts';
-import { minTickMs, oneWayLatencyMs, promotionDueAt } from './selectors.ts';
+import { minTickMs } from '../sentinel-timing.ts';
+import { oneWayLatencyMs, promotionDueAt } from './selectors.ts';
 import type { Topology } from './topology.ts';
+
+/*
+ * The old master keeps acknowledging writes after a replica has been promoted, and those writes are lost. No event marks
+ * that moment in time, but the leader promotes one tick after it has selected the candidate. The bound that follows
+ * from this may be too early, which only delays a reply, and must never be too late.
+ */
 
 /** A margin for the error in the measured sentinel tick, and for replicating the last write. */
 const marginMs = 3;
@@ -15,20 +22,17 @@ export function safeUntil(t: Topology): number {
   if (!hold?.awaitsPromotion) return Infinity;
   if (failover?.selectedAt === undefined) return -Infinity;
   const dueAt = promotionDueAt(t, failover);
-  // If the leader's tick interval is unknown, `dueAt` is only the time at which this process read the event. Assume the
-  // shortest tick instead.
-  return (
-    (dueAt === failover.since ? failover.selectedAt + minTickMs : dueAt) -
-    marginMs -
-    replicationLagMs(t, failover.leader)
-  );
+  // Without the leader's tick interval, `dueAt` is only the time at which this process read the event.
+  const isTickUnknown = dueAt === failover.since;
+  const earliestPromotion = isTickUnknown ? failover.selectedAt + minTickMs : dueAt;
+  return earliestPromotion - marginMs - extraLeaderLatencyMs(t, failover.leader);
 }
 
 /**
  * If the leader sentinel is farther away than the master, a write can be acknowledged to this process before it reaches
  * a replica in the leader's zone.
  */
-function replicationLagMs(t: Topology, leader: string): number {
+function extraLeaderLatencyMs(t: Topology, leader: string): number {
   const master = t.master && t.roles.get(addressKey(t.master));
   return Math.max(0, oneWayLatencyMs(t, leader) - (master?.roundTripMs ?? 0) / 2);
 }

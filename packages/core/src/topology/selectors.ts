@@ -1,4 +1,5 @@
 import { addressKey, sameAddress, type NodeAddress } from '../address.ts';
+import { minTickMs } from '../sentinel-timing.ts';
 import {
   majorityOf,
   reportedMasters,
@@ -40,8 +41,7 @@ export function isPromotionSent({ stage }: Failover): boolean {
  */
 export const announcementTimeoutMs = 1500;
 
-/** The shortest interval of a sentinel's timer. A failover advances by one state per tick. */
-export const minTickMs = 52;
+export { minTickMs };
 
 export function oneWayLatencyMs(t: Topology, sentinel: string): number {
   return (t.sentinels.get(sentinel)?.report?.roundTripMs ?? 0) / 2;

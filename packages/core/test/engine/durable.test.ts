@@ -77,7 +77,7 @@ test('no offset is queried between CLIENT CACHING and the next command', () => {
   pipeline.isPromotionExpected = true;
   const send = (...commands: string[]): string[] => pipeline.send(commands);
   expect([...send('SET a 1', 'CLIENT CACHING YES'), ...send('GET a', 'SET a 2')]).toEqual([
-    ...['INFO replication', 'SET a 1', 'CLIENT CACHING YES'],
+    ...['INFO replication', 'SET a 1', 'INFO replication', 'CLIENT CACHING YES'],
     ...['GET a', 'SET a 2', 'INFO replication'],
   ]);
 });

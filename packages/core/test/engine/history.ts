@@ -7,7 +7,7 @@ import { commandsIn, request, resp, TestDriver, type TestOptions } from './suppo
 /*
  * A history has one event per line. The indented lines below an event are its effects. Connections are named after
  * their server, a replica's in lowercase, and `|` stands for CRLF. `info(5)` is a reply to INFO at the offset 5, and
- * `promoted(5)` that of a master that was promoted there.
+ * `promoted(5)` that of a master that was promoted there. `role(5)` is a reply to ROLE.
  */
 
 type Step = (driver: TestDriver, ...words: string[]) => void;
@@ -51,6 +51,15 @@ const steps: Record<string, Step> = {
       driver.countMove({ isLossy: kind !== undefined, wasMasterDown: kind === 'down' });
     driver.dispatch({ type: 'move', connection: driver.connection(name) });
   },
+  /** `promote A B 20`: a move from A, for which the resolver knows that B was promoted at the offset 20. */
+  promote(driver, name = '', host = '', offset) {
+    driver.countMove();
+    const position = { id: 'A', offset: Number(offset) };
+    driver.moves = { ...driver.moves, promoted: { address: { host, port: 6379 }, position } };
+    driver.dispatch({ type: 'move', connection: driver.connection(name) });
+  },
+  /** The process has stalled while this client had no command in flight. */
+  stalled: (driver) => void (driver.lastStallAt = driver.now),
   /** A failover of which no connection is told. `failover lossy 5` may have lost the writes of the last 5 ms. */
   failover: (driver, kind, ms = 'Infinity') =>
     driver.countMove({ isLossy: kind === 'lossy', keptThrough: driver.now - Number(ms) }),
@@ -104,14 +113,16 @@ function bytesOf(command: string): Buffer {
 }
 
 function withInfo(text: string): string {
-  return text.replaceAll(/(info|promoted)\((\d+)\)/g, (_, kind, offset) => {
-    const fields =
-      kind === 'info'
-        ? `master_replid:A|master_repl_offset:${offset}`
-        : `master_replid2:A|second_repl_offset:${Number(offset) + 1}`;
-    const info = `role:master|${fields}|`;
-    return `$${resp(info).length - 2}|${info}`;
-  });
+  return text
+    .replaceAll(/role\((\d+)\)/g, '*3|$$6|master|:$1|*0')
+    .replaceAll(/(info|promoted)\((\d+)\)/g, (_, kind, offset) => {
+      const fields =
+        kind === 'info'
+          ? `master_replid:A|master_repl_offset:${offset}`
+          : `master_replid2:A|second_repl_offset:${Number(offset) + 1}`;
+      const info = `role:master|${fields}|`;
+      return `$${resp(info).length - 2}|${info}`;
+    });
 }
 
 function close(driver: TestDriver, name: string, isOrderly: boolean, error?: Error): void {

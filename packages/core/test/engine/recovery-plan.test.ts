@@ -34,7 +34,6 @@ const crash: Evidence = {
   isRefused: (exchange) => classifyServerError(errorOf(exchange) ?? '') !== undefined,
   wasSilent: false,
   promotedAt: undefined,
-  finalOffset: undefined,
 };
 const silent = { wasSilent: true };
 const promoted = { promotedAt: { id: 'a', offset: 100 } };
@@ -71,8 +70,6 @@ test.each<[steps: string, evidence: Partial<Evidence>, actions: string]>([
   ['SET a 1 [100 130] => +OK, SET a 2 => +OK', promoted, 'resend resend'],
   ['SET a 1 [100 130] => +OK, SET b 1 [100 130]', promoted, 'resend resend'],
   ['SET a 1 [50 100] => +OK', { promotedAt: { id: 'another', offset: 100 } }, 'in-doubt'],
-  ['SET a 1 => +OK', { ...promoted, finalOffset: { id: 'a', offset: 100 } }, 'deliver'],
-  ['SET a 1 => +OK', { ...promoted, finalOffset: { id: 'a', offset: 101 } }, 'in-doubt'],
 
   [`SET a 1 => ${readonly}, GET a => $-1, SET b 1`, {}, 'resend resend resend'],
   ['SET a 1 => -REDIRECT 10.0.0.2:6379', {}, 'resend'],

@@ -38,7 +38,7 @@ export class TestDriver {
   safeUntil: number = Infinity;
   isPromotionExpected = false;
   allowsReads = false;
-  hasOffsetQuota = true;
+  lastStallAt: number = -Infinity;
   confirmUntil: number = -Infinity;
   isCongested = false;
   isAlone = false;
@@ -47,7 +47,14 @@ export class TestDriver {
   /** Whether a history shows error messages and other details. */
   isVerbose = false;
   topology: ReturnType<Facts['topology']> = {};
-  moves: Moves = { total: 0, lossy: 0, keptThrough: Infinity, wasMasterDown: false, hasSurvived: undefined };
+  moves: Moves = {
+    total: 0,
+    lossy: 0,
+    keptThrough: Infinity,
+    wasMasterDown: false,
+    hasSurvived: undefined,
+    promoted: undefined,
+  };
   readonly dials: Connection[] = [];
   readonly names: Map<Connection, string> = new Map();
   readonly #options: TestOptions;
@@ -136,6 +143,7 @@ export class TestDriver {
       keptThrough,
       wasMasterDown,
       hasSurvived: undefined,
+      promoted: undefined,
     };
     this.safeUntil = Infinity;
     this.confirmUntil = -Infinity;
@@ -188,7 +196,7 @@ export class TestDriver {
       isPromotionExpected: () => this.isPromotionExpected,
       msSinceLastPoll: () => this.now - polledThrough(),
       mayWrite: () => !this.isCongested,
-      takeOffsetQuota: () => this.hasOffsetQuota,
+      lastStallAt: () => this.lastStallAt,
       moves: () => this.moves,
       isReconfiguring: () => this.moves.total > 0,
       topology: () => this.topology,

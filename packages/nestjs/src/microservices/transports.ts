@@ -6,8 +6,8 @@ import { withTimeout } from '../timeout.ts';
 import { destroy, close, type Closable } from '../ioredis/lifecycle.ts';
 import { PublishGate, type Publisher } from './publish-gate.ts';
 
-/** How long closing waits for in-flight commands. */
-const quitTimeoutMs = 1000;
+/** How long closing waits for pending commands. A planned failover can hold them for over a second. */
+const quitTimeoutMs = 2000;
 
 export class SentinelClient extends ClientRedis {
   constructor(options: ConstructorParameters<typeof ClientRedis>[0]) {

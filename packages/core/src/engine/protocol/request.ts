@@ -1,3 +1,4 @@
+import type { NodeAddress } from '../../address.ts';
 import { commandInfo, type CommandInfo } from '../../commands/table.ts';
 import { commandNamed } from './command-name.ts';
 import { splitInline } from './inline.ts';
@@ -30,7 +31,7 @@ export interface Retry {
   /** Who has refused the last attempts. If that goes on, the client receives the error. */
   readonly refusals: { readonly by: string; readonly count: number } | undefined;
   /** An attempt has run on a replaced master. This server is known to lack it, but any other may have it. */
-  readonly absentOn: string | undefined;
+  readonly absentOn: NodeAddress | undefined;
   /** A write that the client sent after it has run, or may have run, in the meantime. */
   readonly isOvertaken?: boolean | undefined;
   /** If set, the request is not resent. The client receives this reply after the replies to all earlier requests. */

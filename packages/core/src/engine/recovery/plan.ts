@@ -37,8 +37,6 @@ export interface Evidence {
   readonly wasSilent: boolean;
   /** The offset in the old master's replication stream at which the new master was promoted. */
   readonly promotedAt: History | undefined;
-  /** The old master's offset after all answered commands. */
-  readonly finalOffset: History | undefined;
 }
 
 /** Returns the outcome of each exchange whose reply the client has not yet received. */
@@ -125,8 +123,8 @@ function dependsOnData({ sent: { command }, session }: Exchange): boolean {
   );
 }
 
-function wasReplicated({ reply, offsets }: Exchange, { promotedAt, finalOffset }: Evidence): boolean {
-  const end = reply?.isComplete ? (offsets?.after ?? finalOffset) : undefined;
+function wasReplicated({ reply, offsets }: Exchange, { promotedAt }: Evidence): boolean {
+  const end = reply?.isComplete ? offsets?.after : undefined;
   return end !== undefined && end.id === promotedAt?.id && end.offset <= promotedAt.offset;
 }
 

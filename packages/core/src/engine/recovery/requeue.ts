@@ -1,3 +1,4 @@
+import type { PromotedNode } from '../events.ts';
 import type { Exchange } from '../exchange.ts';
 import { errorReply } from '../protocol/error-reply.ts';
 import type { Request } from '../protocol/request.ts';
@@ -18,15 +19,14 @@ export interface Decision {
 export interface RequeueOptions {
   /** The first words of an error message, such as "The master changed". */
   readonly reason: string;
-  /** The server that has reported where it was promoted. */
-  readonly nextServer?: string | undefined;
+  readonly promoted: PromotedNode | undefined;
 }
 
 /** Replies are delivered up to the first command that is resent. That one and all later ones are requeued, in order. */
 export function deliverOrRequeue(
   e: Engine,
   decisions: readonly Decision[],
-  { reason, nextServer }: RequeueOptions,
+  { reason, promoted }: RequeueOptions,
 ): void {
   const requeued: Request[] = [];
   const lastWrite = lastKeptWrite(
@@ -50,7 +50,7 @@ export function deliverOrRequeue(
       next.retry = {
         attempts: (request.retry?.attempts ?? 0) + (outcome === 'may-have-run' ? 1 : 0),
         losses,
-        absentOn: isAbsent ? nextServer : request.retry?.absentOn,
+        absentOn: isAbsent ? promoted?.address : request.retry?.absentOn,
         isOvertaken: at < lastWrite || request.retry?.isOvertaken,
         refusals: refusalsOf(exchange),
         reply:

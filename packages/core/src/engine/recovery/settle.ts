@@ -1,6 +1,8 @@
+import { sameAddress, type NodeAddress } from '../../address.ts';
 import { isUnconfirmed } from '../confirming.ts';
 import { isDrained, type Connection } from '../connection.ts';
 import { closeConnection } from '../effects.ts';
+import type { PromotedNode } from '../events.ts';
 import type { Exchange } from '../exchange.ts';
 import { argsOf, type Request } from '../protocol/request.ts';
 import { checkReply } from '../receiving/check-reply.ts';
@@ -12,7 +14,9 @@ import { deliverOrRequeue, inDoubtReply, type RequeueOptions } from './requeue.t
 import { exceedsLosses, lossesOf, mayRepeat } from './resend-limits.ts';
 import { hideRefusalsBeforeExec, withoutUnconfirmedTransactions } from './transactions.ts';
 
-export type Findings = Pick<Evidence, 'wasSilent' | 'promotedAt'>;
+export interface Findings extends Pick<Evidence, 'wasSilent'> {
+  readonly promoted: PromotedNode | undefined;
+}
 
 interface SettleOptions extends Findings, RequeueOptions {
   readonly mayContinue: boolean;
@@ -50,7 +54,7 @@ export function hasUnsettled(connection: Connection | undefined): boolean {
 export function requeueReads(e: Engine, main: Connection | undefined): boolean {
   const options = {
     wasSilent: false,
-    promotedAt: undefined,
+    promoted: undefined,
     reason: 'The replica failed',
     mayContinue: true,
   };
@@ -66,9 +70,11 @@ export function mayHaveRun({ retry }: Request): boolean {
  * A write that ran too late is in doubt after all if the client continues on another server than expected, as after an
  * undone promotion. Returns whether there is such a write.
  */
-export function reviewLateWrites(e: Engine, server: string | undefined): boolean {
+export function reviewLateWrites(e: Engine, address: NodeAddress | undefined): boolean {
   const queued = e.requests.toArray();
-  const affected = queued.filter(({ retry }) => retry?.absentOn !== undefined && retry.absentOn !== server);
+  const affected = queued.filter(
+    ({ retry }) => retry?.absentOn && !(address && sameAddress(retry.absentOn, address)),
+  );
   for (const request of affected) {
     const isResent =
       mayRepeat(e, request, true) && !(request.command.kind === 'exec' && e.session.watch !== 'none');
@@ -129,7 +135,7 @@ function unsettled(connection: Connection | undefined): Exchange[] {
   return [...answered, ...withoutUnconfirmedTransactions(unanswered)];
 }
 
-function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promotedAt }: Findings): Evidence {
+function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promoted }: Findings): Evidence {
   const replica = replicaConnection(e);
   const fromReplica = new Set(unsettled(replica));
   const sourceOf = (exchange: Exchange): Connection | undefined =>
@@ -145,8 +151,7 @@ function evidenceOf(e: Engine, main: Connection | undefined, { wasSilent, promot
       return connection !== undefined && willResend(e, connection, exchange);
     },
     wasSilent,
-    promotedAt,
-    finalOffset: main?.finalOffset,
+    promotedAt: promoted?.position,
   };
 }
 

@@ -1,10 +1,15 @@
-import type { History } from '../../topology/replication.ts';
 import { ByteRanges } from '../byte-ranges.ts';
 import type { Connection } from '../connection.ts';
 import { appliedRequest, createExchange, type Batch, type Exchange } from '../exchange.ts';
 import { createRequest, type Args, type Request } from '../protocol/request.ts';
 import { isResp2Subscriber, nextSession, type Session } from '../session/session.ts';
 import type { Engine } from '../state.ts';
+
+/*
+ * The engine sends its own commands, such as `INFO` and `WAIT`, between the client's, and replies are matched by their
+ * order alone. So every command goes through a draft, which records one exchange for it, in the order of the bytes. The
+ * draft also predicts the state of the connection, because an added command must not land inside a transaction.
+ */
 
 /** A batch that is being built. */
 export interface Draft {
@@ -15,10 +20,6 @@ export interface Draft {
   /** The predicted state after the commands so far. */
   session: Session;
 }
-
-export const infoReplication: Request = createRequest(['INFO', 'replication']);
-/** Matches only on a master. A demoted server would report the offset of the new master. */
-const masterOffset = /role:master\r\n[^]*master_replid:(\w+)[^]*master_repl_offset:(\d+)/;
 
 export function beginBatch(engine: Engine, connection: Connection): Draft {
   const batch = { server: connection.peer?.server ?? '', sentAt: engine.now, yielded: undefined };
@@ -42,24 +43,6 @@ export function addInternal(draft: Draft, command: Args | Request, onReply: (tex
 export function acceptsInternal({ session }: Pick<Draft, 'session'>): boolean {
   const { transaction, caching, mode } = session;
   return !transaction && !caching && mode !== 'passthrough' && mode !== 'quit' && !isResp2Subscriber(session);
-}
-
-/** Adds a query for the replication offset, and returns whether that was possible. */
-export function addProbe(draft: Draft, onOffset: (history: History | undefined) => void): boolean {
-  if (!canProbe(draft.engine, draft.connection) || !acceptsInternal(draft)) return false;
-  addInternal(draft, infoReplication, (text) => onOffset(readOffset(draft.connection, text)));
-  return true;
-}
-
-export function canProbe(e: Engine, { notes }: Connection): boolean {
-  return !notes.has('denied info') && !e.facts.isAlone();
-}
-
-/** Reads the reply to {@link infoReplication}, and notes a missing permission. */
-export function readOffset({ notes }: Connection, reply: string): History | undefined {
-  if (isDenied(reply)) notes.add('denied info');
-  const [, id, offset] = masterOffset.exec(reply) ?? [];
-  return id === undefined ? undefined : { id, offset: Number(offset) };
 }
 
 export function isDenied(reply: string): boolean {
@@ -90,16 +73,5 @@ export function sendInternal(
 ): void {
   const draft = beginBatch(e, connection);
   addInternal(draft, args, onReply);
-  writeBatch(draft, 0);
-}
-
-/** Queries the replication offset after all commands in flight, if that is possible. */
-export function sendProbe(
-  e: Engine,
-  connection: Connection,
-  onOffset: (history: History | undefined) => void,
-): void {
-  const draft = beginBatch(e, connection);
-  addProbe(draft, onOffset);
   writeBatch(draft, 0);
 }

@@ -5,18 +5,11 @@ import { errorReply } from '../protocol/error-reply.ts';
 import { argsOf, createRequest, type Request } from '../protocol/request.ts';
 import { startsPassthrough } from '../session/session.ts';
 import type { Engine } from '../state.ts';
-import {
-  acceptsInternal,
-  addInternal,
-  addProbe,
-  beginBatch,
-  isDenied,
-  writeBatch,
-  type Draft,
-} from './batch.ts';
+import { acceptsInternal, addInternal, beginBatch, isDenied, writeBatch, type Draft } from './batch.ts';
+import { addOffsetQuery } from './offset-queries.ts';
 import { endsRange, planOffsets } from './offset-ranges.ts';
 import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite.ts';
-import { addClientWait, addDurableWaits } from './waits.ts';
+import { addClientWait, addDurableWaits, canPrecedeWait } from './waits.ts';
 
 /** Bounds the memory for a client that sends ever new command names. */
 const maxNotes = 200;
@@ -27,16 +20,20 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   const isMaster = connection.dial.role === 'master';
   const writes = isMaster && requests.some(({ command }) => command.effect === 'write');
   const ranges = writes ? planOffsets(e, connection, requests) : undefined;
-  let offsets = ranges && probe(draft, undefined);
+  let offsets = ranges && nextRange(draft, undefined);
   for (let at = 0, rangeStart = 0; at < requests.length; at++) {
     const request = requests[at] as Request;
-    const { kind } = request.command;
+    const { kind, effect } = request.command;
     if (kind === 'multi') loadScriptsOf(draft, untilExec(requests, at + 1));
     const exchange = addCommand(draft, request);
     exchange.offsets = offsets;
     if (draft.session.mode !== 'passthrough') exchange.sequence = e.sent++;
-    if (!ranges || !(at === requests.length - 1 || endsRange(ranges, request, at + 1 - rangeStart))) continue;
-    const next = probe(draft, offsets);
+    if (isMaster && effect === 'write') connection.offsetQueries.lastUncoveredWrite = exchange.sequence;
+    if (!ranges) continue;
+    const isLastChance = connection.offsetQueries.lastUncoveredWrite >= 0 && preventsQuery(requests, at + 1);
+    if (!(at === requests.length - 1 || isLastChance || endsRange(ranges, request, at + 1 - rangeStart)))
+      continue;
+    const next = nextRange(draft, offsets);
     if (next !== offsets) rangeStart = at + 1;
     offsets = next;
   }
@@ -45,10 +42,18 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
   writeBatch(draft, requests.length);
 }
 
+/** Whether a query behind the request at this position would be delayed, or could not be sent. */
+function preventsQuery(requests: readonly Request[], at: number): boolean {
+  const request = requests[at];
+  if (request?.command.kind === 'multi')
+    return requests.findLastIndex(({ command }) => command.kind === 'exec') < at;
+  return request !== undefined && (request.command.isBlocking || !canPrecedeWait(request));
+}
+
 /** Ends a range of commands with a query for the offset, and returns the next range. If that is impossible, the range goes on. */
-function probe(draft: Draft, range: Offsets | undefined): Offsets {
+function nextRange(draft: Draft, range: Offsets | undefined): Offsets {
   const next: Offsets = { before: undefined, after: undefined };
-  const isAdded = addProbe(draft, (offset) => {
+  const isAdded = addOffsetQuery(draft, (offset) => {
     if (range) range.after = offset;
     next.before = offset;
   });

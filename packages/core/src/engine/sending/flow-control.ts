@@ -7,19 +7,14 @@ const maxInFlightBytes = { strict: 16 * 1024 * 1024, usual: 64 * 1024 * 1024 } a
 /** The memory of a command in flight, apart from its bytes. */
 const overheadBytes = 256;
 
-/** If a reply takes this long while the process is busy, it may stall again. Offsets are then recorded for `stallMemoryMs`. */
+/** A reply that takes this long while the process is busy shows an event-loop stall. */
 const stallMs = 50;
-const stallMemoryMs = 10_000;
-
-/** Outside a failover, the minimum interval between offset queries for small batches. */
-const recordIntervalMs = 20;
 
 /** Measures one connection, and decides how much is sent on it. */
 export class FlowControl {
   readonly #window = new InFlightWindow();
   readonly #latency = new LatencyTracker();
   #stalledAt = -Infinity;
-  #recordedAt = -Infinity;
 
   get inFlight(): number {
     return this.#window.inFlight;
@@ -41,13 +36,9 @@ export class FlowControl {
     return isPromotionExpected ? window.capacity : Infinity;
   }
 
-  /** Whether the replies to a batch may be read after a promotion, because the process stalls again. */
-  needsOffsetsAfterStall(at: number): boolean {
-    return at - this.#stalledAt < stallMemoryMs && at - this.#recordedAt >= recordIntervalMs;
-  }
-
-  queriedOffsets(at: number): void {
-    this.#recordedAt = at;
+  /** When a stall last kept a reply of this connection unread. */
+  get stalledAt(): number {
+    return this.#stalledAt;
   }
 
   /**

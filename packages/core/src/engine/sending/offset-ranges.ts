@@ -24,21 +24,23 @@ const usual: OffsetRanges = { commands: largeBatch, kinds: [] };
 /** Behind this many commands, a script may run only after a promotion of which nothing is known yet. */
 const longPipeline = 1000;
 
-/** Decides how to divide a batch that has a write, and records that. Returns `undefined` if it gets no offsets. */
+/** For this long after a stall, another one is expected, which may keep replies unread until after a promotion. */
+const stallMemoryMs = 10_000;
+
+export function hasStalledRecently({ now, facts }: Engine, { flow }: Connection): boolean {
+  return now - Math.max(flow.stalledAt, facts.lastStallAt(now)) < stallMemoryMs;
+}
+
+/** Decides how to divide a batch that has a write. Returns `undefined` if it gets no offsets. */
 export function planOffsets(
   e: Engine,
-  { flow }: Connection,
+  connection: Connection,
   requests: readonly Request[],
 ): OffsetRanges | undefined {
-  const { facts, now } = e;
-  const isLong = flow.inFlight + requests.length >= longPipeline;
-  let ranges: OffsetRanges | undefined;
-  if (facts.isPromotionExpected() || now < facts.confirmUntil()) ranges = inFailover;
-  else if (isLong && requests.some(({ command }) => command.kind === 'script')) ranges = perScript;
-  else if (requests.length >= largeBatch || (flow.needsOffsetsAfterStall(now) && facts.takeOffsetQuota(now)))
-    ranges = usual;
-  if (ranges) flow.queriedOffsets(now);
-  return ranges;
+  if (e.facts.isPromotionExpected() || e.now < e.facts.confirmUntil()) return inFailover;
+  const isLong = connection.flow.inFlight + requests.length >= longPipeline;
+  if (isLong && requests.some(({ command }) => command.kind === 'script')) return perScript;
+  return requests.length >= largeBatch || hasStalledRecently(e, connection) ? usual : undefined;
 }
 
 /** `length` counts the commands of the current range, including `request`. */

@@ -10,7 +10,7 @@ import { addRewritten, addSubstitute } from './rewrite.ts';
  * write on an earlier connection, and its resend if that changes nothing. `PUBLISH` advances the offset without changing
  * data.
  */
-const replicatedNoOp = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
+export const replicatedNoOp: Request = createRequest(['PUBLISH', '__switchmaster__:wait', '']);
 
 const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0\r\n:0\r\n') } as const;
 

@@ -2,7 +2,7 @@ import { ByteRanges } from '../byte-ranges.ts';
 import { isDrained, type Connection } from '../connection.ts';
 import type { Batch, Offsets } from '../exchange.ts';
 import { parseRequest, type Request } from '../protocol/request.ts';
-import { canProbe, infoReplication, readOffset } from '../sending/batch.ts';
+import { beginOffsetQuery, canQueryOffset } from '../sending/offset-queries.ts';
 import { endsRange, planOffsets, type OffsetRanges } from '../sending/offset-ranges.ts';
 import { calledScript } from '../session/script-use.ts';
 import { receivesPushes } from '../session/session.ts';
@@ -21,12 +21,13 @@ export function sendOnShortPath(e: Engine, connection: Connection): boolean {
   const { length: commands } = requests;
   const batch = { server, sentAt: e.now, yielded: undefined };
   const hasWrite = requests.some(isWrite);
-  const ranges = hasWrite && canProbe(e, connection) ? planOffsets(e, connection, requests) : undefined;
+  const ranges = hasWrite && canQueryOffset(e, connection) ? planOffsets(e, connection, requests) : undefined;
   const whole = { batch, source, commands, hasWrite, offsets: undefined, onReply: undefined, answered: 0 };
-  const runs = ranges ? withProbes(connection, batch, requests, ranges) : [whole];
+  const runs = ranges ? withOffsetQueries(e, connection, batch, requests, ranges) : [whole];
   e.requests.dropOnlyChunk();
   e.sent += commands;
   if (hasWrite) connection.notes.add('has written');
+  if (hasWrite && !ranges) connection.offsetQueries.lastUncoveredWrite = e.sent - 1;
   for (const run of runs) add(connection, run);
   e.effects.push({ type: 'write', connection, chunks: ranges ? join(runs) : [source], batch, commands });
   return true;
@@ -68,24 +69,25 @@ function useScript({ scripts }: Engine, server: string, request: Request): boole
   return true;
 }
 
-function withProbes(
+function withOffsetQueries(
+  e: Engine,
   connection: Connection,
   batch: Batch,
   requests: readonly Request[],
   ranges: OffsetRanges,
 ): Run[] {
   const runs: Run[] = [];
-  const addProbe = (ended: Offsets | undefined): Offsets => {
+  const nextRange = (ended: Offsets | undefined): Offsets => {
     const next: Offsets = { before: undefined, after: undefined };
-    const onReply = (text: string): void => {
-      next.before = readOffset(connection, text);
-      if (ended) ended.after = next.before;
-    };
-    const { source } = infoReplication;
+    const { request, onReply } = beginOffsetQuery(e, connection, (position) => {
+      next.before = position;
+      if (ended) ended.after = position;
+    });
+    const { source } = request;
     runs.push({ batch, source, commands: 1, hasWrite: false, offsets: undefined, onReply, answered: 0 });
     return next;
   };
-  let offsets = addProbe(undefined);
+  let offsets = nextRange(undefined);
   let [from, commands, isInTransaction] = [0, 0, false];
   for (const request of requests) {
     const { kind } = request.command;
@@ -94,7 +96,7 @@ function withProbes(
     if (!(endsRange(ranges, request, ++commands) || isLast) || isInTransaction) continue;
     const source = request.source.subarray(from, request.to);
     runs.push({ batch, source, commands, hasWrite: true, offsets, onReply: undefined, answered: 0 });
-    offsets = addProbe(offsets);
+    offsets = nextRange(offsets);
     [from, commands] = [request.to, 0];
   }
   return runs;

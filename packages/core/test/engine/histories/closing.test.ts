@@ -49,7 +49,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a
     move A
       dial
-      to A: INFO
     client: GET b
     pass 100
       close A`,
@@ -296,6 +295,38 @@ test.each<[title: string, options: TestOptions, history: string]>([
       dial
       close A
       to client: -IN_DOUBT INCR ran on the master, but may be lost in a failover: the connection ended before replicas confirmed it.`,
+  ],
+  [
+    'the last commands wait through a long hold for a promotion, and for the new connection',
+    {},
+    `
+    open A
+      connected
+    hold A 10
+    client: SET a 1
+    end
+    pass 1400
+    move A
+      dial
+      close A
+    pass 100
+    open B
+      moved
+      to B: SET a 1`,
+  ],
+  [
+    'and for a replica of the new master, but at most for five seconds',
+    {},
+    `
+    open A
+      connected
+    set lacksReplicas
+    hold A
+    client: SET a 1
+    end
+    pass 4999
+    pass 1
+      closed, 1 of 1 unsent`,
   ],
 ])('%s', (_, options, history) => {
   const { actual, expected } = runHistory(history, options);

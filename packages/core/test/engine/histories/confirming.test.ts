@@ -12,8 +12,14 @@ const waiting = `${connected}
     client: INCR a
       to A: INFO, INCR a, INFO
     A: info(10)|:1|info(20)
-      to A: INFO, WAIT 2 250
-    A: info(20)`;
+      to A: WAIT 2 250`;
+
+const popped = `${connected}
+    client: BLPOP b 0
+      to A: BLPOP b 0
+    begin
+    A: *2|$1|b|$1|x
+      to A: INFO, PUBLISH, WAIT 1 250`;
 
 const moved = `move A
       dial
@@ -27,8 +33,8 @@ test.each<[title: string, options: TestOptions, history: string]>([
     `${waiting}
     client: GET a
     A: :1
-      to A: INFO, WAIT 2 250
-    A: info(20)|:2
+      to A: WAIT 2 250
+    A: :2
       to A: GET a
       to client: :1
     A: $1|1
@@ -80,8 +86,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR b
       to A: INFO, INCR b, INFO
     A: :1|info(10)|:1|info(20)
-      to A: INFO, WAIT 1 250
-    A: info(20)
+      to A: WAIT 1 250
     ${moved}
     B: promoted(10)
       close A
@@ -99,8 +104,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     A: :1
       to A: INFO, WAIT 1 250
     A: info(10)|:0
-      to A: INFO, WAIT 1 250
-    A: info(47)
+      to A: WAIT 1 250
     ${moved}
     B: promoted(10)
       close A
@@ -127,11 +131,12 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a, BLPOP b 0
       to A: INCR a, BLPOP b 0
     hold A 0
+      to A: INFO
     pass 1
     A: :2
     move A down
       dial
-    pass 25
+    pass 100
     open B
       to B: INFO
     B: promoted(20)
@@ -187,12 +192,29 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a, BLPOP b 0
       to A: INFO, INCR a, INFO
     A: info(10)|:1|info(20)
-      to A: INFO, WAIT 1 250
-    A: info(20)|:1
+      to A: WAIT 1 250
+    A: :1
       to A: INFO, BLPOP b 0, INFO
       to client: :1
     A: info(20)|*2|$1|b|$1|x|info(30)
-      to A: INFO, WAIT 1 250`,
+      to A: PUBLISH, WAIT 1 250`,
+  ],
+  [
+    'WAIT covers a command that had blocked only behind a PUBLISH',
+    {},
+    `${popped}
+    A: info(20)|:0|:1
+      to client: *2|$1|b|$1|x`,
+  ],
+  [
+    'if that is denied, the reply waits for the offsets at the move',
+    {},
+    `${popped}
+    A: info(20)|-NOPERM no|:1
+    promote A B 20
+      dial
+      close A
+      to client: *2|$1|b|$1|x`,
   ],
   [
     'nor does an open transaction follow an unconfirmed write',

@@ -14,8 +14,7 @@ const lateWrite = `open A
       to A: INFO, INCR a, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|:1|info(130)|info(130)
+    A: info(100)|:1|info(130)
     set isPromotionExpected false
     open B
       to B: INFO
@@ -87,8 +86,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, MULTI, INCR a, EXEC, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|+OK|+QUEUED|*1|:1|info(130)|info(130)
+    A: info(100)|+OK|+QUEUED|*1|:1|info(130)
       to client: +OK|+QUEUED
     set isPromotionExpected false
     open B
@@ -143,8 +141,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, WATCH a, INCR a, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|+OK|:1|info(130)|info(130)
+    A: info(100)|+OK|:1|info(130)
       to client: +OK
     set isPromotionExpected false
     open B
@@ -172,8 +169,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, MULTI, EXEC, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|+OK|*0|info(130)|info(130)
+    A: info(100)|+OK|*0|info(130)
       to client: +OK
     set isPromotionExpected false
     open B
@@ -200,7 +196,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a
     move A
       dial
-      to A: INFO
     open B
     hold B
     pass 100
@@ -330,7 +325,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: XRANGE s - +
     move A
       dial
-      to A: INFO
     pass 100
       close A
     open B
@@ -338,7 +332,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to B: XRANGE s - +`,
   ],
   [
-    'a socket that closes before the move gets no query, but the new master does',
+    'a socket that closes before the move gets no further query, but the new master does',
     {},
     `
     open A
@@ -346,6 +340,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a
     hold A 10
+      to A: INFO
     reset A
     move A
       dial
@@ -364,6 +359,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: +OK
     move A down
       to A: INFO
+      to A: PING
     reset A
       close A
       closed, 0 of 1 unsent`,
@@ -379,7 +375,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     pass 50
     move A down
       dial
-      to A: INFO
     pass 49
     pass 1
       close A`,
@@ -393,8 +388,9 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a
     hold A 0
+      to A: INFO
     pass 5
-    A: :1
+    A: :1|-BUSY no
     pass 1000
     move A down
       dial
@@ -433,8 +429,9 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a
     hold A 0
+      to A: INFO
     pass 5
-    A: :1
+    A: :1|info(10)
     client: GET b
     pass 50
       dial after 20 ms

@@ -34,6 +34,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1
       to A: SET a 1
     hold A 10
+      to A: INFO
     client: SET b 1
     A: +OK
       to client: +OK
@@ -50,6 +51,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1
     stall 51
     A: +OK
+      to A: INFO
     poll
       to client: +OK`,
   ],
@@ -86,6 +88,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1, SET b 1
       to A: SET a 1, SET b 1
     hold A 10
+      to A: INFO
     pass 10
     A: +OK
       to client: +OK
@@ -190,46 +193,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: SET a 1
     set isCongested false
       to A: SET a 1`,
-  ],
-  [
-    'no offsets are queried after a stall once the process has used up its quota',
-    {},
-    `
-    open A
-      connected
-    set hasOffsetQuota false
-    client: GET a
-      to A: GET a
-    stall 51
-    A: $-1
-      to client: $-1
-    poll
-    client: SET a 1
-      to A: SET a 1`,
-  ],
-  [
-    'offsets are queried after a stall, but not for every batch',
-    {},
-    `
-    open A
-      connected
-    client: GET a
-      to A: GET a
-    stall 51
-    A: $-1
-      to client: $-1
-    poll
-    client: SET a 1
-      to A: INFO, SET a 1, INFO
-    A: info(1)|+OK|info(2)
-      to client: +OK
-    client: SET a 2
-      to A: SET a 2
-    A: +OK
-      to client: +OK
-    pass 10000
-    client: SET a 3
-      to A: SET a 3`,
   ],
   [
     'offsets are queried after each script while a promotion is expected',

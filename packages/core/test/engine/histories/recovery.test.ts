@@ -190,11 +190,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a
     hold A 0
+      to A: INFO
     pass 5
     A: :1
     move A
       dial
-      to A: INFO
     A: info(100)
     open B
       to B: INFO
@@ -212,11 +212,11 @@ test.each<[title: string, options: TestOptions, history: string]>([
     client: INCR a
       to A: INCR a
     hold A 0
+      to A: INFO
     pass 5
     A: :1
     move A
       dial
-      to A: INFO
     A: info(101)
     open B
       to B: INFO
@@ -255,8 +255,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, INCR a, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|:1|info(130)|info(130)
+    A: info(100)|:1|info(130)
     set isPromotionExpected false
     open B
       to B: INFO
@@ -280,8 +279,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: INFO, INCR a, INFO
     move A
       dial
-      to A: INFO
-    A: info(100)|:1|info(130)|info(130)
+    A: info(100)|:1|info(130)
     set isPromotionExpected false
     open B
       to B: INFO
@@ -394,10 +392,9 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a
     move A
       dial
-      to A: INFO
     open B
     stall 200
-    A: $-1|info(1)
+    A: $-1
       close A
       to client: $-1
       moved
@@ -413,7 +410,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: GET a, GET b
     move A
       dial
-      to A: INFO
     pass 90
     A: $-1
       to client: $-1
@@ -475,7 +471,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to client: $-1
     move A down
       dial
-      to A: INFO
     pass 99
     pass 1
       close A`,

@@ -109,7 +109,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: PING
     move A
       dial
-      to A: INFO
     pass 100
       close A`,
   ],
@@ -127,7 +126,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: PING
     move A
       dial
-      to A: INFO
     pass 100
       close A
       close r
@@ -160,7 +158,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     A: >2|$1|a|$1|b
     move A down
       dial
-      to A: INFO
       close A
       close r
       closed`,

@@ -186,7 +186,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: PING
     move A
       dial
-      to A: INFO
     pass 100
       close A
       close r

@@ -15,6 +15,7 @@ test.each<[title: string, options: TestOptions, history: string]>([
       to A: SET a 1
     stall 51
     A: $-1|+OK
+      to A: INFO
       to client: $-1
     poll
       to client: +OK`,

@@ -10,7 +10,6 @@ const lateTransaction = `open A
       to A: INFO, MULTI, INCR a, EXEC, INFO
     move A down
       dial
-      to A: INFO
     A: info(100)
     pass 200
     open B
@@ -30,7 +29,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${lateTransaction}
     move B down
       dial
-      to B: INFO
     pass 200
     open C
       to C: INFO
@@ -48,7 +46,6 @@ test.each<[title: string, options: TestOptions, history: string]>([
     ${lateTransaction}
     move B
       dial
-      to B: INFO
     B: +QUEUED
       to client: +QUEUED`,
   ],
