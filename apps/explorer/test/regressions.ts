@@ -14,6 +14,10 @@ function scenario(
 export const regressions: readonly Scenario[] = [
   // A script that fails may have written.
   scenario('stream', 'FCALL fail 1 log #', 'planned'),
+  // A replicated write is proven in spite of a hello message in a long hold, or of a slow new master.
+  scenario('stream', 'RPUSH log #', 'stalledLongHold'),
+  scenario('stream', 'RPUSH log #', 'stalledHello', { hasStalled: true }),
+  scenario('stream', 'RPUSH log #', 'slowNewMaster'),
   // A lagging replica loses writes in a planned failover too.
   scenario('stream', 'RPUSH log #', 'lagging', { inFlight: 'close' }),
   scenario('stream', 'WAIT 1 500,SADD set #', 'lagging'),

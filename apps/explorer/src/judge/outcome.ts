@@ -4,6 +4,7 @@ import type { Call, Moment, Transcript } from '../transcript.ts';
 import { tagsIn, transientRefusal, type Attempt, type Facts } from '../world/facts.ts';
 import type { Interruption } from '../world/node.ts';
 import type { World } from '../world/world.ts';
+import { mustBeProven } from './proof.ts';
 
 export interface Verdict {
   /** What is wrong, in words that are the same for all schedules with this kind of failure. */
@@ -12,8 +13,6 @@ export interface Verdict {
 }
 
 export type Rule = (outcome: Outcome) => Verdict | undefined;
-
-const offsetTimeoutMs = 2000;
 
 /** A finished schedule. */
 export class Outcome {
@@ -110,7 +109,8 @@ export class Outcome {
       this.interruptedAttempts(one),
     );
     return attempts.some(
-      (attempt) => !this.#isProvablyKept(attempt, this.settledAt(call)) || this.#lackedMaster(call, attempt),
+      (attempt) =>
+        this.scenario.options.durable === true || !mustBeProven(this.world, attempt, this.settledAt(call)),
     );
   }
 
@@ -205,34 +205,6 @@ export class Outcome {
   #startOfTransaction(member: Call): Call {
     const previous = this.before(member).at(-1);
     return previous && this.isInTransaction(previous) ? this.#startOfTransaction(previous) : member;
-  }
-
-  /** Another hold kept the client from the new master for as long as it waits for that server's offset. */
-  #lackedMaster({ answer }: Call, { now }: Attempt): boolean {
-    const { facts, scenario, world } = this;
-    const reachedAt = facts.attempts.find(({ link }) => link.node === world.master)?.now ?? Infinity;
-    return scenario.faults.length > 1 && Math.min(reachedAt, answer?.now ?? now) - now >= offsetTimeoutMs;
-  }
-
-  /** The reply was read before a lossless promotion, and nothing kept the client from comparing replication offsets. */
-  #isProvablyKept({ readAt = Infinity, link }: Attempt, settledAt: number): boolean {
-    const { facts, scenario, world } = this;
-    const faults = world.nodes.flatMap(({ connections }) => connections.flatMap((one) => one.interruptions));
-    const [first] = link.interruptions;
-    return (
-      first?.kind === 'replaced' &&
-      readAt < first.step &&
-      link.node.state === 'up' &&
-      link.node.log.length === world.master.inherited &&
-      // These keep the server from answering INFO, or from answering in time.
-      !/BLMOVE|WAIT|QUIT|end\(\)|SUBSCRIBE|MULTI/.test(scenario.program) &&
-      !scenario.options.durable &&
-      !scenario.faults.some((name) => /slowReplies|paused|undone/.test(name)) &&
-      faults.every(({ step }) => step === first.step || step > settledAt) &&
-      [...facts.losses, facts.shutdownAt].every((step) => step > settledAt) &&
-      world.masters <= 2 &&
-      facts.answered(/^INFO$/, /^-/).length === 0
-    );
   }
 }
 

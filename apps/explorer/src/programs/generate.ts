@@ -84,7 +84,10 @@ function optionsFor(client: ClientName, random: Random, seed: number): Options {
       'middle',
       'last',
     ] as const),
-    ...flagsFrom({ durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.35 }, random),
+    ...flagsFrom(
+      { durable: 0.3, slowReplica: 0.5, noAcks: 0.3, cold: 0.1, warned: 0.25, hasStalled: 0.2 },
+      random,
+    ),
     ...flagsFrom(isRaw ? { reconnect: 0.75, halfWrites: 0.1 } : { pipelines: 0.3 }, random),
   };
 }

@@ -38,6 +38,9 @@ export class Facts {
   readonly attempts: Attempt[] = [];
   /** The steps at which the master's connections broke, or at which a failover may have lost data. */
   readonly losses: number[] = [];
+  /** The steps at which the resolver held traffic for a promotion, and moved it. */
+  readonly holds: number[] = [];
+  readonly moves: number[] = [];
   /** The steps at which the resolver reported a failover that may have lost data. */
   readonly lossyMoves: number[] = [];
   /** The first step at which a connection was lost, or the master was replaced. */

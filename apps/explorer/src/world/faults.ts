@@ -87,6 +87,17 @@ const pause: Phase = ({ master }) => {
   clock.after(800, () => (master.isPaused = false));
 };
 
+/** Lets this much time pass before the next phase, if the schedule's gap is long enough. */
+function allow(durationMs: number): Phase {
+  return () => void clock.after(durationMs, () => {});
+}
+
+const helloToOldMaster: Phase = ({ master }) => master.former?.receiveHello();
+
+function setPaused(isPaused: boolean): Phase {
+  return ({ master }) => void (master.isPaused = isPaused);
+}
+
 function refuse(refusal: Node['refusal']): Phase {
   return ({ master }) => void (master.refusal = refusal);
 }
@@ -118,6 +129,15 @@ export const faults: Readonly<Record<string, readonly Phase[]>> = {
   announced: [warn, hold, promote, move(true)],
   announcedLagging: [warn, hold, promoteLagging, together(lose, move(false))],
   announcedAbort: [warn, hold, release],
+  longHold: [warn, hold, together(promote, allow(1100)), helloToOldMaster, move(true)],
+  stalledLongHold: [
+    together(stall, promote),
+    together(hold, endStall, allow(1100)),
+    helloToOldMaster,
+    move(true),
+  ],
+  stalledHello: [together(stall, promote), together(helloToOldMaster, hold, move(true), endStall)],
+  slowNewMaster: [hold, together(promote, setPaused(true), move(true), allow(2500)), setPaused(false)],
   falseAlarm: [warn],
   undone: [together(hold, promote, move(true)), undo],
   fewReplicas: [

@@ -30,6 +30,7 @@ export interface Relay {
   readonly canDeliver: boolean;
   /** Whether the client has closed its socket. */
   readonly destroyed: boolean;
+  readonly writableEnded: boolean;
   /** Lets the server run the next command. */
   execute(): Promise<void> | void;
   /** Takes a message from the server. */
@@ -126,6 +127,11 @@ export class Node {
   run(line: string): Promise<void> | void {
     if (this.state === 'up')
       return this.apply({ kind: 'admin', commands: [['SELECT', '0'], line.split(' ')] });
+  }
+
+  /** A sentinel's hello message advances the offset, and changes no data. */
+  receiveHello(): void {
+    this.log.push({ effects: [], writtenAt: clock.now, confirmedAt: Infinity });
   }
 
   interruptConnections(kind: Interruption['kind']): void {

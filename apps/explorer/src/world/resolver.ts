@@ -107,7 +107,12 @@ export class ScriptedResolver {
     this.#epoch++;
     this.#endHold((follower) => follower.move(to.address, reason));
     const { name, configEpoch } = this.topology;
-    const verdict = { lossless, [Symbol.for('switchmaster.keeps-checked-writes')]: lossless };
+    const position = to.former && { id: to.former.name, offset: to.inherited };
+    const verdict = {
+      lossless,
+      [Symbol.for('switchmaster.keeps-checked-writes')]: lossless,
+      [Symbol.for('switchmaster.promotion')]: { position, hasOldMasterSurvived: false },
+    };
     this.#events.emit('switch', { name, from, to: to.address, reason, configEpoch, phases, ...verdict });
   }
 

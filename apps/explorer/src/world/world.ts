@@ -17,6 +17,12 @@ function expectPromotionUntil(time: number): void {
   if (lag) Reflect.set(lag, 'alertUntil', time);
 }
 
+/** It does so after an event-loop stall too. */
+function setLastStall(time: number): void {
+  const stalls: unknown = Reflect.get(globalThis, Symbol.for('switchmaster.stalls'));
+  if (stalls) Reflect.set(stalls, 'lastAt', time);
+}
+
 /** A deployment in which nothing happens by itself. */
 export class World {
   readonly servers: Servers;
@@ -48,6 +54,7 @@ export class World {
     this.master = this.#addMaster(use);
     this.resolver = new ScriptedResolver(this.master, (role) => this.open(role));
     expectPromotionUntil(options.warned ? Infinity : -Infinity);
+    setLastStall(options.hasStalled ? Infinity : -Infinity);
   }
 
   /** Whether the client has a socket, or waits for one. */
@@ -108,6 +115,7 @@ export class World {
   /** Lets the resolver hold traffic for a promotion. */
   hold(): void {
     if (this.resolver.confirmUntil <= clock.now + 1) this.#warnedAt = undefined;
+    this.facts.holds.push(this.step);
     this.resolver.hold('failover', this.stalledAt ?? clock.now);
   }
 
@@ -138,6 +146,7 @@ export class World {
 
   /** Lets the resolver move traffic to the current master. */
   announce(move: Move): void {
+    this.facts.moves.push(this.step);
     if (!move.lossless) this.facts.lossyMoves.push(this.step);
     this.resolver.move(this.master, move);
   }

@@ -9,8 +9,8 @@ export type Exemption = (outcome: Outcome, call: Call) => boolean;
 
 /** ioredis' default `maxRetriesPerRequest`. */
 const maxRetries = 20;
-/** The shortest time for which a client that is closing waits for a master. */
-const closeTimeoutMs = 500;
+/** The shortest time for which a client that is closing waits for a master. It must outlast the wait for an announcement. */
+const closeTimeoutMs = { usual: 500, inLongHold: 2000 } as const;
 
 export const unconfirmedWrite: Exemption = (outcome, call) => {
   if (!outcome.scenario.options.durable || !hasSideEffect(call)) return false;
@@ -41,10 +41,12 @@ export const retryLimit: Exemption = ({ world }, { answer }) =>
   /MaxRetriesPerRequestError/.test(errorOf(answer?.reply) ?? '') && world.resolver.refusedDials >= maxRetries;
 
 export const closingClient: Exemption = (outcome, call) => {
-  const { closingSince, facts, transcript } = outcome;
+  const { closingSince, facts, scenario, transcript } = outcome;
   const end = call.answer ?? transcript.closed;
   if (!end || !closingSince || end.step < closingSince.step) return false;
-  const hasWaited = facts.firstFaultAt <= end.step && end.now - closingSince.now >= closeTimeoutMs - 1;
+  const isLongHold = scenario.faults.join() === 'longHold' && scenario.options.timeoutMs === undefined;
+  const timeoutMs = closeTimeoutMs[isLongHold ? 'inLongHold' : 'usual'];
+  const hasWaited = facts.firstFaultAt <= end.step && end.now - closingSince.now >= timeoutMs - 1;
   return hasWaited || outcome.hasReconnected(call, end.step) || outcome.mayBeInDoubt(call);
 };
 
