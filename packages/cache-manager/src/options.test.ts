@@ -31,6 +31,14 @@ describe('parseStoreOptions()', () => {
   it.each<[object, RegExp]>([
     [{}, /`resolver`: expected a resolver or resolver options, unless `client` is set/],
     [{ client, timeout: 1 }, /unknown option `timeout` in createStore\(\); valid options: resolver, client/],
+    [
+      { name: 'm', sentinels: [], password: 'x' },
+      /resolver: \{ name, sentinels \}.*\n.*in `resolver`, use `node.password`/,
+    ],
+    [
+      { resolver: { ttlMs: 1, db: 2 } },
+      /of createStore\(\)\n.*\{ resolver, ttlMs \}.*\n.*createRedis\(resolver, \{ db \}/,
+    ],
     [{ client, namespace: '' }, /`namespace`: expected/],
     [
       { client, readTimeoutMs: 0 },

@@ -1,5 +1,11 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
+import {
+  checkDeploymentKeys,
+  clientOptionNames,
+  replacementFor,
+  resolverNames,
+  validate,
+} from '@switchmaster/core/internal';
 import type { BreakerSettings } from './breaker/breaker.ts';
 import type { CacheClient } from './redis/client.ts';
 import type { JournalSettings } from './journal/journal.ts';
@@ -129,7 +135,7 @@ export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
     const fix = 'a string. To connect to a URL, write `createStore({ resolver: url })`';
     throw validate.invalid('options', 'an object', fix);
   }
-  validate.knownKeys(options, 'createStore()', optionNames);
+  checkKeys(options);
   const { resolver, client } = options;
   if (!isSet(resolver) && !isSet(client)) {
     throw validate.invalid('resolver', 'a resolver or resolver options, unless `client` is set', 'none');
@@ -147,6 +153,25 @@ export function parseStoreOptions(options: StoreOptions): ParsedStoreOptions {
     journal: parseJournal(options.journal ?? {}),
     memory: parseMemory(options.memory ?? false),
   };
+}
+
+const forStore: validate.Hint = (keys) => `use createStore({ resolver, ${keys} })`;
+const forResolver: validate.Hint = (keys) => `use createStore({ resolver: { ${keys} } })`;
+const forClient: validate.Hint = (keys) =>
+  `use createStore({ resolver, client: createRedis(resolver, { ${keys} }) })`;
+
+function checkKeys(options: StoreOptions): void {
+  validate.knownKeys(options, 'createStore()', optionNames, (key) => {
+    if (resolverNames.includes(key)) return forResolver;
+    if (clientOptionNames.has(key)) return forClient;
+    return replacementFor(key)?.replace(/^use/, 'in `resolver`, use');
+  });
+  if (!isSet(options.resolver)) return;
+  checkDeploymentKeys(options.resolver, {
+    context: '`resolver` of createStore()',
+    forClient,
+    hintFor: (key) => (optionNames.some((name) => name === key) ? forStore : undefined),
+  });
 }
 
 function parseLayout(layout: LayoutName = 'keyv', namespace: string | undefined): LayoutName {

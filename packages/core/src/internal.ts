@@ -6,7 +6,9 @@ export { decodeRaisedDownAfter } from './guard/down-after-override.ts';
 export { decodePause, encodePause, type SentinelPause } from './guard/pause.ts';
 export { parseMonitoredMaster, type MonitoredMaster } from './guard/queries.ts';
 export { settingsFromEnv } from './options/environment.ts';
+export { clientOptionNames, replacementFor } from './options/hints.ts';
 export { ignoredUrls } from './options/ignored-variables.ts';
+export { checkDeploymentKeys, checkFirstArgument, resolverNames } from './options/names.ts';
 export { splitUrls, urlParts, type UrlParts } from './options/url-parts.ts';
 export { formatDeploymentUrl, parseDeploymentUrl } from './options/url.ts';
 export {

@@ -57,6 +57,9 @@ export function missing(options: object, option: string): string {
   return option in options ? unset : 'undefined';
 }
 
+/** What to do about unknown options. A function gets the names of all options that share it, separated by commas. */
+export type Hint = string | ((keys: string) => string);
+
 /**
  * Throws unless `options` is an object whose keys are all in `known`. `hintFor` can suggest a replacement for an
  * unknown key.
@@ -65,14 +68,26 @@ export function knownKeys(
   options: unknown,
   context: string,
   known: readonly string[],
-  hintFor: (key: string) => string | undefined = () => undefined,
+  hintFor: (key: string) => Hint | undefined = () => undefined,
 ): void {
   if (typeof options !== 'object' || options === null) {
     throw new SwitchmasterError('INVALID_OPTION', `${context} expects an object, got ${kindOf(options)}`);
   }
-  const unknown = Object.keys(options).find((key) => !known.includes(key));
-  if (unknown !== undefined) {
-    const hint = hintFor(unknown) ?? `valid options: ${known.join(', ')}`;
-    throw new SwitchmasterError('INVALID_OPTION', `unknown option \`${unknown}\` in ${context}; ${hint}`);
+  const unknown = Object.keys(options).filter((key) => !known.includes(key));
+  if (unknown.length === 0) return;
+  const keysByHint = new Map<Hint, string[]>();
+  for (const key of unknown) {
+    const hint = hintFor(key) ?? `valid options: ${known.join(', ')}`;
+    keysByHint.set(hint, [...(keysByHint.get(hint) ?? []), key]);
   }
+  const fixes = [...keysByHint].map(([hint, keys]) => {
+    const fix = typeof hint === 'string' ? hint : hint(keys.join(', '));
+    return keysByHint.size === 1 ? `; ${fix}` : `\n- ${quoted(keys)}: ${fix}`;
+  });
+  const problem = `unknown option${unknown.length > 1 ? 's' : ''} ${quoted(unknown)} in ${context}`;
+  throw new SwitchmasterError('INVALID_OPTION', problem + fixes.join(''));
+}
+
+function quoted(keys: readonly string[]): string {
+  return keys.map((key) => `\`${key}\``).join(', ');
 }

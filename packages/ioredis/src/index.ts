@@ -24,6 +24,7 @@ export type { ClientConstructor } from './library.ts';
 // oxlint-disable-next-line typescript/no-deprecated -- A released name.
 export type { DurableOptions } from '@switchmaster/core';
 export type { DurableWriteOptions, ReadReplicasOptions } from '@switchmaster/core';
+import { checkDeploymentKeys, checkFirstArgument } from '@switchmaster/core/internal';
 
 type AddressOption = 'Connector' | 'host' | 'port' | 'path' | 'family' | 'role' | ReplacedOption;
 
@@ -89,6 +90,7 @@ export function createRedis(
   resolver: Resolver | Deployment,
   options: FollowingOptions & { readonly client?: ClientConstructor<Client> } = {},
 ): unknown {
+  checkFirstArgument(resolver, 'createRedis');
   const { client: Class = loadIoredis(), role, durable, readReplicas, ...own } = options;
   rejectSentinelOptions(own, defaultOptionsOf(Class));
   const switchmaster: ClientOptions['switchmaster'] = {
@@ -128,10 +130,21 @@ export function sentinelConnection(
   resolver: Resolver | Deployment,
   options: RoleOption = {},
 ): SentinelConnection {
+  checkDeploymentKeys(resolver, {
+    context: 'sentinelConnection()',
+    forClient: (keys) => `use { ...sentinelConnection({ … }), ${keys} }`,
+    hintFor: (key) => connectionHints.get(key),
+  });
   const { lease, connection } = connectionFor(resolver, options.role);
   const { database: db } = lease;
   return { ...connection, ...(db !== undefined && { db }) };
 }
+
+const connectionHints = new Map([
+  ['role', 'use sentinelConnection({ … }, { role })'],
+  ['durable', 'use createRedis({ … }, { durable })'],
+  ['readReplicas', 'use createRedis({ … }, { readReplicas })'],
+]);
 
 interface BoundConnector {
   readonly lease: ResolverLease;

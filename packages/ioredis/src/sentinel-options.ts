@@ -100,12 +100,14 @@ export type ReplacedOption = keyof typeof replacements;
  * @throws SwitchmasterError `INVALID_OPTION` for an option that would have no effect.
  */
 export function rejectSentinelOptions(options: object, defaults: object = {}): void {
-  for (const [option, replacement] of Object.entries(replacements)) {
+  const problems = Object.entries(replacements).flatMap(([option, replacement]) => {
     const value: unknown = Reflect.get(options, option);
-    if (!value || value === Reflect.get(defaults, option)) continue;
-    const message = `\`${option}\` has no effect on a client that follows a resolver. Use ${replacement}.`;
-    throw new SwitchmasterError('INVALID_OPTION', message);
-  }
+    if (!value || value === Reflect.get(defaults, option)) return [];
+    return `\`${option}\` has no effect on a client that follows a resolver. Use ${replacement}.`;
+  });
+  if (problems.length === 0) return;
+  const fix = "The resolver's options are the first argument of createRedis().";
+  throw new SwitchmasterError('INVALID_OPTION', [...problems, fix].join(' '));
 }
 
 export function sentinelAddress({ host = '127.0.0.1', port }: SentinelEndpoint): NodeAddress {

@@ -6,7 +6,7 @@ import {
   type WithNodesOrUrl,
   type ResolverOptions,
 } from '@switchmaster/core';
-import { validate } from '@switchmaster/core/internal';
+import { checkDeploymentKeys, validate } from '@switchmaster/core/internal';
 import { isClientDriver, type ClientDriver } from './client-driver.ts';
 import type { EventSink } from './connection/events.ts';
 import { defaultConnectionName, type RedisReference } from './tokens.ts';
@@ -73,6 +73,16 @@ export interface ParsedOptions {
   readonly onClientCreated: SwitchmasterOptions['onClientCreated'];
 }
 
+const moduleOptionNames = [
+  'client',
+  'startup',
+  'startupTimeoutMs',
+  'shutdownTimeoutMs',
+  'logger',
+  'events',
+  'onClientCreated',
+] satisfies (keyof ParsedOptions)[];
+
 /** Validates the module's options. `createResolver()` validates the rest. */
 export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOptions {
   // Show only the type: a factory may have returned a URL that contains a password.
@@ -93,6 +103,11 @@ export function parseOptions(options: SwitchmasterConnectionOptions): ParsedOpti
     ...resolver
   } = options;
   rejectExtras(resolver);
+  checkDeploymentKeys(resolver, {
+    context: 'forRoot() or forRootAsync()',
+    forClient: (keys) => `use \`client: ioredis({ ${keys} })\`, or the same with nodeRedis()`,
+    ownNames: moduleOptionNames,
+  });
   if (onClientCreated !== undefined && typeof onClientCreated !== 'function') {
     throw validate.invalid('onClientCreated', 'a function', validate.kindOf(onClientCreated));
   }

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Deployment, Resolver } from '@switchmaster/core';
 import { nodeConnectionOptions, ResolverLease } from '@switchmaster/core/adapter';
+import { checkFirstArgument } from '@switchmaster/core/internal';
 import { ClientIdentity } from './credentials.ts';
 import { assertClientInternals, originalOf, selfOf } from './internals.ts';
 import { createLibraryPool, type Client, type Library, type Pool } from './library.ts';
@@ -20,6 +21,7 @@ export function createFailoverClient(
   source: Resolver | Deployment,
   options: ClientOptions = {},
 ): Client {
+  checkFirstArgument(source, 'createClient');
   const context = createContext(library, source, options);
   const client = createClientIn(context, options);
   context.identity.adopt(client.options);
@@ -32,6 +34,7 @@ export function createFailoverPool(
   options: ClientOptions = {},
   poolOptions: object = {},
 ): Pool {
+  checkFirstArgument(source, 'createClientPool');
   const context = createContext(library, source, options);
   return createPool(context, parseOptions(withDatabase(context, options)), poolOptions);
 }

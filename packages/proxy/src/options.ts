@@ -6,7 +6,7 @@ import {
   type ReadReplicasOptions,
 } from '@switchmaster/core';
 import { parseDurable, parseReadReplicas } from '@switchmaster/core/adapter';
-import { validate } from '@switchmaster/core/internal';
+import { checkDeploymentKeys, resolverNames, validate } from '@switchmaster/core/internal';
 
 /** Where to listen: a port, `host:port`, or the path of a Unix socket, which must contain a slash. */
 export type ListenAddress = number | string;
@@ -80,9 +80,22 @@ const optionNames = [
   'waitMs',
 ] as const satisfies (keyof ProxyOptions)[];
 
+const forResolver: validate.Hint = (keys) => `use the first argument: createProxy({ ${keys} }, { … })`;
+const forProxy: validate.Hint = (keys) => `use the second argument: createProxy({ … }, { ${keys} })`;
+
+export function checkSource(source: unknown): void {
+  checkDeploymentKeys(source, {
+    context: 'the first argument of createProxy()',
+    forClient: 'configure the clients that connect to the proxy instead',
+    hintFor: (key) => (optionNames.some((name) => name === key) ? forProxy : undefined),
+  });
+}
+
 /** Validates everything up front, so that the error comes from `createProxy()` and not from the first client. */
 export function parseProxyOptions(options: ProxyOptions): ProxySettings {
-  validate.knownKeys(options, 'createProxy()', optionNames);
+  validate.knownKeys(options, 'createProxy()', optionNames, (key) =>
+    resolverNames.includes(key) ? forResolver : undefined,
+  );
   const { replicas, status, tls, durable, readReplicas } = options;
   const listen = parseListenAddress(options.listen, 'listen', '127.0.0.1');
   const host = 'host' in listen ? listen.host : '127.0.0.1';

@@ -5,7 +5,7 @@ import { bind, boundAddress } from './bind.ts';
 import { Listener } from './clients/listener.ts';
 import { renderMetrics } from './health/metrics.ts';
 import { startHealthServer, type HealthServer } from './health/server.ts';
-import { parseProxyOptions, parseTls, type BoundAddress, type ProxyOptions } from './options.ts';
+import { checkSource, parseProxyOptions, parseTls, type BoundAddress, type ProxyOptions } from './options.ts';
 import { createStats, type ProxyStats } from './stats.ts';
 
 /** Options of {@link Proxy.close}. */
@@ -61,6 +61,7 @@ export async function createProxy(
   source: Resolver | Deployment,
   options: ProxyOptions,
 ): Promise<CreatedProxy> {
+  checkSource(source);
   const settings = parseProxyOptions(options);
   const lease = new ResolverLease(source);
   const resolver = lease.acquire(settings);

@@ -1,4 +1,5 @@
 import type { Deployment, Resolver } from '@switchmaster/core';
+import { checkFirstArgument } from '@switchmaster/core/internal';
 import type { GlideClient } from '@valkey/valkey-glide';
 import { Calls } from './calls.ts';
 import { createFacade } from './methods.ts';
@@ -23,5 +24,6 @@ export type { GlideOptions } from './options.ts';
  * const client = createGlideClient(process.env.REDIS_URL ?? 'redis://localhost:6379'); // with or without Sentinel
  */
 export function createGlideClient(source: Resolver | Deployment, options: GlideOptions = {}): GlideClient {
+  checkFirstArgument(source, 'createGlideClient');
   return createFacade(new Calls(source, options));
 }

@@ -178,5 +178,8 @@ test('invalid options throw synchronously', () => {
   const create = (options: object): void => void createGlideClient(resolver, options);
   expect(() => create({ addresses: [{ host: 'localhost' }] })).toThrow('leave out `addresses`');
   expect(() => create({ masterTimeoutMs: -1 })).toThrow('`masterTimeoutMs`: expected a duration');
+  expect(() => createGlideClient({ databaseId: 1 } as never)).toThrow(
+    'createGlideClient({ … }, { databaseId })',
+  );
   expect(() => create({ repeat: 'yes' })).toThrow('`repeat`: expected true or false');
 });

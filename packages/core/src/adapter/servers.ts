@@ -58,7 +58,7 @@ export interface Servers {
  * await sentinel.request('SENTINEL', 'CKQUORUM', servers.name);
  */
 export function createServers(options: Deployment): Servers {
-  const parsed = parseResolverOptions(options);
+  const parsed = parseResolverOptions(options, 'createServers()');
   const { name, source, node } = parsed;
   if (isSentinelSet(source)) throw invalid('sentinels', 'addresses or a URL', 'a sentinel set');
   return {

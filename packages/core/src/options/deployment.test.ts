@@ -433,8 +433,11 @@ describe('invalid options are rejected with a clear message', () => {
     ['sentinelPassword', 'use `sentinel.password`'],
     ['master', 'use `name`'],
     ['host', "use `sentinels`, or `nodes: ['host:port']` without Sentinel"],
-    ['db', 'pass it to the client instead'],
-    ['maxRetriesPerRequest', 'pass it to the client instead'],
+    ['db', "use the client's options, as in createRedis(resolver, { db })"],
+    [
+      'maxRetriesPerRequest',
+      "use the client's options, as in createRedis(resolver, { maxRetriesPerRequest })",
+    ],
     ['sentinelRetryStrategy', 'use `backoff`'],
   ])('%s, which belongs in another option or on the client', (option, hint) => {
     const message = rejectionOf(() => check({ ...minimal, [option]: 'hunter2' }));
@@ -463,7 +466,7 @@ describe('invalid options are rejected with a clear message', () => {
 
   it('a name for a sentinel set', () => {
     expect(rejectionOf(() => checkSet({ sentinels: ['s1'], name: 'mymaster' }))).toMatch(
-      /^unknown option `name` in createSentinelSet\(\); valid options: sentinels, /,
+      'unknown option `name` in createSentinelSet(); use createResolver({ sentinels: set, name })',
     );
   });
 

@@ -10,7 +10,8 @@ import type { ParsedNodeSetOptions } from '../standalone/node-set.ts';
 import { parseLocation, parseAddressMap, expectedAddresses, type Location } from './addresses.ts';
 import { parseReplicaSelector } from './client.ts';
 import type { Deployment, ResolverOptions, SentinelSetOptions } from './types.ts';
-import { hintFor, serverOptionHint } from './hints.ts';
+import { serverOptionHint } from './hints.ts';
+import { checkDeploymentKeys, resolverNames, setNames, setOnlyNames } from './names.ts';
 import { parseFailoverOptions, parseGuard, type FailoverSettings } from './failover.ts';
 import { parseServerOptions } from './server.ts';
 import { isUrl, type DeploymentUrl } from './url.ts';
@@ -31,27 +32,16 @@ export interface ParsedResolverOptions extends DialOptions {
 }
 
 const locationNames = ['sentinels', 'nodes', 'url'] as const;
-const dialOptionNames = ['mapAddress', 'connectTimeoutMs', 'commandTimeoutMs', 'credentialsTimeoutMs'];
-const setOnlyNames = ['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'] as const;
-const setNames = ['sentinels', ...dialOptionNames, ...setOnlyNames];
-const monitorOptionNames = [
-  'switchOn',
-  'hold',
-  'onMinority',
-  'roleIntervalMs',
-  'discoveryTimeoutMs',
-  'guard',
-];
-const resolverNames = [...setNames, 'name', 'node', ...monitorOptionNames, 'prefer', 'nodes', 'url'];
 
 type AnyOptions = Omit<ResolverOptions, 'sentinels'> & { [Name in (typeof locationNames)[number]]?: unknown };
 
 /** Validates all options up front, so that a mistake does not go unnoticed until the first failover. */
-export function parseResolverOptions(deployment: Deployment): ParsedResolverOptions {
-  if ((deployment as unknown) === undefined)
-    throw new SwitchmasterError('INVALID_OPTION', `createResolver() expects options or a URL, got ${unset}`);
+export function parseResolverOptions(
+  deployment: Deployment,
+  context = 'createResolver()',
+): ParsedResolverOptions {
+  checkDeploymentKeys(deployment, { context });
   const options: AnyOptions = typeof deployment === 'string' ? { url: deployment } : deployment;
-  knownKeys(options, 'createResolver()', resolverNames, hintFor);
   const set = sharedSetOf(options);
   const location: Location = set ? { kind: 'sentinel', addresses: [] } : locationOf(options);
   const node = parseServerOptions('node', location.url, options.node);
@@ -83,8 +73,12 @@ export function parseResolverOptions(deployment: Deployment): ParsedResolverOpti
   };
 }
 
+const forResolver = (keys: string): string => `use createResolver({ sentinels: set, ${keys} })`;
+
 export function parseSetOptions(options: SentinelSetOptions): ParsedSetOptions {
-  knownKeys(options, 'createSentinelSet()', setNames, (key) => serverOptionHint(key, 'sentinel'));
+  knownKeys(options, 'createSentinelSet()', setNames, (key) =>
+    resolverNames.includes(key) && key !== 'url' ? forResolver : serverOptionHint(key, 'sentinel'),
+  );
   const location = parseLocation(options.sentinels, 'sentinels', 'sentinel');
   if (location.kind === 'node') {
     const expected =

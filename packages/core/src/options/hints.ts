@@ -24,16 +24,17 @@ const hints: Readonly<Record<string, string>> = {
 };
 
 /** Client options that users pass here by mistake, because ioredis and node-redis take everything in one object. */
-const clientOptionNames: ReadonlySet<string> = new Set([
+export const clientOptionNames: ReadonlySet<string> = new Set([
   ...['db', 'database', 'keyPrefix', 'role', 'preferredSlaves', 'connectionName', 'readOnly', 'lazyConnect'],
   ...['retryStrategy', 'reconnectOnError', 'maxRetriesPerRequest', 'connectTimeout', 'commandTimeout'],
   ...['enableReadyCheck', 'enableOfflineQueue', 'enableAutoPipelining', 'autoResendUnfulfilledCommands'],
   ...['socket', 'commandOptions', 'RESP', 'disableOfflineQueue', 'pingInterval'],
+  ...['keepAlive', 'noDelay', 'autoResubscribe', 'showFriendlyErrorStack', 'modules', 'scripts'],
+  ...['databaseId', 'clientName', 'requestTimeout', 'readFrom', 'durable', 'readReplicas', 'repeat'],
 ]);
 
-/** The hint for an option that `createResolver()` does not know. */
-export function hintFor(key: string): string | undefined {
-  if (clientOptionNames.has(key)) return 'pass it to the client instead';
+/** The hint for an option that the resolver has under another name. */
+export function replacementFor(key: string): string | undefined {
   return serverOptionHint(key, 'node', 'sentinel') ?? (Object.hasOwn(hints, key) ? hints[key] : undefined);
 }
 

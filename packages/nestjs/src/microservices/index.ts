@@ -1,5 +1,6 @@
 import { Transport, type RedisOptions } from '@nestjs/microservices';
 import type { Deployment, Resolver } from '@switchmaster/core';
+import { checkFirstArgument } from '@switchmaster/core/internal';
 import { sentinelConnection } from '@switchmaster/ioredis';
 import { SentinelClient, SentinelServer } from './transports.ts';
 
@@ -42,6 +43,7 @@ export function sentinelTransport(
   resolver: Resolver | Deployment,
   options: SentinelTransportOptions = {},
 ): SentinelTransport {
+  checkFirstArgument(resolver, 'sentinelTransport');
   const connection = sentinelConnection(resolver) as Partial<TransportOptions>;
   const merged: TransportOptions = { ...defaults, ...options, ...connection };
   return {

@@ -1,0 +1,59 @@
+// The names of the resolver's options, and the error for any other name.
+
+import { hasBrand, resolverBrand } from '../cross-copy.ts';
+import { SwitchmasterError } from '../errors.ts';
+import { knownKeys, unset, type Hint } from '../validate.ts';
+import { clientOptionNames, replacementFor } from './hints.ts';
+
+export const setOnlyNames = ['sentinel', 'pingIntervalMs', 'refreshIntervalMs', 'backoff'] as const;
+const dialNames = ['mapAddress', 'connectTimeoutMs', 'commandTimeoutMs', 'credentialsTimeoutMs'];
+export const setNames: readonly string[] = ['sentinels', ...dialNames, ...setOnlyNames];
+const monitorNames = ['switchOn', 'hold', 'onMinority', 'roleIntervalMs', 'discoveryTimeoutMs', 'guard'];
+export const resolverNames: readonly string[] = [
+  ...setNames,
+  'name',
+  'node',
+  ...monitorNames,
+  'prefer',
+  'nodes',
+  'url',
+];
+
+/** A function that takes resolver options, as its errors describe it. */
+export interface Caller {
+  /** Where the user wrote the options, such as `the first argument of createRedis()`. */
+  readonly context: string;
+  /** Where the options of a client go. */
+  readonly forClient?: Hint;
+  /** Where the function's own options go. */
+  readonly hintFor?: (key: string) => Hint | undefined;
+  /** The function's own options, if it takes them in the same object. */
+  readonly ownNames?: readonly string[];
+}
+
+const forAnyClient: Hint = (keys) => `use the client's options, as in createRedis(resolver, { ${keys} })`;
+
+/**
+ * Throws if resolver options have unknown keys, and says where each belongs. A package calls this before it creates
+ * the resolver, so that the error names the function that the user called. Resolvers and URLs pass.
+ */
+export function checkDeploymentKeys(source: unknown, caller: Caller): void {
+  const { context, forClient = forAnyClient, hintFor, ownNames = [] } = caller;
+  if (typeof source === 'string' || hasBrand(source, resolverBrand)) return;
+  if (source === undefined)
+    throw new SwitchmasterError('INVALID_OPTION', `${context} expects options or a URL, got ${unset}`);
+  knownKeys(source, context, [...resolverNames, ...ownNames], (key) =>
+    clientOptionNames.has(key) ? (hintFor?.(key) ?? forClient) : (replacementFor(key) ?? hintFor?.(key)),
+  );
+}
+
+/** {@link checkDeploymentKeys} for a function such as `createRedis(resolver, clientOptions)`. */
+export function checkFirstArgument(source: unknown, functionName: string): void {
+  const forClient: Hint = (keys) => `use the second argument: ${functionName}({ … }, { ${keys} })`;
+  // Client libraries have more options than are listed here, so any other name may be one of theirs, or a typo.
+  const forOthers = `client options go in the second argument; valid options: ${resolverNames.join(', ')}`;
+  checkDeploymentKeys(source, {
+    context: `the first argument of ${functionName}()`,
+    hintFor: (key) => (clientOptionNames.has(key) ? forClient : forOthers),
+  });
+}
