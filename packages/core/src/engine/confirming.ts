@@ -18,9 +18,9 @@ import { servingConnection, type Engine } from './state.ts';
 const waitTimeoutMs = 250;
 
 /** Without the offsets, each write that is unconfirmed at the move would be in doubt. */
-export function wantsConfirmation(e: Engine, { dial, status, notes }: Connection): boolean {
+export function wantsConfirmation(e: Engine, { dial, status, denied }: Connection): boolean {
   const isExpected = e.now < e.facts.confirmUntil() && dial.role === 'master' && status === 'open';
-  return isExpected && !notes.has('denied wait') && !notes.has('denied info');
+  return isExpected && !denied.has('wait') && !denied.has('info');
 }
 
 /** The reply check alone decides while `WAIT` cannot follow what was sent before the first event, such as `BLPOP`. */
@@ -46,7 +46,7 @@ export function isOnAllReplicas({ confirming }: Connection, { sequence, offsets 
 
 /** Sends `WAIT` for all commands so far, unless one is pending. */
 export function requestConfirmation(e: Engine, connection: Connection): void {
-  const { confirming, notes } = connection;
+  const { confirming, denied } = connection;
   if (connection !== servingConnection(e) || hasEnded(connection)) return;
   waitUntil(e, e.facts.confirmUntil());
   if (confirming.wait !== 'none') return;
@@ -61,7 +61,7 @@ export function requestConfirmation(e: Engine, connection: Connection): void {
   addInternal(draft, ['WAIT', `${replicas}`, `${waitTimeoutMs}`], (text) => {
     const isValid = coversAll && !text.startsWith('-');
     confirming.wait = isValid || isDenied(text) ? 'none' : 'failed';
-    if (isDenied(text)) notes.add('denied wait');
+    if (isDenied(text)) denied.add('wait');
     if (isValid && Number(text.slice(1)) >= replicas) confirming.through = through;
   });
   writeBatch(draft, 0);

@@ -82,19 +82,21 @@ export interface Connection {
   readonly confirming: Confirming;
   /** The last durable write that was sent. */
   lastDurable: Exchange['durable'];
-  /** What has happened on this connection, and what the engine therefore need not send again. */
-  readonly notes: Set<Note>;
+  /** The engine's own commands that the server has refused for good, and that are not sent again. */
+  readonly denied: Set<'info' | 'publish' | 'role' | 'wait' | 'xrevrange'>;
+  /** The names for which `COMMAND INFO` was sent. */
+  readonly lookedUpCommands: Set<string>;
+  /** The digests of the scripts that were sent. */
+  readonly loadedScripts: Set<string>;
+  hasFlushedScripts: boolean;
+  hasWritten: boolean;
+  /** Whether the engine has advanced this connection's offset past the writes of earlier connections. */
+  waitCoversEarlierWrites: boolean;
+  /** Whether the server has replied `NOAUTH` while the session was restored. */
+  requiresAuth: boolean;
+  /** Whether a write is being resent after `NOREPLICAS`. */
+  hasLackedReplicas: boolean;
 }
-
-export type Note =
-  | `denied ${'info' | 'publish' | 'role' | 'wait' | 'xrevrange'}`
-  | `looked up ${string}`
-  | `loaded ${string}`
-  | 'flushed scripts'
-  | 'has written'
-  | 'wait covers earlier writes'
-  | 'requires auth'
-  | 'lacked replicas';
 
 const blank = createSession({ sharesCredentials: true, isStrict: false });
 
@@ -118,7 +120,14 @@ export function createConnection(dial: Dial): Connection {
     lastSuspicion: undefined,
     confirming: { isActive: false, wait: 'none', through: 0 },
     lastDurable: undefined,
-    notes: new Set(),
+    denied: new Set(),
+    lookedUpCommands: new Set(),
+    loadedScripts: new Set(),
+    hasFlushedScripts: false,
+    hasWritten: false,
+    waitCoversEarlierWrites: false,
+    requiresAuth: false,
+    hasLackedReplicas: false,
   };
 }
 

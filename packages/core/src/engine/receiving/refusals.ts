@@ -19,7 +19,7 @@ export function handleRefusal(e: Engine, connection: Connection, exchange: Excha
     if (lacksReplicas) return true;
   }
   if (!willResend(e, connection, exchange)) return false;
-  if (lacksReplicas) connection.notes.add('lacked replicas');
+  if (lacksReplicas) connection.hasLackedReplicas = true;
   connection.isAbandoned = true;
   return true;
 }
@@ -35,7 +35,7 @@ export function willResend(e: Engine, connection: Connection, exchange: Exchange
   if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
   if (refusal === 'not-master') return mayRetry;
   // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
-  return e.facts.topology().lacksReplicas === true || connection.notes.has('lacked replicas');
+  return e.facts.topology().lacksReplicas === true || connection.hasLackedReplicas;
 }
 
 /** Counts how often in a row the same server has refused a command for the same kind of reason. */

@@ -12,7 +12,7 @@ import { addRewritten, addSubstitute, loadScriptsOf, untilExec } from './rewrite
 import { addClientWait, addDurableWaits, canPrecedeWait } from './waits.ts';
 
 /** Bounds the memory for a client that sends ever new command names. */
-const maxNotes = 200;
+const maxLookups = 200;
 
 /** Sends the client's requests as one batch, with the engine's own commands between them. */
 export function sendCommands(e: Engine, connection: Connection, requests: readonly Request[]): void {
@@ -37,7 +37,7 @@ export function sendCommands(e: Engine, connection: Connection, requests: readon
     if (next !== offsets) rangeStart = at + 1;
     offsets = next;
   }
-  if (writes) connection.notes.add('has written');
+  if (writes) connection.hasWritten = true;
   if (writes && e.options.durable) addDurableWaits(draft, e.options.durable);
   writeBatch(draft, requests.length);
 }
@@ -73,9 +73,14 @@ function addCommand(draft: Draft, request: Request): Exchange {
 }
 
 function lookUp(draft: Draft, name: string): void {
-  const { notes } = draft.connection;
-  if (!acceptsInternal(draft) || notes.has(`looked up ${name}`) || notes.size >= maxNotes) return;
-  notes.add(`looked up ${name}`);
+  const { connection } = draft;
+  if (
+    !acceptsInternal(draft) ||
+    connection.lookedUpCommands.has(name) ||
+    connection.lookedUpCommands.size >= maxLookups
+  )
+    return;
+  connection.lookedUpCommands.add(name);
   addInternal(draft, ['COMMAND', 'INFO', name], (text) => learnCommand(name, text));
 }
 
@@ -84,18 +89,18 @@ function lookUp(draft: Draft, name: string): void {
  * therefore queried first.
  */
 function addStreamRead(draft: Draft, request: Request): Exchange {
-  const { notes } = draft.connection;
+  const { connection } = draft;
   const args = [...argsOf(request)];
   const firstKey = args.findIndex((arg) => /^streams$/i.test(arg)) + 1;
   const keys = (args.length - firstKey) / 2;
   const blocks = args.slice(0, firstKey).some((arg) => /^block$/i.test(arg));
   const mayQuery =
-    blocks && Number.isInteger(keys) && acceptsInternal(draft) && !notes.has('denied xrevrange');
+    blocks && Number.isInteger(keys) && acceptsInternal(draft) && !connection.denied.has('xrevrange');
   if (!mayQuery) return addRewritten(draft, request);
   for (let at = firstKey + keys; at < args.length; at++) {
     if (args[at] !== '$') continue;
     addInternal(draft, ['XREVRANGE', args[at - keys] ?? '', '+', '-', 'COUNT', '1'], (text) => {
-      if (isDenied(text)) notes.add('denied xrevrange');
+      if (isDenied(text)) connection.denied.add('xrevrange');
       args[at] = text === '*0\r\n' ? '0-0' : (/^\*1\r\n\*2\r\n\$\d+\r\n(\d+-\d+)\r\n/.exec(text)?.[1] ?? '$');
       exchange.resendAs = createRequest(args);
     });

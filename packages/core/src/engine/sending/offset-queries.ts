@@ -26,8 +26,8 @@ export interface OffsetQuery {
 
 type OnOffset = (position: History | undefined) => void;
 
-export function canQueryOffset(e: Engine, { notes }: Connection): boolean {
-  return !notes.has('denied info') && !e.facts.isAlone();
+export function canQueryOffset(e: Engine, { denied }: Connection): boolean {
+  return !denied.has('info') && !e.facts.isAlone();
 }
 
 /** Adds a query for the offset to a batch, and returns whether that was possible. */
@@ -54,24 +54,24 @@ export function beginOffsetQuery(e: Engine, connection: Connection, onOffset: On
 /** A failover is too short for the cost to matter, and too late to find that `ROLE` is denied. */
 function idForRole(
   { now, facts }: Engine,
-  { offsetQueries, notes, traffic }: Connection,
+  { offsetQueries, denied, traffic }: Connection,
 ): string | undefined {
   const isFailover = traffic !== 'flowing' || facts.isPromotionExpected() || now < facts.confirmUntil();
   const { lastInfo } = offsetQueries;
-  if (isFailover || !lastInfo || notes.has('denied role')) return undefined;
+  if (isFailover || !lastInfo || denied.has('role')) return undefined;
   return now - lastInfo.at < maxIdAgeMs ? lastInfo.id : undefined;
 }
 
-function readInfo(e: Engine, { offsetQueries, notes }: Connection, reply: string): History | undefined {
-  if (isDenied(reply)) notes.add('denied info');
+function readInfo(e: Engine, { offsetQueries, denied }: Connection, reply: string): History | undefined {
+  if (isDenied(reply)) denied.add('info');
   const [, id, offset] = offsetInInfo.exec(reply) ?? [];
   offsetQueries.lastInfo = id === undefined ? undefined : { id, at: e.now };
   return id === undefined ? undefined : { id, offset: Number(offset) };
 }
 
 /** Some servers leave the offset out, which is treated like a missing permission. */
-function readRole({ notes }: Connection, id: string, reply: string): History | undefined {
+function readRole({ denied }: Connection, id: string, reply: string): History | undefined {
   const [, offset] = offsetInRole.exec(reply) ?? [];
-  if (offset === undefined) notes.add('denied role');
+  if (offset === undefined) denied.add('role');
   return offset === undefined ? undefined : { id, offset: Number(offset) };
 }

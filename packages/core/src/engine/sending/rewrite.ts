@@ -78,24 +78,22 @@ function addResumed(draft: Draft, request: Request, timeoutFrom: number): Exchan
 
 /** Restores a missing script as it was loaded: with `EVAL` or with `SCRIPT LOAD`. If that fails, the client gets `NOSCRIPT`. */
 function addScript(draft: Draft, request: Request): Exchange {
-  const { notes } = draft.connection;
-  if (request.command.name === 'script' && subcommandOf(request) === 'flush') notes.add('flushed scripts');
+  const { connection } = draft;
+  if (request.command.name === 'script' && subcommandOf(request) === 'flush')
+    connection.hasFlushedScripts = true;
   const script = missingScript(draft, request);
   if (!script || (!isOwnEval(draft, script) && load(draft, script))) return add(draft, request);
   // A queued EVAL loads nothing if its transaction is discarded.
-  if (!draft.session.transaction) notes.add(`loaded ${script.digest}`);
+  if (!draft.session.transaction) connection.loadedScripts.add(script.digest);
   const withText = [request.command.name.replace('sha', ''), script.text, ...argsOf(request).slice(2)];
   return add(draft, request, createRequest(withText));
 }
 
-function missingScript(
-  { engine, connection: { notes }, batch, session }: Draft,
-  request: Request,
-): Script | undefined {
+function missingScript({ engine, connection, batch, session }: Draft, request: Request): Script | undefined {
   const script = calledScript(engine.scripts, request);
-  if (!script || engine.scripts.isOn(batch.server, script) || notes.has(`loaded ${script.digest}`))
+  if (!script || engine.scripts.isOn(batch.server, script) || connection.loadedScripts.has(script.digest))
     return undefined;
-  return notes.has('flushed scripts') || (notes.has('requires auth') && !session.settings.auth)
+  return connection.hasFlushedScripts || (connection.requiresAuth && !session.settings.auth)
     ? undefined
     : script;
 }
@@ -106,12 +104,12 @@ function isOwnEval({ session }: Draft, { evalUser }: Script): boolean {
 
 function load(draft: Draft, { digest, text }: Script): boolean {
   if (!acceptsInternal(draft)) return false;
-  const { notes } = draft.connection;
-  notes.add(`loaded ${digest}`);
+  const { connection } = draft;
+  connection.loadedScripts.add(digest);
   addInternal(
     draft,
     ['SCRIPT', 'LOAD', text],
-    (reply) => reply.startsWith('-') && notes.delete(`loaded ${digest}`),
+    (reply) => reply.startsWith('-') && connection.loadedScripts.delete(digest),
   );
   return true;
 }

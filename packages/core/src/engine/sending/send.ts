@@ -97,8 +97,8 @@ function orderReadsAfter(e: Engine, reads: Reads, requests: readonly Request[]):
 /** Forwards the beginning of a command that is too large before `AUTH`, so that the server refuses it at once. */
 function enforceLimitBeforeAuth(e: Engine): void {
   if (e.state.kind !== 'ready' || e.requests.bytes === 0) return;
-  const { notes, reader } = e.state.connection;
-  if (!notes.has('requires auth') || reader.predict().settings.auth) return;
+  const { requiresAuth, reader } = e.state.connection;
+  if (!requiresAuth || reader.predict().settings.auth) return;
   e.requests.forwardIfLarger(maxUnauthenticatedBytes);
   if (e.requests.peek()) sendQueued(e);
 }

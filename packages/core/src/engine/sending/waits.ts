@@ -18,13 +18,13 @@ const noReplicas = { wait: Buffer.from(':0\r\n'), waitaof: Buffer.from('*2\r\n:0
 export function addClientWait(draft: Draft, request: Request): Exchange {
   if (draft.engine.unconfirmedWrites.mustFail(request))
     return addSubstitute(draft, request, noReplicas[request.command.name === 'waitaof' ? 'waitaof' : 'wait']);
-  const { notes } = draft.connection;
+  const { connection } = draft;
   if (
     (draft.engine.lastReady?.hasMoved || draft.engine.inherited === 'writes in doubt') &&
-    !notes.has('wait covers earlier writes') &&
+    !connection.waitCoversEarlierWrites &&
     acceptsInternal(draft)
   ) {
-    const hasWritten = notes.has('has written') || draft.exchanges.some(isClientWrite);
+    const hasWritten = connection.hasWritten || draft.exchanges.some(isClientWrite);
     addInternal(draft, replicatedNoOp, (text) => {
       const failure = noOpFailure(draft, text);
       const message = `WAIT cannot confirm writes from before the failover: ${failure}`;
@@ -96,14 +96,14 @@ function addWait(
 
 /** `optional`: the application may be retrying a write that was in doubt on any other connection. */
 function needForNoOp(
-  { engine, connection: { notes } }: Draft,
+  { engine, connection }: Draft,
   writes: readonly Exchange[],
 ): 'required' | 'optional' | 'none' {
   if (writes.some(({ sent }) => sent.command.isBlocking)) return 'required';
   const mayHaveRun =
     engine.inherited === 'writes in doubt' || writes.some(({ request }) => request.retry?.attempts);
   if (mayHaveRun) return 'required';
-  return notes.has('denied publish') ? 'none' : 'optional';
+  return connection.denied.has('publish') ? 'none' : 'optional';
 }
 
 /** Unlike `addInternal()`, this does not affect the prediction, which is already past this position. */
@@ -112,8 +112,11 @@ function insert(draft: Draft, request: Request, onReply: (text: string) => void)
   draft.exchanges.push({ ...createExchange(request, draft.batch, session), onReply });
 }
 
-function noOpFailure({ connection: { notes } }: Draft, reply: string): string | undefined {
-  if (!reply.startsWith('-')) return void notes.add('wait covers earlier writes');
-  if (isDenied(reply)) notes.add('denied publish');
+function noOpFailure({ connection }: Draft, reply: string): string | undefined {
+  if (!reply.startsWith('-')) {
+    connection.waitCoversEarlierWrites = true;
+    return undefined;
+  }
+  if (isDenied(reply)) connection.denied.add('publish');
   return `PUBLISH to __switchmaster__:wait failed: ${reply.slice(1).trim()}`;
 }

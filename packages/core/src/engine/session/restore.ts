@@ -77,7 +77,7 @@ function addLogout(draft: Draft, restore: Restore): void {
   const { connection } = restore;
   addInternal(draft, ['RESET'], () => {});
   addInternal(draft, ['PING'], (text) => {
-    if (text.startsWith('-NOAUTH')) connection.notes.add('requires auth');
+    if (text.startsWith('-NOAUTH')) connection.requiresAuth = true;
     else if (connection.peer?.isAuthenticated)
       restore.refusal ??= { name: 'RESET', error: text, isTransient: false };
   });

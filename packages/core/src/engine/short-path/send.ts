@@ -26,7 +26,7 @@ export function sendOnShortPath(e: Engine, connection: Connection): boolean {
   const runs = ranges ? withOffsetQueries(e, connection, batch, requests, ranges) : [whole];
   e.requests.dropOnlyChunk();
   e.sent += commands;
-  if (hasWrite) connection.notes.add('has written');
+  if (hasWrite) connection.hasWritten = true;
   if (hasWrite && !ranges) connection.offsetQueries.lastUncoveredWrite = e.sent - 1;
   for (const run of runs) add(connection, run);
   e.effects.push({ type: 'write', connection, chunks: ranges ? join(runs) : [source], batch, commands });
