@@ -34,7 +34,7 @@ export function willResend(e: Engine, connection: Connection, exchange: Exchange
   const mayRetry = (refusalsOf(exchange)?.count ?? 0) < maxRefusals;
   if (connection.dial.role === 'replica') return mayRetry && isUnavailable(error);
   if (refusal === 'not-master') return mayRetry;
-  // Resend after NOREPLICAS only if the master was just promoted and its replicas are still reconnecting.
+  // Resend after NOREPLICAS only if the master is about to get a replica.
   return e.facts.topology().lacksReplicas === true || connection.hasLackedReplicas;
 }
 

@@ -1,3 +1,4 @@
+import { blockedMs, maxResends } from '../../commands/resend-policy.ts';
 import { isClosed, type Connection } from '../connection.ts';
 import type { Exchange } from '../exchange.ts';
 import type { Request } from '../protocol/request.ts';
@@ -11,15 +12,9 @@ import type { Engine } from '../state.ts';
 
 const losses = { sentAlone: 2, max: 3 } as const;
 
-/** How often a command that may have run is resent, if the client's retry policy allows it at all. */
-const maxAttempts = 16;
-
-/** A command that has been blocked for this long has not ended its connection. */
-const blockedMs = 1000;
-
 /** Whether a command that may have run is resent. If the stream does not continue, the client library decides. */
 export function mayRepeat({ options }: Engine, request: Request, continues: boolean): boolean {
-  if ((request.retry?.attempts ?? 0) >= maxAttempts) return false;
+  if ((request.retry?.attempts ?? 0) >= maxResends) return false;
   if (!continues) return true;
   const isAllowed = options.inFlight === 'resend' && options.isResendable?.(request.command.name) !== false;
   return isAllowed && !controlsServer(request);
