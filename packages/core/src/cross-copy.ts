@@ -13,6 +13,8 @@ export const sentinelSetBrand: unique symbol = Symbol.for('switchmaster.sentinel
 export const addressBrand: unique symbol = Symbol.for('switchmaster.address');
 /** On a socket from a resolver: whether its password was sent there. Older copies do not set it. */
 export const authenticatedBrand: unique symbol = Symbol.for('switchmaster.authenticated');
+/** On a socket from a resolver: the run ID of its server. Older copies do not set it. */
+export const runIdBrand: unique symbol = Symbol.for('switchmaster.run-id');
 /** The property of a credentials provider that tells which client option it reads. */
 export const clientCredentialsBrand: unique symbol = Symbol.for('switchmaster.client-credentials');
 /** The resolver method that returns the connection options for nodes. It is not public because it returns a password. */

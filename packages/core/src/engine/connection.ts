@@ -30,6 +30,7 @@ export interface Peer {
   readonly address: NodeAddress | undefined;
   /** The IP address and port. */
   readonly server: string;
+  readonly runId?: string | undefined;
   readonly cursors: ScanCursors;
   /** Whether the resolver has sent its password on this connection. */
   readonly isAuthenticated: boolean;

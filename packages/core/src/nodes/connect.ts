@@ -15,6 +15,7 @@ import {
   type DialFailure,
   type DialContext,
 } from './dial-context.ts';
+import { markRunId } from './run-id.ts';
 
 /** Makes `connect()` fail when a direct connection attempt would fail, for clients that have their own retry logic. */
 export interface Attempt {
@@ -50,6 +51,7 @@ export async function connect(
       : await dialWithRetries(context, request, signal);
     const socket = markAddress(result.connection.detach(), result.address);
     markAuthenticated(socket, !request.anonymous && result.connection.hasPassword);
+    markRunId(socket, result.role.instance?.runId);
     context.trackSocket(socket, request.role);
     return socket;
   } finally {

@@ -9,6 +9,7 @@ import type { Batch } from '../engine/exchange.ts';
 import { receivesPushes } from '../engine/session/session.ts';
 import type { SwitchmasterError } from '../errors.ts';
 import { keepPollClockRecent, markNow, notePollAfter } from '../event-loop/poll-clock.ts';
+import { runIdOf } from '../nodes/run-id.ts';
 import type { Resolver } from '../resolver/types.ts';
 import type { HeldCommands } from '../topology/follower.ts';
 import { isAuthenticated } from '../wire/socket-address.ts';
@@ -138,6 +139,7 @@ export class ServerSocket implements ConnectionOwner {
     const peer: Peer = {
       address: this.#following?.address,
       server: `${socket.remoteAddress} ${socket.remotePort}`,
+      runId: runIdOf(socket),
       cursors: new ScanCursors(socket),
       isAuthenticated:
         isAuthenticated(socket) ?? (await nodeConnectionOptions(resolver)).password !== undefined,

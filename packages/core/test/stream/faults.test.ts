@@ -251,3 +251,14 @@ test('streams to replicas stay open when Sentinel reconfigures their nodes', asy
     ),
   ).toEqual(['+PONG', '+PONG']);
 });
+
+test("with inFlight: 'close', a restart of the master closes a client that has written", async () => {
+  const { cluster, master, connect } = await setUp();
+  const writer = connect({ inFlight: 'close', reconnect: true });
+  const reader = connect({ inFlight: 'close', reconnect: true });
+  await Promise.all([writer.send('SET a 1'), reader.send('GET b')]);
+  await cluster.kill(master);
+  const replies = Promise.all([writer.send('GET b'), reader.send('GET b')]);
+  await cluster.restart(master);
+  expect(await replies).toEqual(['closed', '$-1']);
+});

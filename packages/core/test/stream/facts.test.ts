@@ -1,0 +1,24 @@
+import { EventEmitter } from 'node:events';
+import { expect, test } from 'vitest';
+import type { Resolver } from '../../src/index.ts';
+import { factsOf } from '../../src/stream/facts.ts';
+import { toEvent } from '../../src/topology/events.ts';
+import { A, B } from '../histories/history.ts';
+
+test.each([
+  [true, true],
+  [false, undefined],
+])(
+  'streams learn the facts of a promotion from its event (survived: %s)',
+  (hasOldMasterSurvived, hasSurvived) => {
+    const resolver = new EventEmitter();
+    const facts = factsOf(resolver as unknown as Resolver);
+    const position = { id: 'a', offset: 500 };
+    const promotion = { position, hasOldMasterSurvived };
+    const move = { type: 'move', from: A, to: B, reason: 'announcement', phases: {}, promotion } as const;
+
+    resolver.emit('switch', toEvent(move, 'mymaster', 2, 0).event);
+
+    expect(facts.moves()).toMatchObject({ total: 1, hasSurvived, promoted: { address: B, position } });
+  },
+);
