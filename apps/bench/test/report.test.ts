@@ -9,6 +9,7 @@ import {
   productionRows,
   reportPlan,
 } from '../src/benchmark/plan.ts';
+import { productionIds } from '../src/benchmark/production-tables.ts';
 import { tablesOf, withTables } from '../src/benchmark/report.ts';
 import {
   medianOf,
@@ -49,7 +50,7 @@ test('replaces only the tables that were measured', () => {
 
 test('the report measures every table that the pages mark', () => {
   const names = `outage acked lost failed figure perSecond p99 slowestRead servedAgain deleted
-    cpu writePauseMs readPauseMs rejected missed`.split(/\s+/);
+    cpu writePauseMs readPauseMs duplicated rejected missed`.split(/\s+/);
   const figures = {
     ...Object.fromEntries(names.map((name) => [name, 1000])),
     ratio: 0.9,
@@ -66,7 +67,7 @@ test('the report measures every table that the pages mark', () => {
     ...results,
     sections: {
       faults: plan.faults.map((step) => measured(step.scenario.id, step.clients)),
-      production: [measured('production', Object.keys(productionRows))],
+      production: productionIds.map((id) => measured(id, Object.keys(productionRows))),
       lag: [...plan.lagsMs.map((ms) => `lag-${ms}`), ...plan.bulkSizes.map((size) => `bulk-${size}`)].map(
         (id) => ({
           ...scenario(id, []),

@@ -135,7 +135,7 @@ async function measure(plan: Plan, { client, runs, busy, json, report }: Options
   }
   if (plan.production) {
     const clients = clientsNamed(client ?? Object.keys(productionRows));
-    await record('production', 'production', measureProduction(clients, runs ?? 3));
+    await record('production', 'production', measureProduction(clients, runs ?? 5));
   }
   for (const lagMs of plan.lagsMs) await record('lag', 'lag', measureLag(lagMs, runs ?? lagFailovers));
   for (const size of plan.bulkSizes)

@@ -46,7 +46,7 @@ export const productionRows: Readonly<Record<string, string>> = {
   'switchmaster-ioredis6': '**ioredis with switchmaster**',
   ioredis6: 'ioredis',
   'ioredis6-tuned': 'ioredis, tuned',
-  'switchmaster-node-redis6': '**node-redis with switchmaster**',
+  'switchmaster-node-redis6-default': '**node-redis with switchmaster**',
   'node-redis6': 'node-redis',
   'switchmaster-cache-manager': '**cache store**',
   'keyv-redis': '`@keyv/redis`',

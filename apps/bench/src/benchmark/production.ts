@@ -1,35 +1,63 @@
 import type { ClientSpec } from '../clients/types.ts';
 import type { ClientOutcome } from '../production/application.ts';
-import { runPlannedFailovers } from '../production/run.ts';
-import { scenarioNamed } from '../scenario/scenarios.ts';
-import { groupsOf } from './faults.ts';
-import { resultOf, type Run, type ScenarioResult } from './results.ts';
+import { formatRound } from '../production/format.ts';
+import { planRound } from '../production/plan.ts';
+import { buildRelease } from '../production/release.ts';
+import type { RoundResult } from '../production/round.ts';
+import { runRounds } from '../production/run.ts';
+import { violationsOf } from '../production/verdict.ts';
+import { productionId, publishedFaults } from './production-tables.ts';
+import { type Quantity, resultOf, type Run, type ScenarioResult } from './results.ts';
 
-/** Measures `SENTINEL FAILOVER` on the production deployment. Each client has its own process. */
-export async function measureProduction(specs: readonly ClientSpec[], runs: number): Promise<ScenarioResult> {
-  const numbers = Array.from({ length: runs }, (_, i) => i + 1);
-  const outcomes: ClientOutcome[] = [];
-  for (const group of groupsOf(scenarioNamed('S3'), specs)) {
-    const processes = group.map((spec) => [spec]);
-    await runPlannedFailovers(numbers, { procedure: 'failover', rate: 100, processes }, (round) =>
-      outcomes.push(...round.flatMap(({ clients }) => clients)),
-    );
-  }
-  return {
-    scenario: 'production',
-    title: 'planned failover on the production deployment',
-    figures: [
-      { name: 'writePauseMs', title: 'write pause', unit: 'ms' },
-      { name: 'readPauseMs', title: 'read pause', unit: 'ms' },
-      { name: 'lost', title: 'lost', unit: 'count' },
-      { name: 'duplicated', title: 'duplicated', unit: 'count' },
-      { name: 'rejected', title: 'rejected', unit: 'count' },
-      { name: 'missed', title: 'missed reads', unit: 'count' },
-    ],
-    clients: specs.map((spec) =>
+const figures: readonly Quantity[] = [
+  { name: 'writePauseMs', title: 'write pause', unit: 'ms' },
+  { name: 'readPauseMs', title: 'read pause', unit: 'ms' },
+  { name: 'lost', title: 'lost', unit: 'count' },
+  { name: 'duplicated', title: 'duplicated', unit: 'count' },
+  { name: 'rejected', title: 'rejected', unit: 'count' },
+  { name: 'missed', title: 'failed reads', unit: 'count' },
+];
+
+/** Measures the production deployment. All clients go through the same faults, each in its own process. */
+export async function measureProduction(
+  specs: readonly ClientSpec[],
+  runs: number,
+): Promise<ScenarioResult[]> {
+  const release = await buildRelease();
+  const rounds = Array.from({ length: runs }, (_, i) => i + 1).flatMap((number) =>
+    publishedFaults.map(({ kind }) => ({ ...planRound(kind, number, false), hasPlainClients: true })),
+  );
+  const results: RoundResult[] = [];
+  await runRounds(rounds, {
+    processes: specs.map(({ name, kind }) => ({
+      release,
+      role: kind === 'ours' ? 'running' : 'plain',
+      workloads: [name],
+    })),
+    cli: release.cli,
+    keys: 1_000_000,
+    rate: 100,
+    demoteEarly: false,
+    onResult: (result) => {
+      const violations = violationsOf(result);
+      results.push(result);
+      process.stderr.write(`${formatRound(result, violations, false)}\n`);
+      if (violations.length > 0) process.exitCode = 1;
+    },
+    onError: (message) => {
+      process.stderr.write(`error: ${message}\n`);
+      process.exitCode = 1;
+    },
+  });
+  return publishedFaults.map(({ kind, title }) => {
+    const outcomes = results
+      .filter(({ round }) => round.kind === kind)
+      .flatMap(({ processes }) => processes.flatMap(({ clients }) => clients));
+    const clients = specs.map((spec) =>
       resultOf(spec, outcomes.filter(({ client }) => client === spec.name).map(runOf)),
-    ),
-  };
+    );
+    return { scenario: productionId(kind), title, figures, clients };
+  });
 }
 
 function runOf(outcome: ClientOutcome, index: number): Run {

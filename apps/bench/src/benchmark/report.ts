@@ -12,8 +12,8 @@ import {
   guardRows,
   lagsMs,
   partitionRows,
-  productionRows,
 } from './plan.ts';
+import { fullTable, headlineTable, productionIds } from './production-tables.ts';
 import { medianOf, type Results, type ScenarioResult } from './results.ts';
 import { publishedLoads } from './throughput/loads.ts';
 import { costTable, ratioTable } from './throughput/tables.ts';
@@ -54,8 +54,8 @@ export function tablesOf(results: Results): Record<string, string | undefined> {
   };
   const loadIds = publishedLoads.map(({ id }) => id);
   return {
-    production: from(['production'], productionTable),
-    headline: from(['production'], productionTable),
+    production: from(productionIds, (...faults) => markdown(...fullTable(faults))),
+    headline: from(productionIds, (...faults) => markdown(...headlineTable(faults))),
     machine: `Last measured on ${results.startedAt.slice(0, 10)}: ${results.machine}.`,
     failovers: from(['S15', 'S3', 'S1', 'S2'], (bulk, ...faults) =>
       table(failoverRows, { ...byFault(faults, impact), 'planned, 5,000 in flight': losses(bulk) }),
@@ -112,20 +112,6 @@ function counts(result: ScenarioResult): Record<string, Cell> {
 function cacheImpact(result: ScenarioResult): Cell {
   return (client) =>
     `${show(result, client, 'slowestRead', formatMs)}, ${show(result, client, 'servedAgain')} of ${show(result, client, 'deleted')}`;
-}
-
-function productionTable(result: ScenarioResult): string {
-  const column =
-    (name: string, format = formatCount): Cell =>
-    (client) =>
-      medianOf(result, client, name) === null ? 'never' : show(result, client, name, format);
-  return table(productionRows, {
-    'write pause': column('writePauseMs', formatMs),
-    'read pause': column('readPauseMs', formatMs),
-    'lost writes': column('lost'),
-    'rejected writes': column('rejected'),
-    'failed reads or cache misses': column('missed'),
-  });
 }
 
 /** One row for each result, whose only client has the totals. */

@@ -1,118 +1,120 @@
 import { execFileSync } from 'node:child_process';
-import { availableParallelism } from 'node:os';
 import { serverBinary } from '@switchmaster/testing';
 import { Command } from 'commander';
-import { clientSpec } from '../clients/index.ts';
-import type { Outcome } from '../production/application.ts';
-import { type Procedure, procedureNames } from '../production/procedures.ts';
-import { runPlannedFailovers } from '../production/run.ts';
-import { build } from '../util/build.ts';
-import { formatCount, median, sumOf } from '../util/numbers.ts';
+import type { ProcessSpec } from '../production/application-process.ts';
+import { formatRound, formatTotals } from '../production/format.ts';
+import { type FaultKind, faultKinds, planRound } from '../production/plan.ts';
+import { buildRelease, current, type Release } from '../production/release.ts';
+import type { RoundResult } from '../production/round.ts';
+import { runRounds } from '../production/run.ts';
+import { disturbancesOf, regressionsOf, violationsOf } from '../production/verdict.ts';
+import { blockedWorker } from '../production/workloads.ts';
 import { integerParser, listOption, parseCommandLine } from '../util/options.ts';
-import { colorsOf, renderTable } from '../util/terminal.ts';
-import { runSideBySide } from './side-by-side.ts';
+import { colorsOf } from '../util/terminal.ts';
 
-const clients = ['ioredis6', 'node-redis6-default', 'valkey-glide', 'proxy', 'cache-manager'].map((name) =>
-  clientSpec(`switchmaster-${name}`),
-);
-const problems = ['lost', 'duplicated', 'rejected', 'closed', 'missed'] as const;
-/** A deployment whose failover fails is replaced, at most this many times. */
-const maxRestarts = 3;
-/** The TLS handshakes of one deployment's failover keep a core busy. */
-const defaultClusters = Math.min(4, availableParallelism());
+interface Options {
+  readonly kind?: readonly FaultKind[];
+  readonly against?: readonly string[];
+  readonly failovers: number;
+  readonly first: number;
+  readonly keys: number;
+  readonly rate: number;
+  readonly clusters: number;
+  readonly stalls: boolean;
+  readonly demoteEarly: boolean;
+  readonly busy: boolean;
+  readonly trace: boolean;
+  readonly valkey?: string;
+}
 
 const command = new Command('chaos planned')
   .description(
-    'Runs planned failovers on the production deployment, and counts lost, duplicated and rejected writes, closed clients, missed reads and alerts.',
+    'Runs failovers, crashes and restarts on the deployment of docs/production.md, and counts lost, duplicated and rejected writes, closed clients and missed reads.',
   )
-  .addOption(listOption('--kind <names>', 'kinds of failover', procedureNames).default(procedureNames, 'all'))
-  .option('--failovers <number>', 'failovers of each kind', integerParser(1, 1000), 10)
+  .addOption(listOption('--kind <names>', 'faults, by default all that the server supports', faultKinds))
+  .option(
+    '--against <commit>',
+    "also run this commit's clients, and compare (repeatable)",
+    (commit: string, others: string[] | undefined) => [...new Set(others).add(commit)],
+  )
+  .option('--failovers <number>', 'faults of each kind', integerParser(1, 1000), 6)
+  .option('--first <number>', 'number of the first fault, which is also its seed', integerParser(1), 1)
+  .option('--keys <number>', 'size of the dataset', integerParser(0), 1_000_000)
   .option('--rate <number>', 'writes and reads per second per client', integerParser(1, 5000), 50)
-  .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), defaultClusters)
+  .option('--clusters <number>', 'deployments to run in parallel', integerParser(1, 16), 1)
+  .option('--stalls', 'stall the applications and the proxies during each fault', false)
+  .option('--demote-early', 'do not wait ten seconds for the sentinels to demote an old master', false)
+  .option('--busy', 'the machine may stall processes: accept what --stalls accepts', false)
+  .option('--trace', 'print the events of every process in every fault', false)
   .option('--valkey <path>', 'Valkey 9 or later, for the kind "coordinated" (default: the usual server)');
-const {
-  kind: kinds,
-  valkey,
-  rate,
-  ...counts
-} = parseCommandLine(command).opts<{
-  kind: readonly Procedure[];
-  failovers: number;
-  clusters: number;
-  rate: number;
-  valkey?: string;
-}>();
+const options = parseCommandLine(command).opts<Options>();
+const { against = [], valkey, failovers } = options;
 
-if (kinds.includes('coordinated') && !hasCoordinatedFailover(valkey ?? serverBinary()))
+const canCoordinate = hasCoordinatedFailover(valkey ?? serverBinary());
+const kinds = options.kind ?? faultKinds.filter((kind) => kind !== 'coordinated' || canCoordinate);
+if (kinds.includes('coordinated') && !canCoordinate)
   command.error(
     'error: "coordinated" needs Valkey 9 or later. Pass --valkey, or select other kinds with --kind.',
   );
-if (kinds.includes('switchover')) build();
-for (const procedure of kinds) {
-  const outcomes: Outcome[] = [];
-  await runSideBySide({ ...counts, seed: 1 }, (numbers) => runDeployment(procedure, numbers, outcomes));
-  process.stdout.write(`\n${formatTotals(procedure, outcomes)}\n`);
-  if (outcomes.some((outcome) => problemsOf(outcome).length > 0)) process.exitCode = 1;
+
+const workingTree = await buildRelease();
+const releases = [workingTree, ...(await Promise.all(against.map((commit) => buildRelease(commit))))];
+const processes: ProcessSpec[] = [
+  ...releases.flatMap(processesWith),
+  { release: workingTree, role: 'plain', workloads: ['ioredis6'] },
+];
+const results: RoundResult[] = [];
+await runKinds(kinds.filter((kind) => kind !== 'coordinated'));
+await runKinds(
+  kinds.filter((kind) => kind === 'coordinated'),
+  valkey,
+);
+
+for (const kind of kinds) {
+  const own = results.filter(({ round }) => round.kind === kind);
+  const failed = own.filter((result) => failuresOf(result).length > 0).length;
+  process.stdout.write(`\n${kind}: ${own.length} of ${failovers} completed, ${failed} failed\n`);
+  if (own.length > 0)
+    process.stdout.write(`${formatTotals(own, [current, ...against], colorsOf(process.stdout))}\n`);
+  if (failed > 0) process.exitCode = 1;
+}
+for (const commit of against) for (const regression of regressionsOf(results, commit)) onError(regression);
+
+function processesWith(release: Release): ProcessSpec[] {
+  const clients = ['ioredis6', 'node-redis6-default', 'valkey-glide', 'proxy', 'cache-manager'];
+  return [
+    {
+      release,
+      role: 'running',
+      workloads: [...clients.map((name) => `switchmaster-${name}`), blockedWorker],
+    },
+    { release, role: 'starting', workloads: ['switchmaster-ioredis6'] },
+  ];
 }
 
-async function runDeployment(
-  procedure: Procedure,
-  numbers: Iterable<number>,
-  outcomes: Outcome[],
-): Promise<void> {
-  const run = {
-    procedure,
-    rate,
-    processes: [clients],
-    server: procedure === 'coordinated' ? valkey : undefined,
-  };
-  for (let restarts = 0; restarts <= maxRestarts; restarts++) {
-    try {
-      return await runPlannedFailovers(numbers, run, (round, number) => {
-        outcomes.push(...round);
-        for (const outcome of round) process.stderr.write(`${formatFailover(procedure, number, outcome)}\n`);
-      });
-    } catch (error) {
-      process.stderr.write(
-        `error: ${procedure}: ${error instanceof Error ? error.message : String(error)}\n`,
-      );
-      process.exitCode = 1;
-    }
-  }
+async function runKinds(selected: readonly FaultKind[], server?: string): Promise<void> {
+  const rounds = Array.from({ length: failovers }, (_, i) => options.first + i)
+    .flatMap((number) => selected.map((kind) => planRound(kind, number, options.stalls)))
+    .values();
+  const run = { ...options, processes, server, cli: workingTree.cli, onResult, onError };
+  await Promise.all(Array.from({ length: options.clusters }, () => runRounds(rounds, run)));
+}
+
+function failuresOf(result: RoundResult): string[] {
+  return [...violationsOf(result), ...(options.busy ? [] : disturbancesOf(result))];
+}
+
+function onResult(result: RoundResult): void {
+  results.push(result);
+  process.stderr.write(`${formatRound(result, failuresOf(result), options.trace)}\n`);
+}
+
+function onError(message: string): void {
+  process.stderr.write(`error: ${message}\n`);
+  process.exitCode = 1;
 }
 
 function hasCoordinatedFailover(server: string): boolean {
   const version = execFileSync(server, ['--version'], { encoding: 'utf8' });
   return Number(/^Valkey server v=(\d+)/.exec(version)?.[1]) >= 9;
-}
-
-function problemsOf(outcome: Outcome): string[] {
-  const byClient = outcome.clients.flatMap((one) => {
-    const found = problems.filter((name) => one[name] > 0).map((name) => `${one[name]} ${name}`);
-    return found.length === 0 ? [] : [`${one.client}: ${[...found, ...one.errors].join(', ')}`];
-  });
-  return [...byClient, ...outcome.alerts];
-}
-
-function formatFailover(procedure: Procedure, number: number, outcome: Outcome): string {
-  const found = problemsOf(outcome);
-  const title = `${procedure} ${number}, longest event-loop stall ${formatCount(outcome.maxStallMs)} ms`;
-  return [`${found.length > 0 ? 'FAILED' : 'ok    '} ${title}`, ...found].join('\n         ');
-}
-
-function formatTotals(procedure: Procedure, outcomes: readonly Outcome[]): string {
-  const rows = clients.map(({ name }) => {
-    const own = outcomes.flatMap((outcome) => outcome.clients).filter(({ client }) => client === name);
-    const totals = (['acked', ...problems] as const).map((key) => sumOf(own, (one) => one[key]));
-    const pauses = (['writePauseMs', 'readPauseMs'] as const).map((key) =>
-      median(own.map((one) => one[key] ?? Infinity)),
-    );
-    return [name, ...[...totals, ...pauses].map(formatCount)];
-  });
-  const headings = ['client', 'acknowledged', ...problems, 'median write pause', 'median read pause'];
-  const withAlerts = outcomes.filter(({ alerts }) => alerts.length > 0).length;
-  return [
-    `${procedure}: ${outcomes.length} of ${counts.failovers} failovers completed, ${withAlerts} with an alert`,
-    renderTable(rows, { headings, textColumns: 1, gap: 2, colors: colorsOf(process.stdout) }),
-  ].join('\n');
 }

@@ -5,19 +5,20 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Address, type Cluster, connectRedis, eventually } from '@switchmaster/testing';
-import { startSwitchmaster } from '../scenario/cli-process.ts';
+import { type CliProcess, startSwitchmaster } from '../scenario/cli-process.ts';
 import type { StartedProxy } from './types.ts';
 
 /** Starts `switchmaster proxy` in a child process. */
 export async function startOurProxy(
   { name, sentinels }: Pick<Cluster, 'name' | 'sentinels'>,
   env?: NodeJS.ProcessEnv,
-): Promise<StartedProxy> {
+  bundle?: string,
+): Promise<StartedProxy & CliProcess> {
   const sentinelFlags = sentinels.flatMap(({ host, port }) => ['--sentinel', `${host}:${port}`]);
   const args = ['proxy', '--listen', '0', '--json', '--name', name, ...sentinelFlags];
-  const proxy = await startSwitchmaster(args, undefined, env);
+  const proxy = await startSwitchmaster(args, undefined, env, bundle);
   const { address } = JSON.parse(proxy.output[0] ?? '') as { address: Address };
-  return { address, pid: proxy.pid, [Symbol.asyncDispose]: () => proxy[Symbol.asyncDispose]() };
+  return { ...proxy, address };
 }
 
 /** A shell script that kills HAProxy when its stdin closes, which happens when this process exits. */

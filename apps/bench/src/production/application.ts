@@ -1,9 +1,9 @@
-import { monitorEventLoopDelay } from 'node:perf_hooks';
+import { setImmediate as nextIteration, setTimeout as sleep } from 'node:timers/promises';
 import { connectRedis, type ReadMany, type RedisClientOptions } from '@switchmaster/testing';
-import { clientSpec } from '../clients/index.ts';
-import type { Client, Deployment } from '../clients/types.ts';
-import { watchAlerts } from './alerts.ts';
-import { readKey, Traffic, type TrafficResult } from './traffic.ts';
+import type { Deployment } from '../clients/types.ts';
+import { type TraceEvent, watchResolvers, watchStalls } from './events.ts';
+import { Traffic, type TrafficResult } from './traffic.ts';
+import { connectWorkload, type Workload } from './workloads.ts';
 
 export interface ClientOutcome extends TrafficResult {
   readonly client: string;
@@ -11,65 +11,73 @@ export interface ClientOutcome extends TrafficResult {
   readonly closed: number;
 }
 
-/** What one process noticed of one failover. */
+/** What one process noticed of one fault. */
 export interface Outcome {
   readonly clients: readonly ClientOutcome[];
-  readonly alerts: readonly string[];
-  readonly maxStallMs: number;
+  readonly events: readonly TraceEvent[];
 }
 
-interface Subject {
-  readonly name: string;
-  readonly writing: Client;
-  readonly reading: Client;
-  readonly events: { closed: number };
-}
-
-/** The clients of one process. They stay connected from one failover to the next. */
+/** The clients of one process. They stay connected from one fault to the next. */
 export class Application {
-  readonly #subjects: Subject[] = [];
-  readonly #traffic = new Map<Subject, Traffic>();
-  readonly #alerts = new Set<string>();
-  readonly #delay = monitorEventLoopDelay({ resolution: 10 });
+  readonly #workloads = new Map<string, Workload>();
+  readonly #traffic = new Map<string, Traffic>();
+  readonly #closed: string[] = [];
+  readonly #events: TraceEvent[] = [];
 
   constructor() {
-    watchAlerts((alert) => this.#alerts.add(alert));
+    watchResolvers((event) => this.#events.push(event));
+    watchStalls((event) => this.#events.push(event));
   }
 
-  /** A Redis client reads on a second connection, because replies keep their order. A cache has only one. */
+  /** Loads ioredis in advance, so that a client can be created at an exact moment. */
+  async preload(): Promise<void> {
+    await Promise.all([import('@switchmaster/ioredis'), import('ioredis')]);
+  }
+
   async connect(name: string, deployment: Deployment): Promise<void> {
-    const events = { closed: 0 };
-    const connect = (): Promise<Client> =>
-      clientSpec(name).connect(deployment, { onClosed: () => events.closed++ });
-    const writing = await connect();
-    await writing.set(readKey, 'value');
-    this.#subjects.push({ name, writing, reading: writing.incr ? await connect() : writing, events });
+    const onClosed = (): void => {
+      this.#closed.push(name);
+      this.#events.push({ at: Date.now(), text: `${name}: closed` });
+    };
+    this.#workloads.set(name, await connectWorkload(name, deployment, onClosed));
   }
 
-  start(number: number, perSecond: number): void {
-    this.#delay.reset();
-    this.#delay.enable();
-    for (const subject of this.#subjects) {
-      const { name, writing, reading } = subject;
-      this.#traffic.set(subject, new Traffic(writing, reading, `${name}:${number}:`, perSecond));
-    }
+  start(perSecond: number): void {
+    for (const [name, workload] of this.#workloads)
+      this.#traffic.set(name, new Traffic(workload, `${name}:${process.pid}:${Date.now()}:`, perSecond));
   }
 
-  /** Closed clients and alerts count since the previous call, so that late ones are not missed. */
-  async finish(master: RedisClientOptions): Promise<Outcome> {
-    this.#delay.disable();
-    using connection = await connectRedis({ ...master, timeoutMs: 10_000 });
+  /** Blocks the event loop with a write of each client in flight. A busy loop would take CPU time from the servers. */
+  async block(ms: number): Promise<void> {
+    for (const traffic of this.#traffic.values()) traffic.send();
+    await nextIteration();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+  }
+
+  /** Resolves when a new write of every client has been acknowledged, or after the timeout. */
+  async resumed(timeoutMs: number): Promise<void> {
+    const since = Date.now();
+    for (const traffic of this.#traffic.values())
+      while (!traffic.hasWrittenSince(since) && Date.now() < since + timeoutMs) await sleep(50);
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all([...this.#traffic.values()].map((traffic) => traffic.stop()));
+  }
+
+  /** Closed clients and events count since the previous call, so that late ones are not missed. */
+  async verify(master: RedisClientOptions): Promise<Outcome> {
+    using connection = await connectRedis(master);
     const onMaster: ReadMany = async (keys) =>
       (await connection.command('MGET', ...keys)) as (string | null)[];
-    const clients = await Promise.all(
-      [...this.#traffic].map(async ([{ name, events }, traffic]): Promise<ClientOutcome> => {
-        const outcome = { ...(await traffic.finish(onMaster)), client: name, closed: events.closed };
-        events.closed = 0;
-        return outcome;
-      }),
-    );
-    const alerts = [...this.#alerts];
-    this.#alerts.clear();
-    return { clients, alerts, maxStallMs: this.#delay.max / 1e6 };
+    const closed = this.#closed.splice(0);
+    const clients: ClientOutcome[] = [];
+    for (const [client, traffic] of this.#traffic)
+      clients.push({
+        ...(await traffic.verify(onMaster)),
+        client,
+        closed: closed.filter((name) => name === client).length,
+      });
+    return { clients, events: this.#events.splice(0) };
   }
 }

@@ -1,64 +1,94 @@
-// The deployment of docs/production.md, behind proxies that add a round trip of 2 ms.
+// The servers of docs/production.md, started from the page's own text. Only addresses, ports and paths are replaced.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { type Cluster, type ClusterNode, until } from '@switchmaster/testing';
 import {
-  type Cluster,
-  type ClusterOptions,
-  selfSignedCertificate,
-  startCluster,
-} from '@switchmaster/testing';
+  type ConfigFiles,
+  type Placement,
+  startHosts,
+} from '../../../../packages/testing/src/cluster/start-hosts.ts';
 import type { Access, Login } from '../clients/types.ts';
 
-const nodePassword = 'admin-secret';
-const sentinelPassword = 'sentinel-admin-secret';
+const page = readFileSync(new URL('../../../../docs/production.md', import.meta.url), 'utf8');
+const [common = '', replica = '', sentinel = ''] = [...page.matchAll(/^```(\w*)\n([^]*?)^```$/gm)].flatMap(
+  ([, language, text]) => (language ? [] : [text]),
+);
 
-/** The settings that a test compares with the page. */
-export const productionSettings: ClusterOptions = {
-  downAfterMs: 5000,
-  failoverTimeoutMs: 30_000,
-  nodePassword,
-  sentinelPassword,
-  nodeUsers: ['user app on >secret ~* &* +@all -@admin +role'],
-  sentinelUsers: [
-    'user app on >sentinel-secret resetchannels &+* &-* +ping +subscribe +info +sentinel|myid +sentinel|get-master-addr-by-name +sentinel|master +sentinel|replicas +sentinel|sentinels',
-  ],
-  nodeConfig: { save: '3600 1 300 100 60 10000', 'min-replicas-to-write': '1', 'min-replicas-max-lag': '10' },
-};
+/** The files of the host `s2`, as the page has them. */
+export const documented: ConfigFiles = { node: common + replica, sentinel: common + sentinel };
 
-const roundTripMs = 2;
-const certificate = selfSignedCertificate();
+/** Allows for a split vote, which the sentinels repeat after a minute. */
+export const serverWait = { timeoutMs: 150_000, intervalMs: 250 } as const;
 
-function login(username: string, password: string): Login {
-  return { username, password, tls: { ca: certificate.ca } };
-}
-
-export const application: Access = {
-  node: login('app', 'secret'),
-  sentinel: login('app', 'sentinel-secret'),
-};
-
-export const administrator: Access = {
-  node: login('default', nodePassword),
-  sentinel: login('default', sentinelPassword),
-};
+type User = 'app' | 'default';
 
 /** @param server The server's executable. Default: the one that tests use. */
-export async function startProduction(server?: string): Promise<Cluster> {
-  const cluster = await startCluster({ ...productionSettings, server, tls: certificate, proxied: true });
-  for (const member of [...cluster.nodes, ...cluster.sentinelHandles])
-    cluster.proxy(member).delayMs = roundTripMs / 2;
-  return cluster;
+export function startProduction(server?: string): Promise<Cluster> {
+  const nodePassword = passwordOf('node', 'default');
+  return startHosts({ server, nodePassword, sentinelPassword: passwordOf('sentinel', 'default') }, configure);
+}
+
+function configure({ host, master, nodePort, sentinelPort, folder }: Placement): ConfigFiles {
+  const localize = (text: string): string =>
+    text
+      .replaceAll(/\b2?6379\b/g, (port) => String(port === '6379' ? nodePort : sentinelPort))
+      .replace(/^bind .*/m, `bind ${host.ip}`)
+      .replaceAll(/\bs1\b/g, master.name)
+      .replaceAll(/\bs2\b/g, host.name)
+      .replaceAll('/tls/redis.', '/tls/tls.')
+      .replaceAll('/etc/redis/tls', folder);
+  const node = host === master ? documented.node.replace(/^replicaof .*\n/m, '') : documented.node;
+  return { node: localize(node), sentinel: localize(documented.sentinel) };
+}
+
+function passwordOf(kind: keyof ConfigFiles, user: User): string {
+  return (user === 'app' ? /^user app on >(\S+)/m : /^requirepass (\S+)/m).exec(documented[kind])?.[1] ?? '';
+}
+
+export function accessOf(cluster: Cluster, username: User): Access {
+  const tls = { ca: readFileSync(join(cluster.folder, 'ca.crt'), 'utf8') };
+  const login = (kind: keyof Access): Login => ({ username, password: passwordOf(kind, username), tls });
+  return { node: login('node'), sentinel: login('sentinel') };
 }
 
 /** The variables with which the CLI connects to the deployment. */
-export function cliEnvironment(cluster: Cluster, { node, sentinel }: Access): NodeJS.ProcessEnv {
-  const variables = Object.entries({ NODE: node, SENTINEL: sentinel }).flatMap(
-    ([kind, { username, password }]): [string, string][] => [
-      [`SWITCHMASTER_${kind}_USERNAME`, username],
-      [`SWITCHMASTER_${kind}_PASSWORD`, password],
-      [`SWITCHMASTER_${kind}_TLS`, '1'],
-      [`SWITCHMASTER_${kind}_CA`, join(cluster.folder, 'ca.crt')],
-    ],
-  );
+export function cliEnvironment(cluster: Cluster, user: User): NodeJS.ProcessEnv {
+  const variables = (['node', 'sentinel'] as const).flatMap((kind): [string, string][] => {
+    const prefix = `SWITCHMASTER_${kind.toUpperCase()}`;
+    return [
+      [`${prefix}_USERNAME`, user],
+      [`${prefix}_PASSWORD`, passwordOf(kind, user)],
+      [`${prefix}_TLS`, '1'],
+      [`${prefix}_CA`, join(cluster.folder, 'ca.crt')],
+    ];
+  });
   return { ...process.env, ...Object.fromEntries(variables) };
+}
+
+/** Writes keys with distinct values of 40 bytes. */
+export async function populate(cluster: Cluster, keys: number): Promise<void> {
+  const script = "for i = ARGV[1], ARGV[2] do redis.call('SET', 'data:' .. i, redis.sha1hex(i)) end";
+  const batch = 10_000;
+  using master = await (await settle(cluster)).client(serverWait);
+  for (let first = 1; first <= keys; first += batch) {
+    await master.command('EVAL', script, 0, first, Math.min(keys, first + batch - 1));
+    await master.command('WAIT', 2, 0);
+  }
+}
+
+/** Resolves with the master once both replicas receive its writes, and no node is writing a snapshot. */
+export async function settle(cluster: Cluster): Promise<ClusterNode> {
+  const master = await cluster.settled(undefined, serverWait);
+  using connection = await master.client(serverWait);
+  // After a diskless sync, a connected replica receives nothing for up to a second.
+  await connection.command('PUBLISH', 'settled', '');
+  await connection.command('WAIT', 2, 0);
+  for (const node of cluster.nodes) {
+    using client = await node.client();
+    const isIdle = async (): Promise<boolean> =>
+      !/_(in_progress|scheduled):1/.test((await client.command('INFO', 'persistence')) as string);
+    await until(isIdle, { ...serverWait, what: `${node.address} to finish its snapshot` });
+  }
+  return master;
 }

@@ -1,77 +1,110 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
-import type { Cluster } from '@switchmaster/testing';
-import { startOurProxy } from '../clients/proxies.ts';
-import type { Access, ClientSpec } from '../clients/types.ts';
-import { RemoteProcess } from '../util/remote.ts';
-import type { Application, Outcome } from './application.ts';
-import { administrator, application, cliEnvironment, startProduction } from './deployment.ts';
-import { failOver, type Procedure } from './procedures.ts';
+import type { Cluster, ClusterNode } from '@switchmaster/testing';
+import { ApplicationProcess, type ProcessSpec } from './application-process.ts';
+import { populate, settle, startProduction } from './deployment.ts';
+import { startGuard } from './faults.ts';
+import type { Round } from './plan.ts';
+import { type RoundOptions, type RoundResult, runRound } from './round.ts';
 
-const program = fileURLToPath(new URL('application-main.ts', import.meta.url));
-const warmUpMs = 1000;
-/** Time for the clients of the old master to reconnect after its demotion, and for the final `loss` event. */
-const afterDemotionMs = 2500;
-
-export interface ProductionRun {
-  readonly procedure: Procedure;
-  /** Writes per second of each client, and as many reads. */
-  readonly rate: number;
-  /** The clients of each application process. */
-  readonly processes: readonly (readonly ClientSpec[])[];
+export interface ProductionRun extends RoundOptions {
+  readonly processes: readonly ProcessSpec[];
+  /** The size of the dataset. */
+  readonly keys: number;
+  /** The CLI that runs switchovers and guards. */
+  readonly cli: string;
   /** The server's executable. Default: the one that tests use. */
   readonly server?: string | undefined;
+  readonly onResult: (result: RoundResult) => void;
+  /** A round could not be completed. It is repeated on a new deployment. */
+  readonly onError: (message: string) => void;
 }
 
-/** Starts a production deployment, and runs one planned failover on it for each of `numbers`. */
-export async function runPlannedFailovers(
-  numbers: Iterable<number>,
-  run: ProductionRun,
-  onResult: (outcomes: readonly Outcome[], number: number) => void,
-): Promise<void> {
-  const { processes, server } = run;
-  await using cluster = await startProduction(server);
-  const needsProxy = processes.flat().some(({ startProxy }) => startProxy);
-  await using proxy = needsProxy
-    ? await startOurProxy(cluster, cliEnvironment(cluster, application))
-    : undefined;
-  const children = processes.map(() => new RemoteProcess<Application>(program));
-  try {
-    const { name, sentinels } = cluster;
-    const { host, port } = proxy?.address ?? (await cluster.master());
-    for (const [i, child] of children.entries())
-      for (const spec of processes[i] ?? [])
-        await child.call('connect', spec.name, {
-          name,
-          sentinels,
-          address: { host, port },
-          access: accessOf(spec),
-        });
-    for (const number of numbers) onResult(await runFailover(cluster, children, run, number), number);
-  } finally {
-    await Promise.all(children.map((child) => child[Symbol.asyncDispose]()));
+const maxAttempts = 3;
+/** Ends a round in which a client never connects, or never replies. */
+const roundTimeoutMs = 180_000;
+
+/** Runs rounds on one production deployment. Several calls can share an iterator. */
+export async function runRounds(rounds: Iterable<Round>, run: ProductionRun): Promise<void> {
+  await using runner = new Runner(run);
+  for (const round of rounds) {
+    for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+      try {
+        run.onResult(await runner.run(round));
+        break;
+      } catch (error) {
+        run.onError(
+          `${round.kind} ${round.number}: ${error instanceof Error ? error.message : String(error)}`,
+        );
+        await runner[Symbol.asyncDispose]();
+      }
+    }
   }
 }
 
-function accessOf({ kind, startProxy }: ClientSpec): Access {
-  if (startProxy) return { ...application, node: { ...application.node, tls: undefined } };
-  // The libraries' own Sentinel clients need other permissions than switchmaster.
-  return kind === 'ours' ? application : { ...application, sentinel: administrator.sentinel };
+/** Owns the servers and the processes. Before each round, it starts those that are missing. */
+class Runner implements AsyncDisposable {
+  readonly #run: ProductionRun;
+  readonly #children = new Map<ProcessSpec, ApplicationProcess>();
+  readonly #guards: AsyncDisposable[] = [];
+  #cluster: Cluster | undefined;
+
+  constructor(run: ProductionRun) {
+    this.#run = run;
+  }
+
+  async run(round: Round): Promise<RoundResult> {
+    if (!this.#cluster) {
+      this.#cluster = await startProduction(this.#run.server);
+      await populate(this.#cluster, this.#run.keys);
+    }
+    return await withTimeout(this.#runOn(this.#cluster, round));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#stopProcesses([...this.#children.values()]);
+    await this.#cluster?.stop();
+    this.#cluster = undefined;
+  }
+
+  async #runOn(cluster: Cluster, round: Round): Promise<RoundResult> {
+    const master = await settle(cluster);
+    const leader = (cluster.nodes.indexOf(master) + round.leaderDistance) % cluster.nodes.length;
+    const target = { cluster, master, leader, cli: this.#run.cli };
+    const specs = this.#run.processes.filter(({ role }) => role !== 'plain' || round.hasPlainClients);
+    const children = await Promise.all(specs.map((spec) => this.#childFor(spec, cluster, master)));
+    if (round.kind === 'guarded-crash')
+      await Promise.all(cluster.sentinels.map(async () => this.#guards.push(await startGuard(target))));
+    const result = await runRound(round, target, children, this.#run);
+    // A client that has not recovered must not count against the next round.
+    const isBroken = (i: number): boolean =>
+      result.processes[i]?.clients.some(({ writePauseMs }) => writePauseMs === null) ?? false;
+    await this.#stopProcesses(children.filter(({ spec }, i) => spec.role === 'starting' || isBroken(i)));
+    return result;
+  }
+
+  async #childFor(spec: ProcessSpec, cluster: Cluster, master: ClusterNode): Promise<ApplicationProcess> {
+    const running = this.#children.get(spec);
+    if (running) return running;
+    const child = new ApplicationProcess(spec, cluster);
+    this.#children.set(spec, child);
+    await (spec.role === 'starting' ? child.call('preload') : child.connect(master));
+    return child;
+  }
+
+  /** Stops these children, and all guards. */
+  async #stopProcesses(children: readonly ApplicationProcess[]): Promise<void> {
+    for (const { spec } of children) this.#children.delete(spec);
+    await Promise.all(
+      [...children, ...this.#guards.splice(0)].map(async (one) => await one[Symbol.asyncDispose]()),
+    );
+  }
 }
 
-async function runFailover(
-  cluster: Cluster,
-  children: readonly RemoteProcess<Application>[],
-  { procedure, rate }: ProductionRun,
-  number: number,
-): Promise<Outcome[]> {
-  const old = await cluster.settled();
-  await Promise.all(children.map((child) => child.call('start', number, rate)));
-  await sleep(warmUpMs);
-  const { host, port } = await failOver(procedure, cluster, old, number);
-  await sleep(afterDemotionMs);
-  const { username, password, tls } = administrator.node;
-  return await Promise.all(
-    children.map((child) => child.call('finish', { host, port, username, password, ...tls })),
-  );
+function withTimeout<T>(work: Promise<T>): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(
+      () => reject(new Error(`The round did not end within ${roundTimeoutMs} ms.`)),
+      roundTimeoutMs,
+    );
+    work.finally(() => clearTimeout(timer)).then(resolve, reject);
+  });
 }

@@ -1,81 +1,137 @@
-import { type ReadMany, Writer } from '@switchmaster/testing';
-import type { Client } from '../clients/types.ts';
-import { outageOf } from '../scenario/gap.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ReadMany } from '@switchmaster/testing';
+import { longestGap } from '../scenario/gap.ts';
+import type { Effect, Workload } from './workloads.ts';
 
-/** What one client noticed of one failover. */
+/** Times are Unix times in milliseconds. */
+export interface Operation {
+  readonly key: string;
+  readonly sentAt: number;
+  settledAt?: number;
+  error?: string;
+}
+
+/** A write, and how often it took effect. */
+export type CountedWrite = Readonly<Operation & Effect>;
+
+/** What one client noticed of one fault. */
 export interface TrafficResult {
   readonly acked: number;
   readonly lost: number;
   readonly duplicated: number;
   /** Writes that were rejected or got no reply. */
   readonly rejected: number;
+  /** Those that got no reply. */
+  readonly hung: number;
   /** Reads that failed, or for a cache, missed. */
   readonly missed: number;
-  /** `null` if writes did not resume. */
+  /** The longest time without a write that survived. `null` if writes did not resume. */
   readonly writePauseMs: number | null;
   readonly readPauseMs: number;
   readonly errors: readonly string[];
+  /** Every duplicated write, and the first few that were lost or rejected. */
+  readonly traced: readonly CountedWrite[];
 }
 
-/** The key that is read. It is written once, before the first failover. */
-export const readKey = 'constant';
+const hungAfterMs = 5000;
+const keysPerRead = 200;
+const maxTraced = 3;
 
-const hungAfterMs = 2000;
-
-/**
- * Writes and reads from the moment it is created. Each write increments a new key, so that a duplicate shows. A cache sets
- * the key instead.
- */
+/** Writes and reads at a steady rate, without waiting for replies, from the moment it is created. */
 export class Traffic {
-  readonly #client: Client;
+  readonly #workload: Workload;
   readonly #prefix: string;
-  readonly #writes: Writer;
-  readonly #reads: Writer;
-  readonly #startedAt = performance.now();
+  readonly #writes: Operation[] = [];
+  readonly #reads: Operation[] = [];
+  readonly #timer: NodeJS.Timeout;
+  readonly #startedAt = Date.now();
+  #stoppedAt = Infinity;
 
-  constructor(writing: Client, reading: Client, prefix: string, perSecond: number) {
-    this.#client = writing;
+  constructor(workload: Workload, prefix: string, perSecond: number) {
+    this.#workload = workload;
     this.#prefix = prefix;
-    const write = async (key: string, value: string): Promise<void> => {
-      const reply = await (writing.incr?.(key) ?? writing.set(key, value));
-      if (reply === false) throw new Error('The cache did not store the value.');
-    };
-    const read = async (): Promise<void> => {
-      if (!(await reading.get(readKey))) throw new Error('A read missed.');
-    };
-    this.#writes = new Writer({ perSecond, prefix, set: write });
-    this.#reads = new Writer({ perSecond, set: read });
-    this.#writes.start();
-    this.#reads.start();
+    const perTick = Math.ceil(perSecond / 200);
+    this.#timer = setInterval(
+      () => {
+        for (let i = 0; i < perTick; i++) this.send();
+      },
+      (1000 * perTick) / perSecond,
+    );
   }
 
-  /** Stops, and looks up every acknowledged write with `onMaster`. */
-  async finish(onMaster: ReadMany): Promise<TrafficResult> {
-    const window = { from: this.#startedAt, to: performance.now() };
-    await Promise.all([this.#writes, this.#reads].map((writer) => writer.stop({ timeoutMs: hungAfterMs })));
-    let duplicated = 0;
-    // The writer expects each key to hold its own number.
-    const readCounters: ReadMany = async (keys) => {
-      const counters = await onMaster(keys);
-      duplicated += counters.filter((counter) => Number(counter) > 1).length;
-      return keys.map((key, i) => (counters[i] ? key.slice(this.#prefix.length) : null));
-    };
-    const { acked, lost, failed, hung, acks, errors } = await this.#writes.check(
-      this.#client.readBack ?? readCounters,
-    );
-    const outage = outageOf(
-      acks.map((ack) => ({ at: ack.atMs, lost: ack.lost })),
-      window,
-    );
+  /** Starts one write and one read. */
+  send(): void {
+    const key = `${this.#prefix}${this.#writes.length}`;
+    void record(this.#writes, key, () => this.#workload.write(key));
+    void record(this.#reads, key, () => this.#workload.read());
+  }
+
+  /** Whether a write that was sent after this time has been acknowledged. */
+  hasWrittenSince(at: number): boolean {
+    return (this.#writes.findLast(succeeded)?.sentAt ?? 0) > at;
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#stoppedAt = Date.now();
+    const all = [...this.#writes, ...this.#reads];
+    while (all.some(isPending) && Date.now() < this.#stoppedAt + hungAfterMs) await sleep(10);
+  }
+
+  /** Looks up every write. Call it after {@link stop}. */
+  async verify(onMaster: ReadMany): Promise<TrafficResult> {
+    const writes: CountedWrite[] = [];
+    for (let from = 0; from < this.#writes.length; from += keysPerRead) {
+      const batch = structuredClone(this.#writes.slice(from, from + keysPerRead));
+      const counts = await this.#workload.count(
+        batch.map(({ key }) => key),
+        onMaster,
+      );
+      for (const [i, write] of batch.entries()) writes.push({ ...write, runs: 0, ...counts[i] });
+    }
+    const lost = writes.filter((write) => succeeded(write) && write.runs === 0);
+    const survived = writes.filter((write) => succeeded(write) && write.runs > 0);
+    const duplicated = writes.filter(({ runs }) => runs > 1);
+    const rejected = writes.filter((write) => !succeeded(write));
+    const hasResumed = writes.slice(-10).some((write) => survived.includes(write));
     return {
-      acked,
-      lost,
-      duplicated,
-      rejected: failed + hung,
-      missed: this.#reads.failed + this.#reads.pending,
-      writePauseMs: outage.hasRecovered ? outage.ms : null,
-      readPauseMs: this.#reads.longestGapMs,
-      errors,
+      acked: lost.length + survived.length,
+      lost: lost.length,
+      duplicated: duplicated.length,
+      rejected: rejected.length,
+      hung: writes.filter(isPending).length,
+      missed: this.#reads.filter((read) => !succeeded(read)).length,
+      writePauseMs: hasResumed ? this.#pauseOf(survived) : null,
+      readPauseMs: this.#pauseOf(this.#reads.filter(succeeded)),
+      errors: [...new Set([...writes, ...this.#reads].flatMap(({ error }) => error ?? []))].slice(
+        0,
+        maxTraced,
+      ),
+      traced: [...duplicated, ...lost.slice(0, maxTraced), ...rejected.slice(0, maxTraced)],
     };
   }
+
+  #pauseOf(operations: readonly Operation[]): number {
+    const times = operations.flatMap(({ settledAt }) => settledAt ?? []);
+    return longestGap(times, { from: this.#startedAt, to: this.#stoppedAt }).ms;
+  }
+}
+
+async function record(operations: Operation[], key: string, run: () => unknown): Promise<void> {
+  const operation: Operation = { key, sentAt: Date.now() };
+  operations.push(operation);
+  try {
+    await run();
+  } catch (error) {
+    operation.error = error instanceof Error ? error.message || error.constructor.name : String(error);
+  }
+  operation.settledAt = Date.now();
+}
+
+function isPending({ settledAt }: Operation): boolean {
+  return settledAt === undefined;
+}
+
+function succeeded(operation: Operation): boolean {
+  return !isPending(operation) && operation.error === undefined;
 }

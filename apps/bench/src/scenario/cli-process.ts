@@ -17,13 +17,14 @@ export interface CliProcess extends AsyncDisposable {
   resume(): void;
 }
 
-/** Runs the CLI from source. Resolves when it prints a line that satisfies `isReady`. */
+/** Runs the CLI, from source unless `bundle` is set. Resolves when it prints a line that satisfies `isReady`. */
 export async function startSwitchmaster(
   args: readonly string[],
   isReady: (line: string) => boolean = () => true,
   env: NodeJS.ProcessEnv = process.env,
+  bundle?: string,
 ): Promise<CliProcess> {
-  const child = spawn(process.execPath, [...fromSource, program, ...args], {
+  const child = spawn(process.execPath, [...(bundle ? [bundle] : [...fromSource, program]), ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env,
   });

@@ -30,7 +30,7 @@ export class Servers {
   readonly network: Network;
   readonly #options: ResolvedOptions;
   readonly #folder: string = mkdtempSync(join(tmpdir(), 'switchmaster-'));
-  readonly #reservations = new Reservations();
+  readonly #reservations: Reservations;
   readonly #members: Member[] = [];
   readonly #nodeAuth: Credentials | undefined;
   readonly #sentinelAuth: Credentials | undefined;
@@ -39,7 +39,8 @@ export class Servers {
   readonly #needsSource: boolean;
   #closed = false;
 
-  constructor(options: ResolvedOptions) {
+  constructor(options: ResolvedOptions, reservations: Reservations = new Reservations()) {
+    this.#reservations = reservations;
     this.#options = options;
     launcher().removeOnExit(this.#folder);
     this.network = new Network(this.#reservations, options);
@@ -72,16 +73,12 @@ export class Servers {
       tls: this.#tls,
       extra: nodeConfig,
     });
-    const process = this.#createProcess('node', addresses, config, []);
-    return this.#register(
-      new ClusterNode(name, { addresses, process, credentials: this.#nodeAuth, tls: this.#options.tls }),
-    );
+    return this.configuredNode(name, addresses, config);
   }
 
   /** A sentinel that is not started yet. */
   async sentinel(groups: readonly MonitoredGroup[]): Promise<ClusterSentinel> {
-    const { sentinelPassword, sentinelUsers, sentinelConfig, downAfterMs, failoverTimeoutMs, tls } =
-      this.#options;
+    const { sentinelPassword, sentinelUsers, sentinelConfig, downAfterMs, failoverTimeoutMs } = this.#options;
     const addresses = await this.network.allocate('sentinel');
     const id = randomBytes(20).toString('hex');
     const config = sentinelConfigFile({
@@ -98,19 +95,38 @@ export class Servers {
       tls: this.#tls,
       extra: sentinelConfig,
     });
+    return this.configuredSentinel(id, addresses, config);
+  }
+
+  /** A node with exactly this configuration file. It is not started yet. */
+  configuredNode(name: string, addresses: MemberAddresses, config: string): ClusterNode {
+    const process = this.#createProcess('node', addresses, config, []);
+    return this.#register(
+      new ClusterNode(name, { addresses, process, credentials: this.#nodeAuth, tls: this.#options.tls }),
+    );
+  }
+
+  /** A sentinel with exactly this configuration file, which must set its `id`. It is not started yet. */
+  configuredSentinel(id: string, addresses: MemberAddresses, config: string): ClusterSentinel {
     const process = this.#createProcess('sentinel', addresses, config, ['--sentinel']);
     return this.#register(
-      new ClusterSentinel(id, { addresses, process, credentials: this.#sentinelAuth, tls }),
+      new ClusterSentinel(id, {
+        addresses,
+        process,
+        credentials: this.#sentinelAuth,
+        tls: this.#options.tls,
+      }),
     );
   }
 
   /** Starts a server and resolves when it responds. */
   async launch(member: Member): Promise<void> {
-    await this.#startAndPing(member);
+    await this.startAndPing(member);
     if (member instanceof ClusterSentinel) await shortenTilt(member);
   }
 
-  async #startAndPing(member: Member): Promise<void> {
+  /** Like {@link launch}, but leaves a sentinel's timers as they are. */
+  async startAndPing(member: Member): Promise<void> {
     if (this.#closed) throw new Error('The cluster is stopped.');
     await member.process.start();
     const deadline = performance.now() + this.#options.startTimeoutMs;

@@ -74,7 +74,7 @@ async function startGroup(name: string, options: ResolvedOptions, servers: Serve
   return { name, master, replicas };
 }
 
-async function replicates(replica: ClusterNode, timeoutMs: number): Promise<void> {
+export async function replicates(replica: ClusterNode, timeoutMs: number): Promise<void> {
   using client = await replica.client();
   const connected = async (): Promise<boolean> => {
     return toList(await client.command('ROLE'))[3] === 'connected';

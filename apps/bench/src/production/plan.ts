@@ -1,0 +1,59 @@
+import { randomStall, type Stall } from '@switchmaster/testing';
+import { seededRandom } from '../chaos/random.ts';
+
+export const faultKinds = [
+  'switchover',
+  'failover',
+  'coordinated',
+  'crash',
+  'guarded-crash',
+  'restart',
+  'lossy-restart',
+] as const;
+
+export type FaultKind = (typeof faultKinds)[number];
+
+export function isPlanned(kind: FaultKind): boolean {
+  return kind === 'switchover' || kind === 'failover' || kind === 'coordinated';
+}
+
+/** One fault, and what accompanies it. It is the same for every release. Times are relative to the fault. */
+export interface Round {
+  readonly kind: FaultKind;
+  readonly number: number;
+  /** The leader is this many hosts after the master's. */
+  readonly leaderDistance: number;
+  readonly stalls: readonly Stall[];
+  readonly proxyStalls: readonly Stall[];
+  /** When new processes create their clients. */
+  readonly startMs: number;
+  /** Plain clients lose writes, so a false alert shows only in a round without them. */
+  readonly hasPlainClients: boolean;
+}
+
+/** Together with a failover's pause, a longer stall would exceed the libraries' own timeouts of five seconds. */
+const maxStallMs = 2000;
+
+/** The number is also the seed. */
+export function planRound(kind: FaultKind, number: number, hasStalls: boolean): Round {
+  const random = seededRandom(number);
+  const stallsOf = (seed: number): Stall[] => {
+    if (!hasStalls) return [];
+    const stall = randomStall(seed);
+    // A process that has stalled recently takes precautions, which need testing too.
+    const earlier: Stall = { kind: stall.kind, startMs: -random.int(400, 900), durationMs: 150 };
+    return [
+      ...random.pick([[], [earlier]]),
+      { ...stall, durationMs: Math.min(stall.durationMs, maxStallMs) },
+    ];
+  };
+  return {
+    kind,
+    number,
+    leaderDistance: number % 3,
+    startMs: random.int(0, 1500),
+    stalls: stallsOf(number),
+    proxyStalls: stallsOf(-number - 1),
+    hasPlainClients: number % 2 === 1,
+  };
+}

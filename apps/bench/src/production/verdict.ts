@@ -1,0 +1,75 @@
+// Decides whether the working tree passed. Other releases and plain clients serve only as evidence and for comparison.
+
+import { sumOf } from '../util/numbers.ts';
+import type { ProcessOutcome } from './application-process.ts';
+import { lossAlerts } from './events.ts';
+import { isPlanned } from './plan.ts';
+import { current } from './release.ts';
+import type { RoundResult } from './round.ts';
+
+export const counters = ['lost', 'duplicated', 'rejected', 'closed', 'missed'] as const;
+
+/** What must never happen, however busy the machine is. */
+export function violationsOf(result: RoundResult): string[] {
+  return processesOf([result], current).flatMap((process) => [
+    ...(hasUnreportedLoss(process, result)
+      ? [`the ${process.role} process reported no loss, but writes were lost`]
+      : []),
+    ...process.clients.flatMap(({ client, lost, hung, writePauseMs }) => [
+      ...(lost > 0 && isPlanned(result.round.kind) ? [`${client} lost writes in a planned failover`] : []),
+      ...(hung > 0 ? [`${client} left writes without a reply`] : []),
+      ...(writePauseMs === null ? [`${client} did not resume`] : []),
+    ]),
+  ]);
+}
+
+/** What must not happen in a planned failover, unless a process stalls. */
+export function disturbancesOf({ round, processes }: RoundResult): string[] {
+  if (!isPlanned(round.kind) || round.stalls.length > 0) return [];
+  const expectedAlerts: string[] = totalOf(processes, 'lost') > 0 ? Object.values(lossAlerts) : [];
+  return processesOf([{ processes }], current).flatMap((process) => [
+    ...process.clients.flatMap((one) =>
+      counters.filter((name) => one[name] > 0).map((name) => `${one.client}: ${one[name]} ${name}`),
+    ),
+    ...alertsOf(process)
+      .filter((alert) => !expectedAlerts.includes(alert))
+      .map((alert) => `the ${process.role} process raised the false alert ${alert}`),
+  ]);
+}
+
+/** Where the working tree did worse than a release. In a crash, the counts are chance, so only planned failovers count. */
+export function regressionsOf(results: readonly RoundResult[], release: string): string[] {
+  const planned = results.filter(({ round }) => isPlanned(round.kind));
+  return counters.flatMap((name) => {
+    const ours = totalOf(processesOf(planned, current), name);
+    const theirs = totalOf(processesOf(planned, release), name);
+    return name !== 'missed' && ours > theirs ? [`${ours} ${name}, against ${theirs} with ${release}`] : [];
+  });
+}
+
+/** A process that ran before the fault must report the loss of any client's writes. A new one must report its own. */
+export function hasUnreportedLoss(process: ProcessOutcome, { processes }: RoundResult): boolean {
+  const hasLoss = totalOf(process.role === 'running' ? processes : [process], 'lost') > 0;
+  return hasLoss && !Object.values(lossAlerts).some((alert) => alertsOf(process).includes(alert));
+}
+
+/** The processes that use this release of switchmaster. */
+export function processesOf(
+  results: readonly Pick<RoundResult, 'processes'>[],
+  name: string,
+): ProcessOutcome[] {
+  return results
+    .flatMap(({ processes }) => processes)
+    .filter(({ release, role }) => release === name && role !== 'plain');
+}
+
+function alertsOf({ events }: ProcessOutcome): string[] {
+  return [...new Set(events.flatMap(({ alert }) => alert || []))];
+}
+
+function totalOf(processes: readonly ProcessOutcome[], name: (typeof counters)[number]): number {
+  return sumOf(
+    processes.flatMap(({ clients }) => clients),
+    (client) => client[name],
+  );
+}

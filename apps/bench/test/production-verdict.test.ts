@@ -1,0 +1,92 @@
+import { until } from '@switchmaster/testing';
+import { expect, test } from 'vitest';
+import { fullTable, headlineTable } from '../src/benchmark/production-tables.ts';
+import { resultOf } from '../src/benchmark/results.ts';
+import { clientSpec } from '../src/clients/index.ts';
+import type { ProcessOutcome } from '../src/production/application-process.ts';
+import type { ClientOutcome } from '../src/production/application.ts';
+import { lossAlerts } from '../src/production/events.ts';
+import { type FaultKind, planRound } from '../src/production/plan.ts';
+import { buildRelease, current } from '../src/production/release.ts';
+import type { RoundResult } from '../src/production/round.ts';
+import { Traffic } from '../src/production/traffic.ts';
+import { disturbancesOf, regressionsOf, violationsOf } from '../src/production/verdict.ts';
+
+const counts = { acked: 9, lost: 0, duplicated: 0, rejected: 0, hung: 0, missed: 0, closed: 0 };
+const healthy = { ...counts, client: 'a', writePauseMs: 50, readPauseMs: 50, errors: [], traced: [] };
+
+function app(client: Partial<ClientOutcome> = {}, rest: Partial<ProcessOutcome> = {}): ProcessOutcome {
+  return { release: current, role: 'running', events: [], clients: [{ ...healthy, ...client }], ...rest };
+}
+
+function round(kind: FaultKind, ...processes: ProcessOutcome[]): RoundResult {
+  return { round: planRound(kind, 1, false), faultAt: 0, serverEvents: [], processes };
+}
+
+const reported = { events: [{ at: 0, text: 'loss', alert: lossAlerts.unknown }] };
+const losingPlain = app({ lost: 5 }, { role: 'plain' });
+
+test.each([
+  ['a reported loss in a crash', round('crash', app({ lost: 1 }, reported)), /^$/],
+  ['an unreported loss', round('restart', app({ lost: 1 })), /reported no loss/],
+  ["a plain client's unreported loss", round('failover', app(), losingPlain), /reported no loss/],
+  ['a loss before the start', round('crash', app({}, { role: 'starting' }), losingPlain), /^$/],
+  ['a loss in a planned failover', round('failover', app({ lost: 1 }, reported)), /lost writes/],
+  ["another release's loss", round('failover', app({ lost: 1 }, { release: 'old' })), /^$/],
+  ['a write without a reply', round('crash', app({ hung: 1 })), /without a reply/],
+  ['a client that stays down', round('crash', app({ writePauseMs: null })), /did not resume/],
+])('judges %s', (_, result, expected) => expect(violationsOf(result).join()).toMatch(expected));
+
+test('a planned failover without stalls allows no error and no false alert', () => {
+  const rejecting = round('failover', app({ rejected: 2 }));
+  expect(disturbancesOf(rejecting)).toEqual(['a: 2 rejected']);
+  expect(disturbancesOf({ ...rejecting, round: planRound('failover', 1, true) })).toEqual([]);
+  expect(disturbancesOf(round('failover', app({}, reported))).join()).toMatch(/false alert/);
+  expect(disturbancesOf(round('failover', app({}, reported), losingPlain))).toEqual([]);
+});
+
+test('compares the totals with those of a release', () => {
+  const old = app({ duplicated: 1, closed: 3 }, { release: 'old' });
+  const result = round('failover', app({ duplicated: 2, closed: 3 }), old, losingPlain);
+  expect(regressionsOf([result, result], 'old')).toEqual(['4 duplicated, against 2 with old']);
+});
+
+test('names a commit that the clone does not have', async () => {
+  await expect(buildRelease('missing')).rejects.toThrow("This clone has no commit 'missing'.");
+});
+
+test('counts lost, duplicated and rejected writes', async () => {
+  const runs = [0, 2, 0];
+  const workload = {
+    write: (key: string) => (key === '2' ? Promise.reject(new Error('refused')) : Promise.resolve()),
+    read: async () => {},
+    count: async (keys: readonly string[]) => keys.map((key) => ({ runs: runs[Number(key)] ?? 1 })),
+  };
+  const traffic = new Traffic(workload, '', 1000);
+  await until(() => traffic.hasWrittenSince(0));
+  await traffic.stop();
+  const result = await traffic.verify(async () => []);
+  expect(result).toMatchObject({ lost: 1, duplicated: 1, rejected: 1, errors: ['refused'] });
+  expect(result.traced.map(({ key }) => key)).toEqual(['1', '0', '2']);
+});
+
+test('the tables have the median and the worst run, even one that never resumed', () => {
+  const runs = [500, null, 2000].map((writePauseMs, i) => ({
+    run: i + 1,
+    figures: { ...counts, writePauseMs, readPauseMs: 50, lost: i },
+  }));
+  const faults = [
+    { scenario: '', title: 'crash', figures: [], clients: [resultOf(clientSpec('ioredis6'), runs)] },
+  ];
+  expect(fullTable(faults)[1]).toContainEqual([
+    '',
+    'ioredis',
+    '2.0 s (never)',
+    '0.05 s',
+    '1 (2)',
+    '0',
+    '0',
+    '0',
+  ]);
+  expect(headlineTable(faults)[1]).toContainEqual(['ioredis', '2.0 s, 1 lost']);
+});
