@@ -4,6 +4,7 @@
 // The machine's speed drifts, so the processes alternate in short slices, and only one runs at a time. Two processes
 // of the same program differ by a few percent, so everything is repeated with new processes.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { clientSpec } from '../../clients/index.ts';
 import { fromSource } from '../../scenario/cli-process.ts';
@@ -123,13 +124,18 @@ async function connect({ name, loads, child }: Participant, servers: ServersByNe
   }
 }
 
-/** Mixes all loads, because a load that came later would deoptimize the compiled code. */
+/**
+ * Mixes all loads, and starts with pauses like those between slices. Code that first ran after the warm-up would make
+ * V8 compile again, which doubles the CPU time per command for half a second.
+ */
 async function warmUp({ loads, child }: Participant, { warmUpCpuMs }: Method): Promise<void> {
   // BullMQ has much more code to compile than a `SET`.
-  let remainingMs = warmUpCpuMs * (loads[0]?.operation === 'jobs' ? 4 : 1);
-  while (remainingMs > 0)
-    for (const load of loads)
-      remainingMs -= (await child.call('run', load, load.network === 'delayed' ? 20 : 150)).cpuMs;
+  let remainingMs = warmUpCpuMs * (loads[0]?.operation === 'jobs' ? 3 : 1);
+  for (let round = 0; remainingMs > 0; round++)
+    for (const load of loads) {
+      if (round < 4) await sleep(100);
+      remainingMs -= (await child.call('run', load, load.network === 'delayed' ? 10 : 100)).cpuMs;
+    }
 }
 
 /** The first participant is the plain client. The order is reversed after each round. */
@@ -151,7 +157,8 @@ async function alternate(
 }
 
 /** A slice must be longer than the time that its first operations take. */
-function sliceMsOf({ operation, inFlight }: ThroughputLoad): number {
+function sliceMsOf({ operation, inFlight, network }: ThroughputLoad): number {
   if (inFlight >= 500) return 400;
-  return operation === 'jobs' ? 100 : 40;
+  if (operation === 'jobs') return inFlight === 1 ? 50 : 100;
+  return network === 'delayed' ? 25 : 40;
 }
