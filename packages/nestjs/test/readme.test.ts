@@ -32,7 +32,12 @@ import { sentinelTransport } from '../src/microservices/index.ts';
 import { SwitchmasterHealthIndicator } from '../src/terminus/index.ts';
 import { start } from './applications.ts';
 
-const examples = parseExamples(await readFile(new URL('../README.md', import.meta.url), 'utf8'));
+const pages = await Promise.all(
+  ['../README.md', '../../../docs/nestjs-recipes.md'].map((page) =>
+    readFile(new URL(page, import.meta.url), 'utf8'),
+  ),
+);
+const examples = pages.flatMap((page) => parseExamples(page));
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const inAnyModule = { strict: false };
 /** Identifies the example with the root module. */
