@@ -48,6 +48,11 @@ export class Dashboard {
       .waitFor({ state: 'attached' });
   }
 
+  /** The downtime of every lane, including the baselines. */
+  async downtimes(): Promise<string[]> {
+    return await this.#page.locator('[data-key=longestGapMs]').allInnerTexts();
+  }
+
   /** One column of the table, for the switchmaster lanes. */
   async ours(key: 'lost' | 'failed' | 'hung'): Promise<string[]> {
     return await this.#page.locator(`[data-ours=true] [data-key=${key}]`).allInnerTexts();

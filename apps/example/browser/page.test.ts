@@ -50,7 +50,10 @@ test('a planned failover moves the master in the diagram, and no switchmaster la
     await screenshot(session.page, 'during');
     // The old master keeps its role for ten more seconds, so no write since the fault is verified yet.
     expect(new Set(await dashboard.ours('lost'))).toEqual(new Set(['pending']));
+    expect(new Set(await dashboard.downtimes())).toEqual(new Set(['pending']));
     await dashboard.verdict();
+    for (const downtime of await dashboard.downtimes()) expect(downtime).toMatch(/^[\d,.]+ m?s$/);
+    await session.page.locator('[data-phase=demoted].seen').waitFor();
     await dashboard.node(old, '[data-role=replica]');
     // A soft assertion fails the test even if a retry passes: a stall may make a write fail, but never lose one.
     expect.soft(new Set(await dashboard.ours('lost'))).toEqual(allZero);

@@ -47,7 +47,8 @@ const columns: readonly {
   {
     key: 'longestGapMs',
     heading: 'Downtime',
-    format: (totals) => formatDuration(totals.longestGapMs),
+    // Until its losses are known, a client that writes to the old master seems to have the least downtime.
+    format: ({ longestGapMs }, isVerifying) => (isVerifying ? 'pending' : formatDuration(longestGapMs)),
     bad: () => false,
   },
 ];

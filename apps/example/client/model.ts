@@ -90,7 +90,8 @@ export function applyMessage(model: Model, message: Exclude<PageMessage, Snapsho
 export function latestFailover({ phases, verdict }: Model): readonly PhaseMessage[] {
   const since = verdict.state === 'idle' ? 0 : verdict.fault.begunAt;
   const seen = phases.filter(({ at }) => at >= since);
-  const latest = seen.findLast(({ phase }) => phase !== 'down') ?? seen.at(-1);
+  // A demotion can come after the next failover has begun.
+  const latest = seen.findLast(({ phase }) => phase !== 'down' && phase !== 'demoted') ?? seen.at(-1);
   return seen.filter(({ failover }) => failover === latest?.failover);
 }
 

@@ -17,7 +17,7 @@ export class FailoverMonitor implements OnModuleInit, OnModuleDestroy {
   #feeds: readonly SentinelFeed[] = [];
   #cleanups: readonly (() => void)[] = [];
   #failover: Failover = noFailover;
-  /** The old master of the latest failover, until it is demoted. */
+  /** The old master of the latest failover. */
   #oldMaster: string | undefined;
 
   constructor(
@@ -74,6 +74,7 @@ export class FailoverMonitor implements OnModuleInit, OnModuleDestroy {
   }
 
   #observe(observation: Observation): void {
+    if (observation.phase === 'demoted' && observation.node !== this.#oldMaster) return;
     const [failover, message] = addObservation(this.#failover, observation);
     this.#failover = failover;
     if (message) this.#events.publish(message);

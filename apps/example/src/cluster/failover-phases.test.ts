@@ -25,7 +25,7 @@ const planned: readonly Step[] = [
 test.each<{ title: string; history: readonly Step[]; expected: readonly string[] }>([
   {
     title: 'a planned failover has its phases in order, the demotion last',
-    history: [...planned, ['demoted', 'a']],
+    history: [...planned, ['demoted', 'a'], ['demoted', 'a']],
     expected: ['1 elected b', '1 hold b', '1 promoted b', '1 moved b', '1 announced b', '1 demoted a'],
   },
   {
@@ -43,6 +43,7 @@ test.each<{ title: string; history: readonly Step[]; expected: readonly string[]
       '1 moved b',
       '1 announced b',
       '2 down b',
+      '1 demoted a',
       '2 elected c',
     ],
   },

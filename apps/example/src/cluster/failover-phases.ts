@@ -13,6 +13,8 @@ export interface Failover {
   readonly number: number;
   /** The phases that have been observed so far, each with the address of the node that it concerned. */
   readonly seen: Readonly<Partial<Record<Phase, string>>>;
+  /** The number of the failover that last moved the clients, until its old master is demoted. */
+  readonly awaitingDemotion?: number | undefined;
 }
 
 export const noFailover: Failover = { number: 0, seen: {} };
@@ -28,14 +30,26 @@ export function addObservation(
   observation: Observation,
 ): [Failover, PhaseMessage | undefined] {
   const { at, phase, node } = observation;
+  if (phase === 'demoted') return addDemotion(failover, observation);
   const { number, seen } = startsNewFailover(failover, observation)
     ? { number: failover.number + 1, seen: {} }
     : failover;
   if (number === 0 || phase in seen || !belongsToFailover(seen, observation)) return [failover, undefined];
   return [
-    { number, seen: { ...seen, [phase]: node } },
+    {
+      number,
+      seen: { ...seen, [phase]: node },
+      awaitingDemotion: phase === 'moved' ? number : failover.awaitingDemotion,
+    },
     { type: 'phase', at, failover: number, phase, node },
   ];
+}
+
+/** The demotion comes ten seconds after the move. By then, even a false `down` may have started the next failover. */
+function addDemotion(failover: Failover, observation: Observation): [Failover, PhaseMessage | undefined] {
+  const { awaitingDemotion, ...rest } = failover;
+  if (awaitingDemotion === undefined) return [failover, undefined];
+  return [rest, { type: 'phase', failover: awaitingDemotion, ...observation }];
 }
 
 function startsNewFailover({ number, seen }: Failover, { phase, node }: Observation): boolean {
@@ -52,5 +66,5 @@ function startsNewFailover({ number, seen }: Failover, { phase, node }: Observat
 function belongsToFailover(seen: Failover['seen'], { phase, node }: Observation): boolean {
   if (phase === 'announced') return node === (seen.moved ?? seen.elected);
   if (phase === 'released') return 'hold' in seen && !('moved' in seen);
-  return phase !== 'demoted' || 'moved' in seen;
+  return true;
 }

@@ -17,6 +17,10 @@ test.each([
     event: '+switch-master mymaster 127.0.0.1 1 127.0.0.1 2',
     expected: { phase: 'announced', node: '127.0.0.1:2' },
   },
+  {
+    event: '+convert-to-slave slave 127.0.0.1:2 127.0.0.1 2 @ mymaster 127.0.0.1 1',
+    expected: { phase: 'demoted', node: '127.0.0.1:2' },
+  },
   { event: '+new-epoch 3', expected: undefined },
 ])('$event', ({ event, expected }) => {
   const [channel = '', ...fields] = event.split(' ');

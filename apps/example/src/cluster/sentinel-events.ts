@@ -1,7 +1,7 @@
 import type { SentinelEventMessage } from '../page/messages.ts';
 import type { Observation } from './failover-phases.ts';
 
-/** Maps a sentinel event to a failover phase. Events about a former master are ignored. */
+/** Maps a sentinel event to a failover phase. A late `down` or `elected` for a former master is ignored. */
 export function parseObservation(
   event: SentinelEventMessage,
   master: string | null,
@@ -21,6 +21,9 @@ export function parseObservation(
     case '+switch-master':
       // <name> <old host> <old port> <new host> <new port>
       return { at, phase: 'announced', node: `${fields[3]}:${fields[4]}` };
+    case '+convert-to-slave':
+      // slave <address> <host> <port> @ …
+      return { at, phase: 'demoted', node: `${fields[2]}:${fields[3]}` };
     default:
       return undefined;
   }

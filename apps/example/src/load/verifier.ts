@@ -52,6 +52,9 @@ export class Verifier implements OnModuleInit, OnModuleDestroy {
   async #verifyAll(upTo: number): Promise<void> {
     const master = await this.#testCluster.cluster.master(undefined, { timeoutMs: commandTimeoutMs });
     using client = await master.client({ timeoutMs: commandTimeoutMs });
-    for (const runner of this.#load.runners) await runner.verify(upTo, client, this.#abort.signal);
+    // Concurrently, because on a busy machine each round trip takes a long event-loop iteration.
+    await Promise.allSettled(
+      this.#load.runners.map((runner) => runner.verify(upTo, client, this.#abort.signal)),
+    );
   }
 }
