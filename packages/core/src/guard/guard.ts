@@ -1,16 +1,21 @@
-import { sameAddress } from '../address.ts';
+import { sameAddress, type NodeAddress } from '../address.ts';
 import { isSwitchmasterError } from '../errors.ts';
-import type { Observation, Topology } from '../topology/topology.ts';
+import type { NodeRole } from '../topology/node-role.ts';
+import type { Observation, Topology, Unreachable } from '../topology/topology.ts';
 import type { GuardContext } from './types.ts';
 import { permissionProbes } from './queries.ts';
 import { DownAfterOverride } from './down-after-override.ts';
 import { OutageMonitor } from './outage-monitor.ts';
+import { Repointing, type Promotion } from './repointing.ts';
 
 /** Starts a failover of a dead master sooner than Sentinel would. Idle until the resolver loses the master. */
 export class Guard {
   readonly #context: GuardContext;
   readonly #downAfterOverride: DownAfterOverride;
   #outageMonitor: OutageMonitor | undefined;
+  #repointing: Repointing | undefined;
+  /** The last process at the master's address that the guard has accepted. */
+  #checked: { readonly master: NodeAddress; readonly runId: string | undefined } | undefined;
 
   constructor(context: GuardContext) {
     this.#context = context;
@@ -18,24 +23,45 @@ export class Guard {
   }
 
   /** Called after each topology update. The guard only acts on a master whose role had been verified. */
-  observe({ master }: Topology, observation: Observation): void {
+  observe({ master, provisional }: Topology, observation: Observation): void {
     if (observation.type === 'sentinel' && observation.view.state === 'connected') {
       this.#checkPermissions(observation.sentinel);
       if (!this.#outageMonitor) this.#restore([observation.sentinel]);
     }
     const monitor = this.#outageMonitor;
     if (monitor && (monitor.isOver || !master || !sameAddress(master, monitor.master))) {
+      if (monitor.checkedRunId) this.#checked = { master: monitor.master, runId: monitor.checkedRunId };
+      if (master && provisional && !monitor.isOver)
+        this.#repointReplicas({
+          from: monitor.master,
+          to: master,
+          leader: provisional.leader,
+          since: monitor.since,
+        });
       this.#end();
       this.#restore(this.#context.sentinels().keys());
     }
     if (!master || observation.type !== 'role' || !sameAddress(observation.address, master)) return;
-    if (observation.role.kind === 'unreachable')
-      this.#outageMonitor ??= new OutageMonitor(
-        master,
-        this.#context,
-        this.#downAfterOverride,
-        observation.role.error,
-      );
+    this.#checkMaster(master, observation.role);
+  }
+
+  /** Starts a monitor if the master is unreachable, or has restarted without one having checked its data. */
+  #checkMaster(master: NodeAddress, role: NodeRole | Unreachable): void {
+    if (this.#outageMonitor) return;
+    const runId =
+      this.#checked && sameAddress(this.#checked.master, master) ? this.#checked.runId : undefined;
+    if (role.kind !== 'unreachable') {
+      this.#checked = { master, runId: role.instance?.runId ?? runId };
+      if (runId === undefined || runId === this.#checked.runId) return;
+    }
+    const cause = role.kind === 'unreachable' ? role.error : undefined;
+    this.#outageMonitor = new OutageMonitor(master, this.#context, this.#downAfterOverride, { cause, runId });
+  }
+
+  #repointReplicas(promotion: Promotion): void {
+    if (this.#context.settings.dryRun) return;
+    this.#repointing?.close();
+    this.#repointing = new Repointing(this.#context, promotion);
   }
 
   /** Reports a missing ACL permission now, instead of during an outage. */
@@ -52,6 +78,7 @@ export class Guard {
 
   close(): void {
     this.#end();
+    this.#repointing?.close();
     this.#downAfterOverride.close();
   }
 

@@ -24,7 +24,7 @@ export function nextAction(
   );
 }
 
-function failoverInProgress(outage: Outage, now: number): Decision | undefined {
+export function failoverInProgress(outage: Outage, now: number): Decision | undefined {
   const replies = [...outage.sentinels.values()]
     .map(({ reply }) => reply)
     .filter((reply) => isFresh(reply, now));

@@ -11,15 +11,15 @@ import { failedLeaders, nextAction, nextPollAt } from './next-action.ts';
 import type { Decision, GuardContext } from './types.ts';
 import { applyObservation, startOutage, type Outage, type OutageObservation } from './outage.ts';
 import type { DownAfterOverride } from './down-after-override.ts';
+import { nextActionAfterRestart } from './after-restart.ts';
+import { hasKeys, type InfoFields } from './restarted-master.ts';
 import { probe } from './probe.ts';
 import {
   isConnectionRefused,
-  emptinessQueries,
-  hasNoData,
   parseReplicaState,
   parseSentinelState,
   parseVote,
-  replicaQueries,
+  queryInfo,
   sentinelQueries,
 } from './queries.ts';
 
@@ -28,21 +28,24 @@ export class OutageMonitor {
   readonly master: NodeAddress;
   readonly #context: GuardContext;
   readonly #downAfterOverride: DownAfterOverride;
+  readonly #runIdBefore: string | undefined;
   #outage: Outage;
+  #replicasHadKeys = false;
   #lastDecision = '';
   readonly #pendingQueries = new Set<string>();
-  readonly #replicas = new Map<string, Connection>();
+  readonly #nodes = new Map<string, Connection>();
   readonly #errors = new Set<string>();
   readonly #closing = createCloseController();
   #cancel: () => void = () => {};
 
-  /** `cause` is the error of the resolver's last role check. */
+  /** `cause` is the error of the resolver's last role check, and `runId` identifies the master's last known process. */
   constructor(
     master: NodeAddress,
     context: GuardContext,
     downAfterOverride: DownAfterOverride,
-    cause: Error,
+    { cause, runId }: { readonly cause: Error | undefined; readonly runId: string | undefined },
   ) {
+    this.#runIdBefore = runId;
     this.master = master;
     this.#context = context;
     this.#downAfterOverride = downAfterOverride;
@@ -53,6 +56,10 @@ export class OutageMonitor {
       ? applyObservation(initial, { type: 'master', reply: 'refused', queriedAt: at }, at)
       : initial;
     this.#poll();
+  }
+
+  get since(): number {
+    return this.#outage.since;
   }
 
   get isOver(): boolean {
@@ -66,33 +73,34 @@ export class OutageMonitor {
     if (this.#lastDecision) this.#emit({ action: 'end', reason });
   }
 
-  /**
-   * Ends the outage when the master responds again. Reports the reason `empty` if the master restarted without data,
-   * because its replicas will then discard their data when they resync.
-   */
-  async #end(): Promise<void> {
-    this.#cancel();
-    const replicasHaveData = [...this.#outage.replicas.values()].some(({ hasKeys }) => hasKeys);
-    const isEmpty = replicasHaveData && (await this.#isMasterEmpty().catch(() => false));
-    this.close(isEmpty ? 'empty' : undefined);
+  /** The run ID of the restarted master, once the guard has compared it with the replicas. */
+  get checkedRunId(): string | undefined {
+    return this.#outage.restart?.info.get('run_id');
   }
 
-  async #isMasterEmpty(): Promise<boolean> {
-    const connection = await openNode(this.#context.endpoint(this.master), this.#closing.signal);
-    try {
-      return hasNoData(await connection.requestAll(emptinessQueries));
-    } finally {
-      connection.destroy();
-    }
+  /** Ends the outage. The reason `empty` says that the replicas lose their data when they synchronize. */
+  #acceptRestart(): void {
+    const { restart, replicas } = this.#outage;
+    const isReplaced = [...replicas.values()].some(({ isMaster }) => isMaster);
+    const isEmpty = restart !== undefined && !hasKeys(restart.info);
+    this.close(isEmpty && this.#replicasHadKeys && !isReplaced ? 'empty' : undefined);
+  }
+
+  async #queryMaster(): Promise<void> {
+    const probedAt = now();
+    const reply = await probe(this.#context.endpoint(this.master), this.#closing.signal);
+    this.#observe({ type: 'master', reply, queriedAt: probedAt });
+    if (reply !== 'responds') return;
+    const queriedAt = now();
+    const info = await this.#queryInfo(this.master).catch(() => undefined);
+    // A master that is loading has no replication offset yet. `Guard` starts another monitor when it has finished.
+    if (info?.get('loading') !== '0' || info.get('run_id') === this.#runIdBefore) this.close();
+    else this.#observe({ type: 'restart', info, queriedAt });
   }
 
   /** Queries every server that has no query in flight. */
   #poll(): void {
-    this.#queryOnce('master', async () => {
-      const queriedAt = now();
-      const reply = await probe(this.#context.endpoint(this.master), this.#closing.signal);
-      this.#observe({ type: 'master', reply, queriedAt });
-    });
+    this.#queryOnce('master', () => this.#queryMaster());
     for (const [key, { state }] of this.#context.sentinels()) {
       if (state === 'connected') this.#queryOnce(key, () => this.#querySentinel(key));
     }
@@ -118,28 +126,37 @@ export class OutageMonitor {
   }
 
   async #queryReplica(address: NodeAddress): Promise<void> {
+    const queriedAt = now();
+    const reply = parseReplicaState(await this.#queryInfo(address), queriedAt);
+    this.#replicasHadKeys ||= reply.hasKeys;
+    this.#observe({ type: 'replica', address, reply });
+  }
+
+  async #queryInfo(address: NodeAddress): Promise<InfoFields> {
     const key = addressKey(address);
     const endpoint = this.#context.endpoint(address);
     try {
-      const connection = this.#replicas.get(key) ?? (await openNode(endpoint, this.#closing.signal));
-      this.#replicas.set(key, connection);
-      const queriedAt = now();
-      const replies = await connection.requestAll(replicaQueries);
-      this.#observe({ type: 'replica', address, reply: parseReplicaState(replies, queriedAt) });
+      const connection = this.#nodes.get(key) ?? (await openNode(endpoint, this.#closing.signal));
+      this.#nodes.set(key, connection);
+      return await queryInfo(connection);
     } catch (error) {
-      this.#replicas.get(key)?.destroy();
-      this.#replicas.delete(key);
+      this.#nodes.get(key)?.destroy();
+      this.#nodes.delete(key);
       throw isAuthError(error) ? authError(endpoint, error, ['INFO']) : error;
     }
   }
 
   #observe(observation: OutageObservation): void {
-    if (this.isOver || this.#outage.isOver) return;
+    if (this.isOver) return;
     const at = now();
     this.#outage = applyObservation(this.#outage, observation, at);
-    if (this.#outage.isOver) return void this.#end();
-    if (!this.#outage.isProbed) return this.#schedulePoll(nextPollAt(this.#outage, undefined, at));
-    const decision = nextAction(this.#outage, this.#context.sentinels(), this.#context.settings, at);
+    const decide = this.#outage.isOver ? nextActionAfterRestart : nextAction;
+    const decision = this.#outage.isProbed
+      ? decide(this.#outage, this.#context.sentinels(), this.#context.settings, at)
+      : 'poll';
+    if (decision === 'accept') return this.#acceptRestart();
+    if (decision === 'poll') return this.#schedulePoll(nextPollAt(this.#outage, undefined, at));
+    if (this.#outage.restart) this.#reportOldData();
     for (const sentinel of failedLeaders(this.#outage, at)) this.#reportFailedFailover(sentinel);
     this.#emitDecision(decision);
     if (decision.do === 'elect') return this.#elect(decision);
@@ -193,6 +210,11 @@ export class OutageMonitor {
     const { name } = this.#context;
     const lostForMs = at - this.#outage.since;
     this.#context.emit(Object.freeze({ name, master: this.master, action, reason, sentinel, lostForMs, at }));
+  }
+
+  #reportOldData(): void {
+    const message = `Master ${formatAddress(this.master)} restarted with older data than its replicas, so the guard treats it as down. Set "appendonly yes" and keep the file on a persistent disk.`;
+    this.#reportOnce(new SwitchmasterError('MASTER_UNREACHABLE', message));
   }
 
   #reportFailedFailover(sentinel: string): void {

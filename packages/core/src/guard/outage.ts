@@ -1,5 +1,6 @@
 import { addressKey, type NodeAddress } from '../address.ts';
 import type { ReplicaState, SentinelState, Liveness, Vote } from './queries.ts';
+import type { InfoFields } from './restarted-master.ts';
 
 /** A period during which a condition was observed continuously. */
 export interface Span {
@@ -27,6 +28,14 @@ export interface Ballot {
   readonly votes: ReadonlyMap<string, Vote | undefined>;
 }
 
+/** A new process that responds at the master's address. */
+export interface Restart {
+  /** When the guard first queried it. */
+  readonly since: number;
+  readonly queriedAt: number;
+  readonly info: InfoFields;
+}
+
 /** Everything that is known about an unreachable master. Immutable: each observation yields a new value. */
 export interface Outage {
   readonly master: NodeAddress;
@@ -35,6 +44,7 @@ export interface Outage {
   readonly isProbed: boolean;
   /** Whether the master is responding again. */
   readonly isOver: boolean;
+  readonly restart: Restart | undefined;
   /**
    * The period for which the master has refused connections, which means that its host is up and its process is
    * not.
@@ -50,6 +60,7 @@ export interface Outage {
 
 export type OutageObservation =
   | { readonly type: 'master'; readonly reply: Liveness; readonly queriedAt: number }
+  | { readonly type: 'restart'; readonly info: InfoFields; readonly queriedAt: number }
   | { readonly type: 'sentinel'; readonly sentinel: string; readonly reply: SentinelState }
   | { readonly type: 'replica'; readonly address: NodeAddress; readonly reply: ReplicaState }
   | { readonly type: 'ballot'; readonly id: string; readonly epoch: number; readonly voterCount: number }
@@ -68,6 +79,7 @@ export function startOutage(master: NodeAddress, now: number): Outage {
     since: now,
     isProbed: false,
     isOver: false,
+    restart: undefined,
     refused: undefined,
     ballot: undefined,
     sentinels: new Map(),
@@ -85,7 +97,12 @@ export function applyObservation(outage: Outage, observation: OutageObservation,
         observation.reply === 'refused'
           ? { since: outage.refused?.since ?? now, until: observation.queriedAt }
           : undefined;
-      return { ...outage, isProbed: true, refused, isOver: observation.reply === 'responds' };
+      const isOver = observation.reply === 'responds';
+      return { ...outage, isProbed: true, refused, isOver, restart: isOver ? outage.restart : undefined };
+    }
+    case 'restart': {
+      const { info, queriedAt } = observation;
+      return { ...outage, restart: { since: outage.restart?.since ?? queriedAt, queriedAt, info } };
     }
     case 'sentinel': {
       const report = updateReport(outage.sentinels.get(observation.sentinel), observation.reply);

@@ -10,6 +10,8 @@ import {
 } from '../replica-selection.ts';
 import { parseInfo, toNumber, toAddress } from '../wire/resp/fields.ts';
 import { asArray, asMap, ReplyError, type Reply } from '../wire/resp/reply.ts';
+import type { Connection } from '../wire/connection.ts';
+import { hasKeys, type InfoFields } from './restarted-master.ts';
 
 /** The leader that a sentinel voted for, and the epoch of that vote. */
 export interface Vote {
@@ -67,6 +69,7 @@ export interface ReplicaState {
   /** `undefined` after an unfinished full synchronization: the replica has no usable data. */
   readonly offset: number | undefined;
   readonly hasKeys: boolean;
+  readonly info?: InfoFields;
 }
 
 /**
@@ -137,17 +140,12 @@ function parseListedReplica(row: Map<string, string>): ListedReplica[] {
 /** The offset that a replica reports when an unfinished full synchronization has deleted its data. */
 const noOffset = 1;
 
-/** `ROLE` is not enough: it reports no offset while the replica is disconnected. */
-export const replicaQueries: readonly Command[] = [
-  ['INFO', 'replication'],
-  ['INFO', 'keyspace'],
-];
+/** `ROLE` is not enough: it reports no offset while a replica is disconnected. */
+export async function queryInfo(connection: Connection): Promise<InfoFields> {
+  return parseInfo(infoText(await connection.request('INFO')));
+}
 
-export function parseReplicaState(
-  [replication, keyspace]: readonly Reply[],
-  queriedAt: number,
-): ReplicaState {
-  const fields = parseInfo(infoText(replication));
+export function parseReplicaState(fields: InfoFields, queriedAt: number): ReplicaState {
   const number = (field: string): number => toNumber(fields.get(field));
   const offset = number('slave_repl_offset');
   const hasLink = fields.get('master_link_status') === 'up';
@@ -158,22 +156,9 @@ export function parseReplicaState(
     masterIdleMs: hasLink ? number('master_last_io_seconds_ago') * 1000 : 0,
     priority: number('slave_priority'),
     offset: offset === noOffset ? undefined : offset,
-    hasKeys: hasKeys(infoText(keyspace)),
+    hasKeys: hasKeys(fields),
+    info: fields,
   };
-}
-
-/** A node that is loading its data does not count as empty. */
-export const emptinessQueries: readonly Command[] = [
-  ['INFO', 'keyspace'],
-  ['INFO', 'persistence'],
-];
-
-export function hasNoData([keyspace, persistence]: readonly Reply[]): boolean {
-  return !hasKeys(infoText(keyspace)) && parseInfo(infoText(persistence)).get('loading') === '0';
-}
-
-function hasKeys(keyspace: string): boolean {
-  return /^db\d+:keys=/m.test(keyspace);
 }
 
 function infoText(reply: Reply | undefined): string {

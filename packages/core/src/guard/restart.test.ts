@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import type { SentinelViews } from '../topology/consensus.ts';
+import { nextActionAfterRestart } from './after-restart.ts';
+import { applyObservation, startOutage, type OutageObservation } from './outage.ts';
+import { parseReplicaState, type Liveness, type SentinelState } from './queries.ts';
+import { allFollow, mayRepoint, replacementElection } from './repointing-rules.ts';
+import { lossOnResync, type InfoFields, type ResyncLoss } from './restarted-master.ts';
+
+type Fields = Record<string, string | number | undefined>;
+
+const info = (fields: Fields): InfoFields =>
+  new Map(
+    Object.entries(fields).flatMap(([field, value]) => (value === undefined ? [] : [[field, `${value}`]])),
+  );
+
+/** A master whose own history began at offset 100. */
+const master = (more: Fields = {}): InfoFields =>
+  info({
+    role: 'master',
+    uptime_in_seconds: 1,
+    db0: 'keys=1',
+    master_replid: 'new',
+    master_replid2: 'old',
+    second_repl_offset: 101,
+    min_slaves_good_slaves: 0,
+    ...more,
+  });
+
+/** A disconnected replica at offset 200. */
+const replica = (more: Fields = {}): InfoFields =>
+  info({
+    role: 'slave',
+    db0: 'keys=1',
+    master_link_status: 'down',
+    master_link_down_since_seconds: 1,
+    master_replid: 'old',
+    slave_repl_offset: 200,
+    ...more,
+  });
+
+const node = (host: string): { host: string; port: number } => ({ host, port: 6379 });
+const ids = ['s1', 's2', 's3'];
+const sentinels: SentinelViews = new Map(
+  ids.map((id) => [
+    id,
+    {
+      id,
+      address: node(id),
+      state: 'connected',
+      configured: true,
+      lastSeenAt: 0,
+      report: undefined,
+      error: undefined,
+    },
+  ]),
+);
+const listed = { runId: 'id', priority: 100, offset: 0, infoAgeMs: 0, linkDownMs: 0, isUp: true };
+const state = (more: Partial<SentinelState> = {}): SentinelState => ({
+  ...{ queriedAt: 0, at: 0, master: node('a'), configEpoch: 1, quorum: 2, known: 3, hasLink: true },
+  ...{ silentMs: 0, downMs: undefined, downAfterMs: 5000, failoverTimeoutMs: 30_000, vote: undefined },
+  ...{ isFailingOver: false, isTilted: false, hidden: 0, others: [] },
+  replicas: ['b', 'c'].map((host) => ({ address: node(host), ...listed })),
+  ...more,
+});
+
+const noPosition = { master_replid2: '0', second_repl_offset: -1 };
+const afterFailover = { master_replid: 'later', master_replid2: 'old' };
+
+it.each<[string, ResyncLoss, Fields, Fields]>([
+  ['an old snapshot', 'proven', {}, {}],
+  ['a current snapshot', 'none', {}, { slave_repl_offset: 100 }],
+  ['a snapshot from before the last failover', 'proven', {}, { ...afterFailover, second_repl_offset: 150 }],
+  ['a snapshot of another history', 'possible', {}, { ...afterFailover, second_repl_offset: 50 }],
+  ['a snapshot without a position', 'possible', noPosition, {}],
+  ['an empty start', 'proven', { ...noPosition, db0: undefined }, {}],
+  ['an empty start and a new write', 'proven', { ...noPosition, rdb_last_load_keys_loaded: 0 }, {}],
+  ['an append-only file', 'none', { aof_enabled: 1 }, {}],
+  ['a lost append-only file', 'proven', { aof_enabled: 1, db0: undefined }, {}],
+  ['no data anywhere', 'none', { db0: undefined }, { db0: undefined }],
+  ['a promotion', 'none', { uptime_in_seconds: 30 }, {}],
+  ['a master that is loading', 'none', { loading: 1 }, {}],
+  ['a replica that is loading', 'none', {}, { loading: 1 }],
+  ['a replica that has synchronized', 'none', {}, { master_replid: 'new' }],
+])('with %s, the loss in a synchronization is: %s', (_, expected, atMaster, atReplica) => {
+  expect(lossOnResync(master(atMaster), replica(atReplica))).toBe(expected);
+});
+
+interface Situation {
+  readonly a?: Fields;
+  readonly c?: Fields;
+  readonly sentinel?: Partial<SentinelState>;
+  readonly since?: number;
+  readonly now?: number;
+  readonly dryRun?: boolean;
+}
+
+it.each<[string, string, Situation]>([
+  ['both replicas are ahead', 'elect', {}],
+  ['one is further ahead', 'elect', { c: { slave_repl_offset: 300 } }],
+  ['one is behind the master', 'replica-behind', { c: { slave_repl_offset: 50 } }],
+  ['one has synchronized', 'accept', { c: { master_link_status: 'up' } }],
+  ['an unlisted one has synchronized', 'accept', { a: { slave0: 'ip=d,state=online' } }],
+  ['one is hidden', 'replica-unseen', { sentinel: { hidden: 1 } }],
+  ['there is no proof', 'accept', { a: noPosition }],
+  ['it was long ago', 'accept', { a: { uptime_in_seconds: 61 }, c: { master_link_down_since_seconds: 61 } }],
+  ['no failover has succeeded in time', 'accept', { since: -10_001 }],
+  ['the sentinels are paused', 'accept', { sentinel: { downAfterMs: 1_800_500 } }],
+  ['a failover is in progress', 'failover', { sentinel: { isFailingOver: true } }],
+  ['most sentinels are missing', 'few-sentinels', { sentinel: { known: 7 } }],
+  ['the replies are outdated', 'poll', { now: 1000 }],
+  ['dryRun is set', 'dry-run', { dryRun: true }],
+])('after a restart, if %s: %s', (_, expected, { a, c, sentinel, since = 0, now = 0, dryRun = false }) => {
+  const observations: OutageObservation[] = [
+    { type: 'restart', info: master(a), queriedAt: since },
+    { type: 'restart', info: master(a), queriedAt: 0 },
+    { type: 'replica', address: node('b'), reply: parseReplicaState(replica(), 0) },
+    { type: 'replica', address: node('c'), reply: parseReplicaState(replica(c), 0) },
+    ...ids.map((id) => ({ type: 'sentinel' as const, sentinel: id, reply: state(sentinel) })),
+  ];
+  let outage = startOutage(node('a'), 0);
+  for (const observation of observations) outage = applyObservation(outage, observation, 0);
+  const decision = nextActionAfterRestart(
+    outage,
+    sentinels,
+    { graceMs: 200, silentMs: undefined, dryRun },
+    now,
+  );
+  expect(typeof decision === 'string' ? decision : 'why' in decision ? decision.why : decision.do).toBe(
+    expected,
+  );
+});
+
+describe('repointing a replica', () => {
+  it.each<[string, boolean, Liveness, Fields, Fields]>([
+    ['after a crash', true, 'refused', {}, {}],
+    ['if the old master is back', false, 'responds', {}, {}],
+    ['if the old master may only hang', false, 'silent', {}, {}],
+    ['if it is still connected', false, 'refused', {}, { master_link_status: 'up' }],
+    ['if it has more data', false, 'refused', {}, { slave_repl_offset: 101 }],
+    ['if it has another history', false, 'refused', {}, { master_replid: 'other' }],
+    ['before the promotion', false, 'refused', { role: 'slave' }, {}],
+    ['without min-replicas-to-write', false, 'refused', { min_slaves_good_slaves: undefined }, {}],
+  ])('%s: %s', (_, expected, oldMaster, promoted, other) => {
+    const others = [replica({ slave_repl_offset: 100, ...other })];
+    expect(mayRepoint(oldMaster, { promoted: master(promoted), others })).toBe(expected);
+  });
+
+  it('repeats the failover only if every replica follows the promoted one', () => {
+    const following = replica({ master_link_status: 'up', master_replid: 'new' });
+    const sets = [[following], [following, replica({ master_link_status: 'up' })], []];
+    expect(sets.map((others) => allFollow({ promoted: master(), others }))).toEqual([true, false, false]);
+  });
+
+  it.each<[string, Partial<SentinelState>, object | undefined]>([
+    [
+      'in a later epoch than its own',
+      { vote: { id: 's1', epoch: 5 } },
+      { key: 's2', id: 's2', epoch: 7, votesNeeded: 2 },
+    ],
+    ['unless a failover is in progress', { isFailingOver: true }, undefined],
+    ['unless the promotion is known', { master: node('b') }, undefined],
+    ['unless a majority is missing', { known: 5 }, undefined],
+  ])('replaces a lost leader %s', (_, more, expected) => {
+    const replies = new Map([
+      ['s2', state()],
+      ['s3', state(more)],
+    ]);
+    expect(replacementElection(node('a'), sentinels, replies)).toEqual(expected);
+  });
+});
